@@ -31,7 +31,7 @@ const noticeLevels = {
   joining: "info",
   joined: "info",
   addressDiffers: "warn",
-  membersHeard: "info",
+  membersDiscovered: "info",
   noLeader: "warn",
   removed: "error",
 } as const;

@@ -5,7 +5,7 @@ export type { ClientPortOptions, HttpPort, RunningService, ServeOptions } from "
 export type { HttpHandler } from "./http/app.ts";
 export { listenHttp } from "./http/listener.ts";
 export type { HttpListener } from "./http/listener.ts";
-export type { Notice } from "./members/standing.ts";
+export type { Notice } from "./members/membership-monitor.ts";
 
 export { clientRequests } from "./client-requests.ts";
 export type { ClientRequestsOptions } from "./client-requests.ts";

@@ -9,8 +9,8 @@ import { callRoutes } from "./http/call-routes.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
 import { type DeclareRoutes, routesOf } from "./http/routes.ts";
-import type { HearsayParts } from "./members/hearsay.ts";
-import { type Notice, Standing } from "./members/standing.ts";
+import type { DiscoveryParts } from "./members/member-discovery.ts";
+import { type Notice, MembershipMonitor } from "./members/membership-monitor.ts";
 import type { Service } from "./service-node.ts";
 
 /** How requests to a node are answered. */
@@ -28,7 +28,7 @@ export type AnswerOptions<S extends State> = {
   /** Called with what the owner of this node should know about its place in the cluster. Must not throw. */
   readonly onNotice?: (notice: Notice) => void;
   /** Asks other members who belongs to the cluster. Default: the global `fetch`. */
-  readonly fetch?: HearsayParts["fetch"];
+  readonly fetch?: DiscoveryParts["fetch"];
 };
 
 /** How long a stopping leader waits for its successor, in ms. */
@@ -39,7 +39,7 @@ export class NodeService<S extends State> {
   readonly handle: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly #node: StateNode<S>;
-  readonly #standing: Standing;
+  readonly #monitor: MembershipMonitor;
   readonly #events: EventStreams;
   #draining: Promise<void> | undefined;
 
@@ -48,7 +48,7 @@ export class NodeService<S extends State> {
     const { routes: declare = () => {}, onDefect = printDefect } = options;
     this.#node = node;
     this.onDefect = onDefect;
-    this.#standing = standingOf(node, options, onDefect);
+    this.#monitor = monitorOf(node, options, onDefect);
     this.#events = new EventStreams({
       node: { query: (...asked) => raft.query(...asked), currentStatus: () => raft.currentStatus() },
       machine,
@@ -73,7 +73,7 @@ export class NodeService<S extends State> {
 
   /** Ends what this service does by itself. The node goes on. */
   close(): void {
-    this.#standing.close();
+    this.#monitor.close();
     this.#events.close();
   }
 
@@ -99,8 +99,8 @@ export class NodeService<S extends State> {
         openSnapshot: () => this.#node.openSnapshot(),
         currentStatus: () => raft.currentStatus(),
       },
-      explain: () => this.#standing.explain(),
-      committedMsAgo: (index) => this.#standing.committedMsAgo(index),
+      explain: () => this.#monitor.explain(),
+      committedMsAgo: (index) => this.#monitor.committedMsAgo(index),
       events: this.#events,
       stateHash: () => machine.stateHash(),
       describeRefusal: describeRefusal ?? (() => undefined),
@@ -111,12 +111,12 @@ export class NodeService<S extends State> {
 }
 
 /** Listens to the node as long as it runs. */
-function standingOf<S extends State>(
+function monitorOf<S extends State>(
   { id, cluster, raft, addresses }: StateNode<S>,
   { joins = false, fetch: ask = (url, init) => fetch(url, init), onNotice = () => {} }: AnswerOptions<S>,
   onDefect: (error: unknown) => void,
-): Standing {
-  const standing = new Standing({
+): MembershipMonitor {
+  const monitor = new MembershipMonitor({
     clusterId: cluster,
     nodeId: id,
     node: raft,
@@ -127,10 +127,10 @@ function standingOf<S extends State>(
     onNotice,
   });
   const listen = async (): Promise<void> => {
-    for await (const event of raft.events()) standing.onEvent(event);
+    for await (const event of raft.events()) monitor.onEvent(event);
   };
   listen().catch(onDefect);
-  return standing;
+  return monitor;
 }
 
 function printDefect(error: unknown): void {

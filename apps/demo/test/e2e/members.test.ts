@@ -192,7 +192,7 @@ test.each(["tcp", "nats"] as const)(
     const { lastApplied } = await observer.leader();
     await cluster.start("n3");
     await observer.applied(lastApplied, ["n3"]);
-    expect(cluster.process("n3")?.output).toContain('"msg":"membersHeard"');
+    expect(cluster.process("n3")?.output).toContain('"msg":"membersDiscovered"');
   },
 );
 

@@ -1,19 +1,26 @@
 // How applications declare routes of their own, with the commands and queries of their state.
 
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
+import type { Role } from "../access/rules.ts";
 import type { Exchange } from "./exchange.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
 export type Answer = (exchange: Exchange) => Response | Promise<Response>;
 
+/** Options of a route. */
+export type RouteOptions = {
+  /** The role that a client needs. Default: `read` for GET, otherwise `write`. A command always needs `write`. */
+  readonly role?: Role;
+};
+
 /** One route, such as `POST` and `/v1/counters/:name/increments`. */
-export type Route = { readonly method: string; readonly path: string; readonly answer: Answer };
+export type Route = RouteOptions & { readonly method: string; readonly path: string; readonly answer: Answer };
 
 const methods = ["get", "post", "put", "patch", "delete"] as const;
 
 /** Takes routes: `http.get("/v1/counters/:name", answer)`. */
 export type RouteTable = {
-  readonly [Method in (typeof methods)[number]]: (path: string, answer: Answer) => void;
+  readonly [Method in (typeof methods)[number]]: (path: string, answer: Answer, options?: RouteOptions) => void;
 };
 
 /**
@@ -31,7 +38,8 @@ export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): 
   const routes: Route[] = [];
   const takers = methods.map((method) => [
     method,
-    (path: string, answer: Answer) => void routes.push({ method: method.toUpperCase(), path, answer }),
+    (path: string, answer: Answer, options?: RouteOptions) =>
+      void routes.push({ ...options, method: method.toUpperCase(), path, answer }),
   ]);
   declare(
     Object.fromEntries(takers) as RouteTable, // one function for each method

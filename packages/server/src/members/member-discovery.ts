@@ -1,11 +1,11 @@
-// Finding out who belongs to the cluster when the log is not up to date: a node that was away is called by members that it
-// does not know, and one that was removed is turned away by those that it knows. Both ask around, over HTTP. Thesis 4.1.
+// Requests the current members from other nodes over HTTP. A node needs this if the members changed while it was stopped: it
+// rejects connections of new members, and is rejected itself if it was removed. Thesis 4.1.
 
 import type { Clock } from "@quorate/contracts";
 import type { MemberAddress } from "@quorate/node";
 
 /** A list of members, as reported by another node. */
-export type Rumour = {
+export type MemberReport = {
   /** The node that reported it. */
   readonly from: string;
   /** Log index of the configuration. */
@@ -14,53 +14,51 @@ export type Rumour = {
   readonly members: ReadonlyMap<string, MemberAddress>;
 };
 
-export type HearsayParts = {
+export type DiscoveryParts = {
   readonly clusterId: string;
   readonly nodeId: string;
   readonly clock: Clock;
   readonly fetch: (url: string, init: RequestInit) => Promise<Response>;
-  /** Whom to ask, by node id. */
+  /** The known members, by id. */
   readonly addresses: () => ReadonlyMap<string, MemberAddress>;
   /** Index of the latest configuration in the log of this node. */
   readonly ownIndex: () => number;
   /** Receives the latest reported members, if they are newer than the log. Returns false to ask again. */
-  readonly onNews: (rumour: Rumour) => boolean;
+  readonly onReport: (report: MemberReport) => boolean;
 };
 
 const firstPauseMs = 500;
 const maxPauseMs = 30_000;
 const answerWithinMs = 1000;
-/** Asked in one round. */
+/** Requests in one round. */
 const maxAsked = 16;
-/** Rounds without news before it gives up, until something calls for it again. */
+/** Rounds after each `start`. */
 const maxRounds = 12;
 const maxMembers = 256;
 
 /** Asks the known members for the newest list, in rounds with growing pauses, one round at a time. */
-export class Hearsay {
-  readonly #parts: HearsayParts;
+export class MemberDiscovery {
+  readonly #parts: DiscoveryParts;
   readonly #closing = new AbortController();
   #roundsLeft = 0;
   #pauseMs = firstPauseMs;
-  #asking = false;
   #cancelTimer: (() => void) | undefined;
 
-  constructor(parts: HearsayParts) {
+  constructor(parts: DiscoveryParts) {
     this.#parts = parts;
   }
 
   /** Requests the members from other nodes, unless such requests are in progress. */
-  ask(): void {
+  start(): void {
     if (this.#closing.signal.aborted || this.#roundsLeft > 0) return;
     this.#roundsLeft = maxRounds;
     this.#pauseMs = firstPauseMs;
     this.#nextRound(0);
   }
 
-  /** Ends everything. Idempotent. */
+  /** Cancels all requests. Idempotent. */
   close(): void {
     this.#closing.abort();
-    this.#roundsLeft = 0;
     this.#cancelTimer?.();
   }
 
@@ -70,48 +68,43 @@ export class Hearsay {
   }
 
   async #round(): Promise<void> {
-    if (this.#asking || this.#closing.signal.aborted) return;
-    this.#asking = true;
     const newest = await this.#newest();
-    this.#asking = false;
     if (this.#closing.signal.aborted) return;
     this.#roundsLeft -= 1;
-    const isNews = newest !== undefined && newest.index > this.#parts.ownIndex();
-    if (isNews && this.#parts.onNews(newest)) this.#roundsLeft = 0;
+    const isNewer = newest !== undefined && newest.index > this.#parts.ownIndex();
+    if (isNewer && this.#parts.onReport(newest)) this.#roundsLeft = 0;
     if (this.#roundsLeft === 0) return;
     this.#nextRound(this.#pauseMs);
     this.#pauseMs = Math.min(maxPauseMs, this.#pauseMs * 2);
   }
 
-  async #newest(): Promise<Rumour | undefined> {
+  async #newest(): Promise<MemberReport | undefined> {
     const { addresses, nodeId } = this.#parts;
     const others = [...addresses()].filter(([id]) => id !== nodeId).slice(0, maxAsked);
     const reachable = others.flatMap(([, { http }]) => (http === undefined ? [] : [http]));
-    const rumours = await Promise.all(reachable.map((http) => this.#askAt(http)));
-    return rumours.filter((rumour) => rumour !== undefined).toSorted((a, b) => b.index - a.index)[0];
+    const reports = await Promise.all(reachable.map((http) => this.#askAt(http)));
+    return reports.filter((report) => report !== undefined).toSorted((a, b) => b.index - a.index)[0];
   }
 
-  async #askAt(http: string): Promise<Rumour | undefined> {
+  async #askAt(http: string): Promise<MemberReport | undefined> {
     const controller = new AbortController();
-    const abort = (): void => controller.abort();
     const { clock, fetch, clusterId } = this.#parts;
-    const cancelTimer = clock.schedule(clock.now() + answerWithinMs, abort);
-    this.#closing.signal.addEventListener("abort", abort, { once: true });
+    const cancelTimer = clock.schedule(clock.now() + answerWithinMs, () => controller.abort());
+    const signal = AbortSignal.any([controller.signal, this.#closing.signal]);
     try {
       const url = `${http}/v1/cluster/members?consistency=stale`;
-      const response = await fetch(url, { signal: controller.signal, redirect: "error" });
-      return rumourIn(await response.json(), { from: http, clusterId });
+      const response = await fetch(url, { signal, redirect: "error" });
+      return reportIn(await response.json(), { from: http, clusterId });
     } catch {
       // Ignore nodes without a valid response.
       return undefined;
     } finally {
       cancelTimer();
-      this.#closing.signal.removeEventListener("abort", abort);
     }
   }
 }
 
-function rumourIn(body: unknown, { from, clusterId }: { from: string; clusterId: string }): Rumour | undefined {
+function reportIn(body: unknown, { from, clusterId }: { from: string; clusterId: string }): MemberReport | undefined {
   if (typeof body !== "object" || body === null || !("cluster" in body) || body.cluster !== clusterId) return undefined;
   if (!("configurationIndex" in body) || !("members" in body)) return undefined;
   const { configurationIndex: index, members } = body;

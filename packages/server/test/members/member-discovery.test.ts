@@ -1,12 +1,12 @@
-// Asking around for the newest members: who is asked, what is believed, and that it ends.
+// Member discovery: which nodes it asks, which reports it accepts, and when it ends.
 
 import { beforeEach, expect, test } from "vitest";
-import { Hearsay, type Rumour } from "../../src/members/hearsay.ts";
+import { MemberDiscovery, type MemberReport } from "../../src/members/member-discovery.ts";
 import { ManualClock } from "../support/manual-clock.ts";
 
 let clock: ManualClock;
 let asked: string[];
-let news: Rumour[];
+let reports: MemberReport[];
 const addresses = new Map([
   ["n1", { http: "http://n1" }],
   ["n2", { http: "http://n2" }],
@@ -16,17 +16,17 @@ const addresses = new Map([
 beforeEach(() => {
   clock = new ManualClock();
   asked = [];
-  news = [];
+  reports = [];
 });
 
-function hearsay(answers: Readonly<Record<string, unknown>>, ownIndex = 5): Hearsay {
-  return new Hearsay({
+function discovery(answers: Readonly<Record<string, unknown>>, ownIndex = 5): MemberDiscovery {
+  return new MemberDiscovery({
     clusterId: "demo",
     nodeId: "n1",
     clock,
     addresses: () => addresses,
     ownIndex: () => ownIndex,
-    onNews: (rumour) => news.push(rumour) > 0 && rumour.committed,
+    onReport: (report) => reports.push(report) > 0 && report.committed,
     fetch: (url, { signal }) => {
       const host = new URL(url).hostname;
       asked.push(host);
@@ -42,50 +42,50 @@ function list(configurationIndex: number, { cluster = "demo", committed = true }
   return { cluster, configurationIndex, committed, members: [member, { id: 7 }, null] };
 }
 
-test("the newest list counts, from whomever it comes, and one's own word is not asked for", async () => {
-  hearsay({ n2: list(7), n3: list(9) }).ask();
+test("it asks the other members and accepts the newest list", async () => {
+  discovery({ n2: list(7), n3: list(9) }).start();
   await clock.next();
   expect(asked).toEqual(["n2", "n3"]);
-  expect(news).toEqual([
+  expect(reports).toEqual([
     { from: "http://n3", index: 9, committed: true, members: new Map([["n9", { peer: "h:1", http: "http://n9" }]]) },
   ]);
   expect(clock.pending).toBe(0);
 });
 
-test("another cluster, an older list and nonsense are no news, and it asks again until it gives up", async () => {
-  const one = hearsay({ n2: list(9, { cluster: "other" }), n3: list(5) });
-  one.ask();
-  one.ask();
+test("it ignores other clusters and older lists, and ends after twelve rounds", async () => {
+  const one = discovery({ n2: list(9, { cluster: "other" }), n3: list(5) });
+  one.start();
+  one.start();
   for (let round = 0; round < 50; round += 1) await clock.next();
-  expect(news).toEqual([]);
+  expect(reports).toEqual([]);
   expect(asked).toHaveLength(24);
   expect(clock.pending).toBe(0);
   expect(clock.now()).toBeGreaterThan(60_000);
-  one.ask();
+  one.start();
   await clock.next();
   expect(asked).toHaveLength(26);
 });
 
-test("it asks on after news that settles nothing, such as a list that is not committed yet", async () => {
+test("it asks again after a list that is not committed yet", async () => {
   const answers = { n2: list(9, { committed: false }), n3: list(5) };
-  hearsay(answers).ask();
+  discovery(answers).start();
   await clock.next();
-  expect(news.map(({ committed }) => committed)).toEqual([false]);
+  expect(reports.map(({ committed }) => committed)).toEqual([false]);
   answers.n2 = list(9);
   await clock.next();
-  expect(news.map(({ committed }) => committed)).toEqual([false, true]);
+  expect(reports.map(({ committed }) => committed)).toEqual([false, true]);
   expect(clock.pending).toBe(0);
 });
 
-test("who does not answer holds nobody up, and nothing is left when it is closed", async () => {
-  const one = hearsay({ n3: list(9) });
-  one.ask();
+test("requests time out, and no timer is left after it is closed", async () => {
+  const one = discovery({ n3: list(9) });
+  one.start();
   await clock.next();
-  expect(news).toEqual([]);
+  expect(reports).toEqual([]);
   await clock.next();
-  expect(news).toHaveLength(1);
-  const other = hearsay({});
-  other.ask();
+  expect(reports).toHaveLength(1);
+  const other = discovery({});
+  other.start();
   await clock.next();
   other.close();
   await clock.next();

@@ -5,55 +5,55 @@
 import type { Clock } from "@quorate/contracts";
 import type { AddressBook, MemberAddress, NodeEvent, NodeStatus, RaftNode } from "@quorate/node";
 import { CommitHistory } from "./commit-history.ts";
-import { Hearsay, type HearsayParts, type Rumour } from "./hearsay.ts";
+import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
 
-/** Something that the owner of a node should know; `detail` is for people. */
+/** A change in the membership of this node; `detail` is a sentence for its log. */
 export type Notice = {
-  readonly type: "joining" | "joined" | "addressDiffers" | "noLeader" | "removed" | "membersHeard";
+  readonly type: "joining" | "joined" | "addressDiffers" | "noLeader" | "removed" | "membersDiscovered";
   readonly detail: string;
 };
 
-export type StandingParts = Pick<HearsayParts, "clusterId" | "nodeId" | "clock" | "fetch"> & {
+export type MonitorParts = Pick<DiscoveryParts, "clusterId" | "nodeId" | "clock" | "fetch"> & {
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain" | "introduce">;
   readonly addresses: AddressBook;
   readonly joins: boolean;
   readonly onNotice: (notice: Notice) => void;
 };
 
-/** No leader for so long is worth a line in the log, and asking around; an election takes much less. In ms. */
-const patienceMs = 3000;
+/** Time without a leader until it is reported and the members are requested, in ms. An election takes much less. */
+const leaderlessMs = 3000;
 const answersWithinMs = 100;
 /** Limit of different reasons to report while there is no leader. */
-const maxComplaints = 16;
+const maxReasons = 16;
 
-/** One node's standing. */
-export class Standing {
-  readonly #parts: StandingParts;
+/** Derives notices from the events of one node. */
+export class MembershipMonitor {
+  readonly #parts: MonitorParts;
   readonly #clock: Clock;
-  readonly #hearsay: Hearsay;
+  readonly #discovery: MemberDiscovery;
   readonly #commits = new CommitHistory();
   #leaderlessSinceMs: number;
   #askedAtMs: number = Number.NEGATIVE_INFINITY;
-  readonly #complaints = new Set<string>();
+  readonly #reportedReasons = new Set<string>();
   #cancelTimer: (() => void) | undefined;
   #removed: string | undefined;
   #lastDifference: string | undefined;
   /** Index of the latest list of members that was reported. */
-  #lastHeardIndex = 0;
+  #reportedIndex = 0;
   #isWaiting: boolean;
   /** The newest configuration of the log does not contain this node; it may not be committed yet. */
   #isLeftOut: boolean;
 
-  constructor(parts: StandingParts) {
+  constructor(parts: MonitorParts) {
     const { node, addresses } = parts;
     this.#parts = parts;
     this.#clock = parts.clock;
     this.#leaderlessSinceMs = parts.clock.now();
-    this.#hearsay = new Hearsay({
+    this.#discovery = new MemberDiscovery({
       ...parts,
       addresses: () => addresses.all(),
       ownIndex: () => node.currentStatus().configurationIndex,
-      onNews: (rumour) => this.#onNews(rumour),
+      onReport: (report) => this.#onReport(report),
     });
     this.#isLeftOut = !isMember(node.currentStatus(), parts.nodeId);
     this.#isWaiting = parts.joins && this.#isLeftOut;
@@ -88,7 +88,7 @@ export class Standing {
       case "peerRefused":
       case "peerUnreachable":
       case "peerDisconnected":
-        if (event.code === "QUORATE_PEER_UNKNOWN") this.#hearsay.ask();
+        if (event.code === "QUORATE_PEER_UNKNOWN") this.#discovery.start();
         break;
       case "electionStarted":
         this.#onElection();
@@ -98,13 +98,13 @@ export class Standing {
   }
 
   close(): void {
-    this.#hearsay.close();
+    this.#discovery.close();
     this.#cancelTimer?.();
   }
 
   #onLeader(): void {
     this.#leaderlessSinceMs = Number.POSITIVE_INFINITY;
-    this.#complaints.clear();
+    this.#reportedReasons.clear();
     this.#commits.forget();
   }
 
@@ -121,19 +121,19 @@ export class Standing {
     this.#parts.onNotice({ type: "joined", detail: `${this.#parts.nodeId} is now a member of the cluster` });
   }
 
-  /** Whether that is an answer; if not, it is asked again. */
-  #onNews(rumour: Rumour): boolean {
+  /** Returns false for a removal that is not committed yet, so that the members are requested again. */
+  #onReport(report: MemberReport): boolean {
     const { node, nodeId, onNotice } = this.#parts;
-    const names = [...rumour.members.keys()].join(", ");
-    if (rumour.members.has(nodeId)) {
-      node.introduce(new Map([...rumour.members].map(([id, { peer }]) => [id, peer])));
-      if (rumour.index > this.#lastHeardIndex)
-        onNotice({ type: "membersHeard", detail: `${rumour.from} reports that the members are now ${names}` });
-      this.#lastHeardIndex = Math.max(this.#lastHeardIndex, rumour.index);
+    const names = [...report.members.keys()].join(", ");
+    if (report.members.has(nodeId)) {
+      node.introduce(new Map([...report.members].map(([id, { peer }]) => [id, peer])));
+      if (report.index > this.#reportedIndex)
+        onNotice({ type: "membersDiscovered", detail: `${report.from} reports that the members are now ${names}` });
+      this.#reportedIndex = Math.max(this.#reportedIndex, report.index);
       return true;
     }
-    if (!rumour.committed) return false;
-    this.#onRemoved(`according to ${rumour.from}, its members are ${names} since index ${rumour.index}`);
+    if (!report.committed) return false;
+    this.#onRemoved(`according to ${report.from}, its members are ${names} since index ${report.index}`);
     return true;
   }
 
@@ -155,32 +155,24 @@ export class Standing {
 
   /** Reports a missing leader after repeated elections, with a delay in which the peers can respond. */
   #onElection(): void {
-    if (this.#clock.now() - this.#leaderlessSinceMs < patienceMs) return;
+    if (this.#clock.now() - this.#leaderlessSinceMs < leaderlessMs) return;
     this.#cancelTimer?.();
     this.#cancelTimer = this.#clock.schedule(this.#clock.now() + answersWithinMs, () => this.#onNoLeader());
   }
 
   #onNoLeader(): void {
-    if (this.#parts.node.currentStatus().leaderId !== undefined) return;
-    this.#askWhy();
-    this.#complain();
-  }
-
-  /** Requests the members: nodes that removed this one do not respond to it, and some transports do not report that. */
-  #askWhy(): void {
-    const now = this.#clock.now();
-    if (this.#removed !== undefined || now - this.#askedAtMs < patienceMs) return;
-    this.#askedAtMs = now;
-    this.#hearsay.ask();
-  }
-
-  /** Once for each reason, not once for each election. */
-  #complain(): void {
-    const { node, onNotice } = this.#parts;
+    const { node, onNotice, clock } = this.#parts;
+    if (node.currentStatus().leaderId !== undefined) return;
+    // Nodes that removed this one do not respond to it, and some transports do not report that.
+    if (this.#removed === undefined && clock.now() - this.#askedAtMs >= leaderlessMs) {
+      this.#askedAtMs = clock.now();
+      this.#discovery.start();
+    }
+    // Report each reason once, not once for each election.
     const detail = node.explain();
     const reason = detail.replaceAll(/\d+ ms|term \d+/g, "");
-    if (this.#complaints.has(reason) || this.#complaints.size >= maxComplaints) return;
-    this.#complaints.add(reason);
+    if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= maxReasons) return;
+    this.#reportedReasons.add(reason);
     onNotice({ type: "noLeader", detail });
   }
 

@@ -1,8 +1,8 @@
-// What a node finds out and says about its place in the cluster when it has not heard of a leader for long.
+// The notices of a node that has had no leader for long.
 
 import { AddressBook, type NodeStatus } from "@quorate/node";
 import { beforeEach, expect, test } from "vitest";
-import { type Notice, Standing } from "../../src/members/standing.ts";
+import { type Notice, MembershipMonitor } from "../../src/members/membership-monitor.ts";
 import { ManualClock } from "../support/manual-clock.ts";
 
 const configuration = { voters: ["n1", "n2"], learners: [] };
@@ -19,10 +19,10 @@ beforeEach(() => {
   introduced = [];
 });
 
-/** n1, which follows nobody; n2 answers with these members, whose configuration is newer and committed. */
-function leaderless(members: readonly string[]): Standing {
+/** n1, which has no leader; n2 answers with these members, whose configuration is newer and committed. */
+function leaderless(members: readonly string[]): MembershipMonitor {
   const status = { configuration, configurationIndex: 1, commitIndex: 5, leaderId: undefined };
-  return new Standing({
+  return new MembershipMonitor({
     clusterId: "demo",
     nodeId: "n1",
     clock,
@@ -34,7 +34,7 @@ function leaderless(members: readonly string[]): Standing {
       configuration: () => configuration,
     }),
     node: {
-      // Only what a standing reads.
+      // Only what a monitor reads.
       currentStatus: () => status as unknown as NodeStatus,
       explain: () => "no leader",
       introduce: (peers) => introduced.push([...peers.keys()]),
@@ -49,35 +49,35 @@ function leaderless(members: readonly string[]): Standing {
 }
 
 /** An election every 500 ms, none of which leads to anything. */
-async function campaign(standing: Standing, elections: number): Promise<void> {
+async function campaign(monitor: MembershipMonitor, elections: number): Promise<void> {
   for (let election = 0; election < elections; election += 1) {
     await clock.advance(500);
-    standing.onEvent({ type: "electionStarted", term: 7, preVote: true, waitedMs: 500 });
+    monitor.onEvent({ type: "electionStarted", term: 7, preVote: true, waitedMs: 500 });
   }
 }
 
-test("a node that nobody tells of its removal asks the others and says that it was removed", async () => {
-  const standing = leaderless(["n2", "n3"]);
-  await campaign(standing, 5);
+test("a node that missed its removal asks the others and reports it", async () => {
+  const monitor = leaderless(["n2", "n3"]);
+  await campaign(monitor, 5);
   expect(asked).toEqual([]);
-  expect(standing.explain()).toBe("no leader");
-  await campaign(standing, 60);
+  expect(monitor.explain()).toBe("no leader");
+  await campaign(monitor, 60);
   expect(asked).toHaveLength(1);
-  expect(standing.explain()).toMatch(
+  expect(monitor.explain()).toMatch(
     /^n1 was removed from the cluster: according to http:\/\/n2.* n2, n3 since index 9/,
   );
   expect(notices.map(({ type }) => type)).toEqual(["noLeader", "removed"]);
-  standing.close();
+  monitor.close();
 });
 
-test("a member that hears no leader gets to know the newest members, is told so once, and goes on asking every 3 s", async () => {
-  const standing = leaderless(["n1", "n3", "n4"]);
-  await campaign(standing, 60);
+test("a member without a leader reports the newest members once, and requests them every 3 s", async () => {
+  const monitor = leaderless(["n1", "n3", "n4"]);
+  await campaign(monitor, 60);
   expect(introduced.length).toBe(asked.length);
   expect(introduced[0]).toEqual(["n1", "n3", "n4"]);
   expect(asked.length).toBeGreaterThan(5);
   const pauses = asked.slice(1).map((atMs, position) => atMs - (asked[position] ?? 0));
   expect(Math.min(...pauses)).toBeGreaterThanOrEqual(3000);
-  expect(notices.map(({ type }) => type)).toEqual(["noLeader", "membersHeard"]);
-  standing.close();
+  expect(notices.map(({ type }) => type)).toEqual(["noLeader", "membersDiscovered"]);
+  monitor.close();
 });
