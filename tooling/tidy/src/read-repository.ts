@@ -11,8 +11,10 @@ export function readRepository(root: string): Repository {
     maxBuffer: 64 * 1024 * 1024,
   });
   const paths = new Set(list.split("\0").filter((path) => path !== "" && existsSync(join(root, path))));
-  const texts = [...paths]
-    .map((path) => [path, readFileSync(join(root, path))] as const)
-    .filter(([, bytes]) => !bytes.includes(0));
-  return repositoryOf(Object.fromEntries(texts.map(([path, bytes]) => [path, bytes.toString("utf8")])));
+  const texts = [...paths].map((path) => {
+    const bytes = readFileSync(join(root, path));
+    // A binary file has no text to check, but documents may link to it.
+    return [path, bytes.includes(0) ? "" : bytes.toString("utf8")] as const;
+  });
+  return repositoryOf(Object.fromEntries(texts));
 }
