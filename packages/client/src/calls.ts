@@ -43,6 +43,10 @@ export class ClientCalls {
       ...parts,
       maySearch: () => (this.#searches += 1) <= MAX_SEARCHES,
       onLeader: () => (this.#hasNewLeader = true),
+      onResult: ({ index, term }) => {
+        if (index > this.lastIndex) this.lastIndex = index;
+        if (term > this.lastTerm) this.lastTerm = term;
+      },
       add: (call) => {
         const number = this.#nextNumber;
         this.#nextNumber += 1;
@@ -58,7 +62,7 @@ export class ClientCalls {
   submit(kind: CallKind, request: ClientRequest, bounds: CallBounds): Promise<CallResult> {
     const call = this.begin(kind, bounds);
     call.send(request);
-    return this.resultOf(call);
+    return call.result;
   }
 
   /** Sends a request that only the node at `endpoint` can answer. Rejects as `submit`. */
@@ -70,14 +74,6 @@ export class ClientCalls {
     const call = new PendingCall({ ...this.#context, endpoints: new Endpoints([endpoint]) }, kind, bounds);
     call.send(request);
     return call.result;
-  }
-
-  /** Resolves with the result of a call. */
-  async resultOf(call: PendingCall): Promise<CallResult> {
-    const result = await call.result;
-    if (result.index > this.lastIndex) this.lastIndex = result.index;
-    if (result.term > this.lastTerm) this.lastTerm = result.term;
-    return result;
   }
 
   /** Begins a call, which waits for its request. */

@@ -1,7 +1,19 @@
 // The client of a replicated state: typed calls, queries and watches from outside the cluster.
 
 import type { Clock } from "@quorate/contracts";
-import { answerOf, type Calls, encodeCall, type Reads, type Watches, type WatchOptions } from "@quorate/state";
+import {
+  answerOf,
+  type Batch,
+  batchCaller,
+  type Call,
+  type CallResult,
+  type Calls,
+  encodeCall,
+  type PlannedCalls,
+  type Reads,
+  type Watches,
+  type WatchOptions,
+} from "@quorate/state";
 import {
   boundsFrom,
   checkArgument,
@@ -25,6 +37,7 @@ import { watchQuery } from "./watch-query.ts";
 const STATUS_TIMEOUT_MS = 1000;
 /** How long a call with a random key is repeated: the servers recognise it for one minute by default. */
 const MAX_KEYED_MS = 30_000;
+const batching: CallKind = { name: "a batch", needsLeader: true, effect: "once" };
 const transferring: CallKind = { name: "the transfer of leadership", needsLeader: true, effect: "each time" };
 
 /**
@@ -48,6 +61,8 @@ export class StateClient<S> implements AsyncDisposable {
    * `QUORATE_UNREACHABLE`, `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if it has no result in time.
    */
   readonly call: Calls<S, ClientCallOptions>;
+  /** Sends up to 1,000 calls as one entry of the log, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
+  readonly batch: Batch<S, ClientCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` any node answers at once. */
   readonly read: Reads<S, ClientReadOptions>;
   /**
@@ -80,6 +95,8 @@ export class StateClient<S> implements AsyncDisposable {
     const watching = { ...parts, timeoutMs, closing: this.#closing.signal };
     // The compiler checks names and inputs, and so do the servers.
     this.call = namedFunctions((path) => this.#command(path)) as Calls<S, ClientCallOptions>;
+    const planned = namedFunctions((path) => (input?: unknown) => ({ path, input })) as PlannedCalls<S>;
+    this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
     this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
     this.watch = namedFunctions((path) => (input?: unknown, { signal }: WatchOptions = {}) => {
       checkArgument("bounds", "options", { signal });
@@ -139,18 +156,19 @@ export class StateClient<S> implements AsyncDisposable {
 
   #command(path: string) {
     const kind: CallKind = { name: path, needsLeader: true, effect: "once" };
-    return async (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
-      checkArgument("call", "options", options);
-      const nowMs = this.#clock.now();
-      const bounds = boundsFrom(nowMs, options, this.#timeoutMs);
-      const own = options?.idempotencyKey;
-      if (own === undefined && this.#numbered !== undefined) {
-        return answerOf(await this.#numbered.submit({ path, input }, bounds));
-      }
-      const entry = encodeCall({ path, input }, { key: own ?? randomKey() });
-      const deadlineMs = own === undefined ? Math.min(bounds.deadlineMs, nowMs + MAX_KEYED_MS) : bounds.deadlineMs;
-      return answerOf(await this.#calls.submit(kind, { type: "entry", entry }, { ...bounds, deadlineMs }));
-    };
+    return async (input?: unknown, options?: ClientCallOptions): Promise<unknown> =>
+      answerOf(await this.#submit(kind, { path, input }, options));
+  }
+
+  #submit(kind: CallKind, call: Call | readonly Call[], options: ClientCallOptions | undefined): Promise<CallResult> {
+    checkArgument("call", "options", options);
+    const nowMs = this.#clock.now();
+    const bounds = boundsFrom(nowMs, options, this.#timeoutMs);
+    const own = options?.idempotencyKey;
+    if (own === undefined && this.#numbered !== undefined) return this.#numbered.submit(kind, call, bounds);
+    const entry = encodeCall(call, { key: own ?? randomKey() });
+    const deadlineMs = own === undefined ? Math.min(bounds.deadlineMs, nowMs + MAX_KEYED_MS) : bounds.deadlineMs;
+    return this.#calls.submit(kind, { type: "entry", entry }, { ...bounds, deadlineMs });
   }
 
   #query(path: string) {

@@ -12,9 +12,7 @@ function members(make: (name: string) => unknown): object {
     get(_target, name) {
       // An object with a member `then` would be taken for a promise.
       if (typeof name !== "string" || name === "then") return undefined;
-      const member = made.get(name) ?? make(name);
-      made.set(name, member);
-      return member;
+      return made.get(name) ?? made.set(name, make(name)).get(name);
     },
   });
 }

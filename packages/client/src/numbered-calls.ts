@@ -16,7 +16,7 @@ import type { CallBounds, CallKind, PendingCall } from "./pending-call.ts";
 
 /** A call that waits for its name. */
 type UnnamedCall = {
-  readonly call: Call;
+  readonly call: Call | readonly Call[];
   readonly pending: PendingCall;
   readonly deadlineMs: number;
   name: NumberedCall | undefined;
@@ -54,13 +54,13 @@ export class NumberedCalls {
   }
 
   /** Resolves with the result of a command, which takes effect once. Rejects as `ClientCalls.submit`. */
-  async submit(call: Call, bounds: CallBounds): Promise<CallResult> {
+  async submit(kind: CallKind, call: Call | readonly Call[], bounds: CallBounds): Promise<CallResult> {
     for (let lost = 0; ; lost += 1) {
-      const pending = this.#calls.begin({ name: call.path, needsLeader: true, effect: "once" }, bounds);
+      const pending = this.#calls.begin(kind, bounds);
       const unnamed: UnnamedCall = { call, pending, deadlineMs: bounds.deadlineMs, name: undefined };
       this.#name(unnamed);
       try {
-        return await this.#calls.resultOf(pending);
+        return await pending.result;
       } catch (error) {
         if (!isSessionLost(error)) throw error;
         if (this.#session?.number === unnamed.name?.session) this.#session = undefined;

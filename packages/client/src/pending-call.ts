@@ -20,6 +20,7 @@ export type CallContext = {
   readonly maySearch: () => boolean;
   /** Another node than before has answered as the leader. */
   readonly onLeader: () => void;
+  readonly onResult: (result: CallResult) => void;
   /** Takes a call that begins. Returns its number, with which it is removed at its end. */
   readonly add: (call: PendingCall) => number;
   readonly remove: (number: number) => void;
@@ -157,7 +158,8 @@ export class PendingCall {
     } catch (error) {
       return this.onFailure(attempt, error);
     }
-    const { endpoints, onLeader } = this.#context;
+    const { endpoints, onLeader, onResult } = this.#context;
+    onResult(result);
     if (this.kind.needsLeader && endpoints.first() !== attempt.endpoint) {
       endpoints.remember(attempt.endpoint);
       onLeader();
@@ -199,8 +201,9 @@ export class PendingCall {
     if (this.#request === undefined) return;
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
-    this.#tried.push(endpoint);
-    this.#open.push(attempt);
+    // Most calls have one attempt, and `push` would reserve room for 17.
+    this.#tried = this.#tried.length === 0 ? [endpoint] : [...this.#tried, endpoint];
+    this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
     this.#wakeIn(HEDGE_MS);
     try {
       attempt.discard = this.#context.link.send(endpoint, this.#request, attempt);

@@ -261,6 +261,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The definition of the state is not valid",
     "Correct the definition as described in the message.",
   ),
+  QUORATE_BATCH_FULL: permanent("The results of the batch are too large", "Send this call again in another batch."),
   QUORATE_STATE_FULL: permanent(
     "The state has reached its maximum size",
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",

@@ -1,21 +1,17 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import {
-  type Clock,
-  codeOf,
-  isQuorateError,
-  QuorateError,
-  type SnapshotStore,
-  type StoredSnapshot,
-} from "@quorate/contracts";
+import { type Clock, isQuorateError, QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import {
   answerOf,
+  type Batch,
+  batchCaller,
   type Call,
   CallerSession,
   type CallResult,
   type Calls,
   commandCallers,
+  commandPlanners,
   decodeResult,
   encodeCall,
   encodeFailure,
@@ -81,6 +77,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * with `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if no leader answers in time.
    */
   readonly call: Calls<S, StateCallOptions>;
+  /** Sends up to 1,000 calls as one entry of the log, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
+  readonly batch: Batch<S, StateCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` they answer at once. */
   readonly read: Reads<S, QueryOptions>;
   /** The queries of the state, as this member holds it, with every later answer that differs. Ends when the node is closed. */
@@ -115,7 +113,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.raft = parts.raft;
     this.machine = parts.machine;
     this.addresses = parts.addresses;
-    this.call = commandCallers(parts.state, (call, options) => this.#call(call, options ?? {}));
+    this.call = commandCallers(parts.state, (call, options) => this.#call(call, options ?? {}).then(answerOf));
+    this.batch = batchCaller(commandPlanners(parts.state), (calls, options) => this.#call(calls, options ?? {}));
     this.read = queryCallers(parts.state, (call, options) => this.#read(call, options ?? {}));
     const { machine, clock, ending } = parts;
     this.watch = queryWatchers(parts.state, (call, { signal } = {}) =>
@@ -188,7 +187,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.close();
   }
 
-  async #call(call: Call, { idempotencyKey, ...options }: StateCallOptions): Promise<unknown> {
+  async #call(call: Call | readonly Call[], { idempotencyKey, ...options }: StateCallOptions): Promise<CallResult> {
     if (idempotencyKey !== undefined) return this.#send(encodeCall(call, { key: idempotencyKey }), options);
     const { clock } = this.#parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
@@ -196,18 +195,17 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const name = session.next();
     if (name === undefined) throw busy("calls of this member");
     try {
-      return await this.#send(encodeCall(call, name), { ...options, timeoutMs: deadlineMs - clock.now() });
-    } catch (error) {
-      if (codeOf(error) === "QUORATE_SESSION_UNKNOWN") this.#session = undefined;
-      throw error;
+      const result = await this.#send(encodeCall(call, name), { ...options, timeoutMs: deadlineMs - clock.now() });
+      if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN") this.#session = undefined;
+      return result;
     } finally {
       session.settle(name.sequence);
     }
   }
 
   /** Sends a call that has a name until it is answered: the name lets it take effect once. */
-  async #send(data: Uint8Array, options: CallOptions): Promise<unknown> {
-    return answerOf(await repeat(this.#repeatOptions(options), (attempt) => this.#deliver(data, attempt)));
+  #send(data: Uint8Array, options: CallOptions): Promise<CallResult> {
+    return repeat(this.#repeatOptions(options), (attempt) => this.#deliver(data, attempt));
   }
 
   #read(call: Call, options: QueryOptions): Promise<unknown> {

@@ -72,6 +72,18 @@ test("calls take effect once when their answers get lost and another member lead
   expect(answers.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, at) => at + 1));
 });
 
+test("a batch of a follower takes effect once when its answer gets lost and another member leads", async () => {
+  const { leader } = await started();
+  const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
+  cluster.losesAnswers = true;
+  const batch = follower.batch((call) => [1, -5, 1].map((by) => call.counters.add({ name: "hits", by })));
+  await cluster.clock.run(600);
+  expect(await cluster.node(leader).read.counters.get("hits", { consistency: "stale" }), "it is committed").toBe(2);
+  await cluster.node(leader).close();
+  cluster.losesAnswers = false;
+  expect(await cluster.settle(batch)).toMatchObject([{ value: 1 }, { reason: { code: "NEGATIVE" } }, { value: 2 }]);
+});
+
 test("a call fails in its time when there is no majority, with an outcome that is true", async () => {
   await started();
   for (const id of ["b", "c"]) await cluster.node(id).close();

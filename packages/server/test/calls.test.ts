@@ -45,6 +45,20 @@ describe.each(wires)("over %s", (wire) => {
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(51);
   });
 
+  test("batches take effect once and without a gap when the leader ends in the middle of them", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    await cluster.settle(client.call.counters.add(hit));
+    const twice = () => client.batch((call) => [call.counters.add(hit), call.counters.add(hit)]);
+    const batches = Array.from({ length: 20 }, twice);
+    const stopped = cluster.kill(cluster.leader);
+    const results = await cluster.settle(Promise.all(batches));
+    await stopped;
+    const pairs = batches.map((_, at) => [2, 3].map((first) => ({ status: "fulfilled", value: first + 2 * at })));
+    expect(results).toEqual(expect.arrayContaining(pairs));
+    expect(await cluster.settle(client.read.counters.get("hits"))).toBe(41);
+  });
+
   test("calls go on at another member soon after the leader was suspended, and take effect once", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);

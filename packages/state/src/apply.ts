@@ -1,10 +1,11 @@
 // Applies one entry of the log to the contents of a state. Everything here depends on nothing but the log.
 
 import { codeOf, type CommittedCommand, QuorateError } from "@quorate/contracts";
+import { runBatch } from "./batch.ts";
 import { type BoundFunction, type Contents, versionUnknown } from "./contents.ts";
 import { hashOf, type HashParts } from "./data-hash.ts";
 import type { Context } from "./definition.ts";
-import { decodeEntry, type Entry } from "./entry.ts";
+import { type Call, decodeEntry, type Entry } from "./entry.ts";
 import type { Write } from "./journal.ts";
 import { isRefusal } from "./refusal.ts";
 import { answered, type CallResult, refused } from "./result.ts";
@@ -20,7 +21,7 @@ export type ApplyObserver = {
   readonly onTime: () => void;
 };
 
-type CallEntry = Extract<Entry, { type: "call" }>;
+type CallEntry = Extract<Entry, { type: "call" | "batch" }>;
 
 const unhashed: HashParts = [0, 0];
 /** The errors of V8, JavaScriptCore and SpiderMonkey when the stack or the memory has ended. */
@@ -40,6 +41,7 @@ export function applyEntry(
   const entry = decode(data);
   switch (entry?.type) {
     case "call":
+    case "batch":
       return applyCall(contents, entry, observer);
     case "openSession":
       if (answers.open(index, now)) return answered(contents, index);
@@ -76,28 +78,35 @@ function decode(data: Uint8Array): Entry | undefined {
 }
 
 function applyCall(contents: Contents, entry: CallEntry, observer: ApplyObserver): CallResult {
-  const { commands, answers, journal, index, term, now } = contents;
-  const { path, input, name } = entry;
-  const command = commands.get(path);
-  if (command === undefined) throw versionUnknown(`the command ${path}`);
-  if (name === undefined) return run(contents, command, entry, observer);
-  const call = { name, index, term, now, request: "key" in name ? hashOf([path, input ?? null]) : unhashed };
+  const { answers, journal, index, term, now } = contents;
+  const { name } = entry;
+  if (name === undefined) return runAll(contents, entry, observer);
+  const call = { name, index, term, now, request: "key" in name ? requestOf(entry) : unhashed };
   const known = answers.recall(call);
   if (known !== undefined) return known;
-  const result = run(contents, command, entry, observer);
-  // The latest copy is the answer, or the facts of the refusal.
-  answers.keep(call, { result, sizeBytes: journal.copier.sizeBytes });
+  const result = runAll(contents, entry, observer);
+  // Of a single call, the latest copy is the answer, or the facts of the refusal.
+  const bytes = result.type === "answered" && result.answer instanceof Uint8Array ? result.answer : undefined;
+  answers.keep(call, { result, sizeBytes: bytes?.length ?? journal.copier.sizeBytes });
   return result;
 }
 
+function requestOf(entry: CallEntry): HashParts {
+  if (entry.type === "call") return hashOf([entry.path, entry.input ?? null]);
+  return hashOf(entry.calls.map(({ path, input }) => [path, input ?? null]));
+}
+
+function runAll(contents: Contents, entry: CallEntry, observer: ApplyObserver): CallResult {
+  if (entry.type === "call") return run(contents, entry, observer);
+  const results = runBatch(entry.calls, contents, (call) => run(contents, call, observer));
+  return answered(contents, results);
+}
+
 /** Runs a command. It has all of its effects or, if it refuses the call or throws, none. */
-function run(
-  contents: Contents,
-  command: BoundFunction,
-  { path, input }: CallEntry,
-  observer: ApplyObserver,
-): CallResult {
-  const { journal, index } = contents;
+function run(contents: Contents, { path, input }: Call, observer: ApplyObserver): CallResult {
+  const { commands, journal, index } = contents;
+  const command = commands.get(path);
+  if (command === undefined) throw versionUnknown(`the command ${path}`);
   const { copier, hash } = journal;
   let result: CallResult;
   journal.begin();

@@ -1,7 +1,7 @@
 // Creates the functions for callers from the names of a state: `call.counters.add(input)`. The caller provides `invoke`,
 // which sends the call.
 
-import type { Calls, Reads, State, Watches, WatchOptions } from "./definition.ts";
+import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
 import type { Call } from "./entry.ts";
 
 /** Carries a call out. */
@@ -10,6 +10,11 @@ export type Invoke<Options, Result = Promise<unknown>> = (call: Call, options: O
 /** Returns the commands of a state as functions. */
 export function commandCallers<S extends State, Options>(state: S, invoke: Invoke<Options>): Calls<S, Options> {
   return callers(state, "commands", invoke) as Calls<S, Options>; // of the same names and functions
+}
+
+/** Returns the commands of a state as functions that return calls for a batch. */
+export function commandPlanners<S extends State>(state: S): PlannedCalls<S> {
+  return callers(state, "commands", (call) => call) as PlannedCalls<S>; // of the same names and functions
 }
 
 /** Returns the queries of a state as functions. */

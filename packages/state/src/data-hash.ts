@@ -10,6 +10,11 @@ const seed: HashParts = [0x2545f491, 0x4f6cdd1d];
 const highFactor = 0x9e3779b1;
 const lowFactor = 0x85ebca6b;
 const scratch = new DataView(new ArrayBuffer(8));
+/** Longer text is hashed as UTF-8, four bytes at a step, in pieces. Both in UTF-16 code units. */
+const LONG_TEXT = 512;
+const PIECE = 16 * 1024;
+const pieceBytes = new Uint8Array(3 * PIECE);
+const encoder = new TextEncoder();
 /** Begins each value, so that `1`, `"1"` and `[1]` differ. */
 const kind = {
   undefined: 1,
@@ -66,17 +71,18 @@ export class DataHash {
   }
 
   addText(text: string): void {
+    if (text.length > LONG_TEXT) return this.#addLongText(text);
     let high = this.#high;
     let low = this.#low;
-    for (let at = 0; at < text.length; at += 1) {
-      const unit = text.charCodeAt(at);
+    for (let at = 1; at < text.length; at += 2) {
+      const unit = text.charCodeAt(at - 1) | (text.charCodeAt(at) << 16);
       high = Math.imul(((high << 5) | (high >>> 27)) ^ unit, highFactor);
       low = Math.imul(low ^ unit, lowFactor);
       low ^= low >>> 15;
     }
     this.#high = high;
     this.#low = low;
-    this.add(text.length);
+    this.add(text.length % 2 === 0 ? text.length : text.length | (text.charCodeAt(text.length - 1) << 16));
   }
 
   /** Folds in a value. Objects that differ only in the order of their members are equal. */
@@ -110,8 +116,7 @@ export class DataHash {
     if (value === null) return this.add(kind.null);
     if (value instanceof Uint8Array) {
       this.add(kind.bytes);
-      for (const byte of value) this.add(byte);
-      return this.add(value.length);
+      return this.#addBytes(value);
     }
     if (Array.isArray(value)) {
       this.add(kind.array);
@@ -119,20 +124,54 @@ export class DataHash {
       return this.add(value.length);
     }
     // Each member is hashed alone and the sums are folded in: a sum does not depend on the order.
-    const before = this.parts;
+    const high = this.#high;
+    const low = this.#low;
     let sumHigh = 0;
     let sumLow = 0;
-    for (const [name, member] of Object.entries(value)) {
-      this.parts = seed;
+    for (const name in value) {
+      if (!Object.prototype.hasOwnProperty.call(value, name)) continue;
+      this.#high = seed[0];
+      this.#low = seed[1];
       this.addText(name);
-      this.addValue(member);
+      this.addValue((value as Readonly<Record<string, Data>>)[name]); // all other data was handled above
       sumHigh = (sumHigh + this.#high) | 0;
       sumLow = (sumLow + this.#low) | 0;
     }
-    this.parts = before;
+    this.#high = high;
+    this.#low = low;
     this.add(kind.object);
     this.add(sumHigh);
     this.add(sumLow);
+  }
+
+  #addLongText(text: string): void {
+    for (let at = 0; at < text.length; at += PIECE) {
+      const piece = text.slice(at, at + PIECE);
+      // A piece may begin or end with half a surrogate pair, which UTF-8 loses.
+      this.add(piece.charCodeAt(0) | (piece.charCodeAt(piece.length - 1) << 16));
+      this.#addBytes(pieceBytes.subarray(0, encoder.encodeInto(piece, pieceBytes).written));
+    }
+    this.add(text.length);
+  }
+
+  #addBytes(bytes: Uint8Array): void {
+    const { length } = bytes;
+    let at = 0;
+    if (length > 64) {
+      const words = new DataView(bytes.buffer, bytes.byteOffset, length);
+      let high = this.#high | 0;
+      let low = this.#low | 0;
+      for (; at + 4 <= length; at += 4) {
+        const word = words.getInt32(at, true);
+        high = Math.imul(((high << 5) | (high >>> 27)) ^ word, highFactor);
+        low = Math.imul(low ^ word, lowFactor);
+        low ^= low >>> 15;
+      }
+      this.#high = high;
+      this.#low = low;
+    }
+    for (; at < length; at += 1) this.add(bytes[at] ?? 0);
+    this.add(length);
   }
 
   #addScratch(): void {

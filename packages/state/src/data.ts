@@ -95,8 +95,10 @@ export class DataCopier {
       throw this.#invalid(`an instance of ${value.constructor.name}`, depth);
     }
     const copy: Record<string, Data> = {};
-    for (const [name, member] of Object.entries(value)) {
-      if (member === undefined) continue;
+    // `for in` is several times as fast as `Object.entries`, which allocates each pair.
+    for (const name in value) {
+      const member = (value as Readonly<Record<string, unknown>>)[name]; // a plain object
+      if (member === undefined || !Object.prototype.hasOwnProperty.call(value, name)) continue;
       this.#path[depth] = name;
       this.#copy(name, depth);
       setMember(copy, name, this.#copy(member, depth + 1));
@@ -150,5 +152,5 @@ export function detached<Value extends Data | undefined>(value: Value): Value {
 function holdsBytes(value: Data): boolean {
   if (typeof value !== "object" || value === null) return false;
   if (value instanceof Uint8Array) return true;
-  return Object.values(value).some(holdsBytes);
+  return (Array.isArray(value) ? value : Object.values(value)).some(holdsBytes);
 }

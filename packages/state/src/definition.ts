@@ -3,6 +3,7 @@
 
 import { checkWholeNumber } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
+import type { Call } from "./entry.ts";
 import type { Refusal } from "./refusal.ts";
 import type { ReadableTables, Tables, WritableTables } from "./table.ts";
 
@@ -10,7 +11,7 @@ import type { ReadableTables, Tables, WritableTables } from "./table.ts";
 export type Context = {
   /** Milliseconds since 1970 as recorded in the log. Never decreases, and is up to 100 ms behind the leader's clock. */
   readonly now: number;
-  /** The index of the command's entry in the log; for a query, of the last applied entry. Grows with every command. */
+  /** The index of the command's entry in the log; for a query, of the last applied entry. The commands of a batch share it. */
   readonly index: number;
   /** The version of the definition that is in force; see `defineState`. */
   readonly version: number;
@@ -111,6 +112,36 @@ export type Calls<S, Options> = {
     ? { readonly [Command in keyof C]: Caller<C[Command], Options> }
     : never;
 };
+
+/** A call for a batch. `answer` is never present: it carries the type. */
+export type PlannedCall<Result = unknown> = Call & { readonly answer?: readonly [Result] };
+
+type Planner<F> =
+  undefined extends InputOf<F>
+    ? (input?: InputOf<F>) => PlannedCall<AnswerOf<F>>
+    : (input: InputOf<F>) => PlannedCall<AnswerOf<F>>;
+
+/** The commands of a state as functions that return calls for a batch. They send nothing. */
+export type PlannedCalls<S> = {
+  readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
+    ? { readonly [Command in keyof C]: Planner<C[Command]> }
+    : never;
+};
+
+/**
+ * Sends up to 1,000 calls as one entry of the log. They run in order with nothing in between, and take effect once. Resolves like
+ * `Promise.allSettled`, with a result for each call: a refusal of one does not undo the others. Rejects like a single call, and with
+ * `QUORATE_ARGUMENT_INVALID`. If one command is unknown or its input is invalid, none runs.
+ *
+ * @example
+ * const [hits] = await client.batch((call) => [call.counters.add({ name: "hits", by: 1 }), call.registers.set({ key, value })]);
+ * if (hits.status === "fulfilled") console.log(hits.value);
+ */
+export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
+  plan: (call: PlannedCalls<S>) => Planned,
+  options?: Options,
+) => Promise<{ -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["answer"]>[0]> }>;
+
 /** The queries of a state as functions for callers. */
 export type Reads<S, Options> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }

@@ -11,6 +11,9 @@ const scratch = new DataView(new ArrayBuffer(8));
 /** Short ASCII text is converted byte by byte, which costs less than a call of the platform. */
 const SHORT_TEXT = 32;
 const INITIAL_BYTES = 1024;
+const POOL_BYTES = 8192;
+/** A list for each length of short text. */
+const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) => Array.from({ length }, () => 0));
 const RECENT_NAMES = 256;
 const recentNames: string[] = Array.from({ length: RECENT_NAMES }, () => "");
 
@@ -37,6 +40,8 @@ export class DataWriter {
   #bytes: Uint8Array<ArrayBuffer> = new Uint8Array(INITIAL_BYTES);
   #view: DataView = new DataView(this.#bytes.buffer);
   #length = 0;
+  #pool = new ArrayBuffer(0);
+  #pooledBytes = 0;
 
   /** The number of bytes written since the last `take`. */
   get length(): number {
@@ -70,6 +75,22 @@ export class DataWriter {
   /** Returns a copy of what was written, and starts again. */
   take(): Uint8Array {
     const taken = this.#bytes.slice(0, this.#length);
+    this.#length = 0;
+    return taken;
+  }
+
+  /** Like `take`, for bytes that are discarded soon. They share a buffer with others: a new one costs more than encoding a call. */
+  takePooled(): Uint8Array {
+    const length = this.#length;
+    // V8 keeps up to 64 bytes on its heap, without a buffer.
+    if (length <= 64 || length > POOL_BYTES / 4) return this.take();
+    if (this.#pooledBytes + length > this.#pool.byteLength) {
+      this.#pool = new ArrayBuffer(POOL_BYTES);
+      this.#pooledBytes = 0;
+    }
+    const taken = new Uint8Array(this.#pool, this.#pooledBytes, length);
+    taken.set(this.#bytes.subarray(0, length));
+    this.#pooledBytes += length;
     this.#length = 0;
     return taken;
   }
@@ -218,7 +239,8 @@ export class DataReader {
       case tag.bytes: {
         const length = this.#count();
         const start = this.#take(length);
-        return this.#bytes.slice(start, start + length);
+        // Not `slice`, which does not copy a Buffer.
+        return new Uint8Array(this.#bytes.subarray(start, start + length));
       }
       case tag.float64: {
         const value = this.#number(8).getFloat64(0);
@@ -266,15 +288,11 @@ export class DataReader {
 
   #text(length: number): string {
     const start = this.#take(length);
-    if (length < SHORT_TEXT) {
-      let text = "";
-      let at = start;
-      for (; at < start + length; at += 1) {
-        const byte = this.#bytes[at] ?? 0;
-        if (byte > 0x7f) break;
-        text += String.fromCharCode(byte);
-      }
-      if (at === start + length) return text;
+    const units = length < SHORT_TEXT ? unitLists[length] : undefined;
+    if (units !== undefined) {
+      let bits = 0;
+      for (let at = 0; at < length; at += 1) bits |= units[at] = this.#bytes[start + at] ?? 0;
+      if (bits <= 0x7f) return String.fromCharCode(...units);
     }
     try {
       return decoder.decode(this.#bytes.subarray(start, start + length));
@@ -331,7 +349,7 @@ export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
     sharedWriter.take();
     throw error;
   }
-  return sharedWriter.take();
+  return sharedWriter.takePooled();
 }
 
 /** Returns the value as plain data, to be written. Throws `QUORATE_DATA_INVALID`. */

@@ -1,6 +1,7 @@
 // The notation of calls: the bytes that a caller sends are the bytes that the log holds.
 //
 //   kind (one byte) · the name of the call, if it has one · definition.command · input
+//   kind of a batch · its name, if it has one · the number of calls · command and input of each
 
 import type { Data } from "./data.ts";
 import { bytesOf, DataReader, plainData } from "./encoding.ts";
@@ -27,14 +28,16 @@ export type Call = {
   readonly input?: unknown;
 };
 
+/** A call as the log holds it. */
+export type LoggedCall = { readonly path: string; readonly input: Data | undefined };
+
+/** The most calls in a batch. A server applies them without a pause. */
+export const maxBatchCalls = 1000;
+
 /** An entry of the log. */
 export type Entry =
-  | {
-      readonly type: "call";
-      readonly path: string;
-      readonly input: Data | undefined;
-      readonly name: CallName | undefined;
-    }
+  | ({ readonly type: "call"; readonly name: CallName | undefined } & LoggedCall)
+  | { readonly type: "batch"; readonly name: CallName | undefined; readonly calls: readonly LoggedCall[] }
   | { readonly type: "openSession" }
   | { readonly type: "keepSession"; readonly session: number; readonly acknowledgedBelow: number }
   | { readonly type: "closeSession"; readonly session: number }
@@ -42,25 +45,31 @@ export type Entry =
   | { readonly type: "conditions"; readonly now: number; readonly rules: Data | undefined };
 
 const kind = { call: 0x11, sessionCall: 0x12, keyedCall: 0x13, open: 0x14, keep: 0x15, close: 0x16, conditions: 0x17 };
+/** Added to the kind of a call, it gives the kind of a batch with such a name. */
+const BATCH = 8;
 /** Kinds of later versions: a server that does not know one must stop, not refuse what others apply. */
 const reserved = { from: 0x10, to: 0x1f };
 
-/** Returns the bytes of a command's call. Without a name, a repetition takes effect again. Throws `QUORATE_DATA_INVALID`. */
-export function encodeCall({ path, input }: Call, name?: CallName): Uint8Array {
-  const data = plainData(input);
+/** Returns the bytes of a call, or of a batch of calls. Without a name, a repetition takes effect again. Throws `QUORATE_DATA_INVALID`. */
+export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8Array {
+  const batch = "path" in call ? 0 : BATCH;
+  const calls = ("path" in call ? [call] : call).map(({ path, input }) => ({ path, input: plainData(input) }));
   return bytesOf((writer) => {
-    if (name === undefined) writer.byte(kind.call);
+    if (name === undefined) writer.byte(kind.call + batch);
     else if ("key" in name) {
-      writer.byte(kind.keyedCall);
+      writer.byte(kind.keyedCall + batch);
       writer.value(name.key);
     } else {
-      writer.byte(kind.sessionCall);
+      writer.byte(kind.sessionCall + batch);
       writer.value(name.session);
       writer.value(name.sequence);
       writer.value(name.acknowledgedBelow);
     }
-    writer.value(path);
-    writer.value(data);
+    if (batch === BATCH) writer.value(calls.length);
+    for (const { path, input } of calls) {
+      writer.value(path);
+      writer.value(input);
+    }
   });
 }
 
@@ -114,16 +123,20 @@ export function decodeEntry(bytes: Uint8Array): Entry | undefined {
 
 function readEntry(reader: DataReader): Entry | undefined {
   const first = reader.byte();
+  const read = first > kind.conditions ? readBatch : readCall;
   switch (first) {
     case kind.call:
-      return readCall(reader, undefined);
-    case kind.sessionCall: {
+    case kind.call + BATCH:
+      return read(reader, undefined);
+    case kind.sessionCall:
+    case kind.sessionCall + BATCH: {
       const session = reader.wholeNumber(1);
       const sequence = reader.wholeNumber(1);
-      return readCall(reader, { session, sequence, acknowledgedBelow: reader.wholeNumber(1) });
+      return read(reader, { session, sequence, acknowledgedBelow: reader.wholeNumber(1) });
     }
     case kind.keyedCall:
-      return readCall(reader, { key: reader.text() });
+    case kind.keyedCall + BATCH:
+      return read(reader, { key: reader.text() });
     case kind.open:
       return { type: "openSession" };
     case kind.keep:
@@ -135,6 +148,14 @@ function readEntry(reader: DataReader): Entry | undefined {
     default:
       return first >= reserved.from && first <= reserved.to ? undefined : reader.fail(`unknown kind of entry ${first}`);
   }
+}
+
+function readBatch(reader: DataReader, name: CallName | undefined): Entry {
+  const count = reader.wholeNumber(1);
+  if (count > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
+  const calls: LoggedCall[] = [];
+  while (calls.length < count) calls.push({ path: reader.name(), input: reader.value() });
+  return { type: "batch", name, calls };
 }
 
 function readCall(reader: DataReader, name: CallName | undefined): Entry {

@@ -3,14 +3,26 @@
 export { checked } from "./checked.ts";
 export type { StandardSchema } from "./checked.ts";
 export type { CommandFailure } from "./apply.ts";
-export { commandCallers, queryCallers, queryWatchers } from "./callers.ts";
+export { batchCaller } from "./batch.ts";
+export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers.ts";
 export type { Invoke } from "./callers.ts";
 export { CallerSession } from "./caller-session.ts";
 export type { NumberedCall } from "./caller-session.ts";
 export { isSameData } from "./data.ts";
 export type { Data } from "./data.ts";
 export { defineState } from "./definition.ts";
-export type { Calls, Context, Definition, Reads, State, Watches, WatchOptions } from "./definition.ts";
+export type {
+  Batch,
+  Calls,
+  Context,
+  Definition,
+  PlannedCall,
+  PlannedCalls,
+  Reads,
+  State,
+  Watches,
+  WatchOptions,
+} from "./definition.ts";
 export { decodeCall, encodeCall, encodeCloseSession, encodeKeepSession, encodeOpenSession } from "./entry.ts";
 export type { Call, CallName } from "./entry.ts";
 export type { StateHash } from "./hash-history.ts";

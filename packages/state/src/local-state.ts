@@ -1,10 +1,11 @@
 // A state without a cluster: for tests of commands, and for pages that show what a state does.
 
-import { commandCallers, queryCallers } from "./callers.ts";
-import type { Calls, Reads, State } from "./definition.ts";
-import { encodeCall } from "./entry.ts";
+import { batchCaller } from "./batch.ts";
+import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";
+import type { Batch, Calls, Reads, State } from "./definition.ts";
+import { type Call, encodeCall } from "./entry.ts";
 import { ReplicatedState, type ReplicatedStateOptions } from "./replicated-state.ts";
-import { answerOf } from "./result.ts";
+import { answerOf, type CallResult } from "./result.ts";
 
 /** How a local state is run. */
 export type LocalStateOptions = ReplicatedStateOptions & {
@@ -15,6 +16,7 @@ export type LocalStateOptions = ReplicatedStateOptions & {
 /** A state of this process, called like one of a cluster. */
 export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
+  readonly batch: Batch<S, never>;
   readonly read: Reads<S, never>;
   readonly machine: ReplicatedState;
 };
@@ -32,18 +34,20 @@ export function localState<S extends State>(
 ): LocalState<S> {
   const machine = new ReplicatedState(state, options);
   let index = 0;
-  const append = (data: Uint8Array): unknown => {
+  const append = (data: Uint8Array): CallResult => {
     index += 1;
-    return machine.apply([{ index, term: 1, data }]).map(answerOf)[0];
+    return machine.apply([{ index, term: 1, data }])[0] as CallResult; // one result for each entry
+  };
+  // Asynchronous like the calls of a cluster: errors are rejections.
+  const submit = async (call: Call | readonly Call[]): Promise<CallResult> => {
+    const due = machine.due(now());
+    if (due !== undefined) append(due);
+    return append(machine.admit(encodeCall(call)));
   };
   return {
     machine,
-    // Asynchronous like those of a cluster: errors are rejections.
-    call: commandCallers(state, async (call) => {
-      const due = machine.due(now());
-      if (due !== undefined) append(due);
-      return append(machine.admit(encodeCall(call)));
-    }),
+    call: commandCallers(state, (call) => submit(call).then(answerOf)),
+    batch: batchCaller(commandPlanners(state), submit),
     read: queryCallers(state, async (call) => machine.query(call)),
   };
 }

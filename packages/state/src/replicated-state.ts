@@ -7,7 +7,7 @@ import { checkState, Contents } from "./contents.ts";
 import { DataHash, hashOf, isSameHash } from "./data-hash.ts";
 import type { Context, State } from "./definition.ts";
 import { plainData } from "./encoding.ts";
-import { type Call, decodeEntry, encodeCall, encodeConditions } from "./entry.ts";
+import { type Call, decodeEntry, encodeCall, encodeConditions, type LoggedCall } from "./entry.ts";
 import type { StateHash } from "./hash-history.ts";
 import type { ReadObserver } from "./journal.ts";
 import type { CallResult } from "./result.ts";
@@ -117,14 +117,24 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   admit(data: Uint8Array): Uint8Array {
     const entry = decodeEntry(data);
     if (entry === undefined || entry.type === "conditions") throw notACall();
-    if (entry.type !== "call") return data;
-    const { path, input, name } = entry;
+    if (entry.type === "call") {
+      const call = this.#checked(entry);
+      return call === entry ? data : encodeCall(call, entry.name);
+    }
+    if (entry.type !== "batch") return data;
+    const calls = entry.calls.map((call) => this.#checked(call));
+    return calls.every((call, at) => call === entry.calls[at]) ? data : encodeCall(calls, entry.name);
+  }
+
+  /** Returns the same call, unless the schema of its command changes the input. */
+  #checked(call: LoggedCall): LoggedCall {
+    const { path, input } = call;
     const command = this.#contents.commands.get(path);
     if (command === undefined) throw unknownFunction("command", path, this.#contents.commands);
     if (!this.#contents.isInForce(path)) throw notInForce(path);
     const checkedInput = checkInput(path, command.run, input);
-    if (checkedInput === input) return data;
-    return isSameHash(hashOf(checkedInput), hashOf(input)) ? data : encodeCall({ path, input: checkedInput }, name);
+    if (checkedInput === input) return call;
+    return isSameHash(hashOf(checkedInput), hashOf(input)) ? call : { path, input: checkedInput };
   }
 
   /**

@@ -35,6 +35,7 @@ const FAILURE = 4;
 const rejections: readonly string[] = [
   "QUORATE_COMMAND_FAILED",
   "QUORATE_STATE_FULL",
+  "QUORATE_BATCH_FULL",
   "QUORATE_BUSY",
   "QUORATE_KEY_REUSED",
   "QUORATE_KEY_EXPIRED",
@@ -50,9 +51,21 @@ const rejections: readonly string[] = [
  */
 export function answerOf(result: CallResult): unknown {
   if (result.type === "answered") return detached(result.answer);
-  const { code, facts, index } = result;
-  if (!rejections.includes(code)) throw refusalError(code, facts);
-  throw new QuorateError({ code, message: errorCatalogue[code]?.title ?? code, details: { index, facts } });
+  throw errorOf(result);
+}
+
+/** Returns the error that a caller gets for a refusal. */
+export function errorOf({
+  code,
+  facts,
+  index,
+}: {
+  code: string;
+  facts: Data | undefined;
+  index: number;
+}): QuorateError {
+  if (!rejections.includes(code)) return refusalError(code, facts);
+  return new QuorateError({ code, message: errorCatalogue[code]?.title ?? code, details: { index, facts } });
 }
 
 /** Returns the bytes of a result, for a caller on another machine. */
@@ -116,7 +129,9 @@ export function writeResult(writer: DataWriter, result: CallResult): void {
 export function readResult(reader: DataReader): CallResult {
   const flags = reader.byte();
   if (flags > 3) reader.fail(`unknown kind of result ${flags}`);
-  const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0), replayed: flags % 2 === 1 };
-  if (flags < 2) return { type: "answered", ...place, answer: reader.value() };
-  return { type: "refused", ...place, code: reader.text(), facts: reader.value() };
+  const index = reader.wholeNumber(0);
+  const term = reader.wholeNumber(0);
+  const replayed = flags % 2 === 1;
+  if (flags < 2) return { type: "answered", index, term, replayed, answer: reader.value() };
+  return { type: "refused", index, term, replayed, code: reader.text(), facts: reader.value() };
 }

@@ -112,7 +112,11 @@ function readTable(reader: DataReader, contents: Contents): void {
   const table = contents.table(name);
   if (table === undefined) throw versionUnknown(`the table "${name}"`);
   const size = reader.wholeNumber(0);
-  for (let key = 0; key < size; key += 1) table.load(reader.text(), reader.value() ?? reader.fail("no value"));
+  for (let at = 0; at < size; at += 1) {
+    const key = reader.text();
+    const value = reader.value();
+    table.load(key, value === undefined ? reader.fail("no value") : value);
+  }
   if (table.size !== size) reader.fail(`a key of table "${name}" is there twice`);
 }
 

@@ -1,5 +1,6 @@
 // The hashes of a state at fixed indexes of the log, by which servers find out that their states differ.
 import { expect, test } from "vitest";
+import { hashOf } from "../src/data-hash.ts";
 import { encodeCall, ReplicatedState } from "../src/index.ts";
 import { service } from "./service-state.ts";
 
@@ -55,3 +56,14 @@ test("the number of hashes is limited: the oldest ones are discarded", () => {
   expect(machine.hashes).toHaveLength(64);
   expect(machine.hashes[0]?.index).toBe(3 * 1024);
 });
+
+test.each([0, 1, 63, 64, 65, 66, 510, 511, 512, 16_382, 16_383, 16_384])(
+  "text and bytes that differ only behind %d equal units have different hashes",
+  (length) => {
+    const texts = ["", "\0", "a", "b", "ab", "ba", "\u{1f600}", "\u{1f601}", "\u{1fa00}", "a....", "b...."].map(
+      (end) => ".".repeat(length) + end,
+    );
+    const values = [...texts, ...texts.map((text) => new TextEncoder().encode(text))];
+    expect(new Set(values.map((value) => hashOf(value).join())).size).toBe(values.length);
+  },
+);

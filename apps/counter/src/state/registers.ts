@@ -4,7 +4,7 @@ import { defineState, isSameData, refusal, table, type WritableTable } from "@qu
 import type { JsonValue } from "@quorate/server/http";
 import { isJson, isName, nameRule } from "./inputs.ts";
 
-/** The revision is the log index of the last write, so it never repeats, also if the register is deleted and created again. */
+/** The revision is the log index of the last write, so it never repeats in a later call or batch, also after a deletion. */
 export type Register = { readonly value: JsonValue; readonly revision: number };
 /** The revision that a register must have. `any`: it must exist. `none`: it must not exist. */
 export type ExpectedRevision = number | "any" | "none";

@@ -1,0 +1,97 @@
+// Several calls in one entry: each has its own result, and together they take effect once.
+import { snapshotBytes } from "@quorate/contracts/adapter-kit";
+import * as v from "valibot";
+import { expect, expectTypeOf, test } from "vitest";
+import { checked, type Data, defineState, encodeCall, localState, refusal, table } from "../src/index.ts";
+import { Log } from "./log.ts";
+import { counters } from "./service-state.ts";
+
+const notes = defineState({
+  tables: { notes: table<Data>("notes") },
+  commands: {
+    write: (tables, value: Data) => tables.notes.set("note", value),
+    writeAndRefuse(tables) {
+      tables.notes.set("note", "refused");
+      return refusal("NO", { why: "because" });
+    },
+    fail() {
+      throw new Error("a defect");
+    },
+    repeat: checked(v.optional(v.number(), 3), (_tables, count) => "x".repeat(count)),
+    index: (_tables, _input: undefined, { index }) => index,
+  },
+  queries: { read: (tables) => tables.notes.get("note") },
+});
+const state = { counters, notes };
+const hit = { name: "hits", by: 1 };
+const add = { path: "counters.add", input: hit };
+
+test("each call has its own result, and a refusal or a failure undoes only that call", async () => {
+  const { batch, read } = localState(state);
+  const results = await batch((call) => [
+    call.notes.write("kept"),
+    call.notes.writeAndRefuse(),
+    call.notes.fail(),
+    call.counters.add(hit),
+    call.notes.repeat(),
+  ]);
+  expect(results).toMatchObject([
+    { status: "fulfilled", value: undefined },
+    { status: "rejected", reason: { code: "NO", outcome: "none", details: { refusal: { why: "because" } } } },
+    { status: "rejected", reason: { code: "QUORATE_COMMAND_FAILED" } },
+    { status: "fulfilled", value: 1 },
+    { status: "fulfilled", value: "xxx" },
+  ]);
+  expect(await read.notes.read()).toBe("kept");
+  expectTypeOf(results[3]).toEqualTypeOf<PromiseSettledResult<number>>();
+  expectTypeOf(results[4]).toEqualTypeOf<PromiseSettledResult<string>>();
+});
+
+test("a batch of 1,000 calls is one entry, and an empty one is none", async () => {
+  const { batch, call } = localState(state, { now: () => 1 });
+  const before = await call.notes.index();
+  expect(await batch(() => [])).toEqual([]);
+  expect(await batch(() => Array.from({ length: 1000 }, () => add))).toHaveLength(1000);
+  expect(await call.notes.index()).toBe(before + 2);
+});
+
+test("a repeated batch gets its first results, also from a server that restored a snapshot", () => {
+  const [log, restored] = [new Log(state), new Log(state)];
+  const entry = encodeCall([add, { path: "notes.write", input: null }], { key: "once" });
+  const first = log.append(entry);
+  restored.machine.restore(snapshotBytes(log.machine.snapshot()));
+  expect(restored.append(entry)).toEqual({ ...first, replayed: true });
+  expect(restored.append(encodeCall([add], { key: "once" }))).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  expect([restored.read("counters.get", "hits"), restored.read("notes.read")]).toEqual([1, null]);
+});
+
+test("all results of a batch count towards the limit of stored answers", () => {
+  const log = new Log(state);
+  log.append(encodeCall([{ path: "notes.repeat", input: 5000 }, add], { key: "once" }));
+  expect(log.machine.size().answerBytes).toBeGreaterThan(5000);
+});
+
+test("calls behind 1 MiB of results do not run", async () => {
+  const { batch, read } = localState(state);
+  const results = await batch((call) => [call.notes.repeat(2 ** 20), call.counters.add(hit)]);
+  expect(results).toMatchObject([{ status: "fulfilled" }, { reason: { code: "QUORATE_BATCH_FULL", outcome: "none" } }]);
+  expect(await read.counters.get("hits")).toBeUndefined();
+});
+
+test.each([
+  ["an unknown command", [add, { path: "counters.subtract" }], "QUORATE_COMMAND_UNKNOWN"],
+  ["input that fails its schema", [add, { path: "notes.repeat", input: "3" }], "QUORATE_INPUT_INVALID"],
+  ["input that is not plain data", [add, { path: "notes.write", input: new Date() }], "QUORATE_DATA_INVALID"],
+  ["a promise instead of a call", [add, Promise.resolve()], "QUORATE_ARGUMENT_INVALID"],
+  ["no array", add, "QUORATE_ARGUMENT_INVALID"],
+  ["1,001 calls", Array.from({ length: 1001 }, () => add), "QUORATE_ARGUMENT_INVALID"],
+])("a batch with %s is rejected as a whole", async (_what, calls, code) => {
+  const { batch, read } = localState(state);
+  await expect(batch(() => calls as never)).rejects.toMatchObject({ code, outcome: "none" });
+  expect(await read.counters.get("hits")).toBeUndefined();
+});
+
+test("the leader refuses more than 1,000 calls from a client that does not check", () => {
+  const entry = encodeCall(Array.from({ length: 1001 }, () => add));
+  expect(() => new Log(state).machine.admit(entry)).toThrow("more than 1000 calls");
+});
