@@ -2,12 +2,13 @@
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import type { FetchFunction } from "./links/http.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
 
 /** Options of `connect`. */
-export type ConnectOptions = {
+export type ConnectOptions = Credentials & {
   /**
    * Addresses of one or more nodes: `tcp://127.0.0.1:8201` or `tls://…` for their client ports, `http://127.0.0.1:8101` or
    * `https://…` where only HTTP is available, as in browsers.
@@ -15,8 +16,6 @@ export type ConnectOptions = {
   readonly endpoints: readonly string[];
   /** Time for a call with all its attempts, in ms. Default 10 000. */
   readonly timeoutMs?: number;
-  /** Certificates for `tls://` endpoints. */
-  readonly tls?: TlsOptions;
   /** Default: the global `fetch`. */
   readonly fetch?: FetchFunction;
   /** Opens connections to `tcp://` and `tls://` endpoints. Default: the sockets of Node. */
@@ -30,7 +29,8 @@ export type ConnectOptions = {
 const { callback, duration, listOf, object, optional, port, text } = shape;
 const hint = "correct this option of connect";
 
-const connectOptions = object<ConnectOptions>({
+const connectOptions = object<Omit<ConnectOptions, "token">>({
+  insecure: optional(shape.flag),
   endpoints: listOf(text),
   timeoutMs: optional(duration),
   tls: optional(
@@ -43,17 +43,16 @@ const connectOptions = object<ConnectOptions>({
 });
 
 /** Options of `connect` with their defaults. */
-export type ConnectSettings = Required<Omit<ConnectOptions, "tls">>;
+export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials>>;
 
-/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`. */
+/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`. */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
   check(connectOptions, { name: "", value: options, hint });
   const endpoints = [...new Set(options.endpoints.map(endpointOf))];
   if (endpoints.length === 0) throw invalid("endpoints is empty", "give the address of at least one node");
   const { timeoutMs = 10_000, clock = systemClock, random = Math.random, tls, dial = socketDial(tls) } = options;
-  // Called as a plain function: browsers refuse another `this`.
-  const fetchPlainly: FetchFunction = options.fetch ?? ((url, init) => fetch(url, init));
-  return { endpoints, timeoutMs, clock, random, dial, fetch: fetchPlainly };
+  for (const endpoint of endpoints) tokenFor(endpoint, options);
+  return { endpoints, timeoutMs, clock, random, dial, fetch: fetchWith(options) };
 }
 
 /** Returns true if an endpoint is a client port. */

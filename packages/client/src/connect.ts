@@ -81,7 +81,7 @@ export class StateClient<S> implements AsyncDisposable {
   /** Use `connect`. */
   constructor(options: ConnectOptions) {
     const { endpoints: addresses, clock, random, timeoutMs, dial, fetch } = completeConnectOptions(options);
-    const ports = tcpLink({ clock, dial });
+    const ports = tcpLink({ clock, dial, credentials: options });
     const http = httpLink({ clock, fetch });
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;

@@ -50,7 +50,12 @@ const PAUSE = { minMs: 25, maxMs: 500 };
 const MAX_SEARCH_PAUSE_MS = 100;
 
 /** The node works, but has too much to do: others cannot help. */
-const overloaded: ReadonlySet<string> = new Set(["QUORATE_BUSY", "QUORATE_STORAGE_FULL", "QUORATE_SESSION_WINDOW"]);
+const overloaded: ReadonlySet<string> = new Set([
+  "QUORATE_BUSY",
+  "QUORATE_RATE_LIMITED",
+  "QUORATE_STORAGE_FULL",
+  "QUORATE_SESSION_WINDOW",
+]);
 
 const nothing = (): void => {};
 

@@ -36,6 +36,20 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   QUORATE_BUSY: retryable("Too much is waiting", "Retry after a moment, with fewer concurrent calls."),
   QUORATE_TOO_LARGE: permanent("The data is too large", "Split it, or raise the limit in the message on every server."),
 
+  // Access
+  QUORATE_UNAUTHENTICATED: permanent(
+    "The client is not identified",
+    "Use a token or certificate that the option access of the nodes lists.",
+  ),
+  QUORATE_FORBIDDEN: permanent(
+    "The role does not allow this request",
+    "Use a token or certificate with the required role.",
+  ),
+  QUORATE_RATE_LIMITED: retryable(
+    "The client has reached its limit",
+    "Retry after a moment, or raise the client's limits in the option access.",
+  ),
+
   // Messages and connections
   QUORATE_DECODE_FAILED: permanent(
     "The data cannot be decoded",

@@ -3,7 +3,7 @@
 /** A host name or IP address, and a port. */
 export type HostPort = { readonly host: string; readonly port: number };
 
-/** The address of an HTTP interface; with `isTls` that of a proxy in front of the node, which itself serves plain HTTP. */
+/** The address of an HTTP interface; with `isTls`, the node or a proxy in front of it serves HTTPS. */
 export type HttpAddress = HostPort & { readonly isTls?: true };
 
 const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;

@@ -24,13 +24,11 @@ import {
 } from "@quorate/connection";
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state";
+import type { AccessControl, Caller, ClientRefusal, Remote } from "./access/access-control.ts";
 import type { ClientLimits } from "./limits.ts";
-import type { NodeAnswers } from "./node-answers.ts";
+import { authorize, type NodeAnswers } from "./node-answers.ts";
 import type { UnreadAnswers } from "./unread-answers.ts";
 import type { Watch, Watches, WatchRequest } from "./watches.ts";
-
-/** Why a client is not served: a code, and the reason without a full stop. */
-export type ClientRefusal = { readonly code: string; readonly detail: string };
 
 /** What a connection shares with the others of its port, and its events. */
 export type ConnectionParts = {
@@ -41,8 +39,8 @@ export type ConnectionParts = {
   readonly answers: NodeAnswers;
   readonly watches: Watches;
   readonly unread: UnreadAnswers;
-  /** Returns why this client is not served, undefined if it is. The result may change. */
-  readonly refusal: () => ClientRefusal | undefined;
+  readonly access: AccessControl;
+  readonly remote: Remote;
   /** A client that was served is refused from now on. */
   readonly onRefused: (refusal: ClientRefusal) => void;
   readonly onEnd: () => void;
@@ -63,10 +61,12 @@ export class ClientConnection {
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("answers");
-  readonly #watches = new Map<number, Watch>();
+  readonly #watches = new Map<number, Pick<Watch, "end" | "resume">>();
   /** Frames with requests that are not processed yet. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
+  /** Undefined until the hello is accepted. */
+  #caller: Caller | undefined;
   #underWay = 0;
   /** The client has not read what was written. */
   #isFull = false;
@@ -123,17 +123,17 @@ export class ClientConnection {
   /** Disconnects the client if it is not to be served any longer, for example because its certificate has expired. */
   checkClient(): void {
     if (this.#state === "greeting" || this.#state === "ended") return;
-    const refusal = this.#parts.refusal();
+    const refusal = this.#caller?.refresh() ?? certificateRefusal(this.#parts);
     if (refusal === undefined) return;
     this.refuse(refusal);
     this.#parts.onRefused(refusal);
   }
 
-  /** Sends the client the reason, and ends the connection. */
+  /** Sends the client the reason, and ends the connection. Only an identified client receives the names of cluster and node. */
   refuse(refusal: ClientRefusal): void {
     if (this.#state === "ended") return;
     this.#stop();
-    const { clusterId, nodeId } = this.#parts;
+    const { clusterId, nodeId } = this.#caller === undefined ? { clusterId: "", nodeId: "" } : this.#parts;
     this.#channel.write(refusalFrame({ ...refusal, clusterId, nodeId }));
     this.#channel.end();
   }
@@ -173,15 +173,16 @@ export class ClientConnection {
   }
 
   #onHello(payload: Uint8Array): void {
-    const { clusterId, nodeId, limits } = this.#parts;
-    const { versions } = readHello(payload);
+    const { clusterId, nodeId, limits, access, remote } = this.#parts;
+    const { versions, token } = readHello(payload);
     const version = chooseVersion(versions);
     if (version === undefined) {
-      const detail = `${nodeId} supports none of the client's versions: ${versions.join(", ")}`;
+      const detail = `the node supports none of the client's versions: ${versions.join(", ")}`;
       return this.refuse({ code: "QUORATE_VERSION_MISMATCH", detail });
     }
-    const refusal = this.#parts.refusal();
-    if (refusal !== undefined) return this.refuse(refusal);
+    const caller = certificateRefusal(this.#parts) ?? access.identify(token, remote);
+    if ("code" in caller) return this.refuse(caller);
+    this.#caller = caller;
     this.#state = "open";
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
@@ -195,7 +196,7 @@ export class ClientConnection {
     try {
       while (this.#state === "open" && this.#underWay < this.#parts.limits.maxInFlight) {
         const [frame] = this.#unprocessed;
-        if (frame === undefined) break;
+        if (frame === undefined || this.#caller === undefined) break;
         if (requests >= SLICE.requests || bytes >= SLICE.bytes) {
           this.#scheduleSlice();
           break;
@@ -205,7 +206,7 @@ export class ClientConnection {
         else {
           requests += 1;
           bytes += message.content.length;
-          this.#onRequest(message);
+          this.#onRequest(message, this.#caller);
         }
       }
       this.#updateReading();
@@ -223,24 +224,27 @@ export class ClientConnection {
     });
   }
 
-  #onRequest(message: Message): void {
+  #onRequest(message: Message, caller: Caller): void {
     const { id, content } = message;
     const { answers, limits } = this.#parts;
     if (content.length > limits.maxRequestBytes) {
       return this.#send(id, encodeFailure(tooLarge("request", content.length, limits.maxRequestBytes)));
     }
     const request = decodeRequest(message);
-    switch (request.type) {
-      case "cancel":
-        this.#watches.get(id)?.end();
-        this.#watches.delete(id);
-        return;
-      case "watch":
-        return this.#watch(id, request);
-      default:
-        this.#underWay += 1;
-        void answers.answer(request).then((answer) => this.#onAnswer(id, answer));
+    if (request.type === "cancel") {
+      this.#watches.get(id)?.end();
+      return void this.#watches.delete(id);
     }
+    try {
+      caller.countRequest();
+      caller.countBytes(content.length);
+      authorize(caller, request);
+      if (request.type === "watch") return this.#watch(id, request, caller);
+    } catch (error) {
+      return this.#send(id, encodeFailure(error));
+    }
+    this.#underWay += 1;
+    void answers.answer(request, caller).then((answer) => this.#onAnswer(id, answer));
   }
 
   #onAnswer(id: number, answer: Uint8Array): void {
@@ -250,26 +254,33 @@ export class ClientConnection {
     if (this.#state === "ending") this.#endIfDone();
   }
 
-  #watch(id: number, request: WatchRequest): void {
+  #watch(id: number, request: WatchRequest, caller: Caller): void {
     const { watches, limits } = this.#parts;
     if (this.#watches.has(id) || this.#watches.size >= limits.maxWatches) {
       return this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
     }
+    const release = caller.countWatch();
     const watch = watches.begin(request, {
       isReady: () => !this.#isFull,
       onAnswer: (answer) => this.#send(id, answer),
       onEnd: (failure) => {
+        release();
         this.#watches.delete(id);
         this.#send(id, failure);
       },
     });
-    if (!watch.isOver) this.#watches.set(id, watch);
+    const end = (): void => {
+      release();
+      watch.end();
+    };
+    if (!watch.isOver) this.#watches.set(id, { end, resume: () => watch.resume() });
   }
 
   #send(id: number, answer: Uint8Array): void {
     if (this.#state === "ended") return;
     const isTooLarge = answer.length > maxContentBytes;
     const sent = isTooLarge ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes)) : answer;
+    this.#caller?.countBytes(sent.length);
     this.#frames.add(id, answerKind, sent);
     if (this.#frames.isFull) this.#flush();
     else if (!this.#isFlushScheduled) this.#scheduleFlush();
@@ -324,6 +335,13 @@ export class ClientConnection {
     this.#watches.clear();
     this.#parts.onEnd();
   }
+}
+
+/** With open access, a port that has authorities requires a certificate of every client. */
+function certificateRefusal({ access, remote }: ConnectionParts): ClientRefusal | undefined {
+  const certificate = access.isOpen ? remote.certificate?.() : undefined;
+  if (certificate === undefined || !("refusal" in certificate)) return undefined;
+  return { code: "QUORATE_CERTIFICATE_REFUSED", detail: `the client is not served: ${certificate.refusal}` };
 }
 
 function tooLarge(what: "request" | "answer", sizeBytes: number, limitBytes: number): QuorateError {

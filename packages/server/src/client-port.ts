@@ -3,13 +3,14 @@
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client/protocol";
 import { refusalFrame } from "@quorate/connection";
 import type { Clock } from "@quorate/contracts";
-import { ClientConnection, type ClientRefusal } from "./client-connection.ts";
+import { AccessControl, type ClientRefusal, type Remote } from "./access/access-control.ts";
+import { ClientConnection } from "./client-connection.ts";
 import { type ClientLimits, defaultClientLimits } from "./limits.ts";
 import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";
 import { UnreadAnswers } from "./unread-answers.ts";
 import { Watches } from "./watches.ts";
 
-/** A client that was disconnected because its certificate is no longer accepted. */
+/** A client that was disconnected because its token or certificate is no longer accepted. */
 export type DisconnectedClient = ClientRefusal & {
   /** Its address. */
   readonly client: string;
@@ -20,22 +21,16 @@ export type ClientPortParts = {
   readonly addressOf: AddressOf;
   readonly limits?: Partial<ClientLimits> | undefined;
   readonly clock: Clock;
+  /** Default: open. */
+  readonly access?: AccessControl;
   readonly onDisconnected?: ((client: DisconnectedClient) => void) | undefined;
 };
-
-/** The client behind a channel. */
-export type ClientIdentity = {
-  readonly address: string;
-  /** Returns why it is not served. Called at the hello, every second, and by `checkClients`. */
-  readonly refusal: () => ClientRefusal | undefined;
-};
-
-const anyClient: ClientIdentity = { address: "a client", refusal: () => undefined };
 
 /** The connections of clients to one node. */
 export class ClientPort {
   readonly #parts: ClientPortParts;
   readonly #limits: ClientLimits;
+  readonly #access: AccessControl;
   readonly #answers: NodeAnswers;
   readonly #watches: Watches;
   readonly #unread: UnreadAnswers;
@@ -47,6 +42,7 @@ export class ClientPort {
     const { node, addressOf, clock } = parts;
     this.#parts = parts;
     this.#limits = { ...defaultClientLimits, ...parts.limits };
+    this.#access = parts.access ?? new AccessControl();
     this.#answers = new NodeAnswers(node, addressOf);
     this.#watches = new Watches({ node, answers: this.#answers, clock });
     this.#unread = new UnreadAnswers(this.#limits);
@@ -58,13 +54,13 @@ export class ClientPort {
   }
 
   /** Takes a connection. Returns the listener for the events of its channel. */
-  accept(channel: ByteChannel, identity: ClientIdentity = anyClient): ByteChannelEvents {
+  accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
     const { clusterId, id: nodeId } = this.#parts.node.raft.currentStatus();
     if (this.#isClosing || !this.#makeRoom()) {
       const detail = this.#isClosing
-        ? `${nodeId} is closing`
-        : `${nodeId} has ${this.#limits.maxConnections} busy clients`;
-      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterId, nodeId }));
+        ? "the node is closing"
+        : `the node has ${this.#limits.maxConnections} busy clients`;
+      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterId: "", nodeId: "" }));
       channel.end();
       return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
     }
@@ -76,8 +72,9 @@ export class ClientPort {
       answers: this.#answers,
       watches: this.#watches,
       unread: this.#unread,
-      refusal: identity.refusal,
-      onRefused: (refusal) => this.#parts.onDisconnected?.({ client: identity.address, ...refusal }),
+      access: this.#access,
+      remote,
+      onRefused: (refusal) => this.#parts.onDisconnected?.({ client: remote.address ?? "a client", ...refusal }),
       onEnd: () => {
         this.#connections.delete(connection);
         if (this.#connections.size === 0) this.#onEmpty();
@@ -87,7 +84,7 @@ export class ClientPort {
     return connection;
   }
 
-  /** Disconnects clients whose certificates are no longer accepted. */
+  /** Disconnects clients whose tokens or certificates are no longer accepted. */
   checkClients(): void {
     for (const connection of this.#connections) connection.checkClient();
   }

@@ -2,16 +2,19 @@
 
 import {
   clientPath,
+  type ClientRequest,
   contentType,
   decodeRequest,
   maxSilenceMs,
-  notUnderstood,
   streamPiece,
 } from "@quorate/client/protocol";
 import { type Clock, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import { anonymousCaller, type Caller } from "./access/access-control.ts";
+import { asWatch } from "./access/http-access.ts";
+import { earlyProblem } from "./http/early-problems.ts";
 import { defaultClientLimits } from "./limits.ts";
-import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";
+import { type AddressOf, authorize, NodeAnswers, type ServedNode } from "./node-answers.ts";
 import { type Watch, Watches, type WatchRequest } from "./watches.ts";
 
 /** Options of `clientRequests`. */
@@ -36,7 +39,8 @@ const nothing = new Uint8Array(0);
 
 /**
  * Returns a handler for the requests that `connect` sends to `http://` and `https://` endpoints. They are posted to `/v1/client`; the
- * handler responds with 404 to all others. Throws `QUORATE_OPTIONS_INVALID`.
+ * handler responds with 404 to all others. It identifies no clients: for tokens, mount `handle` of `serve`.
+ * Throws `QUORATE_OPTIONS_INVALID`.
  *
  * @example
  * const handle = clientRequests(node);
@@ -47,25 +51,39 @@ export function clientRequests(
   options: ClientRequestsOptions = {},
 ): (request: Request) => Promise<Response> {
   check(requestsOptions, { name: "", value: options, hint: "correct this option of clientRequests" });
+  const [answer, caller] = [callerRequests(node, options), anonymousCaller()];
+  return (request) => answer(request, caller);
+}
+
+/** Returns the same handler for identified clients. It rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
+export function callerRequests(
+  node: ServedNode,
+  options: ClientRequestsOptions,
+): (request: Request, caller: Caller) => Promise<Response> {
   const { addressOf = () => undefined, maxRequestBytes = defaultClientLimits.maxRequestBytes } = options;
   const { clock = systemClock } = options;
   const answers = new NodeAnswers(node, addressOf);
   const watches = new Watches({ node, answers, clock });
-  return async (request) => {
-    if (new URL(request.url).pathname !== clientPath) return refused(404, `clients post to ${clientPath}`);
-    if (request.method !== "POST") return refused(405, "clients use POST");
+  return async (request, caller) => {
+    if (new URL(request.url).pathname !== clientPath)
+      return earlyProblem("QUORATE_ROUTE_NOT_FOUND", `Clients post to ${clientPath}.`);
+    if (request.method !== "POST") return earlyProblem("QUORATE_METHOD_NOT_ALLOWED", "Clients use POST.");
     // Pages of other origins can send this type only if the server allows it.
-    if (request.headers.get("content-type") !== contentType) return refused(415, `clients send ${contentType}`);
-    const body = await bytesOf(request, maxRequestBytes);
-    if (body === undefined) return refused(413, `the limit is ${maxRequestBytes} bytes`);
+    if (request.headers.get("content-type") !== contentType)
+      return earlyProblem("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
+    let asked: ClientRequest;
     try {
-      const asked = decodeRequest({ kind: body[0] ?? -1, content: body.subarray(1) });
-      if (asked.type === "cancel") throw notUnderstood("a watch over HTTP ends with its response");
-      if (asked.type !== "watch") return respond(new Uint8Array(await answers.answer(asked)));
-      return respond(streamOf(watches, asked, clock));
+      const body = await bytesOf(request, maxRequestBytes);
+      if (body === undefined) return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
+      asked = decodeRequest({ kind: body[0] ?? -1, content: body.subarray(1) });
     } catch (error) {
-      return refused(400, error instanceof Error ? error.message : String(error));
+      return earlyProblem("QUORATE_REQUEST_INVALID", error instanceof Error ? error.message : String(error));
     }
+    if (asked.type === "cancel")
+      return earlyProblem("QUORATE_REQUEST_INVALID", "A watch over HTTP ends with its response.");
+    authorize(caller, asked);
+    if (asked.type === "watch") return asWatch(caller, respond(streamOf(watches, asked, clock)));
+    return respond(new Uint8Array(await answers.answer(asked, caller)));
   };
 }
 
@@ -112,8 +130,4 @@ function streamOf(watches: Watches, request: WatchRequest, clock: Clock): Readab
 
 function respond(body: ConstructorParameters<typeof Response>[0]): Response {
   return new Response(body, { headers: { "content-type": contentType, "cache-control": "no-store" } });
-}
-
-function refused(status: number, reason: string): Response {
-  return new Response(`${reason}\n`, { status, headers: { "content-type": "text/plain" } });
 }

@@ -7,6 +7,11 @@ export { listenHttp } from "./http/listener.ts";
 export type { HttpListener } from "./http/listener.ts";
 export type { Notice } from "./members/membership-monitor.ts";
 
+export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
+export { memberFetch } from "./access/member-fetch.ts";
+export { createToken, hashToken } from "./access/rules.ts";
+export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
+
 export { clientRequests } from "./client-requests.ts";
 export type { ClientRequestsOptions } from "./client-requests.ts";
 export { serveClients } from "./serve-clients.ts";

@@ -1,7 +1,7 @@
 // Answers the requests of clients with a node: one answer for each request, whatever happens.
 
 import type { ClientRequest } from "@quorate/client/protocol";
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import {
   type CallResult,
@@ -12,6 +12,8 @@ import {
   type Place,
   type State,
 } from "@quorate/state";
+import type { Caller } from "./access/access-control.ts";
+import type { Role } from "./access/rules.ts";
 import { serverStatus } from "./status.ts";
 
 /** The parts of a `StateNode` that serve clients. */
@@ -28,6 +30,29 @@ const noPlace: Place = { index: 0, term: 0 };
 /** The longest time that a query may wait, in ms. */
 const MAX_WAIT_MS = 60_000;
 
+const requiredRoles: Readonly<Record<ClientRequest["type"], Role>> = {
+  query: "read",
+  watch: "read",
+  cancel: "read",
+  status: "read",
+  entry: "write",
+  transfer: "admin",
+};
+
+/** Throws `QUORATE_FORBIDDEN` unless the role of the client allows the request. */
+export function authorize(caller: Caller, request: ClientRequest): void {
+  try {
+    caller.require(requiredRoles[request.type]);
+  } catch (error) {
+    audit(caller, request, "QUORATE_FORBIDDEN");
+    throw error;
+  }
+}
+
+function audit(caller: Caller, request: ClientRequest, result: string): void {
+  if (request.type === "transfer") caller.audit({ action: "transfer leadership", input: request.to ?? "", result });
+}
+
 /** Answers requests with one node. */
 export class NodeAnswers {
   readonly #node: ServedNode;
@@ -39,10 +64,13 @@ export class NodeAnswers {
   }
 
   /** Resolves with the bytes of the result or failure. Does not reject. */
-  async answer(request: SingleRequest): Promise<Uint8Array> {
+  async answer(request: SingleRequest, caller: Caller): Promise<Uint8Array> {
     try {
-      return encodeResult(await this.#resultOf(request));
+      const result = await this.#resultOf(request);
+      audit(caller, request, "ok");
+      return encodeResult(result);
     } catch (error) {
+      audit(caller, request, codeOf(error) ?? "QUORATE_INTERNAL");
       return this.failure(error);
     }
   }

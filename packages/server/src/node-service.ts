@@ -3,12 +3,12 @@
 import { systemClock } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { clientRequests } from "./client-requests.ts";
-import { createHttpHandler, type HttpHandler, type HttpOptions } from "./http/app.ts";
+import { callerRequests } from "./client-requests.ts";
+import { createHttpHandler, type HttpInterface, type HttpOptions } from "./http/app.ts";
 import { callRoutes } from "./http/call-routes.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
-import { type DeclareRoutes, routesOf } from "./http/routes.ts";
+import { type DeclareRoutes, type Route, routesOf } from "./http/routes.ts";
 import type { DiscoveryParts } from "./members/member-discovery.ts";
 import { type Notice, MembershipMonitor } from "./members/membership-monitor.ts";
 import type { Service } from "./service-node.ts";
@@ -36,7 +36,7 @@ const handOverMs = 1000;
 
 /** Answers the requests to one node. */
 export class NodeService<S extends State> {
-  readonly handle: HttpHandler;
+  readonly handle: HttpInterface;
   readonly onDefect: (error: unknown) => void;
   readonly #node: StateNode<S>;
   readonly #monitor: MembershipMonitor;
@@ -56,11 +56,11 @@ export class NodeService<S extends State> {
       maxStreams: http.limits?.maxWatches ?? defaultHttpLimits.maxWatches,
     });
     // Clients find the leader by the address of its HTTP interface.
-    const clients = clientRequests(node, { addressOf: (member) => URL.parse(addresses.of(member)?.http ?? "")?.host });
-    const routes = [
+    const clients = callerRequests(node, { addressOf: (member) => URL.parse(addresses.of(member)?.http ?? "")?.host });
+    const routes: readonly Route[] = [
       ...routesOf(node.state, declare),
       ...callRoutes,
-      { method: "POST", path: "/v1/client", answer: ({ request }: { readonly request: Request }) => clients(request) },
+      { method: "POST", path: "/v1/client", role: "read", answer: ({ request, caller }) => clients(request, caller) },
     ];
     this.handle = createHttpHandler(this.#parts(options), { ...http, routes });
   }

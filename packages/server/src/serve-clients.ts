@@ -1,22 +1,24 @@
 // The client port of a node: its sockets, TCP or TLS.
 
 import { createServer as createTcpServer, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, Server as TlsServer, type TLSSocket } from "node:tls";
+import { createServer as createTlsServer } from "node:tls";
 import { channelOf } from "@quorate/client/protocol";
 import { listenError } from "@quorate/connection";
-import { type CertificateSet, type Credentials, makeCredentials } from "@quorate/connection/certificates";
+import type { CertificateSet } from "@quorate/connection/certificates";
 import { type Clock, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { type ClientIdentity, ClientPort, type DisconnectedClient } from "./client-port.ts";
-import { ClientTrust } from "./client-trust.ts";
+import { AccessControl, type AccessOptions, type Remote } from "./access/access-control.ts";
+import { addressOf as remoteAddressOf, PortTls, tlsShape } from "./access/port-tls.ts";
+import type { Access } from "./access/rules.ts";
+import { ClientPort, type DisconnectedClient } from "./client-port.ts";
 import { type ClientLimits, clientLimits, defaultClientLimits } from "./limits.ts";
 import type { AddressOf, ServedNode } from "./node-answers.ts";
 
 /** Options of `serveClients`. */
-export type ServeClientsOptions = {
+export type ServeClientsOptions = AccessOptions & {
   /** Port 0 lets the system choose. */
   readonly listen: { readonly host: string; readonly port: number };
-  /** PEM texts. With `ca`, clients need a certificate that one of these authorities has signed. Default: plain TCP. */
+  /** PEM texts. `ca`: the authorities of client certificates; with open access, clients then need one. Default: plain TCP. */
   readonly tls?: CertificateSet;
   readonly limits?: Partial<ClientLimits>;
   /**
@@ -24,7 +26,7 @@ export type ServeClientsOptions = {
    * endpoints one after the other.
    */
   readonly addressOf?: AddressOf;
-  /** Called after a client was disconnected because its certificate is no longer accepted. Must not throw. */
+  /** Called after a client was disconnected because its token or certificate is no longer accepted. Must not throw. */
   readonly onDisconnected?: (client: DisconnectedClient) => void;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
@@ -41,15 +43,18 @@ export type ClientListener = {
    * clients need certificates does not change. Throws `QUORATE_TLS_UNUSABLE`, and changes nothing, if the texts cannot be used.
    */
   setTls(tls: CertificateSet): void;
+  /** Replaces the rules, like `RunningService.setAccess`. */
+  setAccess(access: Access | undefined): void;
   /** Takes no more requests, answers those under way for at most `graceMs` (default 3000), then closes everything. Idempotent. */
   close(graceMs?: number): Promise<void>;
 };
 
 const { callback, object, optional, port, text, wholeNumber } = shape;
 
-const serveOptions = object<ServeClientsOptions>({
+const serveOptions = object<Omit<ServeClientsOptions, "access">>({
+  onAudit: optional(callback),
   listen: object<ServeClientsOptions["listen"]>({ host: text, port: wholeNumber({ from: 0, to: 65_535 }) }),
-  tls: optional(object<CertificateSet>({ ca: optional(text), cert: text, key: text })),
+  tls: tlsShape,
   limits: optional(clientLimits),
   addressOf: optional(callback),
   onDisconnected: optional(callback),
@@ -65,57 +70,64 @@ const DEFAULT_GRACE_MS = 3000;
  * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`.
  *
  * @example
- * const clients = await serveClients(node, { listen: { host: "0.0.0.0", port: 8201 } });
+ * const clients = await serveClients(node, { listen: { host: "127.0.0.1", port: 8201 } });
  */
 export async function serveClients(node: ServedNode, options: ServeClientsOptions): Promise<ClientListener> {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serveClients" });
-  const { listen, tls, limits, clock = systemClock, wallClock = Date.now, addressOf = () => undefined } = options;
-  const credentials = tls === undefined ? undefined : credentialsOf(tls);
-  const trust = tls?.ca === undefined ? undefined : new ClientTrust(wallClock);
-  trust?.setAuthorities(credentials?.authorities ?? []);
-  const clients = new ClientPort({ node, addressOf, limits, clock, onDisconnected: options.onDisconnected });
-  const server =
-    credentials === undefined
-      ? createTcpServer((socket) => attach(socket, clients))
-      : tlsServer(credentials, (socket) => attach(socket, clients, trust?.identityOf(socket)));
+  return await listenClients(
+    node,
+    options,
+    new AccessControl({ ...options, ports: [{ ...options.listen, tls: options.tls }] }),
+  );
+}
+
+/** Opens the client port with checked options. */
+export async function listenClients(
+  node: ServedNode,
+  options: ServeClientsOptions,
+  access: AccessControl,
+): Promise<ClientListener> {
+  const { listen, limits, clock = systemClock, wallClock, addressOf = () => undefined, onDisconnected } = options;
+  const { maxConnections, handshakeMs } = { ...defaultClientLimits, ...limits };
+  const tls =
+    options.tls &&
+    new PortTls(options.tls, {
+      createServer: (tlsOptions) => createTlsServer(tlsOptions),
+      maxHandshakes: maxConnections,
+      handshakeMs,
+      wallClock,
+    });
+  const clients = new ClientPort({ node, addressOf, limits, clock, access, onDisconnected });
+  const server: Server = tls?.server ?? createTcpServer();
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
+    attach(socket, clients, tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) });
+  });
   // Besides those that are served: connections in the TLS handshake, and those that are being closed in favour of others.
-  server.maxConnections = 2 * (limits?.maxConnections ?? defaultClientLimits.maxConnections);
+  server.maxConnections = 3 * maxConnections;
   await start(server, listen);
   const bound = server.address();
   let closing: Promise<void> | undefined;
   return {
     address: { host: listen.host, port: typeof bound === "object" && bound !== null ? bound.port : listen.port },
     setTls(next) {
-      if (!(server instanceof TlsServer)) return;
-      const { authorities, tlsOptions } = credentialsOf(next);
-      trust?.setAuthorities(authorities);
-      server.setSecureContext(tlsOptions);
+      tls?.replace(next);
+      clients.checkClients();
+    },
+    setAccess(next) {
+      access.replace(next);
       clients.checkClients();
     },
     close(graceMs = DEFAULT_GRACE_MS) {
+      tls?.closeHandshakes();
       closing ??= stop(server, clients, graceMs);
       return closing;
     },
   };
 }
 
-function tlsServer({ tlsOptions }: Credentials, onSocket: (socket: TLSSocket) => void): Server {
-  // Accept every certificate in the TLS handshake: only after it can a refused client receive the reason.
-  const certificates = tlsOptions.ca === undefined ? {} : { requestCert: true, rejectUnauthorized: false };
-  const { handshakeMs } = defaultClientLimits;
-  const server = createTlsServer({ ...tlsOptions, ...certificates, handshakeTimeout: handshakeMs }, onSocket);
-  // A handshake that fails concerns the client alone; its socket is closed already.
-  server.on("tlsClientError", () => {});
-  return server;
-}
-
-function credentialsOf(tls: CertificateSet): Credentials {
-  return makeCredentials(tls, { sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" }, uses: ["serverAuth"] });
-}
-
-function attach(socket: Socket, clients: ClientPort, identity?: ClientIdentity): void {
+function attach(socket: Socket, clients: ClientPort, remote: Remote): void {
   socket.setNoDelay(true);
-  const events = clients.accept(channelOf(socket), identity);
+  const events = clients.accept(channelOf(socket), remote);
   socket.on("data", (bytes: Buffer) => events.onData(bytes));
   socket.on("drain", () => events.onDrain());
   // An error is always followed by "close", which is handled.

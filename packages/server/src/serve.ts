@@ -4,31 +4,38 @@ import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
+import { AccessControl, type AccessOptions } from "./access/access-control.ts";
+import { memberFetch } from "./access/member-fetch.ts";
+import { tlsShape } from "./access/port-tls.ts";
+import type { Access } from "./access/rules.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
-import type { HttpHandler } from "./http/app.ts";
+import type { ListedRoute } from "./http/app.ts";
 import { type HttpLimits, httpLimits } from "./http/limits.ts";
 import { type HttpListener, listenHttp } from "./http/listener.ts";
 import { clientLimits } from "./limits.ts";
 import { type AnswerOptions, NodeService } from "./node-service.ts";
-import { type ClientListener, serveClients, type ServeClientsOptions } from "./serve-clients.ts";
+import { type ClientListener, listenClients, type ServeClientsOptions } from "./serve-clients.ts";
 
 /** The port of the HTTP interface. Port 0 lets the system choose. */
 export type HttpPort = HostPort & {
   /** Host names of proxies in front of this node, and of pages that may change its state. Default: none. */
   readonly hosts?: readonly string[];
   readonly limits?: Partial<HttpLimits>;
+  /** PEM texts for HTTPS. `ca`: the authorities of client certificates and of the other nodes. Default: plain HTTP. */
+  readonly tls?: CertificateSet;
 };
 
 /** The port for clients with the binary protocol. Port 0 lets the system choose. */
 export type ClientPortOptions = HostPort & Pick<ServeClientsOptions, "tls" | "limits" | "onDisconnected">;
 
 /** Options of `serve`. A port alone is one of 127.0.0.1: other machines reach it only with a host, such as `0.0.0.0`. */
-export type ServeOptions<S extends State> = AnswerOptions<S> & {
-  /** Default: no port. `handle` answers HTTP requests in either case. */
-  readonly http?: number | HttpPort;
-  /** Default: no port. */
-  readonly client?: number | ClientPortOptions;
-};
+export type ServeOptions<S extends State> = AnswerOptions<S> &
+  AccessOptions & {
+    /** Default: no port. `handle` answers HTTP requests in either case. */
+    readonly http?: number | HttpPort;
+    /** Default: no port. */
+    readonly client?: number | ClientPortOptions;
+  };
 
 /** A node that is served. */
 export type RunningService = AsyncDisposable & {
@@ -37,7 +44,16 @@ export type RunningService = AsyncDisposable & {
   /** Where clients connect, such as `tcp://127.0.0.1:8201`; undefined without a port. */
   readonly clientUrl: string | undefined;
   /** Answers HTTP requests; use it with any server that supports `Request` and `Response`. */
-  readonly handle: HttpHandler;
+  readonly handle: (request: Request) => Response | Promise<Response>;
+  /** All HTTP routes, with the roles that they need. */
+  readonly routes: readonly ListedRoute[];
+  /**
+   * Replaces tokens, certificate names and limits, also for open connections and watches. Throws `QUORATE_OPTIONS_INVALID`, and changes
+   * nothing, if the rules are not valid or switch between open and restricted access.
+   */
+  setAccess(access: Access | undefined): void;
+  /** Replaces certificate and authorities of the HTTP port. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  setHttpTls(tls: CertificateSet): void;
   /** Replaces certificate and authorities of the client port, like `ClientListener.setTls`. */
   setClientTls(tls: CertificateSet): void;
   /**
@@ -52,13 +68,16 @@ export type RunningService = AsyncDisposable & {
 const { callback, listOf, object, optional, text, wholeNumber } = shape;
 const port = wholeNumber({ from: 0, to: 65_535 });
 
-const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes">>({
-  http: portOr(object<HttpPort>({ host: text, port, hosts: optional(listOf(text)), limits: optional(httpLimits) })),
+const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit">>({
+  onAudit: optional(callback),
+  http: portOr(
+    object<HttpPort>({ host: text, port, hosts: optional(listOf(text)), limits: optional(httpLimits), tls: tlsShape }),
+  ),
   client: portOr(
     object<ClientPortOptions>({
       host: text,
       port,
-      tls: optional(object<CertificateSet>({ ca: optional(text), cert: text, key: text })),
+      tls: tlsShape,
       limits: optional(clientLimits),
       onDisconnected: optional(callback),
     }),
@@ -88,14 +107,22 @@ export async function serve<S extends State>(
   // On loopback, foreign host names are a sign of DNS rebinding; elsewhere the set of valid names is unknown.
   const refusesOtherHosts = http !== undefined && (isLoopback(http.host) || hosts.length > 0);
   const hostRules = { hosts, refusesOtherHosts };
-  const service = new NodeService(node, options, { hostRules, ...(limits !== undefined && { limits }) });
+  const access = new AccessControl({ ...options, ports: [http, client].filter((place) => place !== undefined) });
+  let httpTls = http?.tls;
+  const fetch = (url: string, init: RequestInit): Promise<Response> =>
+    memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);
+  const service = new NodeService(
+    node,
+    { ...options, fetch },
+    { hostRules, access, ...(limits !== undefined && { limits }) },
+  );
   let requests: HttpListener | undefined;
   let clients: ClientListener | undefined;
   try {
-    requests =
-      http && (await listenHttp({ ...http, listen: http, handler: service.handle, onDefect: service.onDefect }));
+    const { handle: handler, onDefect } = service;
+    requests = http && (await listenHttp({ ...http, listen: http, clusterId: node.cluster, handler, onDefect }));
     const addressOf = (member: string): string | undefined => node.addresses.of(member)?.client;
-    clients = client && (await serveClients(node, { ...client, listen: client, addressOf }));
+    clients = client && (await listenClients(node, { ...client, listen: client, addressOf }, access));
   } catch (error) {
     await requests?.close(0);
     service.close();
@@ -115,9 +142,15 @@ export async function serve<S extends State>(
   };
   const scheme = client?.tls === undefined ? "tcp" : "tls";
   return {
-    url: requests && urlOf(requests.address),
+    url: requests && urlOf({ ...requests.address, ...(httpTls && { isTls: true }) }),
     clientUrl: clients && `${scheme}://${formatHostPort(clients.address)}`,
-    handle: service.handle,
+    handle: (request) => service.handle(request),
+    routes: service.handle.routes,
+    setAccess: (next) => (clients === undefined ? access.replace(next) : clients.setAccess(next)),
+    setHttpTls(tls) {
+      requests?.setTls(tls);
+      httpTls = tls;
+    },
     setClientTls: (tls) => clients?.setTls(tls),
     drain: () => service.drain(),
     close,

@@ -11,17 +11,19 @@ import {
   type Overdue,
   readRefusal,
 } from "@quorate/connection";
-import type { Clock } from "@quorate/contracts";
+import { type Clock, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { ByteChannel, Dial } from "../protocol/channel.ts";
 import { helloFrame, readWelcome } from "../protocol/greeting.ts";
 import { maxFrameBytes, MessageReader, MessageWriter } from "../protocol/messages.ts";
 import { type ClientRequest, type EncodedRequest, encodeRequest } from "../protocol/requests.ts";
-import { lost, type Receiver } from "./link.ts";
+import { type Credentials, tokenFor } from "./credentials.ts";
+import { denied, lost, type Receiver } from "./link.ts";
 
 export type ConnectionParts = {
   readonly endpoint: string;
   readonly dial: Dial;
+  readonly credentials: Credentials;
   readonly clock: Clock;
   /** The connection has ended and takes no more requests. */
   readonly onEnd: () => void;
@@ -68,7 +70,7 @@ export class Connection {
     this.#parts = parts;
     this.#reader = new FrameReader(beforeWelcome, (type, payload) => this.#onFrame(type, payload));
     this.#channel = parts.dial(parts.endpoint, {
-      onOpen: () => this.#channel.write(helloFrame()),
+      onOpen: () => this.#sendHello(),
       onData: (bytes) => this.#onData(bytes),
       onDrain: () => {
         this.#isFull = false;
@@ -105,6 +107,14 @@ export class Connection {
     if (this.#state === "ready") this.#flush();
     this.#stop();
     this.#channel.end();
+  }
+
+  #sendHello(): void {
+    try {
+      this.#channel.write(helloFrame(tokenFor(this.#parts.endpoint, this.#parts.credentials)));
+    } catch (error) {
+      this.#destroy(String(error), isQuorateError(error) ? error : undefined);
+    }
   }
 
   #discard(open: Open): void {
@@ -172,7 +182,12 @@ export class Connection {
         return this.#onWelcome(readWelcome(payload).maxInFlight);
       case "refusal": {
         const { code, detail } = readRefusal(payload);
-        return this.#destroy(`${code}: ${detail}`);
+        // After a revocation, the next connection may have a new token.
+        const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
+        return this.#destroy(
+          `${code}: ${detail}`,
+          isDenied ? denied(this.#parts.endpoint, { code, detail }) : undefined,
+        );
       }
       case "answers":
         return this.#onAnswers(new MessageReader(payload));
@@ -200,12 +215,12 @@ export class Connection {
     this.#scheduleFlush();
   }
 
-  #destroy(reason: string): void {
+  #destroy(reason: string, denial?: QuorateError): void {
+    this.#end(reason, denial);
     this.#channel.destroy();
-    this.#end(reason);
   }
 
-  #end(reason: string): void {
+  #end(reason: string, denial?: QuorateError): void {
     if (this.#state === "ended") return;
     const sent = this.#open.values();
     const unsent = this.#queue.filter(({ request }) => request !== undefined);
@@ -214,7 +229,7 @@ export class Connection {
     const { endpoint } = this.#parts;
     const [unanswered, unreached] = [lost(endpoint, reason, "unknown"), lost(endpoint, reason, "none")];
     for (const { receiver } of sent) receiver.onLost(unanswered);
-    for (const { receiver } of unsent) receiver.onLost(unreached);
+    for (const { receiver } of unsent) receiver.onLost(denial ?? unreached);
   }
 
   #stop(): void {

@@ -1,10 +1,10 @@
 // Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
 
-import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { clientPath, contentType, maxSilenceMs, StreamReader } from "../protocol/http.ts";
 import { maxFrameBytes } from "../protocol/messages.ts";
 import { type ClientRequest, encodeRequest } from "../protocol/requests.ts";
-import { type Link, lost, type Receiver } from "./link.ts";
+import { denied, type Link, lost, type Receiver } from "./link.ts";
 
 /** The part of `fetch` that the client uses. It must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
@@ -21,6 +21,12 @@ const notConnected: ReadonlySet<string> = new Set([
   "ENETUNREACH",
   "UND_ERR_CONNECT_TIMEOUT",
 ]);
+
+const denials: Readonly<Record<number, string>> = {
+  401: "QUORATE_UNAUTHENTICATED",
+  403: "QUORATE_FORBIDDEN",
+  429: "QUORATE_RATE_LIMITED",
+};
 
 export function httpLink(parts: HttpParts): Link {
   return {
@@ -59,12 +65,22 @@ class Exchange {
         redirect: "error",
         signal: this.#ending.signal,
       });
-      if (response.status !== 200 || response.headers.get("content-type") !== contentType) {
+      const code = denials[response.status];
+      if (code !== undefined && response.headers.get("content-type") === "application/problem+json") {
+        const problem: { code?: unknown; detail?: unknown } = Object(await response.json());
+        this.#lose(
+          problem.code === code
+            ? denied(this.#endpoint, { code, detail: String(problem.detail) })
+            : unexpected(this.#endpoint, response.status),
+        );
+      } else if (response.status !== 200 || response.headers.get("content-type") !== contentType) {
         await response.body?.cancel();
         this.#lose(unexpected(this.#endpoint, response.status));
       } else if (request.type === "watch") await this.#readStream(response);
       else this.#answer(new Uint8Array(await response.arrayBuffer()));
     } catch (error) {
+      if (isQuorateError(error) && /^QUORATE_(?:TLS_REQUIRED|OPTIONS_INVALID)$/.test(error.code))
+        return this.#lose(error);
       this.#lose(lost(this.#endpoint, describe(error), wasRefused(error) ? "none" : "unknown"));
     }
   }
@@ -139,11 +155,16 @@ function causesOf(error: unknown): readonly unknown[] {
   return [error, ...nested, ...(error.cause === undefined ? [] : causesOf(error.cause))];
 }
 
+/** Returns true for the codes with which Node rejects the certificate of a server, before it sends a request. */
+export function isUntrusted(code: string): boolean {
+  return /^(?:CERT_|UNABLE_TO_|ERR_TLS_CERT_)|SELF_SIGNED/.test(code);
+}
+
 function wasRefused(error: unknown): boolean {
   const codes = causesOf(error)
     .map(codeOf)
     .filter((code) => code !== undefined);
-  return codes.length > 0 && codes.every((code) => notConnected.has(code));
+  return codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
 }
 
 function describe(error: unknown): string {

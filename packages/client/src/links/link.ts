@@ -1,6 +1,6 @@
 // The interface for sending requests to nodes. Its implementations are in `tcp.ts` and `http.ts`.
 
-import { QuorateError } from "@quorate/contracts";
+import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import type { ClientRequest } from "../protocol/requests.ts";
 
 /** Receives what becomes of one request. */
@@ -18,6 +18,15 @@ export type Link = {
   /** Sends what waits, then closes all connections. Answers are discarded. */
   close(): void;
 };
+
+/** The error for a request that a node has rejected because of the client's credentials or limits. */
+export function denied(
+  endpoint: string,
+  { code, detail }: { readonly code: string; readonly detail: string },
+): QuorateError {
+  const { hint = "", retryable = false } = errorCatalogue[code] ?? {};
+  return new QuorateError({ code, message: `${endpoint}: ${detail}`, hint, retryable, details: { endpoint } });
+}
 
 /** The error for a request without an answer. */
 export function lost(endpoint: string, reason: string, outcome: "none" | "unknown"): QuorateError {

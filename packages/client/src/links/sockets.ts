@@ -5,7 +5,7 @@ import { certificatesIn, privateKeyIn } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 
-/** Certificates and key for `tls://` endpoints, as PEM texts. */
+/** Certificates and key for `tls://` and `https://` endpoints, as PEM texts. */
 export type TlsOptions = {
   /** The authorities, intermediate ones included, that may have signed the servers' certificates. Default: the platform's. */
   readonly ca?: string;
@@ -40,7 +40,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
   };
 }
 
-function readTexts({ ca, cert, key }: TlsOptions) {
+export function readTexts({ ca, cert, key }: TlsOptions): { ca?: string[]; cert?: string; key?: string } {
   return {
     ...(ca !== undefined && { ca: [...certificatesIn(ca, "tls.ca")], allowPartialTrustChain: true }),
     ...(cert !== undefined && { cert: certificatesIn(cert, "tls.cert").join("\n") }),
@@ -49,12 +49,12 @@ function readTexts({ ca, cert, key }: TlsOptions) {
 }
 
 /** Node's process, with which its modules are found without an import; browsers have none. */
-function platform(): NodeJS.Process {
+export function platform(): NodeJS.Process {
   const found: Partial<NodeJS.Process> | undefined = globalThis.process;
   if (found === undefined || !("getBuiltinModule" in found)) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "Client options: this platform has no sockets for tcp:// and tls:// endpoints.",
+      message: "Client options: this platform has no sockets for tcp:// and tls:// endpoints, or for the option tls.",
       hint: "Use the HTTP addresses of the nodes.",
     });
   }

@@ -1,11 +1,9 @@
 // Requests over TCP and TLS: at most one connection to each endpoint, made when it is needed.
 
-import type { Clock } from "@quorate/contracts";
-import type { Dial } from "../protocol/channel.ts";
-import { Connection } from "./connection.ts";
+import { Connection, type ConnectionParts } from "./connection.ts";
 import type { Link } from "./link.ts";
 
-export function tcpLink(parts: { readonly clock: Clock; readonly dial: Dial }): Link {
+export function tcpLink(parts: Omit<ConnectionParts, "endpoint" | "onEnd">): Link {
   const connections = new Map<string, Connection>();
   const connectionTo = (endpoint: string): Connection => {
     const connection: Connection = new Connection({

@@ -3,7 +3,7 @@
 import { HandshakeFields, handshakeFrame, protocolVersion } from "@quorate/connection";
 
 /** The client's first frame. */
-export type Hello = { readonly versions: readonly number[] };
+export type Hello = { readonly versions: readonly number[]; readonly token?: string };
 
 /** The node's answer, after which requests may be sent. */
 export type Welcome = {
@@ -15,8 +15,8 @@ export type Welcome = {
 };
 
 /** Returns the frame with which a client begins. */
-export function helloFrame(): Uint8Array {
-  return handshakeFrame("hello", { versions: [protocolVersion] });
+export function helloFrame(token?: string): Uint8Array {
+  return handshakeFrame("hello", { versions: [protocolVersion], token });
 }
 
 /** Throws `QUORATE_DECODE_FAILED`. */
@@ -24,7 +24,7 @@ export function readHello(payload: Uint8Array): Hello {
   const fields = HandshakeFields.read("hello", payload);
   // Servers have a hello of their own, for their peer ports.
   if (fields.has("lane")) throw fields.malformed("lane");
-  return { versions: fields.versions() };
+  return { versions: fields.versions(), ...(fields.has("token") && { token: fields.text("token") }) };
 }
 
 /** Returns the frame after which a client may send requests. */

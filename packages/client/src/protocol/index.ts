@@ -10,3 +10,6 @@ export type { Message } from "./messages.ts";
 export { answerKind, decodeRequest, encodeRequest, notUnderstood } from "./requests.ts";
 export type { ServerStatus, Transferred } from "./status.ts";
 export type { ClientRequest, Consistency, EncodedRequest, ReadConditions } from "./requests.ts";
+export { fetchWith } from "../links/credentials.ts";
+export type { FetchFunction } from "../links/http.ts";
+export { isUntrusted } from "../links/http.ts";

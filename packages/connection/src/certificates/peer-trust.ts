@@ -44,6 +44,11 @@ export class PeerTrust {
     return isTrusted ? undefined : "its certificate is signed by an authority that is not trusted here";
   }
 
+  /** Returns the certificate of the other end, whether it is trusted or not. */
+  certificateOf(socket: TLSSocket): X509Certificate | undefined {
+    return this.#presentedBy(socket)?.certificate;
+  }
+
   #presentedBy(socket: TLSSocket): Presented | undefined {
     const known = this.#presented.get(socket);
     if (known !== undefined) return known;

@@ -1,4 +1,119 @@
-// Declares which clients may use a node.
+// Declares which clients may use a node, and creates their tokens.
+
+import { hash, randomBytes } from "node:crypto";
+import { QuorateError } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import { isLoopback } from "../addresses.ts";
+
+/** All roles, the weakest first. */
+export const roles = ["read", "write", "admin"] as const;
 
 /** Each role includes the ones before it: `read` queries and watches, `write` calls commands, `admin` changes the cluster. */
-export type Role = "read" | "write" | "admin";
+export type Role = (typeof roles)[number];
+
+/** Limits of one client at one node, for both ports together. Beyond them: `QUORATE_RATE_LIMITED`. Default: no limits. */
+export type AccessLimits = {
+  /** The requests of one second may arrive at once. */
+  readonly requestsPerSecond?: number;
+  /** Bytes of requests and responses. A larger response is sent completely, and later requests are rejected for longer. */
+  readonly bytesPerSecond?: number;
+  /** Open watches and event streams. */
+  readonly maxWatches?: number;
+};
+
+/** A client. Entries with the same name count together against their limits. */
+export type Grant = { readonly name: string; readonly role: Role; readonly limits?: AccessLimits };
+
+/** The clients that may use a node. All others are rejected. */
+export type AccessRules = {
+  /** `hash`: see `hashToken`. */
+  readonly tokens?: readonly (Grant & { readonly hash: string })[];
+  /** `name` is the common name in a certificate that an authority in `tls.ca` of the port has signed. */
+  readonly certificates?: readonly Grant[];
+  /** Defaults for the limits of each client. */
+  readonly limits?: AccessLimits;
+  /** Allows ports without TLS beyond loopback addresses, where tokens can be read on the network. Default false. */
+  readonly insecure?: boolean;
+};
+
+/** `"open"`: every client has the role `admin`. */
+export type Access = "open" | AccessRules;
+
+/** Returns a new token with 256 random bits for a client, and its hash for the nodes. */
+export function createToken(): { readonly token: string; readonly hash: string } {
+  const token = `quorate_${randomBytes(32).toString("base64url")}`;
+  return { token, hash: hashToken(token) };
+}
+
+/** Returns `sha256:` and 64 hexadecimal digits. A fast hash is sufficient for random tokens, but not for passwords. */
+export function hashToken(token: string): string {
+  return `sha256:${hash("sha256", token)}`;
+}
+
+const { flag, listOf, object, oneOf, optional, text, wholeNumber } = shape;
+const count = optional(wholeNumber({ from: 1 }));
+const limits = optional(only<AccessLimits>({ requestsPerSecond: count, bytesPerSecond: count, maxWatches: count }));
+const grant = { name: text, role: oneOf(...roles), limits };
+const tokenHash = shape.is(
+  "sha256: and 64 hexadecimal digits",
+  (value) => typeof value === "string" && /^sha256:[0-9a-f]{64}$/.test(value),
+);
+const rules = only<AccessRules>({
+  tokens: optional(listOf(only({ ...grant, hash: tokenHash }))),
+  certificates: optional(listOf(only<Grant>(grant))),
+  limits,
+  insecure: optional(flag),
+});
+
+/** Returns the first mistake in a value for `access`. It does not quote the value, which may be a token in the wrong place. */
+export function accessMistake(value: unknown): { readonly path: string; readonly message: string } | undefined {
+  if (value === "open") return undefined;
+  const mismatch =
+    typeof value === "object" && !Array.isArray(value)
+      ? rules(value, "access")
+      : { path: "access", expected: '"open" or an object' };
+  if (mismatch !== undefined) return { path: mismatch.path, message: `must be ${mismatch.expected}` };
+  const { tokens = [], certificates = [] } = value as AccessRules; // checked above
+  const keys = [...tokens.map((token) => token.hash), ...certificates.map(({ name }) => name)];
+  if (keys.length === 0) return { path: "access", message: "must list a token or a certificate" };
+  return new Set(keys).size < keys.length
+    ? { path: "access", message: "lists a token or a certificate twice" }
+    : undefined;
+}
+
+/** A port on which a node listens. */
+export type ExposedPort = { readonly host: string; readonly tls?: object | undefined };
+
+/** Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed, or does not protect a port that other machines can reach. */
+export function checkAccess(access: Access | undefined, ports: readonly ExposedPort[]): void {
+  const mistake = access === undefined ? undefined : accessMistake(access);
+  if (mistake !== undefined) throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
+  for (const { host, tls } of ports.filter((port) => !isLoopback(port.host))) {
+    if (access === undefined) {
+      throw invalidAccess(
+        `access is missing, and other machines can reach ${host}`,
+        'list tokens, or set access to "open" in a trusted network',
+      );
+    }
+    if (access !== "open" && access.insecure !== true && tls === undefined) {
+      throw invalidAccess(
+        `tokens would travel to ${host} unencrypted`,
+        "set tls for each port, or access.insecure in a trusted network",
+      );
+    }
+  }
+}
+
+export function invalidAccess(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+}
+
+/** An object without other properties: a misspelled limit must not be ignored. */
+function only<T>(properties: Parameters<typeof object<T>>[0]): shape.Shape {
+  const known = Object.keys(properties);
+  return (value, path) => {
+    const key = Object.keys(typeof value === "object" ? (value ?? {}) : {}).find((name) => !known.includes(name));
+    if (key === undefined) return object<T>(properties)(value, path);
+    return { path: `${path}.${key}`, expected: `one of the keys ${known.join(", ")}`, value: key };
+  };
+}

@@ -1,6 +1,14 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
 import { Hono } from "hono";
+import {
+  AccessControl,
+  anonymousCaller,
+  type Caller,
+  type Remote,
+  type RequiredRole,
+} from "../access/access-control.ts";
+import { answerCaller, answerUnidentified, tokenOf } from "../access/http-access.ts";
 import type { Service } from "../service-node.ts";
 import { failureResponse } from "./calls.ts";
 import { Exchange } from "./exchange.ts";
@@ -16,7 +24,23 @@ import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
 import { statusResponse } from "./status.ts";
 
 /** Answers one request. Never rejects. */
-export type HttpHandler = (request: Request) => Response | Promise<Response>;
+export type HttpHandler = (request: Request, remote?: Remote) => Response | Promise<Response>;
+
+/** A route of the application or of every service. The role `member` admits other nodes and all clients. */
+export type ListedRoute = {
+  readonly method: string;
+  readonly path: string;
+  readonly role: RequiredRole;
+  readonly answer: Answer | BuiltInAnswer;
+};
+
+/** The handler of a node, and its routes. */
+export type HttpInterface = HttpHandler & { readonly routes: readonly ListedRoute[] };
+
+type BuiltInAnswer = (service: Service, request: Request) => Response | Promise<Response>;
+type ServedRoute = ListedRoute & {
+  readonly respond: (request: Request, caller: Caller) => Response | Promise<Response>;
+};
 
 /** Options of a node's HTTP interface. */
 export type HttpOptions = {
@@ -25,18 +49,28 @@ export type HttpOptions = {
   readonly limits?: Partial<HttpLimits>;
   /** Default: requests by any name are answered, and only pages of this node may change its state. */
   readonly hostRules?: HostRules;
+  /** Default: open. */
+  readonly access?: AccessControl;
 };
 
 /** The HTTP interface of a node, as a function from requests to answers. */
-export function createHttpHandler(service: Service, options: HttpOptions = {}): HttpHandler {
-  const { maxSnapshots = defaultHttpLimits.maxSnapshots } = options.limits ?? {};
-  const { routes = [], hostRules = { hosts: [], refusesOtherHosts: false } } = options;
-  const app = createApp(service, routes, new SnapshotRoute(maxSnapshots));
-  return async (request) => {
+export function createHttpHandler(service: Service, options: HttpOptions = {}): HttpInterface {
+  const { hostRules = { hosts: [], refusesOtherHosts: false }, access = new AccessControl() } = options;
+  const routes = routeTable(service, options);
+  const app = createApp(service, routes);
+  // Routes of the application never receive a request without credentials, whatever their paths are.
+  const [builtIn, anonymous] = [createApp(service, routes.slice(options.routes?.length)), anonymousCaller()];
+  const answer: HttpHandler = (request, remote) => {
+    const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
+    if ("code" in caller) return answerUnidentified(request, caller, () => builtIn.fetch(request, anonymous));
+    caller.countRequest();
+    // Load balancers choose any host for their health checks.
+    if (!isProbe(pathOf(request.url))) refuseOtherSites(service, request, hostRules);
+    return app.fetch(request, caller);
+  };
+  const handle: HttpHandler = async (request, remote) => {
     try {
-      // Load balancers choose any host for their health checks.
-      if (!isProbe(pathOf(request.url))) refuseOtherSites(service, request, hostRules);
-      const response = await app.fetch(request);
+      const response = await answer(request, remote);
       // A connection that is kept alive would hold up the shutdown until it is cut.
       if (service.isDraining()) response.headers.set("connection", "close");
       return response;
@@ -44,38 +78,52 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
       return problemResponse(service, request.url, error);
     }
   };
+  return Object.assign(handle, { routes });
 }
 
-function createApp(service: Service, routes: readonly Route[], snapshots: SnapshotRoute): Hono {
-  const app = new Hono();
+/** Returns the routes of the application, followed by those that every service has. */
+function routeTable(service: Service, { routes = [], limits }: HttpOptions): readonly ServedRoute[] {
+  const snapshots = new SnapshotRoute(limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots);
   const readiness = new ReadinessRoute();
-  const methods = new Map<string, string[]>();
+  const table = routes.map(({ method, path, answer, role = method === "GET" ? "read" : "write" }): ServedRoute => {
+    const parameters = parametersOf(path);
+    const respond: ServedRoute["respond"] = (request, caller) =>
+      answerWith(answer, new Exchange(service, request, { path, parameters, caller }));
+    return { method, path, role, answer, respond };
+  });
   const route = (
     method: string,
     path: string,
-    handler: (service: Service, request: Request) => Response | Promise<Response>,
+    answer: BuiltInAnswer,
+    role: RequiredRole = method === "GET" ? "read" : "admin",
   ): void => {
-    app.on(method, path, (context) => handler(service, context.req.raw));
-    methods.set(path, [...(methods.get(path) ?? []), method]);
+    table.push({ method, path, role, answer, respond: (request) => answer(service, request) });
   };
-
-  for (const { method, path, answer } of routes) {
-    const parameters = parametersOf(path);
-    route(method, path, (...asked) => answerWith(answer, new Exchange(...asked, { path, parameters })));
-  }
   route("POST", "/v1/cluster/leader-transfer", transferLeadership);
-  route("GET", "/v1/cluster/members", getMembers);
+  route("GET", "/v1/cluster/members", getMembers, "member");
   route("POST", "/v1/cluster/members", addMember);
   route("PATCH", "/v1/cluster/members", changeMembers);
   route("PATCH", "/v1/cluster/members/:id", changeMember);
   route("DELETE", "/v1/cluster/members/:id", removeMember);
   route("POST", "/v1/cluster/members/:id/readmission", readmitMember);
-  route("GET", "/v1/cluster/snapshot", (...asked) => snapshots.get(...asked));
+  route("GET", "/v1/cluster/snapshot", (...asked) => snapshots.get(...asked), "admin");
   route("POST", "/v1/cluster/snapshot", takeSnapshot);
-  route("GET", "/v1/status", statusResponse);
+  route("GET", "/v1/status", statusResponse, "member");
   route("GET", "/livez", livenessResponse);
   route("GET", "/readyz", (...asked) => readiness.get(...asked));
+  return table;
+}
 
+function createApp(service: Service, routes: readonly ServedRoute[]): Hono<{ Bindings: Caller }> {
+  const app = new Hono<{ Bindings: Caller }>();
+  const methods = new Map<string, string[]>();
+  for (const { method, path, role, respond } of routes) {
+    methods.set(path, [...(methods.get(path) ?? []), method]);
+    app.on(method, path, ({ env: caller, req: { raw } }) => {
+      const fail = (error: unknown): Response => failureResponse(service, raw, error);
+      return answerCaller(caller, raw, { role, respond: (request) => respond(request, caller), fail });
+    });
+  }
   for (const [path, known] of methods) {
     const allow = [...known, ...(known.includes("GET") ? ["HEAD"] : [])].toSorted().join(", ");
     app.all(path, (context) => methodNotAllowed(service, context.req.raw, allow));

@@ -17,6 +17,7 @@ export const callRoutes: readonly Route[] = [
   {
     method: "POST",
     path: "/v1/read/:definition/:query",
+    role: "read",
     answer: async (exchange) => {
       const call = { path: pathOf(exchange, "query"), input: await exchange.value() };
       return answered(exchange, await exchange.read(call));

@@ -2,6 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
+import type { Caller } from "../access/access-control.ts";
 import type { Service } from "../service-node.ts";
 import { type AnswerFacts, emptyAnswer, jsonAnswer, streamHeaders } from "./answers.ts";
 import { type JsonObject, parseJson, readObject, readValue, storable } from "./body.ts";
@@ -16,13 +17,16 @@ export type RoutePath = { readonly path: string; readonly parameters: ReadonlyMa
 /** A request and the way to its answer. Everything here throws errors that become problems. */
 export class Exchange {
   readonly request: Request;
+  /** The client. `caller.require("admin")` throws `QUORATE_FORBIDDEN` unless it has that role. */
+  readonly caller: Caller;
   /** Headers of the answer, also if it is a problem. */
   readonly headers: Record<string, string> = {};
   readonly #service: Service;
   readonly #route: RoutePath;
   #facts: AnswerFacts | undefined;
 
-  constructor(service: Service, request: Request, route: RoutePath) {
+  constructor(service: Service, request: Request, route: RoutePath & { readonly caller: Caller }) {
+    this.caller = route.caller;
     this.#service = service;
     this.request = request;
     this.#route = route;
@@ -58,6 +62,7 @@ export class Exchange {
 
   /** Calls a command, once for each `Idempotency-Key`. Rejects with its refusal, or the error of `StateNode.propose`. */
   async call(call: Call): Promise<unknown> {
+    this.caller.require("write");
     const key = idempotencyKeyOf(this.request.headers);
     const { result } = await this.#service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
     const { index, term, replayed } = result;

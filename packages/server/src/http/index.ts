@@ -2,7 +2,7 @@
 
 export type { Exchange } from "./exchange.ts";
 export { routesOf } from "./routes.ts";
-export type { Answer, DeclareRoutes, Route, RouteTable } from "./routes.ts";
+export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./routes.ts";
 export { invalidField, valueMember } from "./body.ts";
 export type { JsonObject } from "./body.ts";
 export { checkName } from "./names.ts";
@@ -14,6 +14,9 @@ export { defaultHttpLimits, httpLimitNames } from "./limits.ts";
 export type { HttpLimits } from "./limits.ts";
 // Configurations list the limits of both ports.
 export { defaultClientLimits } from "../limits.ts";
+
+export { accessMistake, createToken, hashToken, roles } from "../access/rules.ts";
+export type { Access, AccessLimits, AccessRules, Grant, Role } from "../access/rules.ts";
 
 export type { JsonValue } from "./json-value.ts";
 export { jsonErrorPosition } from "./json-position.ts";

@@ -1,8 +1,12 @@
 // The HTTP server's sockets: limits and time-outs, errors below HTTP, and an orderly end.
 
 import { createServer, type Server } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
+import type { Socket } from "node:net";
 import { listenError } from "@quorate/connection";
+import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener } from "@hono/node-server";
+import { addressOf, PortTls } from "../access/port-tls.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
 import { Connections } from "./connections.ts";
@@ -16,6 +20,8 @@ export type Address = { readonly host: string; readonly port: number };
 export type HttpListener = {
   /** Where it really listens. */
   readonly address: Address;
+  /** Replaces certificate and authorities of a server with TLS. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  setTls(tls: CertificateSet): void;
   /**
    * Takes no new connections, lets requests in progress end for at most `graceMs`, then closes everything. Idempotent.
    * The handler should answer with `connection: close` by then, or connections stay open for more requests.
@@ -23,56 +29,84 @@ export type HttpListener = {
   close(graceMs: number): Promise<void>;
 };
 
-/** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. */
-export async function listenHttp(options: {
+type ListenOptions = {
   readonly listen: Address;
   readonly handler: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
-}): Promise<HttpListener> {
-  const { listen, handler, onDefect } = options;
+  /** PEM texts. Default: plain HTTP. */
+  readonly tls?: CertificateSet;
+  /** Certificates of this cluster's nodes identify members. */
+  readonly clusterId?: string;
+};
+
+/** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`. */
+export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
+  const { listen, clusterId } = options;
   const limits = { ...defaultHttpLimits, ...options.limits };
-  const answer: Parameters<typeof getRequestListener>[0] = (request, { incoming }) => {
-    const isHostMissing = incoming.headers.host === undefined && incoming.httpVersion !== "1.0";
-    return isHostMissing
-      ? earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.")
-      : handler(request);
+  const serverOptions = {
+    headersTimeout: limits.headersTimeoutMs,
+    requestTimeout: limits.requestTimeoutMs,
+    keepAliveTimeout: limits.keepAliveTimeoutMs,
+    maxHeaderSize: limits.maxHeaderBytes,
+    connectionsCheckingInterval: Math.ceil(limits.headersTimeoutMs / 4),
+    // A missing host is answered as a problem, like other bad requests.
+    requireHostHeader: false,
   };
-  const onRequest = getRequestListener(answer, {
-    // HTTP/1.0 has no Host header, and health checks of load balancers use it.
-    hostname: "localhost",
-    // Only requests that are no valid HTTP requests end here; the handler itself never rejects.
-    errorHandler: (error) => {
-      const isRequest = error instanceof Error && error.name === "RequestError";
-      if (!isRequest) onDefect(error);
-      if (isRequest) return earlyProblem("QUORATE_REQUEST_INVALID", error.message);
-      return earlyProblem("QUORATE_INTERNAL", describeProblem("QUORATE_INTERNAL").title);
-    },
-  });
+  const tls =
+    options.tls &&
+    new PortTls(options.tls, {
+      createServer: (tlsOptions) => createHttpsServer({ ...serverOptions, ...tlsOptions }),
+      maxHandshakes: limits.maxConnections,
+      handshakeMs: limits.headersTimeoutMs,
+      clusterId,
+    });
+  const server: Server = tls?.server ?? createServer(serverOptions);
+  const onRequest = requestListener(options, tls);
   const connections = new Connections(limits, (incoming, outgoing) => void onRequest(incoming, outgoing));
-  const server = createServer(
-    {
-      headersTimeout: limits.headersTimeoutMs,
-      requestTimeout: limits.requestTimeoutMs,
-      keepAliveTimeout: limits.keepAliveTimeoutMs,
-      maxHeaderSize: limits.maxHeaderBytes,
-      connectionsCheckingInterval: Math.ceil(limits.headersTimeoutMs / 4),
-      // A missing host is answered as a problem, like other bad requests.
-      requireHostHeader: false,
-    },
-    (incoming, outgoing) => connections.onRequest(incoming, outgoing),
-  );
-  server.on("connection", (socket) => connections.add(socket));
+  server.on("request", (incoming, outgoing) => connections.onRequest(incoming, outgoing));
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => connections.add(socket));
   server.setTimeout(limits.answerTimeoutMs, (socket) => connections.onTimeout(socket));
   server.on("clientError", answerClientError);
-  server.on("connect", (_incoming, socket) => answerClientError(new Error("this is no proxy"), socket));
+  server.on("connect", (_incoming, socket) => {
+    // Node has removed its own listener for errors, and a reset would end the process.
+    socket.on("error", () => {});
+    answerClientError(new Error("this is no proxy"), socket);
+  });
   server.on("checkExpectation", ({ headers }, outgoing) => {
     sendProblem(outgoing, "QUORATE_REQUEST_INVALID", `The header "Expect: ${headers.expect}" is not supported.`);
   });
   await start(server, listen);
   const bound = server.address();
-  const port = typeof bound === "object" && bound !== null ? bound.port : listen.port;
-  return { address: { host: listen.host, port }, close: (graceMs) => stop(server, graceMs) };
+  return {
+    address: { host: listen.host, port: typeof bound === "object" && bound !== null ? bound.port : listen.port },
+    setTls: (next) => tls?.replace(next),
+    close(graceMs) {
+      tls?.closeHandshakes();
+      return stop(server, graceMs);
+    },
+  };
+}
+
+function requestListener(
+  { handler, onDefect }: ListenOptions,
+  tls: Pick<PortTls<never>, "remoteOf"> | undefined,
+): ReturnType<typeof getRequestListener> {
+  const answer: Parameters<typeof getRequestListener>[0] = (request, { incoming: { headers, httpVersion, socket } }) =>
+    headers.host === undefined && httpVersion !== "1.0"
+      ? earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.")
+      : handler(request, tls?.remoteOf(socket) ?? { address: addressOf(socket) });
+  return getRequestListener(answer, {
+    // HTTP/1.0 has no Host header, and health checks of load balancers use it.
+    hostname: "localhost",
+    // Only requests that are no valid HTTP requests end here; the handler itself never rejects.
+    errorHandler: (error) => {
+      if (error instanceof Error && error.name === "RequestError")
+        return earlyProblem("QUORATE_REQUEST_INVALID", error.message);
+      onDefect(error);
+      return earlyProblem("QUORATE_INTERNAL", describeProblem("QUORATE_INTERNAL").title);
+    },
+  });
 }
 
 function start(server: Server, { host, port }: Address): Promise<void> {

@@ -29,6 +29,12 @@ const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Part
   QUORATE_PROPOSAL_DROPPED: known(503),
   QUORATE_READ_TIMEOUT: known(504, "Retry, or ask for consistency=stale."),
   QUORATE_ABORTED: known(504),
+  QUORATE_UNAUTHENTICATED: known(
+    401,
+    "Send the header Authorization: Bearer TOKEN. After a redirect, curl needs --location-trusted.",
+  ),
+  QUORATE_FORBIDDEN: known(403),
+  QUORATE_RATE_LIMITED: known(429),
   QUORATE_BUSY: known(503),
   QUORATE_TOO_LARGE: known(413, "Split the value: bodies are limited to 1 MiB."),
   QUORATE_STORAGE_FAILED: known(503),

@@ -45,7 +45,7 @@ export function problemResponse(service: Service, url: string, error: unknown, o
     headers: {
       "content-type": "application/problem+json",
       "cache-control": "no-store",
-      ...(status === 503 ? { "retry-after": retryAfterSeconds } : {}),
+      ...(status === 503 || status === 429 ? { "retry-after": retryAfterSeconds } : {}),
       ...options.headers,
     },
   });

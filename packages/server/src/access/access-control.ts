@@ -1,0 +1,262 @@
+// Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a node share one instance.
+
+import { createHmac } from "node:crypto";
+import { type Clock, errorCatalogue, QuorateError, systemClock } from "@quorate/contracts";
+import {
+  type Access,
+  type AccessLimits,
+  checkAccess,
+  type ExposedPort,
+  type Grant,
+  hashToken,
+  invalidAccess,
+  type Role,
+  roles,
+} from "./rules.ts";
+
+/** An administrative request that has ended. */
+export type AuditRecord = {
+  /** The name of its token or certificate; `anonymous` with open access. */
+  readonly client: string;
+  readonly address: string | undefined;
+  /** For example `DELETE /v1/cluster/members/n3`. */
+  readonly action: string;
+  /** The first KiB of the request's content. */
+  readonly input: string;
+  /** `ok`, or the code of the error. */
+  readonly result: string;
+};
+
+/** Options of every function that serves clients. */
+export type AccessOptions = {
+  /** The clients that may use the node. Default: `"open"` on loopback addresses; other addresses require this option. */
+  readonly access?: Access | undefined;
+  /** Called after each request that needs the role `admin`, unless it was redirected. Must not throw. */
+  readonly onAudit?: (record: AuditRecord) => void;
+};
+
+/** The connection of a client. */
+export type Remote = {
+  readonly address?: string;
+  /** Checks the client's certificate now. Absent if the port does not request certificates. */
+  readonly certificate?: () => { readonly refusal: string } | { readonly name: string; readonly isMember: boolean };
+};
+
+/** Why a client is not served: a code, and the reason without a full stop. */
+export type ClientRefusal = { readonly code: string; readonly detail: string };
+
+/** Other nodes have the role `member`, which is weaker than `read`: it allows only the status and the list of members. */
+export type RequiredRole = Role | "member";
+
+/** The counts of requests and bytes decrease at the rates of their limits (a leaky bucket). */
+type Usage = { requests: number; bytes: number; atMs: number; watches: number };
+type Account = {
+  readonly name: string;
+  readonly role: RequiredRole;
+  readonly limits: AccessLimits;
+  readonly usage: Usage;
+};
+type AccessParts = AccessOptions & { readonly ports?: readonly ExposedPort[]; readonly clock?: Clock };
+
+const ranks: readonly RequiredRole[] = ["member", ...roles];
+const memberPrefix = "quorate-member.";
+const maxProofs = 20;
+
+/**
+ * Returns the token with which a node asks other nodes for status and members. It consists of proofs that the node has the hashes of
+ * tokens, so nodes need no secret of their own. One common hash is sufficient, because nodes reload their rules at different times.
+ */
+export function memberToken(access: Access | undefined): string | undefined {
+  const tokens = access === "open" ? [] : (access?.tokens ?? []);
+  return tokens.length === 0 ? undefined : memberPrefix + tokens.slice(0, maxProofs).map(proofOf).join(".");
+}
+
+/** The rules of one node, and the usage of its clients. */
+export class AccessControl {
+  readonly isOpen: boolean;
+  readonly clock: Clock;
+  readonly onAudit: AccessOptions["onAudit"];
+  readonly #ports: readonly ExposedPort[];
+  readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
+  readonly #member: Account = { name: "a member", role: "member", limits: {}, usage: noUsage() };
+  #access: Access | undefined;
+  /** By hash: the duration of a lookup reveals nothing about a token. */
+  #tokens: ReadonlyMap<string, Account> = new Map();
+  #certificates: ReadonlyMap<string, Account> = new Map();
+
+  /** Throws `QUORATE_OPTIONS_INVALID`. */
+  constructor({ access, onAudit, ports = [], clock = systemClock }: AccessParts = {}) {
+    this.isOpen = typeof access !== "object";
+    this.clock = clock;
+    this.onAudit = onAudit;
+    this.#ports = ports;
+    this.replace(access);
+  }
+
+  get access(): Access | undefined {
+    return this.#access;
+  }
+
+  /** Replaces the rules; clients keep their usage. Throws `QUORATE_OPTIONS_INVALID`, and then changes nothing. */
+  replace(access: Access | undefined): void {
+    checkAccess(access, this.#ports);
+    if (this.isOpen === (typeof access === "object")) {
+      throw invalidAccess("a running node cannot switch between open and restricted access", "restart the node");
+    }
+    this.#access = access;
+    if (typeof access !== "object") return;
+    const { tokens = [], certificates = [] } = access;
+    const usages = new Map(
+      [...this.#tokens.values(), ...this.#certificates.values()].map(({ name, usage }) => [name, usage]),
+    );
+    const accountOf = ({ name, role, limits }: Grant): Account => {
+      const usage = usages.get(name) ?? noUsage();
+      usages.set(name, usage);
+      return { name, role, limits: { ...access.limits, ...limits }, usage };
+    };
+    this.#tokens = new Map(
+      tokens.flatMap((token) => [
+        [token.hash, accountOf(token)],
+        [hashToken(proofOf(token)), this.#member],
+      ]),
+    );
+    this.#certificates = new Map(certificates.map((grant) => [grant.name, accountOf(grant)]));
+  }
+
+  /** Returns the client with this token or, without a token, with the certificate of its connection. */
+  identify(token: string | undefined, remote: Remote = {}): Caller | ClientRefusal {
+    const parts =
+      token?.startsWith(memberPrefix) === true ? token.slice(memberPrefix.length).split(".", maxProofs) : undefined;
+    const hashes = token === undefined ? undefined : (parts ?? [token]).map(hashToken);
+    const lookUp = (): Account | ClientRefusal => this.#lookUp(hashes, remote);
+    const account = lookUp();
+    return "code" in account ? account : new Caller(this, { account, lookUp, remote });
+  }
+
+  #lookUp(hashes: readonly string[] | undefined, remote: Remote): Account | ClientRefusal {
+    if (this.isOpen) return this.#anonymous;
+    if (hashes !== undefined) {
+      const account = hashes.map((hash) => this.#tokens.get(hash)).find((found) => found !== undefined);
+      return account ?? unauthenticated("the token is unknown, or was revoked");
+    }
+    const certificate = remote.certificate?.();
+    if (certificate === undefined) return unauthenticated("the client sent no token");
+    if ("refusal" in certificate) return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
+    const account = this.#certificates.get(certificate.name) ?? (certificate.isMember ? this.#member : undefined);
+    return account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`);
+  }
+}
+
+type CallerParts = {
+  readonly account: Account;
+  readonly lookUp: () => Account | ClientRefusal;
+  readonly remote: Remote;
+};
+
+/** An identified client, for one HTTP request or one connection to the client port. */
+export class Caller {
+  readonly control: AccessControl;
+  readonly #parts: CallerParts;
+  #account: Account;
+
+  constructor(control: AccessControl, parts: CallerParts) {
+    this.control = control;
+    this.#parts = parts;
+    this.#account = parts.account;
+  }
+
+  get hasByteLimit(): boolean {
+    return this.#account.limits.bytesPerSecond !== undefined;
+  }
+
+  /** Applies the current rules. Returns a refusal if the token or certificate is no longer accepted. */
+  refresh(): ClientRefusal | undefined {
+    const account = this.#parts.lookUp();
+    if ("code" in account) return account;
+    this.#account = account;
+    return undefined;
+  }
+
+  /** Throws `QUORATE_FORBIDDEN` unless the client has this role or a stronger one. */
+  require(required: RequiredRole): void {
+    const { name, role } = this.#account;
+    if (ranks.indexOf(role) >= ranks.indexOf(required)) return;
+    throw rejection("QUORATE_FORBIDDEN", `${name} has the role ${role}, but this request needs the role ${required}`);
+  }
+
+  /** Counts a request. Throws `QUORATE_RATE_LIMITED`. */
+  countRequest(): void {
+    const { requestsPerSecond = Infinity, bytesPerSecond = Infinity } = this.#account.limits;
+    if (requestsPerSecond === Infinity && bytesPerSecond === Infinity) return;
+    const usage = this.#currentUsage();
+    if (usage.requests + 1 > requestsPerSecond) throw this.#limited(`${requestsPerSecond} requests per second`);
+    if (usage.bytes >= bytesPerSecond) throw this.#limited(`${bytesPerSecond} bytes per second`);
+    usage.requests += 1;
+  }
+
+  countBytes(bytes: number): void {
+    if (this.hasByteLimit) this.#currentUsage().bytes += bytes;
+  }
+
+  /** Counts a watch until the returned function is called, which is idempotent. Throws `QUORATE_RATE_LIMITED`. */
+  countWatch(): () => void {
+    const { usage, limits } = this.#account;
+    if (usage.watches >= (limits.maxWatches ?? Infinity)) throw this.#limited(`${limits.maxWatches} watches`);
+    usage.watches += 1;
+    let isCounted = true;
+    return () => {
+      if (isCounted) usage.watches -= 1;
+      isCounted = false;
+    };
+  }
+
+  audit({ action, input, result }: Pick<AuditRecord, "action" | "input" | "result">): void {
+    // The leader records the request when it arrives there.
+    if (result === "QUORATE_NOT_LEADER") return;
+    const { address } = this.#parts.remote;
+    this.control.onAudit?.({
+      client: this.#account.name,
+      address,
+      action: action.slice(0, 1024),
+      input: input.slice(0, 1024),
+      result,
+    });
+  }
+
+  #currentUsage(): Usage {
+    const { usage, limits } = this.#account;
+    const nowMs = this.control.clock.now();
+    const drained = (count: number, perSecond: number | undefined): number =>
+      perSecond === undefined ? 0 : Math.max(0, count - (perSecond * (nowMs - usage.atMs)) / 1000);
+    usage.requests = drained(usage.requests, limits.requestsPerSecond);
+    usage.bytes = drained(usage.bytes, limits.bytesPerSecond);
+    usage.atMs = nowMs;
+    return usage;
+  }
+
+  #limited(limit: string): QuorateError {
+    return rejection("QUORATE_RATE_LIMITED", `${this.#account.name} has reached its limit of ${limit}`);
+  }
+}
+
+/** Returns a client that may do everything. */
+export function anonymousCaller(): Caller {
+  return new AccessControl().identify(undefined) as Caller; // open access rejects no client
+}
+
+function proofOf({ hash }: { readonly hash: string }): string {
+  return createHmac("sha256", hash).update(memberPrefix).digest().toString("base64url", 0, 16);
+}
+
+function noUsage(): Usage {
+  return { requests: 0, bytes: 0, atMs: 0, watches: 0 };
+}
+
+function unauthenticated(detail: string): ClientRefusal {
+  return { code: "QUORATE_UNAUTHENTICATED", detail };
+}
+
+function rejection(code: string, message: string): QuorateError {
+  const { hint = "", retryable = false } = errorCatalogue[code] ?? {};
+  return new QuorateError({ code, message, hint, retryable });
+}

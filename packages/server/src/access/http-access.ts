@@ -1,0 +1,133 @@
+// Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
+
+import { earlyProblem } from "../http/early-problems.ts";
+import { pathOf } from "../http/problem.ts";
+import type { Caller, ClientRefusal, RequiredRole } from "./access-control.ts";
+
+type Respond = (request: Request) => Response | Promise<Response>;
+
+const auditedBytes = 1024;
+
+/** Returns the token in the header `Authorization`. */
+export function tokenOf({ headers }: Request): string | undefined {
+  return /^Bearer +(.*)$/i.exec(headers.get("authorization") ?? "")?.[1];
+}
+
+/** Answers a request without valid credentials. This function contains all exceptions to "401 without facts about the cluster". */
+export async function answerUnidentified(
+  request: Request,
+  { code, detail }: ClientRefusal,
+  respond: Respond,
+): Promise<Response> {
+  const [path] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
+  if (path === "/livez" || path === "/readyz") {
+    const response = await respond(request);
+    if (path === "/livez" && response.ok) return response;
+    return new Response(null, { status: response.status, headers: { "cache-control": "no-store" } });
+  }
+  // The cluster page contains no data, and asks for a token.
+  const page =
+    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond(request) : undefined;
+  const { body, headers } = page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
+  return new Response(body, { status: 401, headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']] });
+}
+
+/** Answers a request to a route that needs `role`. `fail` returns the problem for an error. */
+export async function answerCaller(
+  caller: Caller,
+  request: Request,
+  {
+    role,
+    respond,
+    fail,
+  }: { readonly role: RequiredRole; readonly respond: Respond; readonly fail: (error: unknown) => Response },
+): Promise<Response> {
+  const isAudited = role === "admin" && caller.control.onAudit !== undefined;
+  let input = "";
+  const onBytes = (bytes: Uint8Array): void => {
+    caller.countBytes(bytes.length);
+    if (isAudited && input.length < auditedBytes) input += Buffer.from(bytes.subarray(0, auditedBytes)).toString();
+  };
+  let response: Response;
+  try {
+    caller.require(role);
+    response = await respond(isAudited || caller.hasByteLimit ? observedRequest(request, onBytes) : request);
+    // The router discards the body of this response, which would leave a stream open.
+    if (request.method === "HEAD") response = await withoutBody(response);
+    else if (!caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true) {
+      response = asWatch(caller, response);
+    }
+  } catch (error) {
+    response = fail(error);
+  }
+  if (isAudited)
+    caller.audit({ action: `${request.method} ${pathOf(request.url)}`, input, result: await resultOf(response) });
+  return caller.hasByteLimit
+    ? observedResponse(response, { onBytes: ({ length }) => caller.countBytes(length) })
+    : response;
+}
+
+/** Counts a stream as a watch of the client, and ends it when the client has lost its access. Throws `QUORATE_RATE_LIMITED`. */
+export function asWatch(caller: Caller, response: Response): Response {
+  try {
+    return observedResponse(response, { onEnd: caller.countWatch(), mustEnd: () => caller.refresh() !== undefined });
+  } catch (error) {
+    void response.body?.cancel();
+    throw error;
+  }
+}
+
+async function withoutBody({ body, status, headers }: Response): Promise<Response> {
+  await body?.cancel();
+  return new Response(null, { status, headers });
+}
+
+async function resultOf(response: Response): Promise<string> {
+  if (response.ok) return "ok";
+  const problem: unknown = await response
+    .clone()
+    .json()
+    .catch(() => undefined);
+  return typeof problem === "object" && problem !== null && "code" in problem
+    ? String(problem.code)
+    : `status ${response.status}`;
+}
+
+type Observer = {
+  readonly onBytes?: (bytes: Uint8Array) => void;
+  /** Checked before each part is passed on. */
+  readonly mustEnd?: () => boolean;
+  readonly onEnd?: () => void;
+};
+
+function observedRequest(request: Request, onBytes: (bytes: Uint8Array) => void): Request {
+  const { url, method, headers, signal } = request;
+  if (method === "GET" || method === "HEAD") return request;
+  return new Request(url, { method, headers, signal, body: observed(request, { onBytes }), duplex: "half" });
+}
+
+function observedResponse(response: Response, observer: Observer): Response {
+  const { body, status, headers } = response;
+  if (body === null) observer.onEnd?.();
+  return body === null ? response : new Response(observed(response, observer), { status, headers });
+}
+
+/** Returns the same body. It is read only on demand, so that slow clients need no additional memory. */
+function observed(message: Request | Response, { onBytes, mustEnd, onEnd }: Observer): ReadableStream<Uint8Array> {
+  let reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
+  const cancel = async (): Promise<void> => {
+    onEnd?.();
+    await (reader ?? message.body)?.cancel();
+  };
+  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+    reader ??= message.body?.getReader();
+    const part = await reader?.read().catch(cancel); // which rejects with the same error
+    if (part?.value === undefined || mustEnd?.() === true) {
+      await cancel();
+      return controller.close();
+    }
+    onBytes?.(part.value);
+    controller.enqueue(part.value);
+  };
+  return new ReadableStream({ pull, cancel }, { highWaterMark: 0 });
+}

@@ -1,0 +1,108 @@
+// TLS for either port: the node's certificate, a bound on unfinished handshakes, and the certificates of clients. These are checked
+// after the handshake, so that a rejected client receives the reason, and again while its connection is open.
+
+import type { Socket } from "node:net";
+import { type Server, type TlsOptions, TLSSocket } from "node:tls";
+import {
+  certificateIdentity,
+  type CertificateSet,
+  type Credentials,
+  identitiesOf,
+  makeCredentials,
+  PeerTrust,
+} from "@quorate/connection/certificates";
+import { shape } from "@quorate/contracts/adapter-kit";
+import type { Remote } from "./access-control.ts";
+
+const { object, optional, text } = shape;
+
+/** Accepts the option `tls` of a port. */
+export const tlsShape: shape.Shape = optional(object<CertificateSet>({ ca: optional(text), cert: text, key: text }));
+
+type PortTlsParts<S> = {
+  readonly createServer: (options: TlsOptions) => S;
+  /** Unfinished handshakes. Beyond it, the oldest one is closed. */
+  readonly maxHandshakes: number;
+  readonly handshakeMs: number;
+  /** Certificates of this cluster's nodes identify members. */
+  readonly clusterId?: string | undefined;
+  /** Milliseconds since 1970. */
+  readonly wallClock?: (() => number) | undefined;
+};
+
+/** A TLS server whose certificates can be replaced. */
+export class PortTls<S extends Server> {
+  readonly server: S;
+  readonly #trust: PeerTrust | undefined;
+  readonly #clusterId: string | undefined;
+  /** By address, the oldest first. */
+  readonly #handshakes = new Map<string, Socket>();
+
+  /** Throws `QUORATE_TLS_UNUSABLE`. */
+  constructor(
+    tls: CertificateSet,
+    { createServer, maxHandshakes, handshakeMs, clusterId, wallClock = Date.now }: PortTlsParts<S>,
+  ) {
+    const { tlsOptions, authorities } = credentialsOf(tls);
+    const requestCert = tls.ca !== undefined;
+    this.#clusterId = clusterId;
+    this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
+    this.#trust?.setAuthorities(authorities);
+    this.server = createServer({
+      ...tlsOptions,
+      requestCert,
+      rejectUnauthorized: false,
+      handshakeTimeout: handshakeMs,
+    });
+    // Node reports a handshake that has timed out, but leaves its socket open.
+    this.server.prependListener("tlsClientError", (_error, socket) => socket.destroy());
+    this.server.prependListener("secureConnection", (socket) => this.#handshakes.delete(addressOf(socket)));
+    this.server.on("connection", (socket: Socket) => {
+      const address = addressOf(socket);
+      this.closeHandshakes(maxHandshakes - 1);
+      this.#handshakes.set(address, socket);
+      socket.once("close", () => this.#handshakes.delete(address));
+    });
+  }
+
+  /** Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  replace(tls: CertificateSet): void {
+    const { authorities, tlsOptions } = credentialsOf(tls);
+    this.#trust?.setAuthorities(authorities);
+    this.server.setSecureContext(tlsOptions);
+  }
+
+  /** Closes the oldest connections that have not finished their handshake, until `keep` are left. */
+  closeHandshakes(keep = 0): void {
+    for (const [address, socket] of this.#handshakes) {
+      if (this.#handshakes.size <= keep) return;
+      this.#handshakes.delete(address);
+      socket.destroy();
+    }
+  }
+
+  remoteOf(socket: Socket): Remote {
+    const [trust, clusterId, address] = [this.#trust, this.#clusterId, addressOf(socket)];
+    if (trust === undefined || !(socket instanceof TLSSocket)) return { address };
+    const certificate: Remote["certificate"] = () => {
+      const refusal = trust.refusalOf(socket);
+      const presented = trust.certificateOf(socket);
+      if (refusal !== undefined || presented === undefined) return { refusal: refusal ?? "" };
+      // Node escapes line breaks within the values of a subject. The subject may be missing, contrary to its type.
+      const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
+      const nodes = clusterId === undefined ? undefined : certificateIdentity({ clusterId, nodeId: "-" }).slice(0, -1);
+      const isMember = nodes !== undefined && identitiesOf(presented).some((uri) => uri.startsWith(nodes));
+      return { name: names.length === 1 ? names.join("").slice("CN=".length) : "", isMember };
+    };
+    return { address, certificate };
+  }
+}
+
+/** Returns the address of the other end. */
+export function addressOf(socket: Socket): string {
+  return `${socket.remoteAddress}:${socket.remotePort}`;
+}
+
+function credentialsOf(tls: CertificateSet): Credentials {
+  return makeCredentials(tls, { sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" }, uses: ["serverAuth"] });
+}
