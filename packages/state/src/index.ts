@@ -36,5 +36,13 @@ export { answerOf, decodeResult, encodeFailure, encodeResult } from "./result.ts
 export type { CallResult, Place } from "./result.ts";
 export type { StateLimits } from "./rules.ts";
 export type { Watcher } from "./watches.ts";
-export { table } from "./table.ts";
-export type { ReadableTable, ReadableTables, Table, WritableTable, WritableTables } from "./table.ts";
+export { maxPageEntries, table } from "./table.ts";
+export type {
+  Page,
+  PageRequest,
+  ReadableTable,
+  ReadableTables,
+  Table,
+  WritableTable,
+  WritableTables,
+} from "./table.ts";

@@ -18,10 +18,10 @@ export type Write = {
   readonly previous: Write | undefined;
 };
 
-/** Receives what a query reads: single keys, whole tables, and the time. */
+/** Receives what a query reads: single keys, all keys with a prefix, and the time. */
 export type ReadObserver = {
   readonly onKey: (table: TableStore, key: string) => void;
-  readonly onScan: (table: TableStore) => void;
+  readonly onScan: (table: TableStore, prefix: string) => void;
   readonly onTime: () => void;
 };
 

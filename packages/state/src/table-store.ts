@@ -5,7 +5,8 @@ import { QuorateError } from "@quorate/contracts";
 import { type Data, detached } from "./data.ts";
 import { hashOf } from "./data-hash.ts";
 import type { Journal, Write } from "./journal.ts";
-import type { WritableTable } from "./table.ts";
+import { KeyIndex } from "./key-index.ts";
+import { maxPageEntries, type Page, type PageRequest, type WritableTable } from "./table.ts";
 
 /** One key. Its value is undefined when the key was deleted. */
 export type Cell = {
@@ -22,6 +23,7 @@ export type TableView = {
 };
 
 const CELL_BYTES = 100;
+const MAX_PAGE_BYTES = 1024 * 1024;
 const DELETED_MARK = 0x5bd1e995;
 /** Deleted cells that are not worth a tidying. */
 const MIN_TIDY = 1000;
@@ -32,6 +34,7 @@ export class TableStore implements WritableTable<Data> {
   readonly #journal: Journal;
   readonly #nameHash: number;
   readonly #cells = new Map<string, Cell>();
+  readonly #index = new KeyIndex<Cell>();
   /** Includes deleted cells until the next tidying, so that undoing a deletion restores the key's place. */
   #order: Cell[] = [];
   /** Values that were overwritten since the last view was taken; undefined while no view is read. */
@@ -48,7 +51,7 @@ export class TableStore implements WritableTable<Data> {
   }
 
   get size(): number {
-    this.#journal.observer?.onScan(this);
+    this.#journal.observer?.onScan(this, "");
     return this.#cells.size;
   }
 
@@ -63,9 +66,24 @@ export class TableStore implements WritableTable<Data> {
   }
 
   *entries(): IterableIterator<readonly [string, Data]> {
-    this.#journal.observer?.onScan(this);
+    this.#journal.observer?.onScan(this, "");
     // The list grows while a command adds keys; like a Map, the walk includes them.
     for (const { key, value } of this.#order) if (value !== undefined) yield [key, detached(value)];
+  }
+
+  page(request: PageRequest = {}): Page<Data> {
+    const { first, prefix, limit } = rangeOf(request);
+    this.#journal.observer?.onScan(this, prefix);
+    const entries: (readonly [string, Data])[] = [];
+    let pageBytes = 0;
+    for (const { key, value, sizeBytes } of this.#index.from(first)) {
+      if (!key.startsWith(prefix)) break;
+      pageBytes += sizeBytes;
+      const next = entries.at(-1)?.[0];
+      if (next !== undefined && (entries.length === limit || pageBytes > MAX_PAGE_BYTES)) return { entries, next };
+      if (value !== undefined) entries.push([key, detached(value)]);
+    }
+    return { entries };
   }
 
   set(key: string, value: Data): void {
@@ -109,7 +127,10 @@ export class TableStore implements WritableTable<Data> {
     if (value === undefined) {
       this.#remove(cell);
       this.#order.pop();
-    } else if (cell.value === undefined) this.#cells.set(cell.key, cell);
+    } else if (cell.value === undefined) {
+      this.#cells.set(cell.key, cell);
+      this.#index.add(cell);
+    }
     this.#lastKey = undefined;
     this.#put(cell, value, sizeBytes);
   }
@@ -158,6 +179,7 @@ export class TableStore implements WritableTable<Data> {
 
   #add(cell: Cell): void {
     this.#cells.set(cell.key, cell);
+    this.#index.add(cell);
     this.#order.push(cell);
     this.#lastKey = cell.key;
     this.#lastCell = cell;
@@ -165,8 +187,27 @@ export class TableStore implements WritableTable<Data> {
 
   #remove(cell: Cell): void {
     this.#cells.delete(cell.key);
+    this.#index.remove(cell);
     this.#lastKey = undefined;
   }
+}
+
+function rangeOf(request: PageRequest): { readonly first: string; readonly prefix: string; readonly limit: number } {
+  if (typeof request !== "object" || request === null) throw invalidPage("the request is not an object");
+  const { prefix = "", after, limit = 100 } = request;
+  if (typeof prefix !== "string") throw invalidPage("prefix is not text");
+  if (after !== undefined && typeof after !== "string") throw invalidPage("after is not text");
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries) throw invalidPage("limit is out of range");
+  // Appending \0 gives the least text that is greater.
+  return { first: after === undefined || after < prefix ? prefix : `${after}\0`, prefix, limit };
+}
+
+function invalidPage(problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_INPUT_INVALID",
+    message: `cannot list keys: ${problem}`,
+    hint: `pass { prefix, after, limit }: two texts and a whole number from 1 to ${maxPageEntries}, each optional`,
+  });
 }
 
 function newCell(key: string): Cell {

@@ -29,6 +29,31 @@ export type ReadableTable<Value> = {
   has(key: string): boolean;
   /** Returns all keys with their values. Walks the whole table: 40 ms for a million keys. */
   entries(): IterableIterator<readonly [key: string, value: Readonly<Value>]>;
+  /**
+   * Returns keys in ascending order of their UTF-16 code units, with their values. The time does not grow with the table.
+   * A page ends at `limit` entries or about 1 MiB. Throws `QUORATE_INPUT_INVALID`, so a query may pass its input on unchecked.
+   */
+  page(request?: PageRequest): Page<Value>;
+};
+
+/** The largest `limit` of a page. */
+export const maxPageEntries = 1000;
+
+/** Selects a page of a table. */
+export type PageRequest = {
+  /** Only keys that begin with it. Default: all keys. */
+  readonly prefix?: string | undefined;
+  /** Only greater keys: the `next` of the previous page. This key need not exist. */
+  readonly after?: string | undefined;
+  /** The largest number of entries, 1 to 1000. Default 100. */
+  readonly limit?: number | undefined;
+};
+
+/** Consecutive keys of a table. */
+export type Page<Value> = {
+  readonly entries: readonly (readonly [key: string, value: Readonly<Value>])[];
+  /** The `after` of the next page. Absent on the last page. */
+  readonly next?: string;
 };
 
 /** A table in a command. */

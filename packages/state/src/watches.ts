@@ -24,7 +24,8 @@ export type Watcher = {
 type Watch = Watcher & {
   readonly call: Call;
   readonly keys: Map<TableStore, Set<string>>;
-  readonly tables: Set<TableStore>;
+  /** The prefix that the query read of each table; empty for the whole table. */
+  readonly tables: Map<TableStore, string>;
   readsTime: boolean;
   latest: HashParts | undefined;
   ranAt: number;
@@ -55,7 +56,7 @@ export class Watches {
       ...watcher,
       call,
       keys: new Map(),
-      tables: new Set(),
+      tables: new Map(),
       readsTime: false,
       latest: undefined,
       ranAt: -SCAN_INTERVAL_MS,
@@ -73,7 +74,10 @@ export class Watches {
     for (let write = last; write !== undefined; write = write.previous) {
       const { table, cell } = write;
       for (const watch of this.#byKey.get(table)?.get(cell.key) ?? []) this.#schedule(watch);
-      for (const watch of this.#scanning) if (watch.tables.has(table)) this.#schedule(watch);
+      for (const watch of this.#scanning) {
+        const prefix = watch.tables.get(table);
+        if (prefix !== undefined && cell.key.startsWith(prefix)) this.#schedule(watch);
+      }
     }
   }
 
@@ -119,8 +123,9 @@ export class Watches {
   #observerOf(watch: Watch): ReadObserver {
     return {
       onKey: (table, key) => this.#noteKey(watch, table, key),
-      onScan: (table) => {
-        watch.tables.add(table);
+      onScan: (table, prefix) => {
+        // Two different prefixes count as the whole table.
+        watch.tables.set(table, (watch.tables.get(table) ?? prefix) === prefix ? prefix : "");
         this.#scanning.add(watch);
       },
       onTime: () => {

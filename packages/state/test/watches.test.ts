@@ -138,3 +138,25 @@ test("a watch ends with the error of its query", () => {
   clock.pass(0);
   expect(seen).toEqual([true, new Error("odd")]);
 });
+
+test("a watch on a page runs again only after writes to keys with its prefix", () => {
+  let runs = 0;
+  const pages = defineState({
+    tables: counters.tables,
+    commands: {},
+    queries: {
+      list(tables, prefix: string) {
+        runs += 1;
+        return tables.counters.page({ prefix }).entries;
+      },
+    },
+  });
+  const log = new Log({ counters, pages });
+  const { clock, seen } = watch(log, "pages.list", "a/");
+  clock.pass(100);
+  log.call("counters.add", { name: "b/1", by: 1 });
+  clock.pass(100);
+  log.call("counters.add", { name: "a/1", by: 2 });
+  clock.pass(100);
+  expect({ runs, seen }).toEqual({ runs: 2, seen: [[], [["a/1", 2]]] });
+});
