@@ -35,6 +35,7 @@ catalog:
   valibot: ^1.5.0
   vite: 8.3.8
   vitest: 5.1.1
+  ajv: 8.20.0
 
 # `pnpm add` writes "catalog:", and an entry that nobody uses disappears.
 catalogMode: strict

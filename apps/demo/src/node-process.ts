@@ -36,6 +36,8 @@ export class NodeProcess {
     this.#name = name;
     this.#child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
+      // Variables for a real node, such as QUORATE_DATA, would override the file of the demo.
+      env: Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("QUORATE_"))),
     });
     killWithParent(this.#child);
     // Without a caller that awaits it, the rejection must not end this process.

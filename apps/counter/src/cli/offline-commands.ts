@@ -1,16 +1,16 @@
-// quorate snapshot save|restore and quorate recover: backups, and recovery from the loss of a majority.
+// quorate snapshot restore and quorate recover: create a new cluster from a backup, or after the loss of a majority.
 
-import { QuorateError } from "@quorate/contracts";
 import { type Command, Option } from "commander";
 import type { NewCluster } from "../offline/new-cluster.ts";
 import { exitCodes } from "../errors/catalogue.ts";
 import { parseHttpAddress, urlOf } from "@quorate/server/http";
-import { isStandardOutput, writeOutputFile } from "../output-file.ts";
+import { nameHint, namePattern } from "../config/option.ts";
 import { UsageError } from "./failure.ts";
-import { type CliIo, fetchOf } from "./io.ts";
-import { addClusterOptions, endpointsOf, outputOption, type SharedValues, valuesOf } from "./options.ts";
+import type { CliIo } from "./io.ts";
+import { outputOption, reportOf } from "./options.ts";
+import { snapshotGroup } from "./snapshot-commands.ts";
 
-type FounderValues = SharedValues & {
+type FounderValues = {
   readonly data: string;
   readonly into: string;
   readonly cluster: string;
@@ -22,38 +22,21 @@ type FounderValues = SharedValues & {
   readonly client?: string;
   readonly yes?: true;
 };
+type Founder = { readonly clusterId: string; readonly nodeId: string; readonly address?: string };
 
-const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
-const saveWithinMs = 600_000;
-
-/** Adds the commands that make data directories and backups. `setExitCode` is called when nothing was done. */
+/** Adds the commands that make data directories. `setExitCode` is called when nothing was done. */
 export function addOfflineCommands(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
-  const existing = program.commands.find((command) => command.name() === "snapshot");
-  const snapshot = (existing ?? program.command("snapshot")).description("take, save, restore and inspect snapshots");
-
-  addClusterOptions(snapshot.command("save <file>"))
-    .description("save the whole state to a file, with every acknowledged write")
-    .action(async (file: string, _options: unknown, command: Command) => {
-      const values = valuesOf(command);
-      const { index, from } = await save(io, values, file);
-      const text = `${file} holds the state after entry ${index}, from ${from}\n`;
-      const report = values.output === "json" ? `${JSON.stringify({ schemaVersion: 1, file, index, from })}\n` : text;
-      if (isStandardOutput(file)) io.stderr(report);
-      else io.stdout(report);
-    });
-
-  addFounder(snapshot.command("restore <file>"))
+  addFounder(snapshotGroup(program).command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
     .requiredOption("--data <directory>", "directory to create; it must not exist yet")
     .requiredOption("--cluster <name>", "name of the new cluster; choose one that was never used")
     .addOption(
       new Option("--storage-type <type>", "storage of the new node").choices(["file", "sqlite"]).default("file"),
     )
-    .action(async (file: string, _options: unknown, command: Command) => {
-      const values = command.optsWithGlobals<FounderValues>();
+    .action(async (file: string, values: FounderValues, command: Command) => {
       const { restoreInto } = await import("../offline/new-cluster.ts");
       const founder = { ...(await founderOf(values, values.cluster)), type: values.storageType };
-      tellMade(io, values, await restoreInto(values.data, file, founder), values.cluster);
+      io.stdout(describeMade(command, await restoreInto(values.data, file, founder), founder));
     });
 
   addFounder(program.command("recover"))
@@ -62,8 +45,7 @@ export function addOfflineCommands(program: Command, io: CliIo, setExitCode: (co
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
     .requiredOption("--new-cluster <name>", "name of the new cluster; choose one that was never used")
     .option("--yes", "create the new cluster; without this flag, the command only prints the consequences")
-    .action(async (_options: unknown, command: Command) => {
-      const values = command.optsWithGlobals<FounderValues>();
+    .action(async (values: FounderValues, command: Command) => {
       const founder = await founderOf(values, values.newCluster);
       const { lookAt, recoverInto } = await import("../offline/new-cluster.ts");
       const from = await lookAt(values.data);
@@ -74,53 +56,8 @@ export function addOfflineCommands(program: Command, io: CliIo, setExitCode: (co
         setExitCode(exitCodes.usage);
         return;
       }
-      tellMade(io, values, await recoverInto(values.into, values.data, founder), values.newCluster);
+      io.stdout(describeMade(command, await recoverInto(values.into, values.data, founder), founder));
     });
-}
-
-async function save(
-  io: CliIo,
-  values: SharedValues,
-  file: string,
-): Promise<{ readonly index: number; readonly from: string }> {
-  const send = fetchOf(io);
-  const problems: string[] = [];
-  for (const endpoint of endpointsOf(io, values)) {
-    const from = endpoint.replace(/\/$/, "");
-    const signal = AbortSignal.timeout(values.timeoutMs ?? saveWithinMs);
-    // Any node has it once it knows how far it must have come; that spares the leader.
-    const response = await send(`${from}/v1/cluster/snapshot?forward=true`, { signal }).catch((error: unknown) => {
-      problems.push(`${from}: ${error instanceof Error ? error.message : String(error)}`);
-    });
-    if (response === undefined) continue;
-    if (response.status === 200 && response.body !== null) {
-      const expected = Number(response.headers.get("content-length"));
-      await writeOutputFile(file, whole(response.body, expected), 0o600);
-      return { index: Number(response.headers.get("raft-index")), from };
-    }
-    problems.push(`${from}: ${response.status} ${await response.text()}`);
-  }
-  throw new QuorateError({
-    code: "QUORATE_UNREACHABLE",
-    message: `No node returned a snapshot. ${problems.join("; ")}`,
-    hint: "Check that the nodes are running and that there is a leader.",
-  });
-}
-
-/** The bytes of a snapshot; throws at its end if some are missing. */
-async function* whole(body: ReadableStream<Uint8Array>, expectedBytes: number): AsyncIterable<Uint8Array> {
-  let bytes = 0;
-  for await (const chunk of body) {
-    bytes += chunk.length;
-    yield chunk;
-  }
-  if (bytes === expectedBytes) return;
-  throw new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
-    message: `The snapshot ended after ${bytes} of ${expectedBytes} bytes.`,
-    hint: "Try again: the node may have stopped during the transfer.",
-    retryable: true,
-  });
 }
 
 function addFounder(command: Command): Command {
@@ -132,13 +69,10 @@ function addFounder(command: Command): Command {
     .addOption(outputOption());
 }
 
-async function founderOf(
-  { id, peer, http, client }: FounderValues,
-  clusterId: string,
-): Promise<{ readonly clusterId: string; readonly nodeId: string; readonly address?: string }> {
+async function founderOf({ id, peer, http, client }: FounderValues, clusterId: string): Promise<Founder> {
   for (const name of [id, clusterId]) {
     if (namePattern.test(name)) continue;
-    throw new UsageError(`"${name}" is not a valid name`, "Use 1 to 64 letters, digits, '.', '_' or '-'.");
+    throw new UsageError(`"${name}" is not a valid name`, nameHint);
   }
   if (http === undefined) {
     if (peer === undefined && client === undefined) return { clusterId, nodeId: id };
@@ -173,20 +107,13 @@ function warning(from: NewCluster["from"], { newCluster, id }: FounderValues): s
   ].join("\n");
 }
 
-function tellMade(io: CliIo, values: FounderValues, made: NewCluster, cluster: string): void {
-  if (values.output === "json") {
-    io.stdout(`${JSON.stringify({ schemaVersion: 1, cluster, id: values.id, ...made })}\n`);
-    return;
-  }
-  io.stdout(
-    [
-      `${made.directory} is the data directory of ${values.id}, the only member of the new cluster ${cluster}.`,
-      `It contains the data of ${made.from.node} of cluster ${made.from.cluster}, up to index ${made.from.index}.`,
-      `Start it with "cluster": "${cluster}", "id": "${values.id}", this "data", and itself as the only one of "members".`,
-      'Then start other nodes with "join": true and empty directories, and add them: quorate members add ID …',
-      "",
-    ].join("\n"),
-  );
+function describeMade(command: Command, made: NewCluster, { clusterId: cluster, nodeId: id }: Founder): string {
+  const text = `${made.directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.
+It contains the data of ${made.from.node} of cluster ${made.from.cluster}, up to index ${made.from.index}.
+Start it with "cluster": "${cluster}", "id": "${id}", this "data", and itself as the only one of "members".
+Then start other nodes with "join": true and empty directories, and add them: quorate members add ID …
+`;
+  return reportOf(command, { cluster, id, ...made }, text);
 }
 
 function sameName(cluster: string): UsageError {

@@ -49,7 +49,7 @@ export function addReadOptions(command: Command): Command {
       new Option(
         "--min-index <index>",
         "minimum log index of the state, such as the index of your last write",
-      ).argParser(parseIndex),
+      ).argParser(wholeNumber(0)),
     )
     .option("--forward", "let a follower answer; not with --consistency stale");
 }
@@ -65,6 +65,11 @@ export function addWriteOptions(command: Command): Command {
 /** Returns the options of this command and of the program: they may precede or follow the command's name. */
 export function valuesOf(command: Command): SharedValues {
   return command.optsWithGlobals<SharedValues>();
+}
+
+/** Returns the output of a command: one line of JSON with `-o json`, or else the text. */
+export function reportOf(command: Command, facts: object, text: string): string {
+  return valuesOf(command).output === "json" ? `${JSON.stringify({ schemaVersion: 1, ...facts })}\n` : text;
 }
 
 /** The addresses to ask. */
@@ -99,10 +104,12 @@ export function parseInteger(text: string): number {
   throw new InvalidArgumentError("It must be an integer within ±(2^53−1).");
 }
 
-function parseIndex(text: string): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw new InvalidArgumentError("It must be an index of the log, 0 or more.");
+/** Returns the parser of an argument that is a whole number, `from` or more. */
+export function wholeNumber(from: number): (text: string) => number {
+  return (text) => {
+    if (/^\d{1,15}$/.test(text) && Number(text) >= from) return Number(text);
+    throw new InvalidArgumentError(`It must be a whole number, ${from} or more.`);
+  };
 }
 
 function parseMs(text: string): number {

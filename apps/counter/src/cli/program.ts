@@ -1,8 +1,9 @@
 // The command `quorate`: its commands, and how any of them ends.
 
 import { Command, CommanderError } from "commander";
-import { configOptions } from "../config/flags.ts";
 import { exitCodes } from "../errors/catalogue.ts";
+import { addCompletion } from "./completion.ts";
+import { addConfigCommands, addStartCommand } from "./config-commands.ts";
 import { addCounterCommands } from "./counter-commands.ts";
 import { addDiskCommands } from "./disk-commands.ts";
 import { reportFailure } from "./failure.ts";
@@ -13,7 +14,7 @@ import { addOfflineCommands } from "./offline-commands.ts";
 import { addClusterOptions } from "./options.ts";
 import { addRegisterCommands } from "./register-commands.ts";
 import { addStatusCommand } from "./status-command.ts";
-import { addTakeSnapshot } from "./take-snapshot.ts";
+import { addSnapshotCommands } from "./snapshot-commands.ts";
 import { addTlsCommands } from "./tls-commands.ts";
 
 /** Runs one command; `argv` begins after the program's name. Resolves with the exit code and never rejects. */
@@ -51,22 +52,13 @@ function createProgram(io: CliIo, version: string, setExitCode: (code: number) =
   addMemberCommands(program, io);
   addCounterCommands(program, io);
   addRegisterCommands(program, io);
+  addSnapshotCommands(program, io);
   addDiskCommands(program, io, setExitCode);
   addOfflineCommands(program, io, setExitCode);
-  addTakeSnapshot(program, io);
   addTlsCommands(program, io);
+  addConfigCommands(program, io);
+  addCompletion(program, io);
   return program;
-}
-
-function addStartCommand(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
-  const start = program
-    .command("start")
-    .description("run one node of a cluster")
-    .option("--config <file>", "configuration file (JSON); flags win over it");
-  for (const option of configOptions()) start.addOption(option);
-  start.action(async (values: { readonly config?: string } & Readonly<Record<string, unknown>>) => {
-    setExitCode(await io.startNode(values.config, values));
-  });
 }
 
 function wantsJson(argv: readonly string[]): boolean {

@@ -1,5 +1,6 @@
 // Checks the values of a configuration: addresses, and options that depend on each other. options.ts declares the bounds of each.
 
+import { networkInterfaces } from "node:os";
 import {
   formatHostPort,
   type HostPort,
@@ -9,17 +10,14 @@ import {
   parseHostPort,
   parseHttpAddress,
 } from "@quorate/server/http";
-import { candidateHosts } from "./candidate-hosts.ts";
 import { nearest } from "./nearest.ts";
-import { defaultsOf } from "./option.ts";
+import { defaultsOf, nameHint, namePattern } from "./option.ts";
 import { type Given, options } from "./options.ts";
 import { Problems } from "./problems.ts";
 import { checkBounds, readGiven } from "./read.ts";
 import { checkTransport, transportWarnings } from "./transport.ts";
 import type { CheckedConfig, Config, Member } from "./types.ts";
 
-const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
-const nameHint = "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
 const addressHint = "Write addresses as HOST:PORT, IPv6 as [ADDRESS]:PORT.";
 
 /** The addresses of this machine; by default those of its network interfaces. */
@@ -143,6 +141,13 @@ function checkAdvertised(
       "Use a different address for every node and purpose.",
     );
   return address;
+}
+
+/** Returns the addresses of this machine that other nodes could connect to, IPv4 first. */
+function candidateHosts(): readonly string[] {
+  const all = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
+  const own = all.filter((entry) => !entry.internal && !entry.address.startsWith("fe80:"));
+  return own.toSorted((a, b) => a.family.localeCompare(b.family)).map((entry) => entry.address);
 }
 
 function reportForeignId({ raw, problems }: Check): void {

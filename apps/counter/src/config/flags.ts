@@ -1,37 +1,69 @@
-// Every option as a flag of `quorate start`. A flag's name is the path of its key: raft.heartbeatMs is --raft-heartbeat-ms. Flags win
-// over the file, key by key.
+// Every option as a flag and as an environment variable. Their names are the path of its key: raft.heartbeatMs is --raft-heartbeat-ms
+// and QUORATE_RAFT_HEARTBEAT_MS. Key by key, flags override variables, and variables override the file.
 
-import { Option as Flag } from "commander";
-import { listOptions, type ListedOption } from "./read.ts";
+import { Option as Flag, InvalidArgumentError } from "commander";
+import { nearest } from "./nearest.ts";
+import { boolean, type Option } from "./option.ts";
+import { Problems } from "./problems.ts";
+import { isObject, listOptions, type ListedOption, valueAt } from "./read.ts";
 
-/** A configuration as it was written, in a file or by flags: its types are not checked yet. */
+/** A configuration as it was written: its types are not checked yet. */
 export type Unchecked = { [key: string]: unknown };
+export type Environment = Readonly<Record<string, string | undefined>>;
 
-const rebuild = new Flag(
-  "--rebuild",
-  "if this node's files are damaged, set them aside and copy all data from the other nodes",
-);
-
-/** The flags, in the order of the help text. */
+/** Returns the flags, in the order of the help text. */
 export function configOptions(): readonly Flag[] {
-  return [...listOptions().map(flagOf), rebuild];
+  return [
+    new Flag("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
+    ...listOptions().map(flagOf),
+    new Flag("--rebuild", "if this node's files are damaged, set them aside and copy all data from the other nodes"),
+  ];
 }
 
-/** `base` with the keys that flags set. `values` are commander's, by option name. */
-export function applyFlags(base: Unchecked, values: Readonly<Record<string, unknown>>): Unchecked {
-  const merged = structuredClone(base);
+/** Returns `file` with the values of variables and of flags, as commander collects them. Throws `QUORATE_CONFIG_INVALID`. */
+export function override(file: Unchecked, env: Environment, flags: Unchecked): Unchecked {
+  const problems = new Problems();
+  let merged = file;
   for (const listed of listOptions()) {
-    const value = values[flagOf(listed).attributeName()];
-    if (value !== undefined) setPath(merged, listed.path, value);
+    const value = flags[flagOf(listed).attributeName()] ?? readVariable(listed, env, problems);
+    if (value !== undefined) merged = withValue(merged, listed.path, value);
   }
-  if (values[rebuild.attributeName()] === true) setPath(merged, ["storage", "onCorruption"], "rebuild");
-  return merged;
+  problems.throwIfAny("environment");
+  return flags["rebuild"] === true ? withValue(merged, ["storage", "onCorruption"], "rebuild") : merged;
+}
+
+/** Replaces `{id}` in the names of files and directories, so that all nodes can share one configuration. */
+export function fillInId(config: Unchecked): Unchecked {
+  const files = listOptions().filter(({ option }) => option.argument === "file" || option.argument === "directory");
+  return files.reduce((filled, { path }) => {
+    const name = valueAt(config, path);
+    return typeof name === "string" ? withValue(filled, path, name.replaceAll("{id}", String(config["id"]))) : filled;
+  }, config);
+}
+
+/** Warns of variables that resemble an option. Other unknown ones may belong to another command, or to Kubernetes. */
+export function misspelledVariables(env: Environment): readonly string[] {
+  const known = listOptions().flatMap(({ path }) => namesOf(path));
+  return Object.keys(env).flatMap((variable) => {
+    if (!variable.startsWith("QUORATE_")) return [];
+    const meant = nearest(variable.slice("QUORATE_".length).replaceAll("_", "-"), known);
+    if (meant === undefined || variableOf(meant) === variable) return [];
+    return [`the variable ${variable} is ignored; did you mean ${variableOf(meant)}?`];
+  });
+}
+
+/** `storage` is short for `storage-type`. */
+function namesOf(path: readonly string[]): readonly string[] {
+  const name = path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  return path.at(-1) === "type" ? [name.replace(/-type$/, ""), name] : [name];
+}
+
+function variableOf(name: string): string {
+  return `QUORATE_${name.toUpperCase().replaceAll("-", "_")}`;
 }
 
 function flagOf({ path, option }: ListedOption): Flag {
-  const name = `--${path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-  // --storage is short for --storage-type.
-  const names = path.at(-1) === "type" ? `--${path[0]}, ${name}` : name;
+  const names = `--${namesOf(path).join(", --")}`;
   const { argument, help, parse } = option;
   if (argument === undefined) return new Flag(names, help);
   const value = JSON.stringify(option.default ?? "").replaceAll(/["[\]]/g, "");
@@ -39,15 +71,30 @@ function flagOf({ path, option }: ListedOption): Flag {
   return parse === undefined ? flag : flag.argParser(parse);
 }
 
-function setPath(target: Unchecked, path: readonly string[], value: unknown): void {
-  const [key, ...rest] = path;
-  if (key === undefined) return;
-  if (rest.length === 0) {
-    target[key] = value;
-    return;
+/** An empty variable counts as absent: templates produce them. */
+function readVariable({ path, option }: ListedOption, env: Environment, problems: Problems): unknown {
+  const variables = namesOf(path).map(variableOf);
+  const variable = variables.findLast((name) => (env[name] ?? "") !== "");
+  if (variable === undefined) return undefined;
+  try {
+    return parseVariable(option, env[variable] ?? "");
+  } catch (error) {
+    // The value is not repeated: it may contain a password.
+    problems.add(variable, "is invalid", error instanceof InvalidArgumentError ? error.message : "Correct its JSON.");
+    return undefined;
   }
-  const child = target[key];
-  const object = typeof child === "object" && child !== null && !Array.isArray(child) ? { ...child } : {};
-  target[key] = object;
-  setPath(object, rest, value);
+}
+
+/** Accepts the argument of the flag. Arrays and objects may also be JSON; the arguments of a repeated flag are separated by blanks. */
+function parseVariable({ argument, parse, schema }: Option, text: string): unknown {
+  if (argument === undefined) return boolean.parse?.(text, undefined);
+  if (schema["type"] !== "string" && /^\s*[[{]/.test(text)) return JSON.parse(text);
+  if (parse === undefined) return text;
+  const parts = schema["type"] === "object" ? text.trim().split(/\s+/) : [text];
+  return parts.reduce<unknown>((previous, part) => parse(part, previous), undefined);
+}
+
+function withValue(parent: unknown, [key = "", ...rest]: readonly string[], value: unknown): Unchecked {
+  const object = isObject(parent) ? parent : {};
+  return { ...object, [key]: rest.length === 0 ? value : withValue(object[key], rest, value) };
 }

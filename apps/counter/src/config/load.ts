@@ -1,20 +1,40 @@
-// Loads a configuration from a file and flags, and checks it.
+// Loads a configuration from a file, environment variables and flags, and checks it.
 
 import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { jsonErrorPosition } from "@quorate/server/http";
 import { checkConfig } from "./check.ts";
-import { applyFlags, type Unchecked } from "./flags.ts";
+import { type Environment, fillInId, misspelledVariables, override, type Unchecked } from "./flags.ts";
+import { isObject } from "./read.ts";
 import type { CheckedConfig } from "./types.ts";
 
-/** Reads and checks. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
-export function loadConfig(file: string | undefined, flags: Readonly<Record<string, unknown>>): CheckedConfig {
-  const base = file === undefined ? {} : loadRaw(file);
-  return checkConfig(applyFlags(base, flags), file ?? "command line");
+/** Reads and checks the configuration of one node. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
+export function loadConfig(file: string | undefined, flags: Unchecked, env: Environment = process.env): CheckedConfig {
+  return check(override(loadRaw(file), env, flags), file, env);
+}
+
+/** Like `loadConfig`. If no id is set, the configuration is shared, and is checked for each member. */
+export function loadConfigs(
+  file: string | undefined,
+  flags: Unchecked,
+  env: Environment,
+): { readonly checked: readonly CheckedConfig[]; readonly isShared: boolean } {
+  const raw = override(loadRaw(file), env, flags);
+  const ids = raw["id"] === undefined && isObject(raw["members"]) ? Object.keys(raw["members"]) : [];
+  const isShared = ids.length > 0;
+  return { checked: (isShared ? ids : [raw["id"]]).map((id) => check({ ...raw, id }, file, env)), isShared };
+}
+
+function check({ $schema: _forEditors, ...raw }: Unchecked, file: string | undefined, env: Environment): CheckedConfig {
+  const hasVariables = Object.keys(override({}, env, {})).length > 0;
+  const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
+  const checked = checkConfig(fillInId(raw), source);
+  return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
 }
 
 /** Reads a file without checking more than that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
-export function loadRaw(file: string): Unchecked {
+export function loadRaw(file: string | undefined): Unchecked {
+  if (file === undefined) return {};
   const text = readText(file);
   let value: unknown;
   try {
@@ -25,10 +45,8 @@ export function loadRaw(file: string): Unchecked {
       "Correct the file; JSON has no comments and no trailing commas.",
     );
   }
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw invalid(`${file}: must be a JSON object`, "See the example in the README.");
-  }
-  return value as Unchecked; // a JSON object, whose members are checked later
+  if (isObject(value)) return value;
+  throw invalid(`${file}: must be a JSON object`, "See the example in the README.");
 }
 
 /** The cluster's name and the ids of its members, as far as they are there. */

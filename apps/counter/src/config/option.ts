@@ -2,10 +2,16 @@
 
 import { InvalidArgumentError } from "commander";
 
+/** The names of clusters and nodes. */
+export const namePattern: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
+export const nameHint = "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
+
 /** The values of an option. */
 export type Kind<Value = unknown> = {
   /** Completes "must be" in the error for a value of another type. */
   readonly expected: string;
+  /** The same type and bounds as JSON Schema. */
+  readonly schema: Readonly<Record<string, unknown>>;
   accepts(value: unknown): value is Value;
   /** The argument of the flag, for its help. A flag without argument means `true`. */
   readonly argument?: string;
@@ -75,13 +81,29 @@ export function defaultsOf<Table extends Options>(table: Table): Defaults<Table>
   return Object.fromEntries(entries) as Defaults<Table>; // Object.fromEntries forgets the keys
 }
 
+export function isOption(node: Option | Options): node is Option {
+  return typeof node["help"] === "string";
+}
+
+/** Returns the JSON Schema of an option, or of an object with options. */
+export function schemaOf(node: Option | Options): Kind["schema"] {
+  if (isOption(node)) return { description: node.help, ...node.schema, default: node.default };
+  return {
+    type: "object",
+    properties: Object.fromEntries(Object.entries(node).map(([key, child]) => [key, schemaOf(child)])),
+    required: Object.keys(node).filter((key) => node[key]?.isRequired === true),
+    additionalProperties: false,
+  };
+}
+
 export function text(argument: string): Kind<string> {
-  return { expected: "a string", accepts: isString, argument };
+  return { expected: "a string", schema: { type: "string" }, accepts: isString, argument };
 }
 
 export function texts(argument: string): Kind<readonly string[]> {
   return {
     expected: "an array of strings",
+    schema: { type: "array", items: { type: "string" } },
     accepts: (value) => Array.isArray(value) && value.every(isString),
     argument: `${argument},${argument}`,
     parse: (list) => list.split(","),
@@ -91,6 +113,7 @@ export function texts(argument: string): Kind<readonly string[]> {
 export function choice<const Name extends string>(...names: readonly Name[]): Kind<Name> {
   return {
     expected: "a string",
+    schema: { type: "string", enum: names },
     // Other names are a fault, so that they are reported together with other mistakes.
     accepts: (value): value is Name => isString(value),
     argument: names.join("|"),
@@ -102,6 +125,7 @@ export function choice<const Name extends string>(...names: readonly Name[]): Ki
 /** True if the flag is given. */
 export const enabled: Kind<boolean> = {
   expected: "true or false",
+  schema: { type: "boolean" },
   accepts: (value) => typeof value === "boolean",
 };
 
@@ -114,7 +138,7 @@ export const boolean: Kind<boolean> = {
   },
 };
 
-const number: Kind<number> = {
+const number: Omit<Kind<number>, "schema"> = {
   expected: "a number",
   accepts: isNumber,
   argument: "number",
@@ -124,6 +148,7 @@ const number: Kind<number> = {
 export function whole(from: number, to: number = Number.MAX_SAFE_INTEGER): Kind<number> {
   return {
     ...number,
+    schema: { type: "integer", minimum: from, maximum: to },
     fault: (value) => {
       if (!Number.isInteger(value) || value < from) return `must be a whole number from ${from}, found ${value}`;
       return value > to ? `must be at most ${to}, found ${value}` : undefined;
@@ -138,6 +163,7 @@ export const milliseconds: Kind<number> = { ...duration, argument: "ms" };
 /** Two durations in milliseconds. */
 export const range: Kind<readonly [number, number]> = {
   expected: "two numbers, [minimum, maximum]",
+  schema: { type: "array", items: duration.schema, minItems: 2, maxItems: 2 },
   accepts: (value): value is readonly [number, number] =>
     Array.isArray(value) && value.length === 2 && value.every(isNumber),
   argument: "min,max",
@@ -153,6 +179,7 @@ export const range: Kind<readonly [number, number]> = {
 export const share: Kind<number> = {
   ...number,
   argument: "share",
+  schema: { type: "number", minimum: 0, exclusiveMaximum: 1 },
   fault: (value) =>
     value >= 0 && value < 1 ? undefined : `must be a share of elapsed time from 0 to below 1, found ${value}`,
 };

@@ -1,5 +1,5 @@
-// All options of `quorate start`. The type of a configuration, the checks of single values, the flags and their help text derive from
-// this table. A test compares it with the documents.
+// All options of `quorate start`. The type of a configuration, the checks of single values, flags, variables, help text and JSON schema
+// derive from this table. A test compares it with the documents.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import type { ClientLimits } from "@quorate/server";
@@ -16,6 +16,7 @@ import {
   type Options,
   range,
   required,
+  schemaOf,
   share,
   text,
   texts,
@@ -35,6 +36,7 @@ type Members = Readonly<Record<string, ValuesOf<typeof memberOptions>>>;
 
 const members: Kind<Members> = {
   expected: "an object",
+  schema: { type: "object", additionalProperties: schemaOf(memberOptions), minProperties: 1 },
   // read.ts checks each member.
   accepts: (value): value is Members => typeof value === "object" && value !== null && !Array.isArray(value),
   argument: "id=peer,http[,client]",
@@ -101,7 +103,7 @@ const nodeLimits = {
 
 export const options = {
   cluster: required(text("name"), "name of the cluster"),
-  id: required(text("id"), "this node's id"),
+  id: required({ ...text("id"), hint: "Select one of the members with --id ID or QUORATE_ID." }, "this node's id"),
   data: required(text("directory"), "directory of this node's files"),
   members: required(members, "a member, such as n1=127.0.0.1:7101,127.0.0.1:8101,127.0.0.1:8201; repeat for each"),
   listen: {

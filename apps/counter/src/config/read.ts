@@ -1,7 +1,7 @@
 // Reads values by the table of options: reports unknown keys, missing keys, wrong types and values out of bounds.
 
 import { nearest } from "./nearest.ts";
-import type { Option, Options } from "./option.ts";
+import { isOption, type Option, type Options } from "./option.ts";
 import { type Given, memberOptions, options } from "./options.ts";
 import type { Problems } from "./problems.ts";
 
@@ -32,7 +32,7 @@ export function readGiven(raw: unknown, problems: Problems): Given {
 /** Reports values of the right type that are out of bounds. */
 export function checkBounds(given: Given, problems: Problems): void {
   for (const { path, option } of listOptions()) {
-    const value = path.reduce<unknown>((parent, key) => (isObject(parent) ? parent[key] : undefined), given);
+    const value = valueAt(given, path);
     const fault = value === undefined ? undefined : option.fault?.(value);
     if (fault === undefined) continue;
     const shown = option.default === undefined ? "" : `, ${JSON.stringify(option.default)}`;
@@ -62,7 +62,7 @@ function readObject(table: Options, value: unknown, { path, problems }: Place): 
     const child = value[key];
     if (child === undefined) {
       if (isOption(node) && node.isRequired)
-        problems.add(place.path, `is missing, must be ${node.expected}`, seeExample);
+        problems.add(place.path, `is missing, must be ${node.expected}`, node.hint ?? seeExample);
       return [];
     }
     if (!isOption(node)) return [[key, readObject(node, child, place)]];
@@ -73,11 +73,11 @@ function readObject(table: Options, value: unknown, { path, problems }: Place): 
   return Object.fromEntries(entries) as Record<string, unknown>;
 }
 
-function isOption(node: Option | Options): node is Option {
-  return typeof node["help"] === "string";
+export function valueAt(config: unknown, path: readonly string[]): unknown {
+  return path.reduce<unknown>((parent, key) => (isObject(parent) ? parent[key] : undefined), config);
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 

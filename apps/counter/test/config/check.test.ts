@@ -3,7 +3,7 @@
 import { Command } from "commander";
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
-import { applyFlags, configOptions, type Unchecked } from "../../src/config/flags.ts";
+import { override, configOptions, type Unchecked } from "../../src/config/flags.ts";
 
 const surroundings = { candidateHosts: () => ["192.0.2.7", "2001:db8::7"] };
 
@@ -98,7 +98,7 @@ test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
     const command = new Command();
     for (const option of configOptions()) command.addOption(option);
     const values = command.parse(flags, { from: "user" }).opts();
-    expect(check(applyFlags(valid(), values)).config.storage).toEqual({ type: "file", onCorruption: "rebuild" });
+    expect(check(override(valid(), {}, values)).config.storage).toEqual({ type: "file", onCorruption: "rebuild" });
   },
 );
 

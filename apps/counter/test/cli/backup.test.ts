@@ -1,0 +1,55 @@
+// quorate snapshot backup: which files it keeps, and that a failure deletes none.
+
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { crc32 } from "node:zlib";
+import { expect, onTestFinished, test } from "vitest";
+import { type Nodes, oneNode, run } from "./run.ts";
+
+const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map((time) => `demo-200001${time}0000Z.snapshot`);
+const foreign = ["demo-2-20000101T010000Z.snapshot", "demo-99990101T010000Z.snapshot", "a.txt"];
+
+function nodeWith(bytes: string): Nodes {
+  const { service, nodes } = oneNode();
+  const configuration = { voters: ["n1"], learners: [] };
+  const snapshot = { index: 8, term: 2, configuration, sizeBytes: 5, checksum: crc32("state") };
+  service.snapshot = { snapshot, chunks: () => Readable.from([Buffer.from(bytes)]) };
+  return nodes;
+}
+
+async function backUp(nodes: Nodes, ...flags: readonly string[]) {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-backups-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const name of [...old, ...foreign]) writeFileSync(join(directory, name), "");
+  const argv = ["snapshot", "backup", directory, "--endpoints", "127.0.0.1:1,127.0.0.1:8101", ...flags];
+  return { ...(await run(argv, nodes)), left: readdirSync(directory).toSorted() };
+}
+
+test.each([
+  ["1", "0", []],
+  ["3", "0", [4, 5]],
+  ["1", "3", [2, 5]],
+  ["3", "9", [0, 2, 4, 5]],
+])("--keep %s --keep-daily %s keeps the new backup, foreign files, and the old ones %j", async (keep, daily, kept) => {
+  const { stdout, left } = await backUp(nodeWith("state"), "--keep", keep, "--keep-daily", daily, "-o", "json");
+  const { file } = JSON.parse(stdout);
+  expect(new Set(left)).toEqual(new Set([...foreign, ...kept.map((at) => old[at]), file.split(/[/\\]/).at(-1)]));
+  expect(await run(["snapshot", "inspect", file], {})).toMatchObject({ exitCode: 0 });
+});
+
+test.each([
+  ["QUORATE_SNAPSHOT_CORRUPT", nodeWith("stale")],
+  ["QUORATE_ANSWER_INVALID", nodeWith("sta")],
+  ["QUORATE_UNREACHABLE", {}],
+])("a backup that fails with %s leaves the directory as it was", async (code, nodes) => {
+  const { exitCode, stderr, left } = await backUp(nodes, "--keep", "1");
+  expect(exitCode).not.toBe(0);
+  expect(stderr).toContain(code);
+  expect(left).toEqual([...old, ...foreign].toSorted());
+});
+
+test("keeping no backup is a usage error", async () => {
+  expect(await backUp(nodeWith("state"), "--keep", "0")).toMatchObject({ exitCode: 2 });
+});
