@@ -35,3 +35,12 @@ export { StateNode } from "./state-node.ts";
 export type { StateCallOptions, StateNodeParts } from "./state-node.ts";
 export { RaftNode } from "./raft-node.ts";
 export type { SnapshotOptions } from "./snapshots.ts";
+
+export type { ElectionCompleted } from "./monitor/elections.ts";
+export type { RecordedEvent } from "./monitor/event-history.ts";
+export { describeElection } from "./monitor/event-kinds.ts";
+export type { Notice } from "./monitor/event-kinds.ts";
+export { healthOf } from "./monitor/health.ts";
+export type { Health, MemberHealth, MonitoredNode, Problem } from "./monitor/health.ts";
+export { NodeMonitor } from "./monitor/monitor.ts";
+export type { BrokerStatus, LinkError, MonitorOptions } from "./monitor/monitor.ts";

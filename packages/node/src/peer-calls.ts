@@ -2,16 +2,18 @@
 // so a call or its answer may be lost.
 
 import type { CallRequest, Clock, PeerDirectory, Random, Transport, TransportReceiver } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
 import { busy, closed, outcomeUnknown } from "./errors.ts";
+import type { NodeMonitor } from "./monitor/monitor.ts";
 import { Waiting } from "./waiting.ts";
 
 export type PeerCallsParts = {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;
+  readonly monitor: NodeMonitor;
   /** Answers the call of another member. Must not reject: errors are answers too. */
   readonly onCall: (data: Uint8Array) => Promise<Uint8Array>;
 };
@@ -60,6 +62,7 @@ export class PeerCalls implements Transport {
     return this.#parts.transport.start({
       identity: receiver.identity,
       onMessage: (message, incarnation) => {
+        this.#parts.monitor.onReceived(message, this.#parts.clock.now());
         if (message.type === "callRequest") void this.#serve(message);
         else if (message.type === "callResponse") this.#waiting.get(message.requestId)?.resolve(message.data);
         else receiver.onMessage(message, incarnation);
@@ -69,6 +72,7 @@ export class PeerCalls implements Transport {
   }
 
   send(message: Parameters<Transport["send"]>[0]): void {
+    this.#parts.monitor.onSent(message);
     this.#parts.transport.send(message);
   }
 
@@ -88,5 +92,15 @@ export class PeerCalls implements Transport {
     const data = await this.#parts.onCall(request);
     this.#serving -= 1;
     this.#parts.transport.send({ type: "callResponse", from: this.#nodeId, to: from, term: 0, requestId, data });
+  }
+}
+
+/** Reads the JSON of another member. Returns undefined if it does not have the expected shape. */
+export function parseAnswer(bytes: Uint8Array, expected: shape.Shape): unknown {
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    return expected(value, "") === undefined ? value : undefined;
+  } catch {
+    return undefined;
   }
 }

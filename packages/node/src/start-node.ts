@@ -13,6 +13,7 @@ import { type CommandFailure, ReplicatedState, type State, type StateLimits } fr
 import { AddressBook } from "./address-book.ts";
 import type { NodeEvent, NodeLimits, RaftTuning } from "./api.ts";
 import { decodeAddress, encodeAddress, type MemberAddress } from "./member-address.ts";
+import { NodeMonitor } from "./monitor/monitor.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { printCommandFailure, printProblem } from "./problems.ts";
 import { RaftNode } from "./raft-node.ts";
@@ -58,6 +59,8 @@ export type StartNodeOptions<S extends State> = {
    * Default: prints it.
    */
   readonly onCommandFailed?: (failure: CommandFailure) => void;
+  /** Records events and measurements. Pass one to subscribe to it before the start. Default: a new one. */
+  readonly monitor?: NodeMonitor;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
   /** Milliseconds since 1970, for the time that commands see. Default `Date.now`. */
@@ -81,6 +84,8 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   const { cluster, id, members, state, storage, stateLimits, snapshots, limits, raft } = options;
   const { joins = false, addressesFrom = "log" } = options;
   const { onEvent = printProblem, clock = systemClock, random = Math.random, wallClock = Date.now } = options;
+  const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
+  monitor.timing = { ...monitor.timing, ...raft };
   const machine = new ReplicatedState(state, {
     ...(stateLimits !== undefined && { limits: stateLimits }),
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
@@ -92,7 +97,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   const trustsLog = addressesFrom === "log";
   const transport =
     typeof options.transport === "function" ? options.transport(known.get(id)?.peer ?? "") : options.transport;
-  const peers = new PeerCalls({ transport, clock, random, onCall });
+  const peers = new PeerCalls({ transport, clock, random, onCall, monitor });
   const ending = new AbortController();
   const node = await RaftNode.start({
     clusterId: cluster,
@@ -111,6 +116,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     ...(raft !== undefined && { raft }),
     onEvent: (event) => {
       if (event.type === "failed") ending.abort(new QuorateError({ ...event, message: event.detail }));
+      monitor.onEvent(event);
       onEvent(event);
     },
   });
@@ -127,7 +133,11 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     clock,
     wallClock,
     ending,
-    onWarning: onEvent,
+    monitor,
+    onWarning: (warning) => {
+      monitor.onEvent(warning);
+      onEvent(warning);
+    },
     maxIdleMs: machine.limits.sessionTimeoutMs / 2,
   });
   started.resolve(stateNode);

@@ -8,7 +8,7 @@ import type { ReplicatedState, StateHash } from "@quorate/state";
 import type { NodeWarning } from "./api.ts";
 import { compareStates, type Divergence, type StateReport } from "./divergence.ts";
 import { stateDiverged } from "./errors.ts";
-import type { PeerCalls } from "./peer-calls.ts";
+import { parseAnswer, type PeerCalls } from "./peer-calls.ts";
 import { undecidedDivergence } from "./problems.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { respondingVoters } from "./status.ts";
@@ -64,7 +64,7 @@ export class StateComparison {
     if (data[0] === messageType.hashes) return new TextEncoder().encode(JSON.stringify(machine.hashes));
     if (data[0] !== messageType.diverged) return undefined;
     // The shape was checked.
-    const divergence = parse(data.subarray(1), divergenceShape) as Divergence | undefined;
+    const divergence = parseAnswer(data.subarray(1), divergenceShape) as Divergence | undefined;
     // The state may have been replaced by a snapshot since.
     const isCurrent = machine.hashes.some((one) => one.index === divergence?.index && one.hash === divergence.hash);
     if (divergence !== undefined && isCurrent) raft.fail(stateDiverged(divergence));
@@ -108,7 +108,7 @@ export class StateComparison {
     const question = Uint8Array.of(messageType.hashes);
     const answer = await this.#parts.peers.call(id, question, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
     // The shape was checked.
-    const hashes = answer && (parse(answer, hashesShape) as readonly StateHash[] | undefined);
+    const hashes = answer && (parseAnswer(answer, hashesShape) as readonly StateHash[] | undefined);
     return { id, hashes: hashes ?? [] };
   }
 
@@ -126,15 +126,5 @@ export class StateComparison {
     // If no member with a correct state takes over in time, the others elect a leader.
     await raft.transferLeadership(own.others[0]).catch(() => {});
     raft.fail(stateDiverged(own));
-  }
-}
-
-/** Reads the JSON of another member. Returns undefined if it does not have the expected shape. */
-function parse(bytes: Uint8Array, expected: shape.Shape): unknown {
-  try {
-    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    return expected(value, "") === undefined ? value : undefined;
-  } catch {
-    return undefined;
   }
 }

@@ -27,6 +27,8 @@ import {
 import type { AddressBook } from "./address-book.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { busy } from "./errors.ts";
+import { LeaderReports } from "./monitor/leader-report.ts";
+import type { NodeMonitor } from "./monitor/monitor.ts";
 import { chunksOf, type SnapshotSource } from "./new-cluster.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
@@ -46,6 +48,7 @@ export type StateNodeParts<S extends State> = {
   readonly addresses: AddressBook;
   readonly snapshots: SnapshotStore | undefined;
   readonly peers: PeerCalls;
+  readonly monitor: NodeMonitor;
   readonly clock: Clock;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
@@ -93,6 +96,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly machine: ReplicatedState;
   /** Where the members are. */
   readonly addresses: AddressBook;
+  /** Recent events, connection errors and measurements. See also `healthOf` and `registerMetrics`. */
+  readonly monitor: NodeMonitor;
+  readonly #reports: LeaderReports;
   readonly #parts: StateNodeParts<S>;
   readonly #comparison: StateComparison;
   /** The session of this member, in which its calls are numbered. */
@@ -107,6 +113,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   constructor(parts: StateNodeParts<S>) {
     this.#parts = parts;
     this.#comparison = new StateComparison(parts);
+    this.#reports = new LeaderReports(parts);
+    this.monitor = parts.monitor;
     this.id = parts.id;
     this.cluster = parts.cluster;
     this.state = parts.state;
@@ -127,10 +135,15 @@ export class StateNode<S extends State> implements AsyncDisposable {
     await this.#openSession({ timeoutMs: Number.POSITIVE_INFINITY, ...options });
   }
 
+  /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
+  async writeRefusals(): Promise<readonly string[] | undefined> {
+    return (await this.#reports.request())?.refusals;
+  }
+
   /** Answers a call of another member. Does not reject: errors are answers too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
     if (data.byteLength === 0) return new TextEncoder().encode(this.#parts.machine.program);
-    const answer = this.#comparison.answer(data);
+    const answer = this.#comparison.answer(data) ?? this.#reports.answer(data);
     if (answer !== undefined) return answer;
     try {
       return encodeResult((await this.propose(data)).result);

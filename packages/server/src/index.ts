@@ -5,7 +5,7 @@ export type { ClientPortOptions, HttpPort, RunningService, ServeOptions } from "
 export type { HttpHandler } from "./http/app.ts";
 export { listenHttp } from "./http/listener.ts";
 export type { HttpListener } from "./http/listener.ts";
-export type { Notice } from "./members/membership-monitor.ts";
+export type { Notice } from "@quorate/node";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
 export { memberFetch } from "./access/member-fetch.ts";

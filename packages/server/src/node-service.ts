@@ -1,16 +1,17 @@
 // Puts together the parts that answer requests to a node over HTTP: its routes, its watches and its place in the cluster.
 
 import { systemClock } from "@quorate/contracts";
-import type { StateNode } from "@quorate/node";
+import type { Notice, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { callerRequests } from "./client-requests.ts";
 import { createHttpHandler, type HttpInterface, type HttpOptions } from "./http/app.ts";
 import { callRoutes } from "./http/call-routes.ts";
+import { EventFeed } from "./http/event-feed.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
 import { type DeclareRoutes, type Route, routesOf } from "./http/routes.ts";
 import type { DiscoveryParts } from "./members/member-discovery.ts";
-import { type Notice, MembershipMonitor } from "./members/membership-monitor.ts";
+import { MembershipMonitor } from "./members/membership-monitor.ts";
 import type { Service } from "./service-node.ts";
 
 /** How requests to a node are answered. */
@@ -41,6 +42,7 @@ export class NodeService<S extends State> {
   readonly #node: StateNode<S>;
   readonly #monitor: MembershipMonitor;
   readonly #events: EventStreams;
+  readonly #feed: EventFeed;
   #draining: Promise<void> | undefined;
 
   constructor(node: StateNode<S>, options: AnswerOptions<S>, http: Omit<HttpOptions, "routes">) {
@@ -55,12 +57,14 @@ export class NodeService<S extends State> {
       clock: systemClock,
       maxStreams: http.limits?.maxWatches ?? defaultHttpLimits.maxWatches,
     });
+    this.#feed = new EventFeed({ id: node.id, monitor: node.monitor, clock: systemClock });
     // Clients find the leader by the address of its HTTP interface.
     const clients = callerRequests(node, { addressOf: (member) => URL.parse(addresses.of(member)?.http ?? "")?.host });
     const routes: readonly Route[] = [
       ...routesOf(node.state, declare),
       ...callRoutes,
       { method: "POST", path: "/v1/client", role: "read", answer: ({ request, caller }) => clients(request, caller) },
+      { method: "GET", path: "/v1/events", answer: ({ request }) => this.#feed.get(request) },
     ];
     this.handle = createHttpHandler(this.#parts(options), { ...http, routes });
   }
@@ -74,6 +78,7 @@ export class NodeService<S extends State> {
   /** Ends what this service does by itself. The node goes on. */
   close(): void {
     this.#monitor.close();
+    this.#feed.close();
     this.#events.close();
   }
 
@@ -81,6 +86,7 @@ export class NodeService<S extends State> {
     this.#events.close();
     // Without another voter, or if the target does not answer, the others notice soon enough by themselves.
     await this.#node.raft.transferLeadership(undefined, { timeoutMs: handOverMs }).catch(() => undefined);
+    this.#feed.close();
   }
 
   #parts({ version, describeRefusal }: AnswerOptions<S>): Service {
@@ -90,12 +96,14 @@ export class NodeService<S extends State> {
       nodeId: id,
       addresses,
       version,
+      monitored: this.#node,
       node: {
         propose: (...call) => this.#node.propose(...call),
         query: (...query) => raft.query(...query),
         changeMembership: (...change) => raft.changeMembership(...change),
         transferLeadership: (...target) => raft.transferLeadership(...target),
         takeSnapshot: () => this.#node.takeSnapshot(),
+        writeRefusals: () => this.#node.writeRefusals(),
         openSnapshot: () => this.#node.openSnapshot(),
         currentStatus: () => raft.currentStatus(),
       },
@@ -112,7 +120,7 @@ export class NodeService<S extends State> {
 
 /** Listens to the node as long as it runs. */
 function monitorOf<S extends State>(
-  { id, cluster, raft, addresses }: StateNode<S>,
+  { id, cluster, raft, addresses, monitor: recorder }: StateNode<S>,
   { joins = false, fetch: ask = (url, init) => fetch(url, init), onNotice = () => {} }: AnswerOptions<S>,
   onDefect: (error: unknown) => void,
 ): MembershipMonitor {
@@ -124,7 +132,10 @@ function monitorOf<S extends State>(
     joins,
     clock: systemClock,
     fetch: ask,
-    onNotice,
+    onNotice: (notice) => {
+      recorder.record(notice);
+      onNotice(notice);
+    },
   });
   const listen = async (): Promise<void> => {
     for await (const event of raft.events()) monitor.onEvent(event);

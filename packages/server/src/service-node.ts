@@ -1,11 +1,11 @@
 // The interface between the HTTP layer and the node, so that the HTTP layer is tested without sockets and without Raft.
 
-import type { AddressBook, NodeStatus, RaftNode, StateNode } from "@quorate/node";
+import type { AddressBook, MonitoredNode, NodeStatus, RaftNode, StateNode } from "@quorate/node";
 import type { Call, CallResult, State } from "@quorate/state";
 import type { EventStreams } from "./http/event-streams.ts";
 
 /** The part of a node that answers requests. */
-export type ServiceNode = Pick<StateNode<State>, "propose" | "takeSnapshot" | "openSnapshot"> &
+export type ServiceNode = Pick<StateNode<State>, "propose" | "takeSnapshot" | "openSnapshot" | "writeRefusals"> &
   Pick<RaftNode<Call, unknown, CallResult>, "query" | "changeMembership" | "transferLeadership"> & {
     currentStatus(): NodeStatus;
   };
@@ -19,6 +19,7 @@ export type Service = {
   /** The version of the program, if it has one. */
   readonly version: string | undefined;
   readonly node: ServiceNode;
+  readonly monitored: MonitoredNode;
   /** Returns why this node does not take part in the cluster, or why there is no leader; undefined without a problem. */
   explain(): string | undefined;
   /** How long ago the entry at this index was committed, in ms; undefined if that is not known. Only while leading. */

@@ -33,6 +33,8 @@ export class Journal {
   /** The size of all keys and values, in bytes. */
   sizeBytes = 0;
   maxSizeBytes: number = Number.POSITIVE_INFINITY;
+  /** The free bytes when a write was last refused for lack of them. Only for monitoring: snapshots omit it. */
+  freeBytesAtRefusal = 0;
   observer: ReadObserver | undefined;
   #lastWrite: Write | undefined;
   #isOpen = false;
@@ -74,6 +76,7 @@ export class Journal {
     const { value, sizeBytes } = cell;
     const growthBytes = newSizeBytes - sizeBytes;
     if (growthBytes > 0 && this.sizeBytes + growthBytes > this.maxSizeBytes) {
+      this.freeBytesAtRefusal = this.maxSizeBytes - this.#sizeBefore;
       // Part of the contract of tables: it ends the command like any refusal.
       throw refusal("QUORATE_STATE_FULL", { maxBytes: this.maxSizeBytes }) as unknown;
     }

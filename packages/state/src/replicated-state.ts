@@ -161,6 +161,24 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     return this.#ownRules.limits;
   }
 
+  /** The limits that apply now: those that a leader last stored in the log. */
+  get limitsInForce(): StateLimits {
+    return (this.#contents.rules ?? this.#ownRules).limits;
+  }
+
+  /** Returns the limit that makes this server refuse writes while it leads, if any. `now` counts milliseconds since 1970. */
+  reachedLimit(now: number): "maxStateBytes" | "maxAnswerBytes" | undefined {
+    const { journal, answers } = this.#contents;
+    // The next call would put this server's own limits in force.
+    const { maxStateBytes, maxAnswerBytes } = this.limits;
+    const freeBytes = maxStateBytes - journal.sizeBytes;
+    // One oversized write does not make a half-empty state full.
+    const hasRefused = freeBytes === journal.freeBytesAtRefusal && freeBytes < journal.sizeBytes;
+    if (freeBytes <= 0 || hasRefused) return "maxStateBytes";
+    // Kept answers expire with the next call, so their size is outdated in an idle cluster.
+    return answers.size.answerBytes >= maxAnswerBytes && now - this.#contents.now < 1000 ? "maxAnswerBytes" : undefined;
+  }
+
   /** Identifies the versions and commands of this program: 16 hexadecimal digits that are equal on servers with the same ones. */
   get program(): string {
     const hash = new DataHash();

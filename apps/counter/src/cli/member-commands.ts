@@ -1,12 +1,11 @@
-// quorate members list|add|promote|demote|remove|change|replace|move|prioritize|readmit
+// quorate members list|add|promote|demote|remove|change|replace|move|prioritize|readmit|wait
 
-import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "@quorate/contracts";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ListedMember } from "@quorate/server/http";
 import { UsageError } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 import { askCluster, type ClusterRequest } from "./cluster-calls.ts";
+import { membersIn, waitForMembers } from "./member-wait.ts";
 import { addClusterOptions, type SharedValues, valuesOf } from "./options.ts";
 import type { BodyFacts } from "./problem-body.ts";
 import { durationText, tableText } from "./table.ts";
@@ -17,6 +16,7 @@ type MemberValues = SharedValues & {
   readonly client?: string;
   readonly learner?: boolean;
   readonly force?: boolean;
+  readonly wait?: boolean;
   readonly stale?: boolean;
   readonly ifMatch?: number;
   readonly promote?: readonly string[];
@@ -25,8 +25,6 @@ type MemberValues = SharedValues & {
 };
 
 const route = "/v1/cluster/members";
-const replaceWithinMs = 60_000;
-const lookEveryMs = 250;
 
 /** Adds the commands about the membership. */
 export function addMemberCommands(program: Command, io: CliIo): void {
@@ -66,6 +64,7 @@ export function addMemberCommands(program: Command, io: CliIo): void {
     );
 
   addChange(members, io);
+  addWait(members, io);
 
   addAddresses(addChangeOptions(members.command("move <id>")))
     .description("change the addresses of a node; omitted addresses stay the same")
@@ -89,6 +88,15 @@ export function addMemberCommands(program: Command, io: CliIo): void {
   addAddresses(addClusterOptions(members.command("replace <old> <new>")))
     .description("add a node, wait until it is a voter, then remove the old one")
     .action((old: string, id: string, _options: unknown, command: Command) => replace(io, command, { old, id }));
+}
+
+function addWait(members: Command, io: CliIo): void {
+  addClusterOptions(members.command("wait [ids...]"))
+    .description("wait until these members, or all, respond, have caught up and count; by default for at most 60 s")
+    .action(async (ids: readonly string[], _options: unknown, command: Command) => {
+      const values = valuesOf(command);
+      print(io, values, await waitForMembers(io, values, ids));
+    });
 }
 
 function addChange(members: Command, io: CliIo): void {
@@ -118,7 +126,9 @@ async function run(io: CliIo, command: Command, request: ClusterRequest): Promis
   const values = memberValues(command);
   const { ifMatch } = values;
   const headers = ifMatch === undefined ? {} : { "if-match": `"${ifMatch}"` };
-  print(io, values, await askMembers(io, values, { ...request, headers }));
+  const answer = await askMembers(io, values, { ...request, headers });
+  const named = request.method === "DELETE" ? [] : command.args.slice(0, 1);
+  print(io, values, values.wait === true ? await waitForMembers(io, values, named) : answer);
 }
 
 async function replace(io: CliIo, command: Command, { old, id }: { old: string; id: string }): Promise<void> {
@@ -132,13 +142,14 @@ async function replace(io: CliIo, command: Command, { old, id }: { old: string; 
     await askMembers(io, values, { method: "POST", path: route, body: newMember(id, values) });
   }
   io.stderr(`${id} was added; waiting until it has caught up\n`);
-  const withinMs = values.timeoutMs ?? replaceWithinMs;
-  const deadline = performance.now() + withinMs;
-  for (;;) {
-    const members = membersIn(await askMembers(io, values, { method: "GET", path: route }));
-    if (members.some((member) => member.id === id && member.role === "voter")) break;
-    if (performance.now() >= deadline) throw notPromoted({ old, id, withinMs });
-    await pause(lookEveryMs);
+  const members = membersIn(
+    await waitForMembers(io, values, [id]).catch((error: unknown) => {
+      io.stderr(`${old} was not removed; run the same command again when ${id} runs with --join\n`);
+      throw error;
+    }),
+  );
+  if (!members.some((member) => member.id === id && member.role === "voter")) {
+    throw new UsageError(`${id} is a learner; ${old} was not removed`, `Run quorate members promote ${id} first.`);
   }
   io.stderr(`${id} is a voter; removing ${old}\n`);
   // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
@@ -182,26 +193,6 @@ function rowOf(member: ListedMember): readonly string[] {
   ];
 }
 
-function membersIn(answer: BodyFacts): readonly ListedMember[] {
-  const { members } = answer;
-  // The service writes this list; `schemaVersion` identifies its format.
-  if (Array.isArray(members)) return members as readonly ListedMember[];
-  throw new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
-    message: "The response contains no list of members.",
-    hint: "Check that the endpoint is a Quorate node of this version.",
-  });
-}
-
-function notPromoted({ old, id, withinMs }: { old: string; id: string; withinMs: number }): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CHANGE_REFUSED",
-    message: `${id} was added, but has not caught up within ${withinMs} ms; ${old} was not removed.`,
-    hint: `Check that ${id} runs with "join": true. See quorate members list, then start the same command again.`,
-    retryable: true,
-  });
-}
-
 function newMember(id: string, values: MemberValues): object {
   if (values.http === undefined) {
     throw new UsageError("no HTTP address", `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`);
@@ -230,7 +221,9 @@ function addChangeOptions(command: Command): Command {
     "--if-match <index>",
     "only if the members have not changed since this configuration index",
   );
-  return addClusterOptions(command).addOption(option.argParser(parseIndex));
+  return addClusterOptions(command)
+    .addOption(option.argParser(parseIndex))
+    .option("--wait", "then wait like quorate members wait: for this member, or for all that remain");
 }
 
 function addForce(command: Command): Command {

@@ -22,7 +22,9 @@ export async function collectReports(io: CliIo, endpoints: readonly string[]): P
   const asked = await Promise.all(endpoints.map((endpoint) => ask(io, endpoint, undefined)));
   const seen = new Set(asked.map(({ id, endpoint }) => id ?? endpoint));
   const members = asked.flatMap(({ status }) => status?.members ?? []);
-  const others = new Map(members.filter(({ id, http }) => !seen.has(id) && !seen.has(http)).map((m) => [m.id, m.http]));
+  const others = new Map(
+    members.flatMap(({ id, http }) => (http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]])),
+  );
   const answers = await Promise.all([...others].map(([id, http]) => ask(io, http, id)));
   const reports = [...asked.map((report) => withMemberId(report, members)), ...answers];
   const byNode = new Map(reports.map((report) => [report.id ?? report.endpoint, report]));

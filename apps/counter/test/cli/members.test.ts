@@ -4,6 +4,7 @@ import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { noLeader, notLeader, timedOut } from "../http/errors.ts";
 import { FakeService } from "../http/fake-node.ts";
+import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { oneNode, run } from "./run.ts";
 
@@ -168,7 +169,11 @@ test("replace needs no force to replace one of two nodes that are left of three"
 
 test("replace that is refused at its last step says what it has done, and ends when it is started again", async () => {
   const { service, nodes } = oneNode();
-  service.status = { configuration: { voters: ["n1", "n2", "n4"], learners: [] } };
+  const peers = service
+    .leaderStatus()
+    .peers.slice(0, 1)
+    .map((peer) => ({ ...peer, id: "n4" }));
+  service.status = { peers, configuration: { voters: ["n1", "n2", "n4"], learners: [] } };
   const argv = ["members", "replace", "n2", "n4", "--http", "h:2"];
   const fetch = (url: string, init: RequestInit): Promise<Response> => {
     service.failure = init.method === "DELETE" ? refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM") : undefined;
@@ -183,6 +188,34 @@ test("replace that is refused at its last step says what it has done, and ends w
   expect(await run(argv, nodes)).toMatchObject({ exitCode: 0 });
   const removal = { changes: [{ type: "remove", id: "n2" }], options: {} };
   expect(service.changes).toEqual([removal, removal]);
+});
+
+test("wait ends when a node with an empty disk counts again, and names what it lacks before", async () => {
+  await using cluster = await MemoryCluster.start(3, { readmission: "manual" });
+  const real = overrides(cluster);
+  expect(await run(["members", "wait"], {}, real)).toMatchObject({ exitCode: 0 });
+  await cluster.wipeNode("n3");
+  await eventually("the obstacle", async () => {
+    const early = await run(["members", "wait", "n3", "--timeout-ms", "400"], {}, real);
+    expect(early.exitCode).not.toBe(0);
+    return early.stderr.includes("n3 waits for its readmission") || undefined;
+  });
+  const { stdout } = await eventually("the readmission", async () => {
+    // If the leader changes, the outcome of the readmission is unknown.
+    await run(["members", "readmit", "n3"], {}, real);
+    const waited = await run(["members", "wait", "n3", "--timeout-ms", "3000"], {}, real);
+    return waited.exitCode === 0 ? waited : undefined;
+  });
+  expect(stdout).toMatch(/^n3 +voter /m);
+});
+
+test("--wait fails if the member is not promoted in time, and an unknown member is a usage error", async () => {
+  const { service, nodes } = oneNode();
+  service.status = { configuration: { voters: ["n1"], learners: ["n2"], records: [{ id: "n2", promotes: true }] } };
+  const argv = ["members", "prioritize", "n2", "1", "--timeout-ms", "150"];
+  expect((await run(argv, nodes)).exitCode).toBe(0);
+  expect((await run([...argv, "--wait"], nodes)).stderr).toContain("QUORATE_MEMBER_BEHIND: After 150 ms, n2 ");
+  expect((await run(["members", "wait", "n9"], nodes)).exitCode).toBe(2);
 });
 
 /** Runs commands against the nodes of a cluster. */

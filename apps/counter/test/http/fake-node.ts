@@ -6,6 +6,7 @@ import {
   AddressBook,
   type CallOptions,
   type MembershipChange,
+  NodeMonitor,
   type NodeStatus,
   type QueryOptions,
   type SnapshotSource,
@@ -21,6 +22,7 @@ import { describeRefusal, serviceState } from "../../src/state/service-state.ts"
 /** A fake node, its state machine, and the HTTP interface over them. */
 export class FakeService {
   readonly machine = new ReplicatedState(serviceState);
+  readonly monitor = new NodeMonitor({ id: "n1" });
   readonly defects: unknown[] = [];
   readonly clock: Clock = systemClock;
   readonly handle: HttpHandler;
@@ -90,6 +92,7 @@ export class FakeService {
       }),
       version: "1.2.3",
       node,
+      monitored: { raft: node, monitor: this.monitor, machine: this.machine },
       explain: () => this.explanation,
       committedMsAgo: () => this.lagMs,
       events: new EventStreams({
@@ -137,6 +140,7 @@ export class FakeService {
         if (this.failure !== undefined) throw this.failure;
         return { leaderId: to ?? "n2", term: 3 };
       },
+      writeRefusals: () => Promise.resolve([]),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
       openSnapshot: () => Promise.resolve(this.snapshot),
       currentStatus: () => ({ ...this.leaderStatus(), ...this.status }),

@@ -24,10 +24,16 @@ test("a leader's status names every member with its progress", async () => {
     firstIndex: 1,
     stateHash: service.machine.stateHash(),
     members: [
-      { id: "n1", voter: true, http: "http://127.0.0.1:8101", matchIndex: 1, lastContactMs: 0 },
-      { id: "n2", voter: true, http: "http://127.0.0.1:8102", matchIndex: 1, lastContactMs: 12 },
-      { id: "n3", voter: true, http: "http://127.0.0.1:8103", matchIndex: 1, lastContactMs: 480 },
+      { id: "n1", voter: true, http: "http://127.0.0.1:8101", matchIndex: 1, lastContactMs: 0, state: "ok" },
+      { id: "n2", voter: true, http: "http://127.0.0.1:8102", matchIndex: 1, lastContactMs: 12, state: "ok" },
+      { id: "n3", voter: true, http: "http://127.0.0.1:8103", matchIndex: 1, lastContactMs: 480, state: "silent" },
     ],
+    votedFor: "n1",
+    tolerates: 0,
+    problems: [{ code: "QUORATE_PEER_UNREACHABLE", peer: "n3", detail: "n3 has not responded for 480 ms" }],
+    electionTimeoutMs: [150, 300],
+    heartbeatMs: 50,
+    timeMs: expect.any(Number),
     version: "1.2.3",
   });
   expect(Object.fromEntries(reply.headers)).toMatchObject({ "raft-index": "1", "raft-term": "2" });
@@ -37,7 +43,12 @@ test("a follower's status works without a leader", async () => {
   service.status = { role: "follower", leaderId: undefined, peers: [] };
   const reply = await service.request("GET", "/v1/status");
   expect(reply).toMatchObject({ status: 200, json: { role: "follower", leader: null } });
-  expect(reply.json["members"]).toContainEqual({ id: "n2", voter: true, http: "http://127.0.0.1:8102" });
+  expect(reply.json["members"]).toContainEqual({
+    id: "n2",
+    voter: true,
+    http: "http://127.0.0.1:8102",
+    state: "unknown",
+  });
 });
 
 test("the state's hash changes with the state", async () => {

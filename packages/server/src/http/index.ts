@@ -23,7 +23,8 @@ export { jsonErrorPosition } from "./json-position.ts";
 export { describeInexact, findInexactInteger } from "./exact-integers.ts";
 
 export type { ListedMember } from "./member-list.ts";
-export type { MemberStatus, NodeStatus } from "./node-status.ts";
+export type { MemberStatus, NodeStatus } from "./status.ts";
+export type { ServiceEvent } from "./event-feed.ts";
 export type { TakenSnapshot } from "./snapshot.ts";
 
 export { formatHostPort, isLoopback, isWildcard, parseHostPort, parseHttpAddress, urlOf } from "../addresses.ts";

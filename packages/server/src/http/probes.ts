@@ -6,15 +6,16 @@ import { codeOf } from "@quorate/contracts";
 import { emptyQuery } from "@quorate/state";
 import type { Service } from "../service-node.ts";
 import { problemResponse, requestError } from "./problem.ts";
+import { choiceInUrl } from "./request-headers.ts";
 
 /** Time in which a ready node catches up with the leader, in ms. Probes of Kubernetes wait for one second by default. */
 const catchUpMs = 800;
 
 const hasFailed = "the node has stopped because of an error, which is in its log";
 
-/** Whether a request looks after the node: supervisors and operators need answers exactly when it has too much to do. */
+/** Whether a request monitors the node. Such requests must be answered also under overload. */
 export function isProbe(path: string): boolean {
-  return /^\/(?:livez|readyz|v1\/status)(?:[?#]|$)/.test(path);
+  return /^\/(?:livez|readyz|metrics|v1\/status)(?:[?#]|$)/.test(path);
 }
 
 /** `GET /livez`: false only if a restart would help. Does not depend on other nodes. */
@@ -22,20 +23,30 @@ export function livenessResponse(service: Service, { url }: Request): Response {
   return service.node.currentStatus().state === "failed" ? notReady(service, url, [hasFailed]) : ok();
 }
 
-/** `GET /readyz`. One check serves all requests that arrive while it runs, so that probes cost little. */
+/**
+ * `GET /readyz`. With `?writes=optional`, a node is ready if it answers reads. One check serves all requests that arrive while it
+ * runs, so that probes cost little.
+ */
 export class ReadinessRoute {
-  #check: Promise<readonly string[]> | undefined;
+  #check: Promise<[reads: readonly string[], writes: readonly string[] | undefined]> | undefined;
 
   async get(service: Service, { url }: Request): Promise<Response> {
-    this.#check ??= reasonsOf(service).finally(() => {
+    const needsWrites = choiceInUrl(url, "writes", ["required", "optional"]) === "required";
+    this.#check ??= Promise.all([reasonsOf(service), service.node.writeRefusals()]).finally(() => {
       this.#check = undefined;
     });
-    const reasons = await this.#check;
+    const [reads, writes = reads.length > 0 ? [] : ["the leader does not respond"]] = await this.#check;
+    const reasons = [...reads, ...(needsWrites ? writeReasons(service, writes) : [])];
     return reasons.length === 0 ? ok() : notReady(service, url, reasons);
   }
 }
 
-/** Returns why the node is not ready. */
+function writeReasons({ node }: Service, leaderRefusals: readonly string[]): readonly string[] {
+  const own = "the disk has hardly any space left, so the node takes no writes; free some";
+  return node.currentStatus().isShortOfSpace ? [own] : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
+}
+
+/** Returns why the node cannot answer reads. */
 async function reasonsOf(service: Service): Promise<readonly string[]> {
   const reasons = knownReasons(service);
   if (reasons.length > 0) return reasons;
@@ -47,13 +58,12 @@ async function reasonsOf(service: Service): Promise<readonly string[]> {
 }
 
 function knownReasons(service: Service): readonly string[] {
-  const { state, leaderId, isShortOfSpace } = service.node.currentStatus();
+  const { state, leaderId } = service.node.currentStatus();
   const reasons: string[] = [];
   if (service.isDraining()) reasons.push("the node is shutting down");
   if (state === "failed") reasons.push(hasFailed);
   if (state === "closed") reasons.push("the node is closed");
   if (leaderId === undefined) reasons.push("no leader is known");
-  if (isShortOfSpace) reasons.push("the disk has hardly any space left, so the node takes no writes; free some");
   const explanation = service.explain();
   if (explanation !== undefined) reasons.push(explanation);
   return reasons;

@@ -135,6 +135,13 @@ export function lastEventIdOf(headers: Headers): number {
   return wholeNumberOf(headers.get("last-event-id") ?? undefined, { field: "Last-Event-ID", must }) ?? 0;
 }
 
+/** Returns a query parameter that has one of `choices`, by default the first. Throws `QUORATE_REQUEST_INVALID`. */
+export function choiceInUrl(url: string, name: string, choices: readonly [string, ...string[]]): string {
+  const text = single(queryOf(url) ?? new URLSearchParams(), name) ?? choices[0];
+  if (choices.includes(text)) return text;
+  throw requestError("QUORATE_REQUEST_INVALID", `${name} must be ${choices.join(" or ")}.`, { field: name });
+}
+
 function minIndexOf(headers: Headers): number | undefined {
   const must = "The header Raft-Min-Index must be one index of the log, 0 or more.";
   return wholeNumberOf(headers.get("raft-min-index") ?? undefined, { field: "Raft-Min-Index", must });

@@ -1,63 +1,68 @@
-// The status of a node.
+// `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, with or without a leader.
 
-import type { NodeStatus } from "@quorate/node";
+import { type BrokerStatus, type ElectionCompleted, type Health, healthOf, type MemberHealth } from "@quorate/node";
 import type { Service } from "../service-node.ts";
+import { jsonAnswer } from "./answers.ts";
 import { leaderOf } from "./problem.ts";
 
-/** `GET /v1/status`: answered by every node, whatever its role. */
-export function statusResponse(service: Service): Response {
-  const { lastApplied, term } = service.node.currentStatus();
-  return new Response(JSON.stringify(statusOf(service)), {
-    status: 200,
-    headers: {
-      "content-type": "application/json",
-      "cache-control": "no-store",
-      "raft-index": String(lastApplied),
-      "raft-term": String(term),
-      "raft-consistency": "stale",
-    },
-  });
-}
+/** One member of the cluster as a node sees it. `http` is null for a member without that address. */
+export type MemberStatus = MemberHealth & { readonly http: string | null };
 
-/** Returns the node's status, for every protocol. */
-export function statusOf(service: Service): object {
+/** The body of `GET /v1/status`. */
+export type NodeStatus = Omit<Health, "members"> & {
+  readonly cluster: string;
+  readonly id: string;
+  readonly role: string;
+  readonly term: number;
+  readonly votedFor: string | null;
+  readonly leader: { readonly id: string; readonly http: string } | null;
+  /** Only from a follower: the time since the last message of its leader. */
+  readonly leaderContactMs?: number | undefined;
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+  readonly lastIndex: number;
+  readonly firstIndex: number;
+  /** Equal on all nodes with the same `lastApplied`. */
+  readonly stateHash: string;
+  readonly members: readonly MemberStatus[];
+  readonly broker?: BrokerStatus | undefined;
+  readonly lastElection?: ElectionCompleted | undefined;
+  /** Why this node has no leader or is no member. */
+  readonly diagnosis?: string | undefined;
+  readonly electionTimeoutMs: readonly [number, number];
+  readonly heartbeatMs: number;
+  /** This node's clock, in milliseconds since 1970. */
+  readonly timeMs: number;
+  readonly version?: string | undefined;
+};
+
+export function statusResponse(service: Service): Response {
+  const { monitor } = service.monitored;
   const status = service.node.currentStatus();
-  const { commitIndex, lastApplied, lastIndex, firstIndex, term, role } = status;
-  return {
+  const { commitIndex, lastApplied, lastIndex, firstIndex, term, role, leaderHeardMsAgo } = status;
+  const { members, ...health } = healthOf(service.monitored);
+  const body: NodeStatus = {
     cluster: service.clusterId,
     id: service.nodeId,
     role,
     term,
+    votedFor: status.votedFor ?? null,
     leader: leaderOf(service, status.leaderId),
+    leaderContactMs: leaderHeardMsAgo === undefined ? undefined : Math.round(leaderHeardMsAgo),
     commitIndex,
     lastApplied,
     lastIndex,
     firstIndex,
     stateHash: service.stateHash(),
-    members: membersOf(service, status),
-    ...diagnosisOf(service),
+    members: members.map((member) => ({ ...member, http: service.addresses.of(member.id)?.http ?? null })),
+    ...health,
+    broker: monitor.broker,
+    lastElection: monitor.lastElection,
+    diagnosis: service.explain(),
+    electionTimeoutMs: monitor.timing.electionTimeoutMs,
+    heartbeatMs: monitor.timing.heartbeatMs,
+    timeMs: monitor.wallClock(),
     version: service.version,
   };
-}
-
-/** Only while something is wrong. */
-function diagnosisOf(service: Service): { readonly diagnosis?: string } {
-  const diagnosis = service.explain();
-  return diagnosis === undefined ? {} : { diagnosis };
-}
-
-function membersOf(service: Service, status: NodeStatus): readonly object[] {
-  const { voters, learners } = status.configuration;
-  const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
-  return [...voters, ...learners].map((id) => {
-    const peer = peers.get(id);
-    const self = id === service.nodeId && status.role === "leader";
-    return {
-      id,
-      voter: voters.includes(id),
-      http: service.addresses.of(id)?.http ?? null,
-      ...(peer === undefined ? {} : { matchIndex: peer.matchIndex, lastContactMs: Math.round(peer.lastContactMs) }),
-      ...(self ? { matchIndex: status.durableIndex, lastContactMs: 0 } : {}),
-    };
-  });
+  return jsonAnswer(body, { position: { index: lastApplied, term }, consistency: "stale" });
 }

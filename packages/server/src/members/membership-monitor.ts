@@ -3,15 +3,9 @@
 // members from other nodes, because some transports do not report the cause.
 
 import type { Clock } from "@quorate/contracts";
-import type { AddressBook, MemberAddress, NodeEvent, NodeStatus, RaftNode } from "@quorate/node";
+import type { AddressBook, MemberAddress, NodeEvent, NodeStatus, Notice, RaftNode } from "@quorate/node";
 import { CommitHistory } from "./commit-history.ts";
 import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
-
-/** A change in the membership of this node; `detail` is a sentence for its log. */
-export type Notice = {
-  readonly type: "joining" | "joined" | "addressDiffers" | "noLeader" | "removed" | "membersDiscovered";
-  readonly detail: string;
-};
 
 export type MonitorParts = Pick<DiscoveryParts, "clusterId" | "nodeId" | "clock" | "fetch"> & {
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain" | "introduce">;

@@ -2,7 +2,8 @@
 
 import { AddressBook, type NodeStatus } from "@quorate/node";
 import { beforeEach, expect, test } from "vitest";
-import { type Notice, MembershipMonitor } from "../../src/members/membership-monitor.ts";
+import type { Notice } from "../../src/index.ts";
+import { MembershipMonitor } from "../../src/members/membership-monitor.ts";
 import { ManualClock } from "../support/manual-clock.ts";
 
 const configuration = { voters: ["n1", "n2"], learners: [] };

@@ -1,0 +1,128 @@
+// Summarizes an election on its winner: why it started, who voted, and how long writes paused.
+
+import type { Message } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { NodeEvent } from "../api.ts";
+
+/** Why a node started an election: it had no leader since its start, lost it, gave up leading, or received a transfer. */
+export const electionReasons = ["start", "leaderSilent", "steppedDown", "transfer"] as const;
+
+/** One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on the winner's clock. */
+export type ElectionCompleted = {
+  readonly type: "electionCompleted";
+  readonly term: number;
+  readonly leaderId: NodeId;
+  readonly reason: (typeof electionReasons)[number];
+  readonly previousLeaderId?: NodeId | undefined;
+  /** The time without a leader before the winner first requested votes. */
+  readonly silentMs: number;
+  /** The winner's attempts. A pre-vote and the vote that follows it are one. */
+  readonly rounds: number;
+  readonly asked: readonly NodeId[];
+  /** Includes the winner. */
+  readonly votes: readonly NodeId[];
+  /** The latest refusal of each voter, also of those that granted a vote later. */
+  readonly refusals: readonly { readonly from: NodeId; readonly reason: string }[];
+  readonly startedAtMs: number;
+  readonly wonAtMs: number;
+  /** When the first entry of the term was committed. */
+  readonly committedAtMs: number;
+  /** From the last contact with the previous leader, or from the winner's start, to that commit. */
+  readonly pauseMs: number;
+};
+
+type Campaign = {
+  readonly startedMs: number;
+  readonly refusals: Map<NodeId, string>;
+  rounds: number;
+  isPreVote: boolean;
+  victory?: { readonly term: number; readonly votes: readonly NodeId[]; readonly atMs: number };
+};
+
+/** Follows the elections of one node. All times are those of its monotonic clock. */
+export class Elections {
+  /** The rounds that this node started, by reason. */
+  readonly rounds: Record<ElectionCompleted["reason"], number> = {
+    start: 0,
+    leaderSilent: 0,
+    steppedDown: 0,
+    transfer: 0,
+  };
+  readonly #id: NodeId;
+  readonly #asked = new Set<NodeId>();
+  #reason: ElectionCompleted["reason"] = "start";
+  #leaderId: NodeId | undefined;
+  #contactMs: number;
+  #campaign: Campaign | undefined;
+
+  constructor(id: NodeId, nowMs: number) {
+    this.#id = id;
+    this.#contactMs = nowMs;
+  }
+
+  onSent(message: Message): void {
+    if (message.type !== "voteRequest") return;
+    this.#asked.add(message.to);
+  }
+
+  onReceived({ type, from }: Message, nowMs: number): void {
+    if (this.#campaign !== undefined) return;
+    if (type === "heartbeatResponse") this.#contactMs = nowMs;
+    if (from !== this.#leaderId) return;
+    if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
+    this.#contactMs = nowMs;
+    if (type === "timeoutNow") this.#reason = "transfer";
+  }
+
+  onEvent(event: NodeEvent, nowMs: number): void {
+    if (event.type === "electionStarted") {
+      this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
+      if (event.preVote || !this.#campaign.isPreVote) {
+        this.#campaign.rounds += 1;
+        this.rounds[this.#reason] += 1;
+      }
+      this.#campaign.isPreVote = event.preVote;
+    } else if (event.type === "voteReceived" && event.reason !== undefined) {
+      this.#campaign?.refusals.set(event.from, event.reason);
+    } else if (event.type === "electionWon" && this.#campaign !== undefined) {
+      this.#campaign.victory = { term: event.term, votes: event.votes.toSorted(), atMs: nowMs };
+    } else if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== this.#id) {
+      this.#follow(event.leaderId, nowMs);
+    } else if (event.type === "steppedDown") {
+      this.#follow(this.#id, this.#contactMs);
+    }
+  }
+
+  /** Returns the summary if this is the first commit after a won election. */
+  onCommit(nowMs: number, wallClock: () => number): ElectionCompleted | undefined {
+    if (this.#campaign?.victory === undefined) return undefined;
+    const { startedMs, rounds, refusals, victory } = this.#campaign;
+    const offsetMs = wallClock() - nowMs;
+    const election: ElectionCompleted = {
+      type: "electionCompleted",
+      term: victory.term,
+      leaderId: this.#id,
+      reason: this.#reason,
+      previousLeaderId: this.#leaderId,
+      silentMs: Math.round(startedMs - this.#contactMs),
+      rounds,
+      asked: [...this.#asked].toSorted(),
+      votes: victory.votes,
+      refusals: [...refusals].map(([from, reason]) => ({ from, reason })),
+      startedAtMs: Math.round(offsetMs + startedMs),
+      wonAtMs: Math.round(offsetMs + victory.atMs),
+      committedAtMs: Math.round(offsetMs + nowMs),
+      pauseMs: Math.round(nowMs - this.#contactMs),
+    };
+    this.#follow(this.#id, nowMs);
+    return election;
+  }
+
+  #follow(leaderId: NodeId, contactMs: number): void {
+    this.#leaderId = leaderId;
+    this.#reason = leaderId === this.#id ? "steppedDown" : "leaderSilent";
+    this.#contactMs = contactMs;
+    this.#campaign = undefined;
+    this.#asked.clear();
+  }
+}

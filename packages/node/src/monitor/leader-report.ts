@@ -1,0 +1,92 @@
+// Followers request two facts that only the leader has: the summary of its election, and why it refuses writes.
+
+import type { Clock } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import { parseAnswer, type PeerCalls } from "../peer-calls.ts";
+import { type ElectionCompleted, electionReasons } from "./elections.ts";
+import { healthOf, type MonitoredNode } from "./health.ts";
+
+type Parts = MonitoredNode & {
+  readonly peers: Pick<PeerCalls, "call">;
+  readonly clock: Clock;
+  readonly ending: Pick<AbortController, "signal">;
+};
+
+type Report = { readonly election: ElectionCompleted | undefined; readonly refusals: readonly string[] };
+
+/** The request is this one byte. No entry of the log begins with it. */
+const REQUEST = 0x03;
+const TIMEOUT_MS = 800;
+/** The summary exists after the leader's first commit. The delay doubles with each attempt. */
+const DELAY_MS = { first: 50, last: 6400 };
+
+const { listOf, object, oneOf, optional, text, wholeNumber } = shape;
+const count = wholeNumber({ from: 0 });
+const electionShape = object<ElectionCompleted>({
+  type: oneOf("electionCompleted"),
+  term: count,
+  leaderId: text,
+  reason: oneOf(...electionReasons),
+  previousLeaderId: optional(text),
+  silentMs: count,
+  rounds: count,
+  asked: listOf(text),
+  votes: listOf(text),
+  refusals: listOf(object<ElectionCompleted["refusals"][number]>({ from: text, reason: text })),
+  startedAtMs: count,
+  wonAtMs: count,
+  committedAtMs: count,
+  pauseMs: count,
+});
+const reportShape = object<Report>({ election: optional(electionShape), refusals: listOf(text) });
+
+/** Requests reports as a follower, and answers as the leader. */
+export class LeaderReports {
+  readonly #parts: Parts;
+  #cancelTimer = (): void => {};
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    const unsubscribe = parts.monitor.history.subscribe((event) => {
+      if (event.type === "leaderChanged") this.#requestElection(DELAY_MS.first);
+    });
+    parts.ending.signal.addEventListener("abort", () => {
+      unsubscribe();
+      this.#cancelTimer();
+    });
+    this.#requestElection(DELAY_MS.first);
+  }
+
+  /** Answers a request for the report. Returns undefined for other calls. */
+  answer(data: Uint8Array): Uint8Array | undefined {
+    return data[0] === REQUEST ? new TextEncoder().encode(JSON.stringify(this.#ownReport())) : undefined;
+  }
+
+  /** Returns the leader's report; undefined if no leader answers. */
+  async request(): Promise<Report | undefined> {
+    const { raft, peers, monitor } = this.#parts;
+    const { id, leaderId } = raft.currentStatus();
+    if (leaderId === undefined) return undefined;
+    if (leaderId === id) return this.#ownReport();
+    const answer = await peers.call(leaderId, Uint8Array.of(REQUEST), { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
+    // The shape was checked.
+    const report = answer && (parseAnswer(answer, reportShape) as Report | undefined);
+    if (report?.election !== undefined) monitor.record(report.election);
+    return report;
+  }
+
+  #ownReport(): Report {
+    const refusals = healthOf(this.#parts).problems.filter(({ refusesWrites }) => refusesWrites === true);
+    return { election: this.#parts.monitor.lastElection, refusals: refusals.map(({ detail }) => detail) };
+  }
+
+  #requestElection(delayMs: number): void {
+    const { raft, clock, monitor } = this.#parts;
+    const { id, leaderId = id, term } = raft.currentStatus();
+    if (leaderId === id || monitor.lastElection?.term === term || delayMs > DELAY_MS.last) return;
+    this.#cancelTimer();
+    this.#cancelTimer = clock.schedule(clock.now() + delayMs, () => {
+      void this.request().then(() => this.#requestElection(2 * delayMs));
+    });
+  }
+}

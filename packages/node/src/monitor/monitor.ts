@@ -1,0 +1,178 @@
+// Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
+
+import { type Clock, type Message, systemClock } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { NodeEvent } from "../api.ts";
+import { type ElectionCompleted, Elections } from "./elections.ts";
+import { EventHistory } from "./event-history.ts";
+import type { Notice } from "./event-kinds.ts";
+
+/** The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection works again. */
+export type LinkError = {
+  readonly code: string;
+  readonly detail: string;
+  readonly timeMs: number;
+  readonly current: boolean;
+};
+
+/** The connection to the broker of a transport such as NATS. */
+export type BrokerStatus = {
+  readonly name: string;
+  readonly connected: boolean;
+  readonly lastError?: LinkError | undefined;
+};
+
+/** The node's id and clocks. Defaults: the system's monotonic clock and `Date.now`. */
+export type MonitorOptions = { readonly id: NodeId; readonly clock?: Clock; readonly wallClock?: () => number };
+
+type Peer = { lastError?: LinkError };
+
+/** Bounds the table of peers: remote hosts choose the ids of refused ones. */
+const MAX_PEERS = 256;
+const SETTLE_MS = 1000;
+
+/** The recent events, connection errors and measurements of one node. `startNode` creates one: `node.monitor`. */
+export class NodeMonitor {
+  readonly history: EventHistory = new EventHistory();
+  readonly elections: Elections;
+  readonly peers: Map<NodeId, Peer> = new Map();
+  /** When each certificate expires, in milliseconds since 1970. The transport's is `peer`; programs may add theirs. */
+  readonly certificates: Map<string, number> = new Map();
+  readonly wallClock: () => number;
+  broker: BrokerStatus | undefined;
+  lastElection: ElectionCompleted | undefined;
+  timing: { readonly electionTimeoutMs: readonly [number, number]; readonly heartbeatMs: number } = {
+    electionTimeoutMs: [150, 300],
+    heartbeatMs: 50,
+  };
+  readonly #clock: Clock;
+  #leaderlessSinceMs: number | undefined;
+  #isFirstCommit = false;
+  readonly #commit = { index: 0, atMs: 0 };
+  /** Two earlier commit indexes, at least a second apart. */
+  #checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
+
+  constructor({ id, clock = systemClock, wallClock = Date.now }: MonitorOptions) {
+    this.#clock = clock;
+    this.wallClock = wallClock;
+    this.#leaderlessSinceMs = clock.now();
+    this.elections = new Elections(id, clock.now());
+  }
+
+  /** The time since this node last had a leader; 0 while it has one. */
+  get leaderlessMs(): number {
+    return this.#leaderlessSinceMs === undefined ? 0 : Math.round(this.#clock.now() - this.#leaderlessSinceMs);
+  }
+
+  /** An index that was committed at least a second ago. A member that lacks it is behind. */
+  get settledIndex(): number {
+    const beforeMs = this.#clock.now() - SETTLE_MS;
+    return (
+      [this.#commit, this.#checkpoint].find(({ atMs }) => atMs <= beforeMs)?.index ?? this.#checkpoint.previousIndex
+    );
+  }
+
+  /** Records an event that does not come from the node itself. */
+  record(event: Notice | ElectionCompleted): void {
+    if (event.type === "electionCompleted") {
+      if (event.term <= (this.lastElection?.term ?? 0)) return;
+      this.lastElection = event;
+    }
+    this.history.add(event, this.wallClock());
+  }
+
+  /** Called by the node. */
+  onEvent(event: NodeEvent): void {
+    const nowMs = this.#clock.now();
+    if (event.type === "commitAdvanced") {
+      this.#onCommit(event, nowMs);
+      return;
+    }
+    if (event.type === "leaderChanged") {
+      this.#isFirstCommit = true;
+      this.#leaderlessSinceMs = event.leaderId === undefined ? nowMs : undefined;
+    }
+    if (event.type === "certificateLoaded") this.certificates.set("peer", event.validUntilMs);
+    this.elections.onEvent(event, nowMs);
+    this.#updateLinks(event);
+    this.history.add(event, this.wallClock());
+  }
+
+  /** Called by the node. */
+  onSent(message: Message): void {
+    this.elections.onSent(message);
+  }
+
+  /** Called by the node. */
+  onReceived(message: Message, nowMs: number): void {
+    this.elections.onReceived(message, nowMs);
+    // A broker reports no connections to peers.
+    if (this.broker !== undefined) resolveError(this.peers.get(message.from));
+  }
+
+  #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
+    this.#commit.index = event.commitIndex;
+    this.#commit.atMs = nowMs;
+    const { index, atMs } = this.#checkpoint;
+    if (nowMs - atMs >= SETTLE_MS) this.#checkpoint = { ...this.#commit, previousIndex: index };
+    if (!this.#isFirstCommit) return;
+    this.#isFirstCommit = false;
+    this.history.add(event, this.wallClock());
+    const election = this.elections.onCommit(nowMs, this.wallClock);
+    if (election !== undefined) this.record(election);
+  }
+
+  #updateLinks(event: NodeEvent): void {
+    const errorOf = ({ code, detail }: Pick<LinkError, "code" | "detail">, current = true): LinkError => ({
+      code,
+      detail,
+      timeMs: this.wallClock(),
+      current,
+    });
+    switch (event.type) {
+      case "peerConnected":
+        resolveError(this.peers.get(event.peer));
+        break;
+      case "peerDisconnected":
+      case "peerUnreachable":
+        this.#peer(event.peer).lastError = errorOf(event);
+        break;
+      case "peerRefused": {
+        // Any host can claim this id, so the refusal does not mark the connection as broken.
+        const peer = this.peers.size < MAX_PEERS ? this.#peer(event.peer) : undefined;
+        if (peer !== undefined && peer.lastError?.current !== true) peer.lastError = errorOf(event, false);
+        break;
+      }
+      case "brokerConnected": {
+        const last = this.broker?.lastError;
+        this.broker = { name: event.broker, connected: true, lastError: last && { ...last, current: false } };
+        break;
+      }
+      case "brokerDisconnected":
+      case "brokerUnreachable":
+        this.broker = { name: event.broker, connected: false, lastError: errorOf(event) };
+        break;
+      case "leaderChanged":
+        // Followers exchange no messages, so over a broker nothing else would resolve their errors.
+        if (this.broker !== undefined && event.leaderId !== undefined) this.peers.forEach(resolveError);
+        break;
+      case "configurationChanged": {
+        const { voters, learners, outgoing = [] } = event.configuration;
+        const members = new Set([...voters, ...learners, ...outgoing]);
+        for (const id of this.peers.keys()) if (!members.has(id)) this.peers.delete(id);
+        break;
+      }
+      default:
+    }
+  }
+
+  #peer(id: NodeId): Peer {
+    const peer = this.peers.get(id) ?? {};
+    this.peers.set(id, peer);
+    return peer;
+  }
+}
+
+function resolveError(peer: Peer | undefined): void {
+  if (peer?.lastError?.current === true) peer.lastError = { ...peer.lastError, current: false };
+}
