@@ -10,6 +10,9 @@ catalog:
   "@changesets/cli": 3.0.3
   "@hono/node-server": ^2.1.8
   "@nats-io/transport-node": ^3.4.0
+  "@nestjs/common": 12.7.2
+  "@nestjs/core": 12.7.0
+  "@nestjs/schedule": 12.0.2
   "@preact/signals": 2.11.4
   "@types/node": ^26.0.0
   "@vitest/coverage-v8": 5.1.1
@@ -18,9 +21,11 @@ catalog:
   cli-table3: ^0.6.5
   close-with-grace: ^2.5.0
   commander: ^15.1.0
+  croner: 11.2.0
   fast-check: ^4.10.2
   hono: ^4.13.19
   msgpackr: ^2.1.3
+  node-cron: 4.6.0
   node-forge: ^1.4.3
   oxc-parser: 0.158.0
   oxlint: 1.94.0

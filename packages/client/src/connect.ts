@@ -104,6 +104,11 @@ export class StateClient<S> implements AsyncDisposable {
     }) as Watches<S>;
   }
 
+  /** Aborted when the client is closed. */
+  get signal(): AbortSignal {
+    return this.#closing.signal;
+  }
+
   /** The highest index of the log in any result. A stale read with this `minIndex` includes all earlier calls of this client. */
   get lastIndex(): number {
     return this.#calls.lastIndex;

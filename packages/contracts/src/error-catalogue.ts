@@ -303,6 +303,14 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The log of the server that answered may explain it.",
     "unknown",
   ),
+  QUORATE_LOCK_LOST: permanent(
+    "The lock is no longer held",
+    "Stop the work and acquire the lock again. If locks expire often, raise their time to live.",
+  ),
+  QUORATE_CLOCK_AHEAD: permanent(
+    "The due time of a job is in the future",
+    "Synchronise the clocks of this machine and of the members.",
+  ),
   QUORATE_KEY_REUSED: permanent(
     "The idempotency key belongs to another request",
     "Use a new key for each request, and the same key only to repeat it.",

@@ -67,6 +67,8 @@ export type StartNodeOptions<S extends State> = {
   readonly wallClock?: () => number;
   /** Default `Math.random`. */
   readonly random?: Random;
+  /** Starts the node underneath, so that a simulator can observe it. Default `RaftNode.start`. */
+  readonly startRaft?: typeof RaftNode.start;
 };
 
 /**
@@ -99,7 +101,8 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     typeof options.transport === "function" ? options.transport(known.get(id)?.peer ?? "") : options.transport;
   const peers = new PeerCalls({ transport, clock, random, onCall, monitor });
   const ending = new AbortController();
-  const node = await RaftNode.start({
+  const leadership = trackLeadership(machine, clock);
+  const node = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
     clusterId: cluster,
     nodeId: id,
     configuration: founding([...known].filter(([member]) => !joins || member !== id)),
@@ -117,6 +120,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     onEvent: (event) => {
       if (event.type === "failed") ending.abort(new QuorateError({ ...event, message: event.detail }));
       monitor.onEvent(event);
+      leadership.onEvent(event);
       onEvent(event);
     },
   });
@@ -132,6 +136,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     peers,
     clock,
     wallClock,
+    ...leadership.facts,
     ending,
     monitor,
     onWarning: (warning) => {
@@ -142,6 +147,20 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   });
   started.resolve(stateNode);
   return stateNode;
+}
+
+/** Tracks which member leads, and for how long this one has led. */
+function trackLeadership(machine: ReplicatedState, clock: Clock) {
+  let leaderId: NodeId | undefined;
+  let sinceMs: number | undefined;
+  const onEvent = (event: NodeEvent): void => {
+    if (event.type === "leaderChanged") leaderId = event.leaderId;
+    if (event.type !== "roleChanged") return;
+    sinceMs = event.role === "leader" ? clock.now() : undefined;
+    machine.forgetProposedTime();
+  };
+  const termMs = () => (sinceMs === undefined ? 0 : clock.now() - sinceMs);
+  return { onEvent, facts: { termMs, leaderId: () => leaderId } };
 }
 
 function recordOf(address: string | MemberAddress): MemberAddress {

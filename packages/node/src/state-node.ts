@@ -52,6 +52,9 @@ export type StateNodeParts<S extends State> = {
   readonly clock: Clock;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
+  /** How long this member has led, in ms; 0 unless it leads. */
+  readonly termMs: () => number;
+  readonly leaderId: () => NodeId | undefined;
   /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
   readonly ending: AbortController;
   readonly onWarning: (warning: NodeWarning) => void;
@@ -105,8 +108,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #session: CallerSession | undefined;
   #opening: Promise<CallerSession> | undefined;
   #usedAt = 0;
-  /** The member that leads, as far as this one knows. Undefined: try here. */
-  #leader: NodeId | undefined;
   #isAsking = false;
   #isUpgraded = false;
 
@@ -128,6 +129,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.watch = queryWatchers(parts.state, (call, { signal } = {}) =>
       watchQuery(call, { machine, clock, signals: signal === undefined ? [ending.signal] : [ending.signal, signal] }),
     );
+  }
+
+  /** Aborted when the node is closed or, with the error as its reason, when it has failed. */
+  get signal(): AbortSignal {
+    return this.#parts.ending.signal;
   }
 
   /** Resolves when the cluster takes calls from this member. Waits without limit, unless `timeoutMs` is given. */
@@ -160,12 +166,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `ReplicatedState.admit`. `answerOf` reads the result.
    */
   async propose(data: Uint8Array, options: CallOptions = {}): Promise<Proposed<CallResult>> {
-    const { machine, wallClock } = this.#parts;
+    const { machine, wallClock, termMs } = this.#parts;
     const admitted = this.#admit(data);
-    const due = machine.due(wallClock(), this.#isUpgraded);
+    const due = machine.due(wallClock(), this.#isUpgraded, termMs());
     if (due !== undefined) {
-      // If it gets lost, a later call brings another one.
-      this.raft.propose(due).catch(() => {});
+      // If it gets lost, the next call brings another one.
+      this.raft.propose(due).catch(() => machine.forgetProposedTime());
       this.#isUpgraded = false;
       if (machine.isUpgradeDue) void this.#comparePrograms();
     }
@@ -254,14 +260,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /** Brings an entry to the leader. */
   async #deliver(data: Uint8Array, options: CallOptions): Promise<CallResult> {
-    const leader = this.#leader;
-    try {
-      if (leader === undefined) return (await this.propose(data, options)).result;
-      return decodeResult(await this.#parts.peers.call(leader, data, options));
-    } catch (error) {
-      this.#leader = leaderIn(error);
-      throw error;
-    }
+    const leader = this.#parts.leaderId() ?? this.id;
+    // Without another leader, and after its end, this node reports the reason.
+    if (leader === this.id || this.signal.aborted) return (await this.propose(data, options)).result;
+    return decodeResult(await this.#parts.peers.call(leader, data, options));
   }
 
   /** Only the leader decides what may enter the log. Elsewhere the proposal is refused anyway, with the name of the leader. */
@@ -300,11 +302,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #repeatOptions(options: CallOptions): RepeatOptions {
     return { ...options, clock: this.#parts.clock, isOpen: () => !this.#parts.ending.signal.aborted };
   }
-}
-
-function leaderIn(error: unknown): NodeId | undefined {
-  const leaderId = isQuorateError(error) && error.code === "QUORATE_NOT_LEADER" ? error.details["leaderId"] : undefined;
-  return typeof leaderId === "string" ? leaderId : undefined;
 }
 
 /** Without a session nothing was called, whatever became of the attempts to open one. */

@@ -37,6 +37,7 @@ export function applyEntry(
   const { answers, now, hashes, journal } = contents;
   hashes.beforeEntry(index, journal.hash);
   contents.index = index;
+  if (term !== contents.term) contents.termMs = 0;
   contents.term = term;
   const entry = decode(data);
   switch (entry?.type) {
@@ -57,6 +58,7 @@ export function applyEntry(
       if (entry.rules !== undefined) contents.enforce(rulesFrom(entry.rules));
       // Time never runs backwards, whatever clock the next leader has.
       contents.now = Math.max(now, entry.now);
+      contents.termMs = Math.max(contents.termMs, entry.termMs);
       answers.expire(contents.now);
       observer.onTime();
       return answered(contents);

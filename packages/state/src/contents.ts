@@ -29,8 +29,10 @@ export class Contents {
   now = 0;
   /** The entry that was applied last. */
   index = 0;
-  /** The term of that entry; 0 after a restart, until there is a new one. */
+  /** The term of that entry. */
   term = 0;
+  /** How long the leader of that term had led when it last wrote the time, in ms. */
+  termMs = 0;
   readonly #state: State;
   #rules: Rules | undefined;
   #inForce: ReadonlySet<string> | undefined;
@@ -87,7 +89,7 @@ export class Contents {
   /** The facts that a command or query of a definition gets. */
   contextOf(definition: string): Context {
     const version = this.#rules?.definitions[definition]?.version ?? 1;
-    return { now: this.now, index: this.index, version };
+    return { now: this.now, term: this.term, termMs: this.termMs, index: this.index, version };
   }
 
   #open(tables: Tables): Readonly<Record<string, TableStore>> {

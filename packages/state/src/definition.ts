@@ -1,7 +1,7 @@
 // A part of a replicated state: tables, commands that change them and queries that read them, all plain functions. The types
 // here carry what callers need: names, inputs and answers.
 
-import { checkWholeNumber } from "@quorate/contracts/adapter-kit";
+import { check, checkWholeNumber, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
 import type { Call } from "./entry.ts";
 import type { Refusal } from "./refusal.ts";
@@ -11,6 +11,13 @@ import type { ReadableTables, Tables, WritableTables } from "./table.ts";
 export type Context = {
   /** Milliseconds since 1970 as recorded in the log. Never decreases, and is up to 100 ms behind the leader's clock. */
   readonly now: number;
+  /** The term of the leader that wrote the entry. */
+  readonly term: number;
+  /**
+   * How long that leader had led, in ms of its monotonic clock, up to 100 ms behind. Use it for timeouts: unlike `now`, it does not
+   * jump or stop when a clock is set. It begins at 0 in each term.
+   */
+  readonly termMs: number;
   /** The index of the command's entry in the log; for a query, of the last applied entry. The commands of a batch share it. */
   readonly index: number;
   /** The version of the definition that is in force; see `defineState`. */
@@ -43,6 +50,8 @@ export type Definition<T extends Tables = Tables, C extends Functions = Function
   readonly commands: C;
   readonly queries: Q;
   readonly version: number;
+  /** The commands for which a service requires the role `admin`. */
+  readonly adminCommands: readonly string[];
 };
 
 /** A replicated state: definitions by name. */
@@ -74,10 +83,13 @@ export function defineState<const T extends Tables, C extends CommandsOf<T>, Q e
   readonly commands: C;
   readonly queries: Q;
   readonly version?: number;
+  readonly adminCommands?: readonly string[];
 }): Definition<T, C, Q> {
-  const { tables, commands, queries, version = 1 } = definition;
+  const { tables, commands, queries, version = 1, adminCommands = [] } = definition;
   checkWholeNumber({ option: "version", value: version, from: 1, hint: "raise the version of a definition by one" });
-  return Object.freeze({ tables, commands, queries, version });
+  const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
+  check(commandNames, { name: "adminCommands", value: adminCommands, hint: "name commands of this definition" });
+  return Object.freeze({ tables, commands, queries, version, adminCommands });
 }
 
 type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;

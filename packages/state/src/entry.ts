@@ -42,7 +42,7 @@ export type Entry =
   | { readonly type: "keepSession"; readonly session: number; readonly acknowledgedBelow: number }
   | { readonly type: "closeSession"; readonly session: number }
   /** Facts that the leader adds: the time, and now and then the rules. */
-  | { readonly type: "conditions"; readonly now: number; readonly rules: Data | undefined };
+  | { readonly type: "conditions"; readonly now: number; readonly termMs: number; readonly rules: Data | undefined };
 
 const kind = { call: 0x11, sessionCall: 0x12, keyedCall: 0x13, open: 0x14, keep: 0x15, close: 0x16, conditions: 0x17 };
 /** Added to the kind of a call, it gives the kind of a batch with such a name. */
@@ -105,10 +105,14 @@ export function encodeCloseSession(session: number): Uint8Array {
 }
 
 /** Returns the bytes of the facts that a leader adds to the log. */
-export function encodeConditions(now: number, rules: Data | undefined): Uint8Array {
+export function encodeConditions(
+  { now, termMs }: { now: number; termMs: number },
+  rules: Data | undefined,
+): Uint8Array {
   return bytesOf((writer) => {
     writer.byte(kind.conditions);
     writer.value(now);
+    writer.value(termMs);
     writer.value(rules);
   });
 }
@@ -144,7 +148,7 @@ function readEntry(reader: DataReader): Entry | undefined {
     case kind.close:
       return { type: "closeSession", session: reader.wholeNumber(1) };
     case kind.conditions:
-      return { type: "conditions", now: reader.wholeNumber(0), rules: reader.value() };
+      return { type: "conditions", now: reader.wholeNumber(0), termMs: reader.wholeNumber(0), rules: reader.value() };
     default:
       return first >= reserved.from && first <= reserved.to ? undefined : reader.fail(`unknown kind of entry ${first}`);
   }

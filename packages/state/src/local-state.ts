@@ -33,6 +33,7 @@ export function localState<S extends State>(
   { now = Date.now, ...options }: LocalStateOptions = {},
 ): LocalState<S> {
   const machine = new ReplicatedState(state, options);
+  const startedAt = now();
   let index = 0;
   const append = (data: Uint8Array): CallResult => {
     index += 1;
@@ -40,7 +41,7 @@ export function localState<S extends State>(
   };
   // Asynchronous like the calls of a cluster: errors are rejections.
   const submit = async (call: Call | readonly Call[]): Promise<CallResult> => {
-    const due = machine.due(now());
+    const due = machine.due(now(), false, Math.max(0, now() - startedAt));
     if (due !== undefined) append(due);
     return append(machine.admit(encodeCall(call)));
   };

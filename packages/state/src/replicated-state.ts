@@ -63,6 +63,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   readonly #observer: ApplyObserver;
   #contents: Contents;
   #proposedTime = 0;
+  #proposedTermMs = 0;
 
   /** Throws `QUORATE_STATE_INVALID` for names that clash, and `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
   constructor(state: State, { limits, onCommandFailed = () => {} }: ReplicatedStateOptions = {}) {
@@ -143,17 +144,25 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
    *
    * @param now Milliseconds since 1970.
    * @param isUpgraded True if all members run this version of the program: its versions and new commands are put in force.
+   * @param termMs How long this server has led, in ms of a monotonic clock.
    */
-  due(now: number, isUpgraded = false): Uint8Array | undefined {
+  due(now: number, isUpgraded = false, termMs = 0): Uint8Array | undefined {
     const inForce = this.#contents.rules;
     const time = Math.floor(now);
-    if (time < Math.max(this.#contents.now, this.#proposedTime) + TIME_STEP_MS && inForce !== undefined)
-      return undefined;
+    const isRecent = time < Math.max(this.#contents.now, this.#proposedTime) + TIME_STEP_MS;
+    if (isRecent && termMs < this.#proposedTermMs + TIME_STEP_MS && inForce !== undefined) return undefined;
+    this.#proposedTermMs = Math.floor(termMs);
     this.#proposedTime = time;
     const { limits, definitions } = this.#ownRules;
     const wanted = { limits, definitions: isUpgraded || inForce === undefined ? definitions : inForce.definitions };
     const isNew = inForce === undefined || !isSameHash(hashOf(wanted), hashOf(inForce));
-    return encodeConditions(time, isNew ? wanted : undefined);
+    return encodeConditions({ now: time, termMs: this.#proposedTermMs }, isNew ? wanted : undefined);
+  }
+
+  /** Makes the time due again. Call it when the entry of `due` was rejected, and when the role of the server changes. */
+  forgetProposedTime(): void {
+    this.#proposedTime = 0;
+    this.#proposedTermMs = 0;
   }
 
   /** The limits of this server, which apply while it leads. */
@@ -216,12 +225,17 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     const { queries, journal } = this.#contents;
     const query = queries.get(path);
     if (query === undefined) throw unknownFunction("query", path, queries);
-    const { now, index, version } = this.#contents.contextOf(query.definition);
+    const { now, term, termMs, index, version } = this.#contents.contextOf(query.definition);
     const context: Context = {
       get now() {
         observer?.onTime();
         return now;
       },
+      get termMs() {
+        observer?.onTime();
+        return termMs;
+      },
+      term,
       index,
       version,
     };

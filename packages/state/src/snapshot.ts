@@ -18,8 +18,9 @@ const PIECE_BYTES = 16 * 1024;
 /** Returns the state of this moment in pieces that are made one after the other, while commands go on. */
 export function takeSnapshot(contents: Contents): Iterable<Uint8Array> {
   const writer = new DataWriter();
-  const { now, index, rules, journal, answers, hashes } = contents;
-  for (const value of [FORMAT, now, index, rules, ...journal.hash.parts, hashes.kept.length]) writer.value(value);
+  const { now, term, termMs, index, rules, journal, answers, hashes } = contents;
+  for (const value of [FORMAT, now, term, termMs, index, rules, ...journal.hash.parts, hashes.kept.length])
+    writer.value(value);
   for (const kept of hashes.kept) {
     writer.value(kept.index);
     writer.value(kept.hash);
@@ -93,6 +94,8 @@ function read(reader: DataReader, contents: Contents): Contents {
   const format = reader.text();
   if (format !== FORMAT) reader.fail(`format "${format}", expected "${FORMAT}"`);
   contents.now = reader.wholeNumber(0);
+  contents.term = reader.wholeNumber(0);
+  contents.termMs = reader.wholeNumber(0);
   contents.index = reader.wholeNumber(0);
   const rules = reader.value();
   if (rules !== undefined) contents.enforce(rulesFrom(rules));

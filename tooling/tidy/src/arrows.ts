@@ -35,6 +35,12 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/memory": { mayImport: ["contracts"], outsideLibraries: 0, nodeModulesIn: "none" },
   "packages/state": { mayImport: ["contracts"], outsideLibraries: 0, nodeModulesIn: "none" },
+  "packages/locks": {
+    mayImport: ["contracts", "state"],
+    testsMayImport: ["node", "memory", "simulator", "linearizability"],
+    outsideLibraries: 0,
+    nodeModulesIn: "none",
+  },
   "packages/node": {
     mayImport: ["core", "contracts", "state"],
     testsMayImport: ["memory"],

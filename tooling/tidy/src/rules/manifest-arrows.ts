@@ -5,7 +5,8 @@ import type { Finding, Rule } from "../rule.ts";
 
 const scope = "@quorate/";
 /** Tools that every package may use to build and test itself, and independent implementations to compare results with. */
-const testTools = /^(vitest|msgpackr|@vitest\/.+|fast-check|node-forge|typescript|valibot|@types\/.+)$/;
+const testTools =
+  /^(vitest|msgpackr|@vitest\/.+|fast-check|node-forge|typescript|valibot|croner|node-cron|@nestjs\/.+|@types\/.+)$/;
 
 export const manifestArrows: Rule = {
   name: "manifest-arrows",

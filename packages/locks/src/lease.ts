@@ -1,0 +1,213 @@
+// The caller's side of one claim: waits for the lock, renews it, and aborts its signal before the cluster lets it expire.
+//
+//   caller   sends ──────────── 0.9 × ttl ────────────► aborts
+//   leader          receives ─────────────── ttl ───────────────► may grant the lock to the next claim
+
+import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
+import type { Calls, Reads, Watches } from "@quorate/state";
+import type { ClaimInput } from "./inputs.ts";
+import type { Grant } from "./queue.ts";
+import type { state } from "./state.ts";
+
+type State = { readonly locks: typeof state };
+type Bounds = { readonly timeoutMs?: number; readonly signal?: AbortSignal };
+
+/** A node or a client whose state contains `locks: locks.state`. */
+export type LocksCaller = {
+  readonly call: Calls<State, Bounds>;
+  readonly read: Reads<State, Bounds>;
+  readonly watch: Watches<State>;
+  readonly signal: AbortSignal;
+  readonly id?: string;
+};
+
+export type LeaseParts = { readonly caller: LocksCaller; readonly clock: Clock; readonly maxClockDrift: number };
+
+const RENEWALS_PER_TTL = 3;
+/** Most locks are released sooner, and need no watch. */
+const WATCH_AFTER_MS = 250;
+const MIN_PAUSE_MS = 20;
+const MAX_PAUSE_MS = 1000;
+
+const leases = new WeakMap<LocksCaller, Set<Lease>>();
+
+/** Returns the leases of a node or client that have not ended. They end when it is closed. */
+export function leasesOf(caller: LocksCaller): Set<Lease> {
+  const known = leases.get(caller);
+  if (known !== undefined) return known;
+  const open = new Set<Lease>();
+  leases.set(caller, open);
+  caller.signal.addEventListener("abort", () => open.forEach((lease) => lease.check()));
+  return open;
+}
+
+export class Lease {
+  readonly claim: ClaimInput;
+  readonly #parts: LeaseParts;
+  readonly #ending = new AbortController();
+  #hasEnded = false;
+  /** Returns the time for which the lock is certainly held, in ms. Undefined until it is granted. */
+  #leftMs: (() => number) | undefined;
+  #cancelExpiry = (): void => {};
+  #wake = (): void => {};
+  /** The watch has reported a change since the last call was sent. */
+  #hasNews = false;
+  #isWatching = false;
+  #lastError: unknown;
+  #released: Promise<void> | undefined;
+
+  constructor(parts: LeaseParts, claim: Omit<ClaimInput, "id">) {
+    this.#parts = parts;
+    this.claim = { ...claim, id: randomId() };
+    leasesOf(parts.caller).add(this);
+    // After a stall, the holder's code may run before any timer. Its next look at the signal must show the loss.
+    const { signal } = this.#ending;
+    Object.defineProperty(signal, "aborted", { get: () => !this.check() });
+    signal.throwIfAborted = () => {
+      if (!this.check()) throw signal.reason;
+    };
+  }
+
+  get signal(): AbortSignal {
+    return this.#ending.signal;
+  }
+
+  /** Ends the lease if its time is over or its caller is closed. Returns true if it continues. */
+  check(): boolean {
+    if (this.#hasEnded) return false;
+    const { signal } = this.#parts.caller;
+    if (signal.aborted) this.end("QUORATE_CLOSED", "the node or client has stopped", signal.reason);
+    else if (this.#leftMs !== undefined && this.#leftMs() <= 0) this.#expire();
+    return !this.#hasEnded;
+  }
+
+  /** Aborts the signal and stops the renewals. The claim keeps its place until it is released or expires. */
+  end(code: string, reason: string, cause: unknown = this.#lastError): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    leasesOf(this.#parts.caller).delete(this);
+    this.#cancelExpiry();
+    this.#wake();
+    const { name } = this.claim;
+    this.#ending.abort(new QuorateError({ code, message: `lock "${name}": ${reason}`, details: { name }, cause }));
+  }
+
+  /** Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires. */
+  release(): Promise<void> {
+    this.end("QUORATE_LOCK_LOST", "released");
+    const { call, signal } = this.#parts.caller;
+    const { name, id } = this.claim;
+    this.#released ??= signal.aborted ? Promise.resolve() : call.locks.release({ name, id }).catch(() => {});
+    return this.#released;
+  }
+
+  /** Asks until the lock is granted or denied. Tolerates temporary failures for `patienceMs`. */
+  async obtain<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
+    const { ttlMs } = this.claim;
+    for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
+      const { answer, leftMs } = await this.send(ask, patienceMs);
+      if (answer.retryInMs !== undefined) {
+        void this.#watch();
+        await this.#pauseUnlessNews(Math.min(answer.retryInMs, ttlMs / RENEWALS_PER_TTL));
+      } else if (answer.token === undefined) {
+        this.end("QUORATE_LOCK_LOST", "held by another owner");
+        return answer;
+      } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
+        this.#extend(leftMs);
+        this.#keep(answer.token).catch((error: unknown) => this.end("QUORATE_LOCK_LOST", "its renewal failed", error));
+        return answer;
+      } else lateGrants += 1;
+    }
+    this.end("QUORATE_LOCK_LOST", `the cluster answers too slowly for a time to live of ${ttlMs} ms`);
+    throw this.signal.reason;
+  }
+
+  /** Repeats a call until it is answered. Rejects if the lease ends, if the failure is permanent, or after `patienceMs`. */
+  async send<T>(ask: (bounds: Bounds) => Promise<T>, patienceMs = Number.POSITIVE_INFINITY) {
+    const { clock, maxClockDrift } = this.#parts;
+    const { signal, claim } = this;
+    const giveUpMs = clock.now() + patienceMs;
+    for (let pauseMs = MIN_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS)) {
+      signal.throwIfAborted();
+      this.#hasNews = false;
+      const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
+      try {
+        const answer = await ask({ signal });
+        this.#lastError = undefined;
+        signal.throwIfAborted();
+        return { answer, leftMs };
+      } catch (error) {
+        signal.throwIfAborted();
+        const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
+        if (!isTemporary || clock.now() >= giveUpMs) throw error;
+        this.#lastError = error;
+      }
+      await this.#pause(pauseMs);
+    }
+  }
+
+  async #keep(token: number): Promise<void> {
+    const { caller, maxClockDrift } = this.#parts;
+    const { name, id, ttlMs } = this.claim;
+    const untilRenewalMs = () => (this.#leftMs?.() ?? 0) - ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
+    await this.#pause(Math.min(WATCH_AFTER_MS, untilRenewalMs()));
+    while (this.check()) {
+      void this.#watch();
+      await this.#pauseUnlessNews(untilRenewalMs());
+      const { answer, leftMs } = await this.send((bounds) => caller.call.locks.renew({ name, id, token }, bounds));
+      if (answer) this.#extend(leftMs);
+      else this.end("QUORATE_LOCK_LOST", "revoked");
+    }
+  }
+
+  #extend(leftMs: () => number): void {
+    this.signal.throwIfAborted();
+    const { clock } = this.#parts;
+    this.#leftMs = leftMs;
+    this.#cancelExpiry();
+    this.#cancelExpiry = clock.schedule(clock.now() + leftMs(), () => this.#expire());
+  }
+
+  #expire(): void {
+    this.end("QUORATE_LOCK_LOST", `not renewed within its time to live of ${this.claim.ttlMs} ms`);
+  }
+
+  /** Wakes a waiting claim that has become the first, and a holder that no longer is. A watch may be stale: only calls decide. */
+  async #watch(): Promise<void> {
+    if (this.#isWatching) return;
+    this.#isWatching = true;
+    const { name, id } = this.claim;
+    try {
+      for await (const isFirst of this.#parts.caller.watch.locks.isFirst({ name, id }, { signal: this.signal })) {
+        if (isFirst === (this.#leftMs !== undefined)) continue;
+        this.#hasNews = true;
+        this.#wake();
+      }
+    } catch {
+      // The next renewal detects the change too, and starts another watch.
+    }
+    this.#isWatching = false;
+  }
+
+  async #pauseUnlessNews(ms: number): Promise<void> {
+    if (!this.#hasNews) await this.#pause(ms);
+  }
+
+  async #pause(ms: number): Promise<void> {
+    if (this.#hasEnded) return;
+    const { clock } = this.#parts;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#wake = resolve;
+    await promise.then(clock.schedule(clock.now() + Math.max(ms, MIN_PAUSE_MS), resolve));
+  }
+}
+
+/** Counts down by the faster of two clocks: the monotonic one stops while a machine is suspended, and the wall clock can be set back. */
+function countdown(clock: Clock, ms: number): () => number {
+  const [startedMs, startedAt] = [clock.now(), clock.wallTime()];
+  return () => ms - Math.max(clock.now() - startedMs, clock.wallTime() - startedAt);
+}
+
+function randomId(): string {
+  return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) => part.toString(36).padStart(7, "0")).join("");
+}

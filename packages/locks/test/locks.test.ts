@@ -1,0 +1,191 @@
+// Locks and leadership on three members in virtual time.
+
+import { expect, test, vi } from "vitest";
+import { type Lock, locks } from "../src/index.ts";
+import { pass, settle, startCluster } from "./support/cluster.ts";
+
+const ttlMs = 3000;
+const HOUR_MS = 3_600_000;
+
+async function collect(leaderships: AsyncIterable<Lock>, into: Lock[]): Promise<void> {
+  for await (const lock of leaderships) into.push(lock);
+}
+
+test("a lock is renewed until its scope ends, and the cluster is idle afterwards", async () => {
+  const { a, b } = await startCluster();
+  const scope = new AsyncDisposableStack();
+  const lock = scope.use(await settle(b.locks.acquire("x", { ttlMs })));
+  await pass(4 * ttlMs);
+  expect([lock.signal.aborted, await settle(a.locks.tryAcquire("x"))]).toEqual([false, undefined]);
+  await settle(scope.disposeAsync());
+  const { lastIndex } = a.node.raft.currentStatus();
+  await pass(2 * ttlMs);
+  expect([lock.signal.aborted, await settle(a.locks.inspect("x"))]).toEqual([true, undefined]);
+  expect(a.node.raft.currentStatus().lastIndex).toBe(lastIndex);
+});
+
+test("waiting owners are visible, and get the lock at once in the order of their arrival", async () => {
+  const { a, b, c } = await startCluster();
+  const first = await settle(b.locks.acquire("x", { ttlMs }));
+  const waitingC = c.locks.acquire("x", { ttlMs });
+  await pass(50);
+  const waitingA = a.locks.acquire("x", { ttlMs: 1000 });
+  await pass(2 * ttlMs);
+  const shown = await settle(a.locks.inspect("x"));
+  expect(shown).toMatchObject({ owner: "b", token: first.token, waiting: ["c", "a"] });
+  expect(shown?.remainingMs).toSatisfy((ms: number) => ms > 2000 && ms <= 3100);
+  const releasedAt = Date.now();
+  void first.release();
+  const second = await settle(waitingC);
+  expect(Date.now() - releasedAt).toBeLessThan(50);
+  void second.release();
+  expect((await settle(waitingA)).token).toBeGreaterThan(second.token);
+});
+
+test.each([1, 2, 3, 4, 5].flatMap((seed) => [["a", seed] as const, ["b", seed] as const]))(
+  "when holder %s is cut off, its signal aborts, and then another holds within the time to live plus a second (seed %i)",
+  async (id, seed) => {
+    const cluster = await startCluster(seed);
+    const aborted = vi.fn<() => void>();
+    (await settle(cluster[id].locks.acquire("x", { ttlMs }))).signal.addEventListener("abort", aborted);
+    const next = cluster.c.locks.acquire("x", { ttlMs }).then(() => aborted.mock.calls.length);
+    await pass(190 * seed);
+    cluster[id].isolate();
+    const cutAt = Date.now();
+    expect(await settle(next)).toBe(1);
+    expect(Date.now() - cutAt).toBeLessThan(ttlMs + 1000);
+  },
+);
+
+test("a holder keeps its lock when the leader fails, and the new leader's clock is an hour ahead", async () => {
+  const { a, b, c } = await startCluster();
+  b.ahead.wallMs = HOUR_MS;
+  c.ahead.wallMs = HOUR_MS;
+  const lock = await settle(b.locks.acquire("x", { ttlMs }));
+  await pass(850);
+  a.isolate();
+  await pass(2 * ttlMs);
+  expect([lock.signal.aborted, await settle(c.locks.tryAcquire("x"))]).toEqual([false, undefined]);
+});
+
+test.each([HOUR_MS, -HOUR_MS])("setting the leader's clock by %i ms does not change an expiry", async (stepMs) => {
+  const { a, b, c } = await startCluster();
+  await settle(b.locks.acquire("x", { ttlMs }));
+  b.isolate();
+  a.ahead.wallMs = stepMs;
+  await pass(ttlMs - 100);
+  expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
+  await pass(300);
+  expect(await settle(c.locks.tryAcquire("x"))).toBeDefined();
+});
+
+test("a new leader grants the full time again, counted from its election", async () => {
+  const { a, b, c } = await startCluster();
+  await settle(b.locks.acquire("x", { ttlMs }));
+  b.isolate();
+  await pass(2000);
+  await settle(a.node.raft.transferLeadership("c"));
+  await pass(ttlMs - 100);
+  expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
+  await pass(300);
+  expect(await settle(c.locks.tryAcquire("x"))).toBeDefined();
+});
+
+test("a leader that returns writes the time before its first grant", async () => {
+  const { a, b } = await startCluster();
+  await pass(2 * ttlMs);
+  await settle(a.locks.revoke("x"));
+  await settle(a.node.raft.transferLeadership("b"));
+  await pass(100);
+  await settle(b.node.raft.transferLeadership("a"));
+  a.ahead.wallMs = -HOUR_MS;
+  await pass(2 * ttlMs);
+  await settle(b.locks.acquire("x", { ttlMs }));
+  b.isolate();
+  await pass(ttlMs - 100);
+  expect(await settle(a.locks.tryAcquire("x"))).toBeUndefined();
+});
+
+test.each(["monotonicMs", "wallMs"] as const)("after a gap in %s, signals abort without a timer", async (clock) => {
+  const { b } = await startCluster();
+  const [x, y, z] = await settle(Promise.all(["x", "y", "z"].map((name) => b.locks.acquire(name, { ttlMs }))));
+  const aborted = vi.fn<() => void>();
+  z?.signal.addEventListener("abort", aborted);
+  b.ahead[clock] = ttlMs;
+  expect(x?.signal.aborted).toBe(true);
+  expect(() => y?.signal.throwIfAborted()).toThrow("not renewed within");
+  expect(
+    await settle(
+      locks(b.node)
+        .inspect("other")
+        .then(() => aborted.mock.calls.length),
+    ),
+  ).toBe(1);
+});
+
+test("a revoked lock aborts at once, and passes on when its holder has released it", async () => {
+  const { a, b } = await startCluster();
+  const lock = await settle(b.locks.acquire("x", { ttlMs: HOUR_MS }));
+  expect(await settle(a.locks.revoke("x"))).toBe(true);
+  await pass(300);
+  expect(lock.signal.reason).toMatchObject({ code: "QUORATE_LOCK_LOST", message: 'lock "x": revoked' });
+  expect(await settle(a.locks.tryAcquire("x"))).toBeUndefined();
+  await settle(lock.release());
+  expect(await settle(a.locks.tryAcquire("x"))).toBeDefined();
+  await settle(a.locks.revoke("x", { immediately: true }));
+  expect(await settle(b.locks.tryAcquire("x"))).toBeDefined();
+});
+
+test("a caller that aborts leaves the queue, and a holder ignores that signal", async () => {
+  const { a, b } = await startCluster();
+  const leaving = new AbortController();
+  const lock = await settle(a.locks.acquire("x", leaving));
+  const waiting = b.locks.acquire("x", leaving);
+  await pass(100);
+  leaving.abort();
+  await expect(settle(waiting)).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+  await pass(50);
+  expect([lock.signal.aborted, (await settle(a.locks.inspect("x")))?.waiting]).toEqual([false, []]);
+});
+
+test("lead yields once for each leadership, and releases the lock when its signal aborts", async () => {
+  const { a, b, network } = await startCluster();
+  const [held, leaving] = [[] as Lock[], new AbortController()];
+  const leading = collect(b.locks.lead("x", { ttlMs, signal: leaving.signal }), held);
+  await pass(ttlMs);
+  b.isolate();
+  await pass(ttlMs);
+  network.heal();
+  await pass(ttlMs);
+  expect(held.map(({ signal }) => signal.aborted)).toEqual([true, false]);
+  leaving.abort();
+  await settle(leading);
+  expect(await settle(a.locks.inspect("x"))).toBeUndefined();
+});
+
+test("closing the nodes ends leaders and candidates, and leaves no timer", async () => {
+  const { all } = await startCluster();
+  const held: Lock[] = [];
+  const leading = all.map((member) => collect(member.locks.lead("x"), held));
+  await pass(1000);
+  await settle(Promise.all([...leading, ...all.map(({ node }) => node.close())]));
+  expect(held).toMatchObject([{ signal: { reason: { code: "QUORATE_CLOSED" } } }]);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test("without a majority, tryAcquire rejects and acquire waits", async () => {
+  const { b, network } = await startCluster();
+  b.isolate();
+  const waiting = b.locks.acquire("x");
+  await expect(settle(b.locks.tryAcquire("y"))).rejects.toMatchObject({ retryable: true });
+  await pass(1000);
+  network.heal();
+  expect((await settle(waiting)).signal.aborted).toBe(false);
+});
+
+test("invalid arguments are named", async () => {
+  const { a } = await startCluster();
+  await expect(a.locks.acquire("")).rejects.toThrow("name must be a string of 1 to 256 characters");
+  await expect(a.locks.tryAcquire("x", { ttlMs: 10 })).rejects.toThrow("options.ttlMs must be");
+  expect(() => locks({ call: {} } as never)).toThrow("locks: locks.state");
+});
