@@ -17,7 +17,7 @@ const levels: Readonly<Record<string, Level>> = {
   transferAborted: "warn",
   configurationChanged: "info",
   removed: "warn",
-  storeReplaced: "warn",
+  incarnationChanged: "warn",
   snapshotInstalled: "info",
   snapshotOutrun: "warn",
   snapshotPostponed: "warn",

@@ -1,23 +1,28 @@
 // When an entry is committed, and how commitment reaches the state machine. Thesis 3.5, 3.6.2.
 
-import { assert } from "./errors.ts";
+import { membersOf } from "./configuration.ts";
+import { assert, required } from "./errors.ts";
 import { sizeOf } from "./log.ts";
 import { isReadingForApply, requestLogRead } from "./log-reads.ts";
 import { reachedByMajority } from "./quorum.ts";
 import type { ProposalOutcome } from "./ready.ts";
-import { noteMembership } from "./removal.ts";
-import type { Leader, Server } from "./server.ts";
+import { type Leader, progressOf, type Server } from "./server.ts";
 import type { Entry, EntryId } from "./types.ts";
 
 /** The leader's rule: durable on a majority **and** of the leader's own term. Thesis 3.6.2, figure 3.7. */
 export function advanceCommit(server: Server, leader: Leader): void {
-  const stored = reachedByMajority(server.configuration, (voter) =>
-    voter === server.id ? server.durability.durableIndex : (leader.peers.get(voter)?.matchIndex ?? 0),
-  );
+  const stored = storedByMajority(server, leader);
   // An old entry on a majority can still be overwritten; it is committed by committing one of the own term after it.
   if (stored <= server.commitIndex || server.log.termAt(stored) !== server.term) return;
   releaseUncommittedBytes(server, leader, stored);
   commitUpTo(server, stored);
+}
+
+/** Returns the last index that is durable on a majority. */
+export function storedByMajority(server: Server, leader: Leader): number {
+  return reachedByMajority(server.configuration, (voter) =>
+    voter === server.id ? server.durability.durableIndex : progressOf(leader, voter).matchIndex,
+  );
 }
 
 /** Raises the commit index; it never falls and never passes the end of the log. */
@@ -32,7 +37,7 @@ export function commitUpTo(server: Server, index: number): void {
 
 function releaseUncommittedBytes(server: Server, leader: Leader, upTo: number): void {
   const firstOwn = Math.max(server.commitIndex + 1, leader.firstOwnIndex);
-  for (const entry of server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY) ?? []) {
+  for (const entry of required(server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY), "an uncommitted entry")) {
     leader.uncommittedBytes -= entry.kind === "command" ? sizeOf(entry) : 0;
   }
 }
@@ -54,7 +59,7 @@ export function takeCommitted(server: Server): readonly Entry[] {
     return [];
   }
   server.fetchedForApply = [];
-  server.handedOver = entries.at(-1)?.index ?? server.handedOver;
+  server.handedOver = required(entries.at(-1), "a committed entry").index;
   return entries;
 }
 
@@ -78,4 +83,14 @@ export function outcomeOf(server: Server, proposal: EntryId): ProposalOutcome {
   const isSettled = proposal.index <= server.commitIndex;
   if (term === proposal.term) return isSettled ? "committed" : "pending";
   return isSettled && term !== undefined ? "lost" : "indeterminate";
+}
+
+/** Checks the membership of this server after a configuration was committed. */
+function noteMembership(server: Server): void {
+  const { id, configurations, commitIndex, isRemoved } = server;
+  const { index, configuration } = configurations.asOf(commitIndex);
+  // Compaction may have dropped the configurations that contained this server.
+  const hasLeft = !membersOf(configuration).includes(id) && (isRemoved || configurations.hasRemoved(id, commitIndex));
+  server.removal = hasLeft ? "committed" : undefined;
+  if (hasLeft && !isRemoved) server.emit({ type: "removed", index });
 }

@@ -1,7 +1,8 @@
-// The members of a configuration, and its encoding as a log entry. Thesis chapter 4.
+// Configurations: their members, the facts about each member, their encoding as entries, and their history in the log. A server
+// uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
 
-import { areRecords } from "./server-records.ts";
-import type { Configuration, Entry, NodeId } from "./types.ts";
+import { InvariantViolation, required } from "./errors.ts";
+import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
 /** True between the two steps of a change that replaces more than one voter at once. Thesis 4.3. */
 export function isJoint(configuration: Configuration): boolean {
@@ -60,4 +61,164 @@ function isConfiguration(value: unknown): value is Configuration {
 
 function isIdList(value: unknown): value is readonly NodeId[] {
   return Array.isArray(value) && value.every((id) => typeof id === "string" && id !== "");
+}
+
+/** Highest priority of a member. */
+const MAX_PRIORITY = 100;
+/** Longest address of a member, in UTF-16 units. */
+export const MAX_ADDRESS_LENGTH = 1024;
+const MAX_INCARNATION_LENGTH = 256;
+
+/** Returns the record of a member; undefined if there is none. */
+export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRecord | undefined {
+  return records.find((record) => record.id === id);
+}
+
+/** Returns the incarnation of a member; undefined if any is accepted. */
+export function incarnationOf(configuration: Configuration, id: NodeId): string | undefined {
+  return recordOf(configuration, id)?.incarnation;
+}
+
+/** Returns the leadership priority of a member. */
+export function priorityOf(configuration: Configuration, id: NodeId): number {
+  return recordOf(configuration, id)?.priority ?? 0;
+}
+
+/** True if responses from this incarnation count for the member. */
+export function isCurrentIncarnation(
+  configuration: Configuration,
+  id: NodeId,
+  incarnation: string | undefined,
+): boolean {
+  const expected = incarnationOf(configuration, id);
+  return expected === undefined || expected === incarnation;
+}
+
+/** True once the configuration contains incarnations. The first leader records them in its first entry. */
+export function isFormed({ records = [] }: Configuration): boolean {
+  return records.some(({ incarnation }) => incarnation !== undefined);
+}
+
+/** Returns the configuration with these facts about one member replaced; undefined removes a fact. */
+export function withRecord(
+  configuration: Configuration,
+  {
+    id,
+    ...facts
+  }: { readonly id: NodeId } & {
+    readonly [Fact in Exclude<keyof ServerRecord, "id">]?: ServerRecord[Fact] | undefined;
+  },
+): Configuration {
+  const merged = { ...recordOf(configuration, id), ...facts };
+  const known = Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== undefined));
+  const others = (configuration.records ?? []).filter((record) => record.id !== id);
+  const records: readonly ServerRecord[] = Object.keys(known).some((fact) => fact !== "id")
+    ? [...others, { ...known, id }]
+    : others;
+  const { records: _replaced, ...rest } = configuration;
+  return records.length === 0 ? rest : { ...rest, records };
+}
+
+/** Returns the configuration with only the records of servers in `ids`. */
+export function onlyRecordsOf(configuration: Configuration, ids: readonly NodeId[]): Configuration {
+  const { records = [], ...rest } = configuration;
+  const kept = records.filter(({ id }) => ids.includes(id));
+  return kept.length === 0 ? rest : { ...rest, records: kept };
+}
+
+/** True for a valid list of records. */
+function areRecords(value: unknown, members: readonly NodeId[]): value is readonly ServerRecord[] {
+  if (!Array.isArray(value)) return false;
+  const ids = value.map((record: unknown) => (isRecord(record) ? record.id : undefined));
+  return ids.every((id, position) => id !== undefined && members.includes(id) && ids.indexOf(id) === position);
+}
+
+function isRecord(value: unknown): value is ServerRecord {
+  if (typeof value !== "object" || value === null || !("id" in value) || typeof value.id !== "string") return false;
+  const incarnation = "incarnation" in value ? value.incarnation : undefined;
+  const address = "address" in value ? value.address : undefined;
+  const promotes = "promotes" in value ? value.promotes : undefined;
+  const priority = "priority" in value ? value.priority : undefined;
+  return (
+    isTextUpTo(incarnation, MAX_INCARNATION_LENGTH) &&
+    isTextUpTo(address, MAX_ADDRESS_LENGTH) &&
+    (promotes === undefined || typeof promotes === "boolean") &&
+    (priority === undefined || isPriority(priority))
+  );
+}
+
+/** True for a whole number from 0 to {@link MAX_PRIORITY}. */
+export function isPriority(value: unknown): boolean {
+  return Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= MAX_PRIORITY;
+}
+
+function isTextUpTo(value: unknown, length: number): boolean {
+  return value === undefined || (typeof value === "string" && value.length <= length);
+}
+
+/** A configuration and its index in the log. */
+export type PlacedConfiguration = {
+  /** For the initial configuration: 0, or the base index of a compacted log. */
+  readonly index: number;
+  readonly configuration: Configuration;
+};
+
+/** The configurations of one log, oldest first. */
+export class ConfigurationHistory {
+  #placed: readonly PlacedConfiguration[];
+
+  constructor(first: PlacedConfiguration, entries: readonly Entry[]) {
+    this.#placed = [first, ...entries.map(placed)];
+  }
+
+  /** The configuration in use. */
+  get current(): PlacedConfiguration {
+    return required(this.#placed.at(-1), "the configuration of the log");
+  }
+
+  /** Returns the configuration in use as of `index`. */
+  asOf(index: number): PlacedConfiguration {
+    return this.#placed.findLast((each) => each.index <= index) ?? this.current;
+  }
+
+  /** Returns all configurations that any server may still use: the newest committed one and those after it. */
+  since(commitIndex: number): readonly PlacedConfiguration[] {
+    const committed = this.asOf(commitIndex);
+    return this.#placed.filter(({ index }) => index >= committed.index);
+  }
+
+  /** True if the configurations up to `commitIndex` contain a member, but the latest of them does not. */
+  hasRemoved(id: NodeId, commitIndex: number): boolean {
+    const committed = this.#placed.filter(({ index }) => index <= commitIndex);
+    const last = committed.findLastIndex(({ configuration }) => membersOf(configuration).includes(id));
+    return last !== -1 && last < committed.length - 1;
+  }
+
+  /** Returns the index of the latest configuration with this member; undefined if there is none. */
+  lastIndexWith(id: NodeId): number | undefined {
+    return this.#placed.findLast(({ configuration }) => membersOf(configuration).includes(id))?.index;
+  }
+
+  /** Adds a configuration, which is in use from now on. */
+  append(entry: Entry): void {
+    this.#placed = [...this.#placed, placed(entry)];
+  }
+
+  /** Makes `first` the initial configuration. Keeps later ones only if their entries were kept. */
+  rebase(first: PlacedConfiguration, { keepsTail }: { readonly keepsTail: boolean }): void {
+    this.#placed = [first, ...(keepsTail ? this.#placed.filter(({ index }) => index > first.index) : [])];
+  }
+
+  /** Removes the configurations from `index` on. */
+  truncateFrom(index: number): void {
+    this.#placed = this.#placed.filter((each) => each.index < index);
+  }
+}
+
+function placed(entry: Entry): PlacedConfiguration {
+  const configuration = decodeConfiguration(entry);
+  if (configuration === undefined) {
+    throw new InvariantViolation(`entry ${entry.index} of kind configuration does not contain one`);
+  }
+  return { index: entry.index, configuration };
 }

@@ -4,6 +4,7 @@
 // Writes are numbered, and the storage performs them in that order. When a write is complete, all earlier ones are durable
 // too, even if their completions are reported later.
 
+import { required } from "./errors.ts";
 import type { RaftLog } from "./log.ts";
 import type { Message } from "./message.ts";
 import type { Entry, HardState } from "./types.ts";
@@ -88,7 +89,7 @@ export class Durability {
     const entries =
       this.#unwrittenFrom > log.lastIndex
         ? []
-        : (log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY) ?? []);
+        : required(log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY), "an unwritten entry");
     this.#lastSequence += 1;
     const write = {
       sequence: this.#lastSequence,
@@ -130,8 +131,7 @@ export class Durability {
 
   /** Returns the held messages whose state is durable now, in order. */
   takeReleased(): readonly Message[] {
-    let count = 0;
-    while (this.#held[count] !== undefined && this.isDurable(this.#held[count]?.sequence ?? 0)) count += 1;
+    const count = this.#held.findLastIndex(({ sequence }) => this.isDurable(sequence)) + 1;
     return this.#held.splice(0, count).map((held) => held.message);
   }
 

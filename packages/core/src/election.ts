@@ -1,14 +1,12 @@
 // Leader election: timeouts, pre-votes and votes. Thesis 3.4 (election), 3.6.1 (election restriction), 9.6 (pre-vote),
 // 4.2.3 (leader lease: no votes for the minimum election timeout after contact with a leader).
 
-import { votersOf } from "./configuration.ts";
-import type { IgnoredReason } from "./events.ts";
+import { isCurrentIncarnation, votersOf } from "./configuration.ts";
 import { becomeLeader, quorumContact } from "./leader.ts";
 import type { PreVoteRequest, PreVoteResponse, VoteRefusal, VoteRequest, VoteResponse } from "./message.ts";
 import { type Tally, tally, tallyOfAll } from "./quorum.ts";
-import { noteReportedRemoval } from "./removal.ts";
+import type { IgnoredReason } from "./ready.ts";
 import type { Candidate, Server } from "./server.ts";
-import { isCurrentIncarnation } from "./server-records.ts";
 import type { EntryId } from "./types.ts";
 
 /** Starts an election after an election timeout without contact with a leader. Thesis 3.4. */
@@ -57,7 +55,7 @@ export function startElection(server: Server, { isTransfer }: { readonly isTrans
   server.enterTerm(server.term + 1);
   server.voteFor(server.id);
   const voteSequence = server.durability.sequenceOfNow(server.log);
-  server.becomeRole({ name: "candidate", votes: new Map(), stores: new Map(), voteSequence, hasYielded: false });
+  server.becomeRole({ name: "candidate", votes: new Map(), incarnations: new Map(), voteSequence, hasYielded: false });
   server.restartElectionTimer();
   for (const to of votersOf(server.configuration)) {
     if (to === server.id) continue;
@@ -81,7 +79,7 @@ export function onCandidateDurable(server: Server): void {
   if (candidate.name !== "candidate" || candidate.votes.has(server.id)) return;
   if (!server.durability.isDurable(candidate.voteSequence)) return;
   candidate.votes.set(server.id, true);
-  if (server.options.incarnation !== undefined) candidate.stores.set(server.id, server.options.incarnation);
+  if (server.options.incarnation !== undefined) candidate.incarnations.set(server.id, server.options.incarnation);
   countVotes(server);
 }
 
@@ -110,11 +108,7 @@ function preVoteRefusal(server: Server, message: PreVoteRequest): VoteRefusal | 
 }
 
 /** Grants or refuses a vote. Thesis 3.4 and figure 3.1 (RequestVote RPC). */
-export function onVoteRequest(
-  server: Server,
-  message: VoteRequest,
-  incarnation: string | undefined,
-): IgnoredReason | undefined {
+export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReason | undefined {
   // Must precede the comparison of terms: a disruptive candidate must not raise the term of a server in contact with a
   // leader. Thesis 4.2.3. A transfer is exempt: the leader of the preceding term has given up its lease, and all earlier
   // leases had expired when it was elected.
@@ -123,14 +117,14 @@ export function onVoteRequest(
     return message.term > server.term ? "hearsLeader" : undefined;
   }
   if (message.term > server.term) moveToTerm(server, message.term);
-  const reason = voteRefusal(server, message, incarnation);
+  const reason = voteRefusal(server, message);
   if (reason !== undefined) {
     refuseVote(server, message, reason);
     return reason === "olderTerm" ? "olderTerm" : undefined;
   }
   if (server.votedFor === undefined) {
     server.voteFor(message.from);
-    server.votedForStore = incarnation;
+    server.votedForIncarnation = message.incarnation;
   }
   // Only a granted vote restarts the timer. Refusing a candidate that cannot win must not delay one that can.
   server.restartElectionTimer();
@@ -145,13 +139,13 @@ export function onVoteRequest(
   return undefined;
 }
 
-function voteRefusal(server: Server, message: VoteRequest, incarnation: string | undefined): VoteRefusal | undefined {
+function voteRefusal(server: Server, message: VoteRequest): VoteRefusal | undefined {
   if (message.term < server.term) return "olderTerm";
   if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";
   // While the cluster is being formed, no incarnations are in the log yet. If the first leader loses its store, it must not
   // win the same term again, because it would write a different first entry. So the voter compares the incarnations itself.
-  const isOtherStore = server.votedFor !== undefined && server.votedForStore !== incarnation;
-  if (server.isForming && isOtherStore) return "alreadyVoted";
+  const isOtherIncarnation = server.votedFor !== undefined && server.votedForIncarnation !== message.incarnation;
+  if (server.isForming && isOtherIncarnation) return "alreadyVoted";
   return logRefusal(server, { index: message.lastLogIndex, term: message.lastLogTerm });
 }
 
@@ -177,11 +171,7 @@ function logRefusal(server: Server, candidateLog: EntryId): VoteRefusal | undefi
 }
 
 /** Counts a response to {@link startPreVote}. */
-export function onPreVoteResponse(
-  server: Server,
-  message: PreVoteResponse,
-  incarnation: string | undefined,
-): IgnoredReason | undefined {
+export function onPreVoteResponse(server: Server, message: PreVoteResponse): IgnoredReason | undefined {
   if (!message.granted && message.term > server.term) {
     // The voter is in a later term and would refuse every campaign below it.
     moveToTerm(server, message.term);
@@ -189,7 +179,7 @@ export function onPreVoteResponse(
   }
   const isMine = server.role.name === "preCandidate" && message.campaignTerm === server.term + 1;
   if (server.role.name !== "preCandidate" || !isMine) return "staleResponse";
-  if (!isCurrentIncarnation(server.configuration, message.from, incarnation)) return "incarnationMismatch";
+  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation)) return "incarnationMismatch";
   reportAnswer(server, message, message.campaignTerm, true);
   server.role.votes.set(message.from, message.granted);
   countPreVotes(server);
@@ -197,11 +187,7 @@ export function onPreVoteResponse(
 }
 
 /** Counts a response to {@link startElection}. */
-export function onVoteResponse(
-  server: Server,
-  message: VoteResponse,
-  incarnation: string | undefined,
-): IgnoredReason | undefined {
+export function onVoteResponse(server: Server, message: VoteResponse): IgnoredReason | undefined {
   if (message.term > server.term) {
     moveToTerm(server, message.term);
     return undefined;
@@ -212,8 +198,8 @@ export function onVoteResponse(
     return "staleResponse";
   }
   if (server.role.name !== "candidate") return "staleResponse";
-  if (!isCurrentIncarnation(server.configuration, message.from, incarnation)) return "incarnationMismatch";
-  if (incarnation !== undefined) server.role.stores.set(message.from, incarnation);
+  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation)) return "incarnationMismatch";
+  if (message.incarnation !== undefined) server.role.incarnations.set(message.from, message.incarnation);
   reportAnswer(server, message, message.term, false);
   if (message.reason === "logBehind") yieldToBetterLogs(server, server.role);
   server.role.votes.set(message.from, message.granted);
@@ -240,9 +226,9 @@ function countPreVotes(server: Server): void {
 
 function countVotes(server: Server): void {
   if (server.role.name !== "candidate") return;
-  const { votes, stores } = server.role;
+  const { votes, incarnations } = server.role;
   const voters = [...votes].filter(([, granted]) => granted).map(([voter]) => voter);
-  if (electionTally(server, votes) === "won") becomeLeader(server, { voters, stores });
+  if (electionTally(server, votes) === "won") becomeLeader(server, { voters, incarnations });
   // After a lost election, the candidate waits for its random timeout. This avoids repeated split votes.
 }
 
@@ -275,7 +261,7 @@ export function moveToTerm(server: Server, term: number): void {
  * Returns true if this server has accepted a message of a leader within the minimum election timeout, or is itself a leader
  * that had contact with a majority within that time. Thesis 4.2.3.
  */
-export function hasActiveLeader(server: Server): boolean {
+function hasActiveLeader(server: Server): boolean {
   if (server.role.name !== "leader") return server.now < promiseEnd(server);
   const [minTimeout] = server.options.timing.electionTimeoutMs;
   return server.now - quorumContact(server, server.role) < minTimeout;
@@ -313,4 +299,17 @@ function reportAnswer(
   preVote: boolean,
 ): void {
   server.emit({ type: "voteReceived", from, term, preVote, granted, reason });
+}
+
+/**
+ * Uses the reports of peers that refused this server. Called when it has waited for a leader in vain: a peer that lags may refuse
+ * a server that was added again, but then a leader contacts it.
+ */
+function noteReportedRemoval(server: Server): void {
+  const { id, log, configurations, reportedRemovalIndex: index, isRemoved } = server;
+  // Its initial configuration may name a server that was never added.
+  const memberIndex = log.lastIndex === 0 ? undefined : configurations.lastIndexWith(id);
+  if (isRemoved || memberIndex === undefined || index <= memberIndex) return;
+  server.removal = "reported";
+  server.emit({ type: "removed", index });
 }

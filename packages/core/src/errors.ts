@@ -28,3 +28,9 @@ export class InvariantViolation extends Error {
 export function assert(condition: boolean, facts: () => string): asserts condition {
   if (!condition) throw new InvariantViolation(facts());
 }
+
+/** Returns a value that cannot be missing. Throws an {@link InvariantViolation} that names `what` if it is. */
+export function required<T>(value: T | undefined, what: string): T {
+  if (value === undefined) throw new InvariantViolation(`${what} is missing`);
+  return value;
+}

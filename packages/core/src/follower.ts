@@ -1,12 +1,12 @@
 // Handles heartbeats and entries from a leader: checks its term, compares the log position, appends. Thesis 3.5, figure 3.1.
 
 import { commitUpTo } from "./commit.ts";
+import { incarnationOf } from "./configuration.ts";
 import { moveToTerm } from "./election.ts";
-import type { IgnoredReason } from "./events.ts";
-import { repeatQuestion } from "./forwarded-reads.ts";
 import type { AppendRequest, HeartbeatRequest } from "./message.ts";
+import { repeatReadRequest } from "./reads.ts";
+import type { IgnoredReason } from "./ready.ts";
 import type { Server } from "./server.ts";
-import { incarnationOf } from "./server-records.ts";
 import type { Entry } from "./types.ts";
 
 /** Handles a heartbeat: follows the leader, responds, and advances the commit index. Thesis 3.4. */
@@ -21,7 +21,7 @@ export function onHeartbeatRequest(server: Server, message: HeartbeatRequest): I
     server.send({ type: "heartbeatResponse", from: server.id, to: from, term: server.term, round: answered });
   }
   if (refusal !== undefined) return refusal;
-  repeatQuestion(server);
+  repeatReadRequest(server);
   const { incarnation } = server.options;
   const isKnown = incarnation !== undefined && incarnationOf(server.configuration, server.id) === incarnation;
   if (isKnown && message.commitIndex > server.log.lastIndex) {
@@ -69,8 +69,8 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
 export function recognizeLeader(server: Server, from: string, term: number): IgnoredReason | undefined {
   if (term < server.term) return "olderTerm";
   if (term > server.term) moveToTerm(server, term);
-  // Election Safety: a term has at most one leader, and that is this server.
-  if (server.role.name === "leader") return "malformed";
+  // Election Safety: a term has at most one leader.
+  if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
   server.becomeFollower(from);
   server.failedOffers.delete(from);
   server.leaderContactAt = server.now;

@@ -30,9 +30,8 @@ export type {
   TermRun,
 } from "./types.ts";
 export { decodeConfiguration, encodeConfiguration } from "./configuration.ts";
-export type { PlacedConfiguration } from "./configuration-history.ts";
-export type { ChangeMisfit, MembershipChange } from "./configuration-change.ts";
-export type { ChangeRequest } from "./membership.ts";
+export type { PlacedConfiguration } from "./configuration.ts";
+export type { ChangeRequest, MembershipChange } from "./membership.ts";
 export type { SnapshotPosition } from "./snapshot.ts";
 
 // Messages between servers
@@ -59,17 +58,21 @@ export type {
 
 // Outputs, results and status
 export type { LogWrite } from "./durability.ts";
-export type { IgnoredReason, RaftEvent, StepDownReason } from "./events.ts";
 export type {
   ChangeResult,
   ConfirmedRead,
+  IgnoredReason,
+  InvalidChangeReason,
   LogRead,
   ProposalOutcome,
   ProposeResult,
+  RaftEvent,
   ReadIndexResult,
   Ready,
   RejectedRead,
+  StepDownReason,
   StepResult,
   TransferResult,
 } from "./ready.ts";
-export type { PeerStatus, RaftStatus, ReplicationMode } from "./status.ts";
+export type { PeerStatus, RaftStatus } from "./status.ts";
+export type { ReplicationMode } from "./progress.ts";

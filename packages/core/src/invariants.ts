@@ -1,16 +1,18 @@
 // Invariants of a single server: of each state, and of each transition. The simulator checks the invariants that span servers
 // (Election Safety, Log Matching, Leader Completeness).
 
+import { storedByMajority } from "./commit.ts";
 import { assert } from "./errors.ts";
 import type { RaftLog } from "./log.ts";
-import type { Server } from "./server.ts";
+import type { Leader, Server } from "./server.ts";
 import type { NodeId, Role } from "./types.ts";
 
 /** The part of a server's state that is compared before and after an input. */
-export type Observation = {
+type Observation = {
   readonly term: number;
   readonly votedFor: NodeId | undefined;
   readonly role: Role;
+  readonly leaderId: NodeId | undefined;
   readonly commitIndex: number;
   readonly commitTerm: number | undefined;
   readonly lastApplied: number;
@@ -23,6 +25,7 @@ export function observe(server: Server): Observation {
     term: server.term,
     votedFor: server.votedFor,
     role: server.role.name,
+    leaderId: server.leaderId,
     commitIndex: server.commitIndex,
     commitTerm: server.log.termAt(server.commitIndex),
     lastApplied: server.lastApplied,
@@ -35,6 +38,23 @@ export function checkState(server: Server): void {
   checkOrderOfIndexes(server);
   assert(server.log.lastTerm <= server.term, () => `log ends in term ${server.log.lastTerm}, term is ${server.term}`);
   checkRole(server);
+  checkConfiguration(server);
+  if (server.role.name === "leader") checkCommit(server, server.role);
+}
+
+/** The configuration in use is the last one in the log. Entries that are no longer in memory were checked earlier. */
+function checkConfiguration({ configurations, log }: Server): void {
+  const { index } = configurations.current;
+  const last = log.cached.findLast(({ kind }) => kind === "configuration")?.index;
+  const isLast = last === undefined ? index <= log.lastIndex - log.cached.length : index === last;
+  assert(isLast, () => `the configuration of index ${index} is in use, the last one in the log is ${last ?? "older"}`);
+}
+
+/** A leader has advanced the commit index wherever it could. */
+function checkCommit(server: Server, leader: Leader): void {
+  const stored = storedByMajority(server, leader);
+  const isDue = stored > server.commitIndex && stored >= leader.firstOwnIndex;
+  assert(!isDue, () => `a majority has stored entry ${stored}, committed up to ${server.commitIndex}`);
 }
 
 function checkOrderOfIndexes(server: Server): void {
@@ -69,6 +89,12 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
   assert(before.term <= after.term, () => `term fell from ${before.term} to ${after.term}`);
   if (before.term === after.term && before.votedFor !== undefined) {
     assert(before.votedFor === after.votedFor, () => `vote of term ${after.term} moved to ${after.votedFor}`);
+  }
+  if (before.term === after.term && before.leaderId !== undefined && after.leaderId !== undefined) {
+    assert(
+      before.leaderId === after.leaderId,
+      () => `${before.leaderId} and ${after.leaderId} lead term ${after.term}`,
+    );
   }
   assert(
     before.commitIndex <= after.commitIndex,

@@ -1,31 +1,29 @@
-// The leader's own tasks: start a term, send heartbeats, step down without a majority, confirm reads.
-// Thesis 3.4 (heartbeats), 6.2 (CheckQuorum), 6.4 (ReadIndex).
+// The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
 
 import { advanceCommit } from "./commit.ts";
-import type { IgnoredReason } from "./events.ts";
-import { formedConfiguration } from "./formation.ts";
-import { ReadLease } from "./lease.ts";
+import { formedConfiguration } from "./incarnation.ts";
 import type { HeartbeatResponse } from "./message.ts";
 import { Progress } from "./progress.ts";
 import { reachedByMajority } from "./quorum.ts";
-import { ReadQueue } from "./read-queue.ts";
-import type { ReadIndexResult } from "./ready.ts";
+import { ReadLease, ReadQueue } from "./read-state.ts";
+import { confirmReads, readIndex } from "./reads.ts";
+import type { IgnoredReason } from "./ready.ts";
 import { sendEmptyAppend } from "./replication.ts";
-import type { Leader, Server } from "./server.ts";
+import { type Leader, progressOf, type Server } from "./server.ts";
 import type { NodeId } from "./types.ts";
 
 const NO_DATA = new Uint8Array(0);
 
 /** The votes that won an election. */
-export type Victory = {
+type WonElection = {
   /** The servers that voted for this one. */
   readonly voters: readonly NodeId[];
   /** Their incarnations, as far as known. */
-  readonly stores: ReadonlyMap<NodeId, string>;
+  readonly incarnations: ReadonlyMap<NodeId, string>;
 };
 
 /** Becomes leader: appends an entry of the new term and sends heartbeats at once. Thesis 3.4, 6.4 (the empty entry). */
-export function becomeLeader(server: Server, { voters, stores }: Victory): void {
+export function becomeLeader(server: Server, { voters, incarnations }: WonElection): void {
   const isForming = server.isForming;
   const nextIndex = server.log.lastIndex + 1;
   const [minTimeout] = server.options.timing.electionTimeoutMs;
@@ -46,7 +44,9 @@ export function becomeLeader(server: Server, { voters, stores }: Victory): void 
   const header = { index: nextIndex, term: server.term };
   // The first entry records the incarnations of all members, so that nothing is committed before they are known.
   if (isForming)
-    server.append([{ ...header, kind: "configuration", data: formedConfiguration(server.configuration, stores) }]);
+    server.append([
+      { ...header, kind: "configuration", data: formedConfiguration(server.configuration, incarnations) },
+    ]);
   else server.append([{ ...header, kind: "empty", data: NO_DATA }]);
   sendHeartbeats(server, leader);
 }
@@ -74,7 +74,7 @@ export function leaderDeadline(server: Server, leader: Leader): number {
 /** Returns the latest time at which the leader is known to have had contact with a majority, itself included. */
 export function quorumContact(server: Server, leader: Leader): number {
   return reachedByMajority(server.configuration, (voter) =>
-    voter === server.id ? server.now : (leader.peers.get(voter)?.lastContact ?? 0),
+    voter === server.id ? server.now : progressOf(leader, voter).lastContact,
   );
 }
 
@@ -117,76 +117,9 @@ export function onHeartbeatResponse(
   return undefined;
 }
 
-/**
- * Queues a read, to be confirmed by a heartbeat round that starts after this call. A follower accepts it only with `forward`
- * and requests the read index from its leader. Thesis 6.4.
- */
-export function requestRead(
-  server: Server,
-  { readId, forward }: { readonly readId: number; readonly forward: boolean },
-): ReadIndexResult {
-  const leader = server.role;
-  if (leader.name !== "leader") return forward ? requestForwardedRead(server, readId) : notLeader(server);
-  if (leader.reads.size >= server.options.limits.maxPendingReads) {
-    return { accepted: false, reason: "busy", leaderId: server.id };
-  }
-  leader.reads.add({ readId });
-  return { accepted: true, readId };
-}
-
-function requestForwardedRead(server: Server, readId: number): ReadIndexResult {
-  const { leaderId, forwardedReads } = server;
-  if (leaderId === undefined) return notLeader(server);
-  if (forwardedReads.size >= server.options.limits.maxPendingReads)
-    return { accepted: false, reason: "busy", leaderId };
-  forwardedReads.add(readId, leaderId);
-  return { accepted: true, readId };
-}
-
-function notLeader({ leaderId }: Server): ReadIndexResult {
-  return { accepted: false, reason: "notLeader", leaderId };
-}
-
-/**
- * Returns the read index for a lease read at `now`; undefined if the lease does not cover that time. The caller must check
- * again after it has computed the answer, because the process may have been paused in between. Thesis 6.4.1.
- */
-export function leaseReadIndex(server: Server, now: number): number | undefined {
-  const leader = server.role;
-  if (!server.options.reads.lease || leader.name !== "leader" || !leader.lease.isValid(now)) return undefined;
-  return readIndex(server, leader);
-}
-
 /** Starts a heartbeat round for all reads that have arrived since the last one; called once per turn. */
 export function serveWaitingReads(server: Server, leader: Leader): void {
-  if (leader.reads.wantsRound && readIndex(server, leader) !== undefined) sendHeartbeats(server, leader);
-}
-
-/**
- * Returns the read index for a read that arrives now. Undefined until an entry of this term is committed: before that, this
- * leader does not know the commit index of its predecessors. Thesis 6.4, step 1.
- */
-function readIndex(server: Server, leader: Leader): number | undefined {
-  return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
-}
-
-function confirmReads(server: Server, leader: Leader): void {
-  const confirmed = reachedByMajority(server.configuration, (voter) =>
-    voter === server.id ? leader.reads.lastRound : (leader.peers.get(voter)?.confirmedRound ?? 0),
-  );
-  leader.lease.confirmed(confirmed);
-  for (const { readId, from, index } of leader.reads.confirmUpTo(confirmed)) {
-    if (from === undefined) server.output.confirmedReads.push({ readId, index });
-    else
-      server.send({
-        type: "readIndexResponse",
-        from: server.id,
-        to: from,
-        term: server.term,
-        requestId: readId,
-        index,
-      });
-  }
+  if (leader.reads.needsRound && readIndex(server, leader) !== undefined) sendHeartbeats(server, leader);
 }
 
 /** Advances the commit index after a completed write: the leader's own entries count only once they are durable. */

@@ -14,12 +14,12 @@ const SPARE_BYTES = 64 * 1024;
 export function forgetEntries(server: Server): void {
   const { maxCachedBytes } = server.options.limits;
   const unneededHere = Math.min(server.lastApplied, server.durability.durableIndex);
-  server.log.evict(Math.min(unneededHere, lackedByNobody(server)), Math.min(SPARE_BYTES, maxCachedBytes));
+  server.log.evict(Math.min(unneededHere, lowestMatchIndex(server)), Math.min(SPARE_BYTES, maxCachedBytes));
   server.log.evict(unneededHere, maxCachedBytes);
 }
 
 /** Returns the last index that all peers have; Infinity for other roles, because only a leader sends entries. */
-function lackedByNobody({ role }: Server): number {
+function lowestMatchIndex({ role }: Server): number {
   if (role.name !== "leader") return Number.POSITIVE_INFINITY;
   let least = Number.POSITIVE_INFINITY;
   for (const { matchIndex } of role.peers.values()) least = Math.min(least, matchIndex);
@@ -50,8 +50,9 @@ export function finishLogRead(
 ): { readonly purpose: LogReadPurpose | undefined; readonly current: readonly Entry[] } {
   const purpose = server.logReadPurposes.get(logReadId);
   server.logReadPurposes.delete(logReadId);
-  const first = entries[0]?.index ?? 0;
   // Entries with a gap must reach neither a peer nor the state machine, even if the storage is faulty.
-  const areCurrent = entries.every((entry, place) => entry.index === first + place && server.log.contains(entry));
+  const areCurrent = entries.every(
+    (entry, place) => entry.index - place === entries[0]?.index && server.log.contains(entry),
+  );
   return { purpose, current: areCurrent ? entries : [] };
 }

@@ -42,6 +42,11 @@ export class RaftLog {
     return this.#lastIndex;
   }
 
+  /** The newest entries, as far as they are in memory. */
+  get cached(): readonly Entry[] {
+    return this.#cache;
+  }
+
   get lastTerm(): number {
     return this.#runs.at(-1)?.term ?? this.#base.term;
   }
@@ -99,7 +104,7 @@ export class RaftLog {
     assert(index > this.#base.index, () => `truncation from ${index}, but the log begins at ${this.firstIndex}`);
     const kept = Math.max(0, this.#cache.length - (this.#lastIndex - index + 1));
     for (const entry of this.#cache.splice(kept)) this.#cacheBytes -= sizeOf(entry);
-    while ((this.#runs.at(-1)?.firstIndex ?? 0) >= index) this.#runs.pop();
+    this.#runs = this.#runs.filter(({ firstIndex }) => firstIndex < index);
     this.#lastIndex = index - 1;
     this.#sharedSlice = [];
   }

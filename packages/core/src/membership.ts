@@ -1,16 +1,47 @@
 // Membership changes, one at a time, so that the majorities of the old and the new configuration always overlap.
 // Thesis chapter 4; the rule about the leader's own term comes from the correction to 4.1 (raft-dev, 2015).
+// The leader makes two changes automatically: it promotes learners that have caught up, and readmits members that lost their disk.
 
-import { encodeConfiguration, isJoint } from "./configuration.ts";
-import { changed, countedTwice, firstStep, type MembershipChange, withoutOutgoing } from "./configuration-change.ts";
+import { advanceCommit } from "./commit.ts";
+import {
+  encodeConfiguration,
+  incarnationOf,
+  isFormed,
+  isJoint,
+  isPriority,
+  MAX_ADDRESS_LENGTH,
+  membersOf,
+  onlyRecordsOf,
+  recordOf,
+  withRecord,
+} from "./configuration.ts";
 import { Progress } from "./progress.ts";
 import { majorityOf } from "./quorum.ts";
-import type { ChangeResult } from "./ready.ts";
-import type { Leader, Server } from "./server.ts";
+import type { ChangeResult, InvalidChangeReason } from "./ready.ts";
 import { dismissLeaving } from "./replication.ts";
-import { incarnationOf } from "./server-records.ts";
+import type { Leader, Server } from "./server.ts";
 import { mostUpToDateVoter } from "./transfer.ts";
 import type { Configuration, NodeId } from "./types.ts";
+
+/** One membership change; several can be made in one step. Thesis 4.1. */
+export type MembershipChange =
+  /**
+   * Sends the log to a new server, without giving it a vote. `promotes`: it gets one as soon as it has caught up. Thesis
+   * 4.2.1.
+   */
+  | { readonly type: "addLearner"; readonly id: NodeId; readonly address?: string; readonly promotes?: boolean }
+  /** Gives a learner that has caught up a vote. */
+  | { readonly type: "promote"; readonly id: NodeId }
+  /** Turns a voter into a learner, which still receives the log. */
+  | { readonly type: "demote"; readonly id: NodeId }
+  /** Removes a server from the cluster. */
+  | { readonly type: "remove"; readonly id: NodeId }
+  /** Readmits a member that lost its store as a learner. A former voter is promoted when it has caught up. */
+  | { readonly type: "readmit"; readonly id: NodeId; readonly incarnation: string }
+  /** Sets the address of a member. */
+  | { readonly type: "move"; readonly id: NodeId; readonly address: string }
+  /** Sets the leadership priority of a member, from 0 to 100. Leadership is never offered to a member with priority 0. */
+  | { readonly type: "prioritize"; readonly id: NodeId; readonly priority: number };
 
 /** Membership changes and their conditions. */
 export type ChangeRequest = {
@@ -38,8 +69,8 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   if (server.commitIndex < leader.firstOwnIndex) return refuse("notYetCommitted");
   if (index > server.commitIndex || isJoint(configuration)) return refuse("changeInProgress");
   if (request.expectedIndex !== undefined && request.expectedIndex !== index) return refuse("configurationChanged");
-  const target = changed(configuration, request.changes, (id) => heardStore(server, leader, id));
-  if ("misfit" in target) return refuse(target.misfit, target.id);
+  const target = changed(configuration, request.changes, (id) => lastIncarnationOf(server, leader, id));
+  if ("invalid" in target) return refuse(target.invalid, target.id);
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
     if (lagging !== undefined) return refuse("notCaughtUp", lagging);
@@ -52,7 +83,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   return { accepted: true, index: entry, term: server.term };
 }
 
-function heardStore(server: Server, leader: Leader, id: NodeId): string | undefined {
+function lastIncarnationOf(server: Server, leader: Leader, id: NodeId): string | undefined {
   return id === server.id ? server.options.incarnation : leader.peers.get(id)?.incarnation;
 }
 
@@ -60,6 +91,7 @@ function heardStore(server: Server, leader: Leader, id: NodeId): string | undefi
 function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
   const progress = leader.peers.get(voter);
   const isNew = !server.configuration.voters.includes(voter);
+  // A server that is added and promoted in one request has no entries yet.
   return isNew && (progress?.matchIndex ?? 0) + server.options.limits.maxPromotionLag < server.log.lastIndex;
 }
 
@@ -75,11 +107,13 @@ function hasLiveMajority(server: Server, leader: Leader, { voters }: Configurati
 }
 
 /** Appends a configuration and uses it at once. Thesis 4.1. */
-export function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
+function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
   const index = server.log.lastIndex + 1;
   const data = encodeConfiguration(configuration);
   server.append([{ index, term: server.term, kind: "configuration", data }]);
   followConfiguration(server, leader);
+  // The new majority may have stored more than the old one.
+  advanceCommit(server, leader);
   return index;
 }
 
@@ -118,4 +152,209 @@ export function concludeChange(server: Server, leader: Leader): void {
   const successor = mostUpToDateVoter(server, leader);
   if (successor !== undefined) server.send({ type: "timeoutNow", from: server.id, to: successor, term: server.term });
   server.stepDown(leader, "removed", `${server.id} is not a voter of the configuration at index ${index}`);
+}
+
+/** Proposes the next change that is due; called once per turn. A refused change is proposed again later. */
+export function maintainMembership(server: Server, leader: Leader): void {
+  const { records = [] } = server.configuration;
+  if (records.length === 0) return;
+  const change = dueReadmission(server, leader) ?? duePromotion(server, leader);
+  if (change !== undefined) proposeChange(server, { changes: [change] });
+}
+
+function dueReadmission(server: Server, leader: Leader): MembershipChange | undefined {
+  if (server.options.membership.readmission === "manual") return undefined;
+  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
+  for (const [id, { mismatchedIncarnation: incarnation, replacedForMs }] of leader.peers) {
+    // Wait until the old incarnation has been silent for a while. If it still responds, two servers use the same id. If not, a
+    // single delayed message from an earlier incarnation must not replace it.
+    if (incarnation !== undefined && replacedForMs >= maxTimeout) return { type: "readmit", id, incarnation };
+  }
+  return undefined;
+}
+
+function duePromotion(server: Server, leader: Leader): MembershipChange | undefined {
+  const { records = [], learners } = server.configuration;
+  const promised = records.filter(({ id, promotes }) => promotes === true && learners.includes(id));
+  const live = promised.find(({ id }) => isLive(server, leader, id));
+  return live && { type: "promote", id: live.id };
+}
+
+/** True if the peer receives the log and responded within the maximum election timeout. `proposeChange` checks its lag. */
+function isLive(server: Server, leader: Leader, id: string): boolean {
+  const progress = leader.peers.get(id);
+  if (progress === undefined || progress.mode !== "replicate" || progress.replacedForMs > 0) return false;
+  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
+  return server.now - progress.lastContact < maxTimeout;
+}
+
+type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };
+
+/** Returns the incarnation with which a server last responded to the leader; undefined before the first response. */
+type IncarnationLookup = (id: NodeId) => string | undefined;
+
+/** The order in which the changes of one request are applied, so that the order in which they are listed does not matter. */
+const steps: readonly MembershipChange["type"][] = [
+  "addLearner",
+  "readmit",
+  "promote",
+  "demote",
+  "move",
+  "prioritize",
+  "remove",
+];
+
+/** Which facts about a server a change sets. Two changes of one request must not set the same one. */
+const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
+  addLearner: ["presence", "address"],
+  readmit: ["vote", "incarnation"],
+  promote: ["vote"],
+  demote: ["vote"],
+  move: ["address"],
+  prioritize: ["priority"],
+  remove: ["presence", "vote", "incarnation", "address", "priority"],
+};
+
+/**
+ * Returns the configuration after all of these changes, or the first invalid change and the reason. The order of the list
+ * does not matter.
+ */
+export function changed(
+  configuration: Configuration,
+  changes: readonly MembershipChange[],
+  lastIncarnation: IncarnationLookup = () => undefined,
+): Configuration | InvalidChange {
+  const sorted = changes.toSorted((a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1));
+  const contradicted = sorted.find((change, position) =>
+    sorted.some((other, place) => place !== position && contradicts(change, other)),
+  );
+  if (contradicted !== undefined) return { invalid: "contradictory", id: contradicted.id };
+  let result = configuration;
+  for (const change of sorted) {
+    const invalid = whyInvalid(change, result, lastIncarnation);
+    if (invalid !== undefined) return { invalid, id: change.id };
+    result = applied(result, change, lastIncarnation);
+  }
+  const last = sorted.at(-1);
+  return result.voters.length === 0 && last !== undefined ? { invalid: "noVotersLeft", id: last.id } : result;
+}
+
+function contradicts(one: MembershipChange, other: MembershipChange): boolean {
+  return one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact));
+}
+
+function applied(
+  configuration: Configuration,
+  change: MembershipChange,
+  lastIncarnation: IncarnationLookup,
+): Configuration {
+  const { id } = change;
+  switch (change.type) {
+    case "addLearner": {
+      const { address, promotes } = change;
+      return withRecord(moved(configuration, id, "learners"), {
+        id,
+        address,
+        promotes: promotes === true || undefined,
+      });
+    }
+    case "promote": {
+      const incarnation = knownIncarnation(configuration, id, lastIncarnation);
+      return withRecord(moved(configuration, id, "voters"), { id, incarnation, promotes: undefined });
+    }
+    case "demote":
+      return moved(configuration, id, "learners");
+    case "remove": {
+      const rest = moved(configuration, id, undefined);
+      return onlyRecordsOf(rest, membersOf(rest));
+    }
+    case "readmit": {
+      const wasVoter = configuration.voters.includes(id);
+      const promotes = wasVoter || recordOf(configuration, id)?.promotes;
+      return withRecord(moved(configuration, id, "learners"), { id, incarnation: change.incarnation, promotes });
+    }
+    case "move":
+      return withRecord(configuration, { id, address: change.address });
+    case "prioritize":
+      return withRecord(configuration, { id, priority: change.priority === 0 ? undefined : change.priority });
+  }
+}
+
+/** Returns the configuration with `id` only in the list `to`, or in neither list if `to` is undefined. */
+function moved(configuration: Configuration, id: NodeId, to: "voters" | "learners" | undefined): Configuration {
+  const voters = configuration.voters.filter((voter) => voter !== id);
+  const learners = configuration.learners.filter((learner) => learner !== id);
+  if (to === "voters") voters.push(id);
+  if (to === "learners") learners.push(id);
+  return { ...configuration, voters, learners };
+}
+
+function whyInvalid(
+  change: MembershipChange,
+  configuration: Configuration,
+  lastIncarnation: IncarnationLookup,
+): InvalidChangeReason | undefined {
+  const { id } = change;
+  const isVoter = configuration.voters.includes(id);
+  const isLearner = configuration.learners.includes(id);
+  const isMember = isVoter || isLearner;
+  const address = "address" in change ? change.address : undefined;
+  if (address !== undefined && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
+  switch (change.type) {
+    case "addLearner":
+      return isMember ? "alreadyMember" : undefined;
+    case "promote":
+      if (!isLearner) return "notALearner";
+      // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
+      return isFormed(configuration) && knownIncarnation(configuration, id, lastIncarnation) === undefined
+        ? "noContactYet"
+        : undefined;
+    case "demote":
+      return isVoter ? undefined : "notAVoter";
+    case "remove":
+    case "move":
+      return isMember ? undefined : "unknownServer";
+    case "prioritize":
+      if (!isMember) return "unknownServer";
+      return isPriority(change.priority) ? undefined : "notAPriority";
+    case "readmit":
+      if (!isMember) return "unknownServer";
+      return incarnationOf(configuration, id) === change.incarnation ? "alreadyMember" : undefined;
+  }
+}
+
+function knownIncarnation(
+  configuration: Configuration,
+  id: NodeId,
+  lastIncarnation: IncarnationLookup,
+): string | undefined {
+  return incarnationOf(configuration, id) ?? lastIncarnation(id);
+}
+
+/**
+ * Returns the first step from one configuration to another. If at most one voter is added or removed, old and new majorities
+ * overlap, so the new configuration is used at once (thesis 4.1). Otherwise a joint configuration comes first (thesis 4.3).
+ */
+export function firstStep(from: Configuration, to: Configuration): Configuration {
+  const added = to.voters.filter((voter) => !from.voters.includes(voter));
+  const removed = from.voters.filter((voter) => !to.voters.includes(voter));
+  if (added.length + removed.length <= 1) return to;
+  // Outgoing voters still count, so the joint configuration keeps their incarnations.
+  const leaving = (from.records ?? []).filter(({ id }) => removed.includes(id) && recordOf(to, id) === undefined);
+  const records = [...(to.records ?? []), ...leaving];
+  return { ...to, outgoing: from.voters, ...(records.length > 0 && { records }) };
+}
+
+/**
+ * Returns a voter whose incarnation would differ between the two halves of a joint configuration. Its change must be made
+ * separately.
+ */
+function countedTwice(from: Configuration, step: Configuration): NodeId | undefined {
+  if (!isJoint(step)) return undefined;
+  return from.voters.find((id) => incarnationOf(from, id) !== incarnationOf(step, id));
+}
+
+/** Returns the configuration that follows a joint one. Thesis 4.3. */
+export function withoutOutgoing({ outgoing: _left, ...configuration }: Configuration): Configuration {
+  return onlyRecordsOf(configuration, membersOf(configuration));
 }

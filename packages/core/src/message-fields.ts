@@ -26,7 +26,10 @@ export type Choice = { readonly true: Fields; readonly false: Fields };
 
 /** The fields of each type in a union of messages. The compiler requires an entry for every type and field. */
 export type FieldsByType<Any extends { readonly type: string }> = {
-  readonly [Type in Any["type"]]: FieldsOf<Extract<Any, { readonly type: Type }>, "type" | keyof typeof headerFields>;
+  readonly [Type in Any["type"]]: FieldsOf<
+    Extract<Any, { readonly type: Type }>,
+    "type" | "incarnation" | keyof typeof headerFields
+  >;
 };
 
 /** The fields of one type, without those named in `Known`. */

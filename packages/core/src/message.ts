@@ -8,6 +8,8 @@ type Header = {
   readonly to: NodeId;
   /** The sender's current term. */
   readonly term: number;
+  /** The sender's option `incarnation`. The caller sets it on received messages: transports carry it in their envelope. */
+  readonly incarnation?: string | undefined;
 };
 
 /** Asks whether the receiver would vote for the sender in `campaignTerm`. Changes no state on either side. Thesis 9.6. */

@@ -67,7 +67,7 @@ export type LimitOptions = {
 /** Options of automatic membership changes. */
 export type MembershipOptions = {
   /**
-   * Readmission of a member that restarts with another store. `automatic` (the default): when the old store has not responded
+   * Readmission of a member that restarts with another incarnation. `automatic` (the default): when the old incarnation has not responded
    * for a maximum election timeout, the leader readmits the member as a learner and promotes it when it has caught up.
    * `manual`: the member does not count until its readmission is proposed.
    */
@@ -79,7 +79,7 @@ export type RaftOptions = {
   readonly id: NodeId;
   /**
    * Identifies the server's store; a new store needs a new value. The first leader is elected by **all** voters and records
-   * their incarnations. From then on, votes and acknowledgements from another store do not count. Without it, a server that lost
+   * their incarnations. From then on, votes and acknowledgements from another incarnation do not count. Without it, a server that lost
    * its disk must never restart with its old id.
    */
   readonly incarnation?: string;

@@ -2,7 +2,6 @@
 
 import { assert } from "./errors.ts";
 import type { LimitOptions } from "./options.ts";
-import type { ReplicationMode } from "./status.ts";
 
 type Inflight = { readonly lastIndex: number; readonly bytes: number };
 
@@ -141,3 +140,6 @@ export class Progress {
     this.#inflightBytes = 0;
   }
 }
+
+/** How a leader sends to a peer: searching for the match point, streaming, or waiting for a snapshot. */
+export type ReplicationMode = "probe" | "replicate" | "snapshot";

@@ -16,15 +16,15 @@ export function reachedByMajority({ voters, outgoing }: Configuration, valueOf: 
 
 /** The largest value that a majority has reached. Values are indexes, rounds and times: never below 0. */
 function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number): number {
-  // Insertion sort without further allocations: there are few voters, and this runs at every turn.
-  const values: number[] = [];
-  for (const voter of voters) {
-    const value = valueOf(voter);
-    let place = values.length;
-    for (; place > 0 && (values[place - 1] ?? 0) > value; place--) values[place] = values[place - 1] ?? 0;
-    values[place] = value;
+  // Counting is faster than sorting: there are few voters, and this runs at every turn.
+  const values = voters.map(valueOf);
+  let largest = 0;
+  for (const value of values) {
+    let count = 0;
+    for (const other of values) if (other >= value) count += 1;
+    if (count >= majorityOf(voters)) largest = Math.max(largest, value);
   }
-  return values[voters.length - majorityOf(voters)] ?? 0;
+  return largest;
 }
 
 /** The state of an election. `lost` means that a majority can no longer be reached. */

@@ -2,39 +2,18 @@
 // of Raft are in the files named after them: election, follower, leader, replication, commit, membership, snapshot …
 
 import { onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
-import { explain, statusOf } from "./describe.ts";
-import {
-  campaignEarly,
-  moveToTerm,
-  onCandidateDurable,
-  onElectionTimeout,
-  onPreVoteRequest,
-  onPreVoteResponse,
-  onVoteRequest,
-  onVoteResponse,
-} from "./election.ts";
-import type { PlacedConfiguration } from "./configuration-history.ts";
+import type { PlacedConfiguration } from "./configuration.ts";
+import { dispatch } from "./dispatch.ts";
+import { campaignEarly, onCandidateDurable, onElectionTimeout } from "./election.ts";
 import { RaftOptionsError } from "./errors.ts";
-import type { IgnoredReason } from "./events.ts";
-import { reportExistingCluster } from "./formation.ts";
-import { onAppendRequest, onHeartbeatRequest } from "./follower.ts";
+import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import {
-  leaderDeadline,
-  leaseReadIndex,
-  onHeartbeatResponse,
-  onLeaderDurable,
-  onLeaderTick,
-  requestRead,
-  serveWaitingReads,
-} from "./leader.ts";
-import { forwardReads, onReadIndexRequest, onReadIndexResponse } from "./forwarded-reads.ts";
+import { leaderDeadline, onLeaderDurable, onLeaderTick, serveWaitingReads } from "./leader.ts";
 import { finishLogRead, forgetEntries } from "./log-reads.ts";
-import type { AppendResponse, HeartbeatResponse, Message, SnapshotResponse } from "./message.ts";
-import { type ChangeRequest, concludeChange, proposeChange } from "./membership.ts";
+import { type ChangeRequest, concludeChange, maintainMembership, proposeChange } from "./membership.ts";
+import type { Message } from "./message.ts";
 import { type CompleteOptions, completeOptions, type RaftOptions } from "./options.ts";
-import { proposeCommand } from "./propose.ts";
-import { offerLeadership } from "./preference.ts";
+import { forwardReads, leaseReadIndex, requestRead } from "./reads.ts";
 import type {
   ChangeResult,
   ProposalOutcome,
@@ -44,21 +23,12 @@ import type {
   StepResult,
   TransferResult,
 } from "./ready.ts";
-import { announceCommit, onAppendResponse, onEntriesForPeer, replicate } from "./replication.ts";
+import { announceCommit, onEntriesForPeer, proposeCommand, replicate } from "./replication.ts";
 import { emptyState, type RestoredState, Server } from "./server.ts";
-import type { RaftStatus } from "./status.ts";
-import {
-  compactTo,
-  onSnapshotInstalled,
-  onSnapshotRequest,
-  onSnapshotResponse,
-  type SnapshotPosition,
-} from "./snapshot.ts";
-import { progressFor } from "./stores.ts";
-import { beginTransfer, continueTransfer, onTimeoutNow, onTransferTick } from "./transfer.ts";
-import { maintainMembership } from "./upkeep.ts";
+import { compactTo, onSnapshotInstalled, type SnapshotPosition } from "./snapshot.ts";
+import { explain, type RaftStatus, statusOf } from "./status.ts";
+import { beginTransfer, continueTransfer, offerLeadership, onTransferTick } from "./transfer.ts";
 import type { Configuration, Entry, EntryId, NodeId } from "./types.ts";
-import { isWellFormed } from "./well-formed.ts";
 
 /**
  * One server of a Raft cluster, as a deterministic function of its inputs.
@@ -82,11 +52,11 @@ export class Raft {
    */
   tick(now: number): void {
     this.#input(now, (server) => {
-      if (server.electionDeadline === undefined) server.restartElectionTimer();
+      const electionDeadline = server.electionDeadline ?? server.restartElectionTimer();
       if (server.role.name === "leader") {
         onTransferTick(server, server.role);
         onLeaderTick(server, server.role);
-      } else if (server.now >= (server.electionDeadline ?? 0)) onElectionTimeout(server);
+      } else if (server.now >= electionDeadline) onElectionTimeout(server);
     });
   }
 
@@ -99,10 +69,10 @@ export class Raft {
 
   /**
    * Handles a message that arrived at `now`. After a pause of the process, pass in the received messages before calling `tick`,
-   * so that the pause does not cause an election. `incarnation` identifies the sender's store. Never throws on bad messages.
+   * so that the pause does not cause an election. Never throws on bad messages.
    */
-  step(message: Message, now: number, incarnation?: string): StepResult {
-    const reason = this.#input(now, (server) => dispatch(server, message, incarnation));
+  step(message: Message, now: number): StepResult {
+    const reason = this.#input(now, (server) => dispatch(server, message));
     if (reason === undefined) return { handled: true };
     this.#server.emit({ type: "messageIgnored", from: message.from, messageType: message.type, reason });
     return { handled: false, reason };
@@ -302,55 +272,4 @@ export class Raft {
     checkStep(before, observe(server), server.log);
     return result;
   }
-}
-
-function dispatch(server: Server, message: Message, incarnation: string | undefined): IgnoredReason | undefined {
-  if (!isWellFormed(message)) return "malformed";
-  if (message.to !== server.id || message.from === server.id) return "notForMe";
-  switch (message.type) {
-    case "preVoteRequest":
-      return onPreVoteRequest(server, message);
-    case "preVoteResponse":
-      return onPreVoteResponse(server, message, incarnation);
-    case "voteRequest":
-      return onVoteRequest(server, message, incarnation);
-    case "voteResponse":
-      return onVoteResponse(server, message, incarnation);
-    case "heartbeatRequest":
-      return onHeartbeatRequest(server, message);
-    case "appendRequest":
-      return onAppendRequest(server, message);
-    case "timeoutNow":
-      return onTimeoutNow(server, message);
-    case "snapshotRequest":
-      return onSnapshotRequest(server, message);
-    case "heartbeatResponse":
-    case "appendResponse":
-    case "snapshotResponse":
-      return onFollowerResponse(server, message, incarnation);
-    case "readIndexRequest":
-      return onReadIndexRequest(server, message);
-    case "readIndexResponse":
-      return onReadIndexResponse(server, message);
-  }
-}
-
-/** Handles responses to a leader. Only those of its own term count. Thesis 3.3. */
-function onFollowerResponse(
-  server: Server,
-  message: HeartbeatResponse | AppendResponse | SnapshotResponse,
-  incarnation: string | undefined,
-): IgnoredReason | undefined {
-  if (message.term > server.term) {
-    moveToTerm(server, message.term);
-    return undefined;
-  }
-  const leader = server.role;
-  if (message.term < server.term || leader.name !== "leader") return "staleResponse";
-  const progress = progressFor(server, leader, { message, incarnation });
-  if (typeof progress === "string") return progress;
-  progress.lastContact = server.now;
-  if (message.type === "snapshotResponse") return onSnapshotResponse(server, leader, progress, message);
-  if (message.type === "heartbeatResponse") return onHeartbeatResponse(server, leader, progress, message);
-  return onAppendResponse(server, leader, progress, message);
 }

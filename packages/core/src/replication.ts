@@ -1,13 +1,29 @@
-// Log replication by the leader: probes for the last matching position, then streams entries. Thesis 3.5, 10.2.1.
+// Log replication by the leader: appends proposals, probes for the last matching position, streams entries. Thesis 3.5, 10.2.1.
 
 import { advanceCommit } from "./commit.ts";
-import type { IgnoredReason } from "./events.ts";
 import { sizeOf } from "./log.ts";
 import { requestLogRead } from "./log-reads.ts";
 import type { AppendResponse } from "./message.ts";
 import type { Progress } from "./progress.ts";
+import type { IgnoredReason, ProposeResult } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
 import type { Entry, NodeId } from "./types.ts";
+
+/** Appends a command to the leader's log. A refused command is never applied. */
+export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {
+  const leader = server.role;
+  if (leader.name !== "leader") return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
+  const { maxCommandBytes, maxUncommittedBytes } = server.options.limits;
+  if (data.byteLength > maxCommandBytes) return { accepted: false, reason: "tooLarge", leaderId: server.id };
+  if (leader.transfer !== undefined) return { accepted: false, reason: "transferring", leaderId: leader.transfer.to };
+  const entry: Entry = { index: server.log.lastIndex + 1, term: server.term, kind: "command", data };
+  if (leader.uncommittedBytes + sizeOf(entry) > maxUncommittedBytes) {
+    return { accepted: false, reason: "busy", leaderId: server.id };
+  }
+  server.append([entry]);
+  leader.uncommittedBytes += sizeOf(entry);
+  return { accepted: true, index: entry.index, term: entry.term };
+}
 
 /** Sends missing entries to every peer, as far as its window allows. Called once per turn, which batches proposals. */
 export function replicate(server: Server, leader: Leader): void {

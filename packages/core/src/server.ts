@@ -1,19 +1,15 @@
 // The state of one server (thesis figure 3.1), with the transitions of role and term. The rules of Raft are functions over
 // this state, in the files named after them.
 
-import { membersOf, votersOf } from "./configuration.ts";
-import { ConfigurationHistory } from "./configuration-history.ts";
+import { ConfigurationHistory, isCurrentIncarnation, isFormed, membersOf, votersOf } from "./configuration.ts";
 import { Durability, type LogWrite } from "./durability.ts";
-import type { RaftEvent, StepDownReason } from "./events.ts";
-import { ForwardedReads } from "./forwarded-reads.ts";
-import type { ReadLease } from "./lease.ts";
+import { required } from "./errors.ts";
 import { RaftLog } from "./log.ts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "./message.ts";
 import type { CompleteOptions } from "./options.ts";
 import type { Progress } from "./progress.ts";
-import type { ReadQueue } from "./read-queue.ts";
-import type { ConfirmedRead, LogRead, RejectedRead } from "./ready.ts";
-import { isFormed, isCurrentIncarnation } from "./server-records.ts";
+import { ForwardedReads, type ReadLease, type ReadQueue } from "./read-state.ts";
+import type { ConfirmedRead, LogRead, RaftEvent, RejectedRead, StepDownReason } from "./ready.ts";
 import type { Configuration, Entry, EntryId, HardState, LogSummary, NodeId } from "./types.ts";
 
 /** The persistent state of a server at startup; {@link emptyState} for a new server. */
@@ -37,17 +33,17 @@ export const emptyState: RestoredState = {
 };
 
 /** Follows a leader, or waits for one. */
-export type Follower = { readonly name: "follower"; readonly leaderId: NodeId | undefined };
+type Follower = { readonly name: "follower"; readonly leaderId: NodeId | undefined };
 
 /** Requests pre-votes for an election in the next term. */
-export type PreCandidate = { readonly name: "preCandidate"; readonly votes: Map<NodeId, boolean> };
+type PreCandidate = { readonly name: "preCandidate"; readonly votes: Map<NodeId, boolean> };
 
 /** Requests votes in the current term. */
 export type Candidate = {
   readonly name: "candidate";
   readonly votes: Map<NodeId, boolean>;
   /** The incarnation of each server that responded. */
-  readonly stores: Map<NodeId, string>;
+  readonly incarnations: Map<NodeId, string>;
   /** The write that makes the candidate's own vote durable. Until then, that vote does not count. */
   readonly voteSequence: number;
   /** True if a voter has a more up-to-date log, so the next attempt waits longer. */
@@ -75,7 +71,7 @@ export type Leader = {
 };
 
 /** A pending leadership transfer. Thesis 3.10. */
-export type Transfer = {
+type Transfer = {
   readonly to: NodeId;
   /** When the leader aborts the transfer, in the caller's milliseconds. */
   readonly deadline: number;
@@ -84,7 +80,7 @@ export type Transfer = {
 };
 
 /** Failed offers of leadership to one server. */
-export type FailedOffers = {
+type FailedOffers = {
   readonly count: number;
   /** No further offer before this time, in the caller's milliseconds. */
   readonly retryAt: number;
@@ -93,7 +89,7 @@ export type FailedOffers = {
 };
 
 /** The role of a server with the state that only this role has. */
-export type RoleState = Follower | PreCandidate | Candidate | Leader;
+type RoleState = Follower | PreCandidate | Candidate | Leader;
 
 /** The purpose of a log read. */
 export type LogReadPurpose =
@@ -101,7 +97,7 @@ export type LogReadPurpose =
   | { readonly for: "peer"; readonly peer: NodeId; readonly term: number };
 
 /** The outputs since the last call of `ready()`. */
-export type Output = {
+type Output = {
   write: LogWrite | undefined;
   messages: Message[];
   committed: readonly Entry[];
@@ -132,7 +128,7 @@ export class Server {
   term: number;
   votedFor: NodeId | undefined;
   /** Incarnation of the candidate in `votedFor`. Used only while a cluster is formed, so it is not persisted. */
-  votedForStore: string | undefined;
+  votedForIncarnation: string | undefined;
   /** True if this server started with an empty log to form a cluster, and no command has reached it since. */
   isUnused: boolean;
   /** A member of another cluster of the same name, which prevents this server from forming a new one. */
@@ -202,7 +198,7 @@ export class Server {
   }
 
   /** False if the configuration contains another incarnation of this server, whose votes and entries are lost. */
-  get hasItsStore(): boolean {
+  get hasCurrentIncarnation(): boolean {
     return isCurrentIncarnation(this.configuration, this.id, this.options.incarnation);
   }
 
@@ -211,7 +207,7 @@ export class Server {
    * that can win an election. Thesis 4.2.2.
    */
   get mayCampaign(): boolean {
-    if (!this.hasItsStore) return false;
+    if (!this.hasCurrentIncarnation) return false;
     const inUse = this.configurations.since(this.commitIndex);
     return inUse.some(({ configuration }) => votersOf(configuration).includes(this.id));
   }
@@ -264,11 +260,12 @@ export class Server {
     this.output.events.push(event);
   }
 
-  /** Restarts the election timer with a new random timeout. Thesis 3.4. */
-  restartElectionTimer(): void {
+  /** Restarts the election timer with a new random timeout, and returns its deadline. Thesis 3.4. */
+  restartElectionTimer(): number {
     const [min, max] = this.options.timing.electionTimeoutMs;
     this.electionTimerStarted = this.now;
     this.electionDeadline = this.now + min + this.options.random() * (max - min);
+    return this.electionDeadline;
   }
 
   /** Moves to a later term, without a vote in it: term and vote change as one record. Thesis figure 3.1. */
@@ -276,7 +273,7 @@ export class Server {
     this.emit({ type: "termChanged", term, previousTerm: this.term });
     this.term = term;
     this.votedFor = undefined;
-    this.votedForStore = undefined;
+    this.votedForIncarnation = undefined;
     this.durability.hardStateChanged({ term, votedFor: undefined });
   }
 
@@ -344,4 +341,9 @@ function emptyOutput(): Output {
     snapshotAnswers: [],
     events: [],
   };
+}
+
+/** Returns the progress of another member. A leader has one for each member of the configuration in use. */
+export function progressOf(leader: Leader, member: NodeId): Progress {
+  return required(leader.peers.get(member), "the progress of a member");
 }

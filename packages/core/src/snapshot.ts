@@ -2,9 +2,9 @@
 // sends, receives and stores the data. Thesis chapter 5.
 
 import { recognizeLeader } from "./follower.ts";
-import type { IgnoredReason } from "./events.ts";
 import type { SnapshotRequest, SnapshotResponse } from "./message.ts";
 import type { Progress } from "./progress.ts";
+import type { IgnoredReason } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
 import type { Configuration, EntryId } from "./types.ts";
 

@@ -1,9 +1,12 @@
-// The status of a server, for diagnosis and dashboards. The protocol does not use it.
+// The status of a server as data, and an explanation in words of what it waits for.
 
+import { electionTally } from "./election.ts";
+import { required } from "./errors.ts";
+import { quorumContact } from "./leader.ts";
+import type { ReplicationMode } from "./progress.ts";
+import { majorityOf } from "./quorum.ts";
+import type { Leader, Server } from "./server.ts";
 import type { Configuration, NodeId, Role } from "./types.ts";
-
-/** How a leader sends to a peer: searching for the match point, streaming, or waiting for a snapshot. */
-export type ReplicationMode = "probe" | "replicate" | "snapshot";
 
 /** A leader's view of one peer. */
 export type PeerStatus = {
@@ -53,3 +56,123 @@ export type RaftStatus = {
   /** Only while leading: every other member. */
   readonly peers: readonly PeerStatus[];
 };
+
+/** Returns the current status. */
+export function statusOf(server: Server): RaftStatus {
+  const { role, log } = server;
+  return {
+    id: server.id,
+    role: role.name,
+    term: server.term,
+    votedFor: server.votedFor,
+    leaderId: server.leaderId,
+    configuration: server.configuration,
+    configurationIndex: server.configurations.current.index,
+    isRemoved: server.isRemoved,
+    commitIndex: server.commitIndex,
+    lastApplied: server.lastApplied,
+    lastIndex: log.lastIndex,
+    lastTerm: log.lastTerm,
+    firstIndex: log.firstIndex,
+    durableIndex: server.durability.durableIndex,
+    leaderHeardMsAgo: leaderHeardMsAgo(server),
+    stateAgeMs: stateAgeOf(server),
+    transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
+    peers: role.name === "leader" ? peersOf(server, role) : [],
+  };
+}
+
+function stateAgeOf(server: Server): number | undefined {
+  const { role, now } = server;
+  return role.name === "leader" ? now - quorumContact(server, role) : leaderHeardMsAgo(server);
+}
+
+function leaderHeardMsAgo({ role, now, leaderContactAt = now }: Server): number | undefined {
+  return role.name === "follower" && role.leaderId !== undefined ? now - leaderContactAt : undefined;
+}
+
+function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
+  return [...leader.peers].map(([id, progress]) => ({
+    id,
+    mode: progress.mode,
+    matchIndex: progress.matchIndex,
+    nextIndex: progress.nextIndex,
+    inflightMessages: progress.inflightMessages,
+    inflightBytes: progress.inflightBytes,
+    lastContactMs: server.now - progress.lastContact,
+    mismatchedIncarnation: progress.mismatchedIncarnation,
+  }));
+}
+
+/** Explains why there is no leader, or why the commit index does not advance; one sentence per line. */
+export function explain(server: Server): string {
+  if (server.isPreventedFromForming) {
+    return [
+      `${server.id} has no data, but ${server.existingMember} is a member of an existing cluster of the same name.`,
+      `${server.id} does not form a new one. If no leader contacts it, restart it as a server that joins.`,
+    ].join("\n");
+  }
+  if (server.isRemoved) return `${server.id} was removed from the cluster. Stop it, or add it again.`;
+  switch (server.role.name) {
+    case "leader":
+      return explainLeader(server, server.role).join("\n");
+    case "follower":
+      return explainFollower(server);
+    case "preCandidate":
+    case "candidate":
+      return explainCandidate(server, server.role.name, server.role.votes);
+  }
+}
+
+function explainLeader(server: Server, leader: Leader): readonly string[] {
+  const { id, term, commitIndex, log, durability, configuration } = server;
+  const lines = [`${id} leads term ${term}. Committed up to ${commitIndex} of ${log.lastIndex}.`];
+  for (const [peer, { replacedForMs }] of leader.peers) {
+    if (replacedForMs > 0)
+      lines.push(`${peer} restarted with another store and does not count until it is readmitted.`);
+  }
+  if (commitIndex === log.lastIndex) return lines;
+  const needed = majorityOf(configuration.voters);
+  lines.push(`Entry ${commitIndex + 1} must be durable on ${needed} of ${configuration.voters.length} voters.`);
+  if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
+  for (const [peer, progress] of leader.peers) {
+    if (progress.matchIndex > commitIndex) continue;
+    const silent = Math.round(server.now - progress.lastContact);
+    lines.push(`${peer} has entries up to ${progress.matchIndex} (${progress.mode}), last response ${silent} ms ago.`);
+  }
+  return lines;
+}
+
+function explainFollower(server: Server): string {
+  const { id, term, leaderId, now } = server;
+  if (leaderId !== undefined) {
+    const silent = Math.round(required(leaderHeardMsAgo(server), "the time of the last contact"));
+    return `${id} follows ${leaderId} in term ${term}, last message ${silent} ms ago.`;
+  }
+  if (!server.hasCurrentIncarnation) {
+    return `${id} restarted with another store than the one it voted with, and waits for a leader to readmit it.`;
+  }
+  if (!server.mayCampaign) return `${id} has no vote and waits for a leader of term ${term} or later.`;
+  const patience = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
+  return `${id} knows no leader in term ${term} and starts an election in ${patience} ms.`;
+}
+
+function explainCandidate(server: Server, role: "preCandidate" | "candidate", votes: Map<string, boolean>): string {
+  const { id, term, configuration } = server;
+  const wanted = role === "candidate" ? term : term + 1;
+  const what = role === "candidate" ? "requests votes" : "requests pre-votes";
+  const granted = configuration.voters.filter((voter) => votes.get(voter) === true);
+  const refused = configuration.voters.filter((voter) => votes.get(voter) === false);
+  const silent = configuration.voters.filter((voter) => !votes.has(voter) && voter !== id);
+  const verdict = electionTally(server, votes) === "lost" ? "It can no longer win." : "";
+  return [
+    server.isForming
+      ? `${id} ${what} for term ${wanted}: forming a cluster requires all ${configuration.voters.length} voters.`
+      : `${id} ${what} for term ${wanted}: needs ${majorityOf(configuration.voters)} of ${configuration.voters.length} votes.`,
+    `Granted: ${list(granted)}. Refused: ${list(refused)}. No answer: ${list(silent)}. ${verdict}`.trimEnd(),
+  ].join("\n");
+}
+
+function list(ids: readonly string[]): string {
+  return ids.length === 0 ? "none" : ids.join(", ");
+}

@@ -1,10 +1,11 @@
 // Leadership transfer: the leader stops accepting proposals, brings the target up to date, and tells it to start an election.
 // If that fails, the leader continues after one election timeout. Thesis 3.10.
+// A leader also transfers to an up-to-date voter of higher priority. Elections ignore priorities, so these do not affect safety.
 
+import { priorityOf } from "./configuration.ts";
 import { moveToTerm, startElection } from "./election.ts";
-import type { IgnoredReason } from "./events.ts";
 import type { TimeoutNow } from "./message.ts";
-import type { TransferResult } from "./ready.ts";
+import type { IgnoredReason, TransferResult } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
 import type { NodeId } from "./types.ts";
 
@@ -65,4 +66,61 @@ export function onTimeoutNow(server: Server, message: TimeoutNow): IgnoredReason
   if (!server.mayCampaign || server.role.name === "leader") return "staleResponse";
   startElection(server, { isTransfer: true });
   return undefined;
+}
+
+/** Wait before the first offer of leadership and between two offers, in maximum election timeouts. */
+const TIMEOUTS_BETWEEN_OFFERS = 10;
+/** The wait doubles with each failed offer, at most this many times. */
+const MAX_DOUBLINGS = 6;
+
+/** Starts a transfer to the voter of highest priority if that is another server; called once per turn. */
+export function offerLeadership(server: Server, leader: Leader): void {
+  const isTooEarly = server.now < leader.offeredAt + intervalOf(server);
+  if (isTooEarly || (server.configuration.records ?? []).length === 0) return;
+  const better = betterLeader(server, leader);
+  if (better === undefined) return;
+  leader.offeredAt = server.now;
+  expectFailure(server, better);
+  beginTransfer(server, better);
+}
+
+function intervalOf({ options }: Server): number {
+  return TIMEOUTS_BETWEEN_OFFERS * options.timing.electionTimeoutMs[1];
+}
+
+/**
+ * Records an offer as failed until its target leads. The leader may lose its role meanwhile, and with it the leader's state.
+ */
+function expectFailure(server: Server, to: NodeId): void {
+  const configurationIndex = server.configurations.current.index;
+  const before = server.failedOffers.get(to);
+  const count = before?.configurationIndex === configurationIndex ? before.count + 1 : 1;
+  const retryAt = server.now + intervalOf(server) * 2 ** Math.min(count, MAX_DOUBLINGS);
+  server.failedOffers.set(to, { count, retryAt, configurationIndex });
+}
+
+function betterLeader(server: Server, leader: Leader): NodeId | undefined {
+  const { configuration } = server;
+  const own = priorityOf(configuration, server.id);
+  const better = configuration.voters.filter(
+    (voter) => priorityOf(configuration, voter) > own && isReady(server, leader, voter),
+  );
+  return better.toSorted((a, b) => priorityOf(configuration, b) - priorityOf(configuration, a))[0];
+}
+
+/** True if the voter responded recently and is nearly up to date, so that the transfer hardly delays writes. */
+function isReady(server: Server, leader: Leader, voter: NodeId): boolean {
+  const progress = leader.peers.get(voter);
+  if (progress === undefined) return false;
+  const [minTimeout, maxTimeout] = server.options.timing.electionTimeoutMs;
+  const silentMs = server.now - progress.lastContact;
+  // After an outage, the cause of the earlier failures may be gone.
+  if (silentMs >= maxTimeout) server.failedOffers.delete(voter);
+  const isUpToDate = progress.mode === "replicate" && progress.matchIndex >= server.commitIndex;
+  return isUpToDate && silentMs < minTimeout && !isBackingOff(server, voter);
+}
+
+function isBackingOff({ failedOffers, configurations, now }: Server, voter: NodeId): boolean {
+  const failed = failedOffers.get(voter);
+  return failed !== undefined && failed.configurationIndex === configurations.current.index && now < failed.retryAt;
 }

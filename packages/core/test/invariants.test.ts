@@ -25,7 +25,7 @@ function server(): Server {
 function leader(): Server {
   const leading = server();
   leading.voteFor("n1");
-  becomeLeader(leading, { voters: ["n1", "n2"], stores: new Map() });
+  becomeLeader(leading, { voters: ["n1", "n2"], incarnations: new Map() });
   return leading;
 }
 
@@ -54,7 +54,13 @@ describe("a server is stopped that", () => {
       "campaigns with its vote elsewhere",
       (broken) => {
         broken.votedFor = "n2";
-        broken.role = { name: "candidate", votes: new Map(), stores: new Map(), voteSequence: 0, hasYielded: false };
+        broken.role = {
+          name: "candidate",
+          votes: new Map(),
+          incarnations: new Map(),
+          voteSequence: 0,
+          hasYielded: false,
+        };
       },
       /candidate n1 has voted for n2/,
     ],
@@ -63,6 +69,21 @@ describe("a server is stopped that", () => {
     breakIt(broken);
     expect(() => checkState(broken)).toThrow(facts);
     expect(() => checkState(broken)).toThrow(InvariantViolation);
+  });
+
+  test("uses another configuration than the last one in its log", () => {
+    const entry = { index: 4, term: 2, kind: "configuration", data: encodeConfiguration(configuration) } as const;
+    const [older, truncated] = [server(), server()];
+    older.log.append([entry]);
+    truncated.configurations.append(entry);
+    expect(() => checkState(older)).toThrow(/index 0 is in use, the last one in the log is 4/);
+    expect(() => checkState(truncated)).toThrow(/index 4 is in use, the last one in the log is older/);
+  });
+
+  test("leads and has not committed what a majority has stored", () => {
+    const broken = leader();
+    if (broken.role.name === "leader") for (const progress of broken.role.peers.values()) progress.onAccepted(4);
+    expect(() => checkState(broken)).toThrow(/a majority has stored entry 4, committed up to 2/);
   });
 
   test("leads with its vote elsewhere", () => {
@@ -95,6 +116,11 @@ describe("a step is refused that", () => {
   test("votes for somebody else in the same term", () => {
     const voted = { ...before, votedFor: "n2" };
     expect(() => checkStep(voted, { ...voted, votedFor: "n3" }, server().log)).toThrow(/vote of term 2 moved to n3/);
+  });
+
+  test("follows a second leader of the same term", () => {
+    const led = { ...before, leaderId: "n2" };
+    expect(() => checkStep(led, { ...led, leaderId: "n3" }, server().log)).toThrow(/n2 and n3 lead term 2/);
   });
 
   test("changes a committed entry", () => {

@@ -1,6 +1,14 @@
 // The types of a node's public API: options, results and events.
 
-import type { Clock, LogStorage, Random, StateMachine, Transport, TransportEvent } from "@quorate/contracts";
+import type {
+  Clock,
+  LogStorage,
+  Random,
+  SnapshotStore,
+  StateMachine,
+  Transport,
+  TransportEvent,
+} from "@quorate/contracts";
 import type {
   ChangeRequest,
   Configuration,
@@ -13,8 +21,6 @@ import type {
   ReadOptions,
   TimingOptions,
 } from "@quorate/core";
-import type { PeerAddress } from "./peer-book.ts";
-import type { SnapshotOptions } from "./snapshots.ts";
 
 /** Timing and behaviour of the protocol. Each option has the default of the core. */
 export type RaftTuning = Partial<
@@ -205,3 +211,27 @@ export type IncomingSnapshot = {
   readonly receivedBytes: number;
   readonly sizeBytes: number;
 };
+
+/**
+ * When snapshots are taken and how much of the log stays behind them. A snapshot is taken when the log since the latest one
+ * has twice its size, but at least 16 MiB and at most 1 GiB.
+ */
+export type SnapshotOptions = {
+  readonly store: SnapshotStore;
+  /** Take one after this many entries, if that comes first. No limit by default. */
+  readonly everyEntries?: number;
+  /** Entries that stay in the log behind a snapshot, for peers that lag a little. Default 10 000. */
+  readonly retainEntries?: number;
+  /** Bytes of entries that stay in the log behind a snapshot, if that is less. Default 32 MiB. */
+  readonly retainBytes?: number;
+  /**
+   * Bytes of entries that stay in the log for a peer that is being sent an older snapshot. Beyond it the log is cut, and the
+   * peer is sent a newer snapshot as well. Default 256 MiB.
+   */
+  readonly pinnedBytes?: number;
+};
+
+/**
+ * Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options.
+ */
+export type PeerAddress = (address: string) => string | undefined;

@@ -1,85 +1,102 @@
 // The pending calls of a node: proposals, reads, a membership change, a transfer. Every call ends by its deadline.
 
 import type { QuorateError } from "@quorate/contracts";
-import type { RaftEvent } from "@quorate/core";
-import type { Changed, Transferred } from "./api.ts";
-import { outcomeUnknown, transferAborted } from "./errors.ts";
-import { NextBatch } from "./next-batch.ts";
-import { PendingReads } from "./pending-reads.ts";
+import type { MembershipChange, NodeId, RaftEvent, Ready } from "@quorate/core";
+import type { CallOptions, Changed, ChangeOptions, Transferred } from "./api.ts";
+import { changeRefused, notLeader, outcomeUnknown, transferAborted, transferRefused, transferring } from "./errors.ts";
+import type { Loop } from "./loop.ts";
 import { Proposals } from "./proposals.ts";
-import type { Waiting } from "./waiting.ts";
+import { PendingReads } from "./reads.ts";
+import type { Replica } from "./replica.ts";
+import { Waiting } from "./waiting.ts";
 
-/** How often deadlines are looked at. */
+/** Interval between two checks of the deadlines. */
 const EXPIRY_CHECK_MS = 25;
 
-/** The common part of all pending calls. */
-type Ending = Pick<Waiting<unknown>, "isSettled" | "deadlineMs" | "timeoutMs" | "reject">;
-
-const none: readonly Ending[] = [];
-
 /** The calls of one node that have not ended. */
-export class Calls<Query, Answer, Result> {
-  readonly nextBatch: NextBatch<Result>;
-  readonly proposals: Proposals<Result> = new Proposals();
+export class PendingCalls<Query, Answer, Result> {
+  readonly proposals: Proposals<Result>;
   readonly reads: PendingReads<Query, Answer>;
-  transfer: Waiting<Transferred> | undefined;
-  change: Waiting<Changed> | undefined;
-  readonly #settleProposalsMs: number;
+  readonly #loop: Loop;
+  #transfer: Waiting<Transferred> | undefined;
+  #change: Waiting<Changed> | undefined;
   #nextExpiryMs = 0;
 
-  constructor(nodeId: string, limits: { readonly maxWaitingBytes: number; readonly settleProposalsMs: number }) {
-    this.reads = new PendingReads(nodeId);
-    this.nextBatch = new NextBatch(limits.maxWaitingBytes);
-    this.#settleProposalsMs = limits.settleProposalsMs;
+  constructor(loop: Loop, replica: Replica<Query, Answer, Result>) {
+    this.#loop = loop;
+    this.proposals = new Proposals(loop.raft);
+    this.reads = new PendingReads(loop, replica);
   }
 
-  /** Returns the time of the next deadline; Infinity without pending calls. */
-  nextExpiry(nowMs: number): number {
-    const count = this.nextBatch.size + this.proposals.size + this.reads.size + this.#single.length;
-    return count === 0 ? Number.POSITIVE_INFINITY : Math.max(nowMs, this.#nextExpiryMs);
+  changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
+    const { raft, clock, scheduleTurn } = this.#loop;
+    const result = raft.proposeConfiguration({ ...options, changes });
+    if (!result.accepted) {
+      if (result.reason === "notLeader") throw notLeader(raft.status());
+      if (result.reason === "transferring") throw transferring(raft.options.id, result.leaderId);
+      throw changeRefused(result.reason, result.id);
+    }
+    this.#change = new Waiting(clock.now(), options, "unknown");
+    scheduleTurn();
+    return this.#change.promise;
   }
 
-  /** Ends what has waited long enough. */
+  transferLeadership(to: NodeId | undefined, options: CallOptions | undefined): Promise<Transferred> {
+    const { raft, clock, scheduleTurn } = this.#loop;
+    const result = raft.transferLeadership(to);
+    if (!result.accepted)
+      throw result.reason === "notLeader" ? notLeader(raft.status()) : transferRefused(result.reason, to);
+    this.#transfer = new Waiting(clock.now(), options, "unknown");
+    scheduleTurn();
+    return this.#transfer.promise;
+  }
+
+  /** Ends the calls that the events of the core decide. A change ends when its configuration is committed and not joint. */
+  perform({ events }: Ready, nowMs: number): void {
+    for (const event of events) this.#onEvent(event, nowMs);
+    if (this.#change?.isSettled !== false) return;
+    const { configuration, configurationIndex: index, commitIndex, term } = this.#loop.raft.status();
+    if (index <= commitIndex && configuration.outgoing === undefined)
+      this.#change.resolve({ index, term, configuration });
+  }
+
+  /** Returns when {@link expire} must be called next; Infinity without pending calls. */
+  nextDeadline(): number {
+    const isChanging = this.#transfer?.isSettled === false || this.#change?.isSettled === false;
+    return isChanging || this.proposals.size + this.reads.size > 0 ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Rejects the calls whose time is over. */
   expire(nowMs: number): void {
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = nowMs + EXPIRY_CHECK_MS;
-    this.nextBatch.expire(nowMs);
     this.proposals.expire(nowMs);
     this.reads.expire(nowMs);
-    for (const call of this.#single) {
-      if (nowMs >= call.deadlineMs) call.reject(outcomeUnknown(`not finished within ${call.timeoutMs} ms`));
-    }
-  }
-
-  /** Some events decide what callers wait for. */
-  onEvent(event: RaftEvent, nodeId: string, nowMs: number): void {
-    if (event.type === "steppedDown" && event.reason !== "removed") {
-      this.change?.reject(outcomeUnknown(`leadership was lost during the change: ${event.detail}`));
-    }
-    if (event.type === "steppedDown" && event.reason !== "higherTerm" && event.reason !== "removed") {
-      this.transfer?.reject(outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`));
-    }
-    // The next leader usually decides the pending proposals soon. After that, report their outcome as unknown.
-    if (event.type === "steppedDown") this.proposals.shortenDeadlines(nowMs + this.#settleProposalsMs);
-    if (event.type === "transferAborted") this.transfer?.reject(transferAborted(event.to));
-    if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== nodeId) {
-      this.transfer?.resolve({ leaderId: event.leaderId, term: event.term });
+    for (const call of [this.#transfer, this.#change]) {
+      if (call?.isSettled !== false || nowMs < call.deadlineMs) continue;
+      call.reject(outcomeUnknown(`not finished within ${call.timeoutMs} ms`));
     }
   }
 
   /** Rejects all pending calls. `outcome` is `unknown` if a call may have taken effect. */
   rejectAll(error: (outcome: "none" | "unknown") => QuorateError): void {
-    this.nextBatch.rejectAll(() => error("none"));
     this.reads.rejectAll(() => error("none"));
-    this.proposals.rejectAll(() => error("unknown"));
-    for (const call of this.#single) call.reject(error("unknown"));
+    this.proposals.rejectAll(error);
+    for (const call of [this.#transfer, this.#change]) call?.reject(error("unknown"));
   }
 
-  /** The calls of which there is at most one at a time, if they wait. */
-  get #single(): readonly Ending[] {
-    // Called at every turn, mostly without any.
-    if (this.transfer === undefined && this.change === undefined) return none;
-    const all: readonly (Ending | undefined)[] = [this.transfer, this.change];
-    return all.flatMap((call) => (call === undefined || call.isSettled ? [] : [call]));
+  #onEvent(event: RaftEvent, nowMs: number): void {
+    const { id, timing } = this.#loop.raft.options;
+    if (event.type === "transferAborted") this.#transfer?.reject(transferAborted(event.to));
+    if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== id) {
+      this.#transfer?.resolve({ leaderId: event.leaderId, term: event.term });
+    }
+    if (event.type !== "steppedDown") return;
+    // The next leader usually decides the pending proposals soon. After that, report their outcome as unknown.
+    this.proposals.shortenDeadlines(nowMs + 2 * timing.electionTimeoutMs[1]);
+    if (event.reason === "removed") return;
+    this.#change?.reject(outcomeUnknown(`leadership was lost during the change: ${event.detail}`));
+    if (event.reason === "higherTerm") return;
+    this.#transfer?.reject(outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`));
   }
 }

@@ -2,14 +2,13 @@
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { ChangeResult, NodeId, ProposeResult, RaftStatus, RejectedRead, TransferResult } from "@quorate/core";
-import type { Divergence } from "./divergence.ts";
 
 type ChangeRefusal = Extract<ChangeResult, { accepted: false }>["reason"];
 type ProposalRefusal = Extract<ProposeResult, { accepted: false }>["reason"];
 type TransferRefusal = Extract<TransferResult, { accepted: false }>["reason"];
 
 /** This server does not lead; the leader is known or not. */
-export function notLeader(nodeId: NodeId, leaderId: NodeId | undefined, term: number): QuorateError {
+export function notLeader({ id: nodeId, leaderId, term }: Pick<RaftStatus, "id" | "leaderId" | "term">): QuorateError {
   if (leaderId === undefined) {
     return new QuorateError({
       code: "QUORATE_NO_LEADER",
@@ -36,7 +35,7 @@ export function proposalRefused(
 ): QuorateError {
   switch (reason) {
     case "notLeader":
-      return notLeader(id, leaderId, term);
+      return notLeader({ id, leaderId, term });
     case "tooLarge":
       return tooLarge(size.sizeBytes, size.limitBytes);
     case "busy":
@@ -96,7 +95,7 @@ const changeRefusals: Readonly<Record<Exclude<ChangeRefusal, "notLeader" | "tran
   notALearner: "is not a learner",
   notAVoter: "is not a voter",
   noVotersLeft: "no voter would be left",
-  neverHeard: "has not responded yet, so it is unknown which store would have the vote",
+  noContactYet: "has not responded yet, so it is unknown which store would have the vote",
   notAPriority: "was to get a priority that is not a whole number from 0 to 100",
   addressTooLong: "would have an address of more than 1024 characters",
   readmitAlone: "comes back with another store, and several voters would change at once",
@@ -107,7 +106,7 @@ const changeHints: Readonly<Partial<Record<ChangeRefusal, string>>> = {
   changeInProgress: "wait until it is committed",
   configurationChanged: "read the status again before you repeat the change",
   notCaughtUp: "wait until it has caught up, or force the change",
-  neverHeard: "start it and wait until it has responded to the leader",
+  noContactYet: "start it and wait until it has responded to the leader",
   readmitAlone: "readmit it in a change of its own",
   wouldLoseQuorum: "bring the other servers back first, or force the change if they are gone for good",
 };
@@ -174,17 +173,6 @@ export function storeOutdated(facts: {
     code: "QUORATE_STORE_OUTDATED",
     message: `the store of ${nodeId} is an older copy of itself: ${peer} has stored a later state of it`,
     details: facts,
-  });
-}
-
-/** This node's state is not that of the other members. */
-export function stateDiverged(divergence: Divergence): QuorateError {
-  const { nodeId, index, hash, expectedHash, others, firstIndex, equalIndex } = divergence;
-  const cause = equalIndex === undefined ? `up to index ${firstIndex}` : `of index ${equalIndex + 1} to ${firstIndex}`;
-  return new QuorateError({
-    code: "QUORATE_STATE_DIVERGED",
-    message: `the state of ${nodeId} is wrong: its hash at index ${index} is ${hash}, but that of ${others.join(", ")} is ${expectedHash}; the difference began with an entry ${cause}`,
-    details: divergence,
   });
 }
 
@@ -304,4 +292,33 @@ export function nodeFailed(nodeId: NodeId, cause: QuorateError, outcome: "none" 
     outcome,
     cause,
   });
+}
+
+/** The cause of a failure whose error has no code and no hint of its own. */
+export const DEFECT = {
+  code: "QUORATE_INVARIANT_VIOLATED",
+  hint: "an invariant of Raft does not hold here: keep the data directory as it is, and report it",
+};
+
+export const BROKEN_STORAGE = {
+  code: "QUORATE_STORAGE_FAILED",
+  hint: "find out why the disk refuses, then restart the node",
+};
+
+type Closable = { close(): Promise<void> } | undefined;
+
+/** Closes all of them together and resolves with the errors; never rejects. */
+export async function closeAll(resources: readonly Closable[]): Promise<readonly unknown[]> {
+  const closings = await Promise.allSettled(resources.map(async (resource) => resource?.close()));
+  return closings.flatMap((closing) => (closing.status === "rejected" ? [closing.reason] : []));
+}
+
+/**
+ * Cleans up after `error` and resolves with it: it is the cause that its reader looks for. Errors of the clean-up are added to it
+ * as the property `suppressed`.
+ */
+export async function closeAfter(error: unknown, resources: readonly Closable[]): Promise<unknown> {
+  const suppressed = await closeAll(resources);
+  const isExtensible = error instanceof Error && Object.isExtensible(error);
+  return suppressed.length > 0 && isExtensible ? Object.assign(error, { suppressed }) : error;
 }

@@ -1,10 +1,10 @@
 // Runs one Raft core against a storage, a transport, a state machine and a clock.
 
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
-export type { PeerAddress } from "./peer-book.ts";
-export { AddressBook } from "./address-book.ts";
-export { decodeAddress, encodeAddress } from "./member-address.ts";
-export type { MemberAddress } from "./member-address.ts";
+export type { PeerAddress } from "./api.ts";
+export { AddressBook } from "./addresses.ts";
+export { decodeAddress, encodeAddress } from "./addresses.ts";
+export type { MemberAddress } from "./addresses.ts";
 export type {
   CallOptions,
   Changed,
@@ -22,6 +22,7 @@ export type {
   QueryOptions,
   RaftNodeOptions,
   RaftTuning,
+  SnapshotOptions,
   SnapshotOutrun,
   SnapshotPostponed,
   SpaceChanged,
@@ -34,7 +35,6 @@ export type { StartNodeOptions } from "./start-node.ts";
 export { StateNode } from "./state-node.ts";
 export type { StateCallOptions, StateNodeParts } from "./state-node.ts";
 export { RaftNode } from "./raft-node.ts";
-export type { SnapshotOptions } from "./snapshots.ts";
 
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";

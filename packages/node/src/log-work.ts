@@ -2,61 +2,69 @@
 // of old entries. Each completion is an input.
 
 import { codeOf, type LogStorage } from "@quorate/contracts";
-import type { Raft, Ready } from "@quorate/core";
+import type { Entry, Ready } from "@quorate/core";
+import type { Loop } from "./loop.ts";
 
-export type LogWorkParts = {
-  readonly storage: LogStorage;
-  readonly raft: Raft;
-  /** Runs `deliver` as an input of the loop, unless the node has stopped. */
-  readonly input: (deliver: () => void) => void;
-  /** Called as an input when no write is in progress. */
-  readonly onIdle: () => void;
-  readonly onError: (error: unknown) => void;
-};
+/** Pause between two transfers of a leader that is short of space. If the others are too, leadership must not circulate. */
+const TRANSFER_EVERY_MS = 60_000;
 
 /** The storage work of one node. */
 export class LogWork {
-  readonly #parts: LogWorkParts;
+  readonly #loop: Loop;
+  readonly #storage: LogStorage;
   #writesInFlight = 0;
+  #wasShort = false;
+  #nextTransferMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: LogWorkParts) {
-    this.#parts = parts;
+  constructor(loop: Loop, storage: LogStorage) {
+    this.#loop = loop;
+    this.#storage = storage;
   }
 
   get isWriting(): boolean {
     return this.#writesInFlight > 0;
   }
 
-  /** Starts what the core asks for, without waiting for any of it. */
+  /** True if new commands must be refused. Elections, reads and writes in flight continue with the remaining space. */
+  get isShortOfSpace(): boolean {
+    return this.#storage.isShortOfSpace === true;
+  }
+
+  /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
-    const { storage, onError } = this.#parts;
-    // The base of the log comes before what is written behind it.
-    if (compactTo !== undefined) storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
-    if (write !== undefined) this.#write(write);
-    for (const logRead of logReads) this.#read(logRead);
+    const { input } = this.#loop;
+    const onError = (error: unknown) => input({ type: "storageFailed", error });
+    if (compactTo !== undefined) this.#storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
+    if (write !== undefined) {
+      const { sequence, hardState, truncateFrom, entries } = write;
+      this.#writesInFlight += 1;
+      this.#storage
+        .write({ hardState, truncateFrom, entries })
+        .then(() => input({ type: "persisted", sequence }), onError);
+    }
+    for (const { logReadId, ...range } of logReads) {
+      const onRead = (entries: readonly Entry[]) => input({ type: "logRead", logReadId, entries });
+      // If the log was compacted while the read waited, the core requests what is there now.
+      this.#storage
+        .read(range)
+        .then(onRead, (error: unknown) => (codeOf(error) === "QUORATE_OUT_OF_RANGE" ? onRead([]) : onError(error)));
+    }
   }
 
-  #write({ sequence, hardState, truncateFrom, entries }: NonNullable<Ready["write"]>): void {
-    const { storage, input, onError } = this.#parts;
-    this.#writesInFlight += 1;
-    storage.write({ hardState, truncateFrom, entries }).then(() => input(() => this.#written(sequence)), onError);
-  }
-
-  #written(sequence: number): void {
-    this.#parts.raft.persisted(sequence);
+  onPersisted(sequence: number): void {
+    this.#loop.raft.persisted(sequence);
     this.#writesInFlight -= 1;
-    if (!this.isWriting) this.#parts.onIdle();
   }
 
-  #read({ logReadId, firstIndex, lastIndex, maxBytes }: Ready["logReads"][number]): void {
-    const { storage, raft, input, onError } = this.#parts;
-    storage.read({ firstIndex, lastIndex, maxBytes }).then(
-      (entries) => input(() => raft.logRead(logReadId, entries)),
-      (error: unknown) => {
-        // The log was cut while the read waited: the core asks again for what is there now.
-        if (codeOf(error) === "QUORATE_OUT_OF_RANGE") input(() => raft.logRead(logReadId, []));
-        else onError(error);
-      },
-    );
+  /** Reports a nearly full disk, and transfers leadership to a server that may have more space; called once per turn. */
+  checkSpace(nowMs: number): void {
+    const { raft, publish } = this.#loop;
+    const isShort = this.isShortOfSpace;
+    if (isShort !== this.#wasShort) publish({ type: "spaceChanged", isShort });
+    this.#wasShort = isShort;
+    if (!isShort || !raft.isLeader || nowMs < this.#nextTransferMs) return;
+    this.#nextTransferMs = nowMs + TRANSFER_EVERY_MS;
+    // If no other server can lead, this one stays the leader without accepting commands.
+    raft.transferLeadership();
   }
 }

@@ -19,9 +19,8 @@ import {
   encodeConfiguration,
   type NodeId,
 } from "@quorate/core";
-import { newIncarnation } from "./identity.ts";
-import { refuseGap, termAt } from "./recovery.ts";
-import { checkArguments } from "./shapes.ts";
+import { checkArguments } from "./options.ts";
+import { newIncarnation, refuseGap, termAt } from "./recovery.ts";
 
 /** Log and snapshots of one server. The caller opens and closes both. */
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };

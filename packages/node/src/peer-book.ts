@@ -2,13 +2,10 @@
 // server's log may not contain the newest members, one of which may lead. Such members can be introduced by a trusted server
 // until the log contains them. Thesis 4.1.
 
-import type { PeerDirectory, Transport } from "@quorate/contracts";
-import type { Configuration, NodeId, PlacedConfiguration } from "@quorate/core";
-
-/**
- * Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options.
- */
-export type PeerAddress = (address: string) => string | undefined;
+import type { PeerDirectory, Transport, TransportEvent } from "@quorate/contracts";
+import type { Configuration, NodeId, Raft, Ready } from "@quorate/core";
+import type { NodeWarning, PeerAddress } from "./api.ts";
+import type { Loop } from "./loop.ts";
 
 /** The peers of one node. */
 export class PeerBook {
@@ -17,31 +14,24 @@ export class PeerBook {
   #members: PeerDirectory = new Map();
   #introduced: PeerDirectory = new Map();
   #committedIndex = 0;
-  readonly #farewellMs: number;
+  readonly #raft: Raft;
   #isChanging = false;
   #settlesAt = Number.POSITIVE_INFINITY;
 
-  /** Removed members stay peers for `farewellMs` after the commit, so that the leader's last message reaches them. */
-  constructor(
-    transport: Transport,
-    {
-      farewellMs,
-      peerAddress = (address) => address,
-    }: { readonly farewellMs: number; readonly peerAddress?: PeerAddress | undefined },
-  ) {
+  constructor(raft: Raft, transport: Transport, peerAddress: PeerAddress = (address) => address) {
+    this.#raft = raft;
     this.#transport = transport;
-    this.#farewellMs = farewellMs;
     this.#peerAddress = peerAddress;
   }
 
-  /** The commit index rose: if that ends a change, its removed members are peers for a little longer. */
-  onCommit(now: number): void {
-    if (this.#isChanging) this.#settlesAt = Math.min(this.#settlesAt, now + this.#farewellMs);
-  }
-
-  /** True when the members of earlier configurations have to go: then call {@link use}. */
-  isOutdated(now: number): boolean {
-    return now >= this.#settlesAt;
+  /** Follows the configuration. Removed members stay peers for an election timeout, so that the last message reaches them. */
+  perform({ events }: Ready, now: number): void {
+    for (const { type } of events) {
+      if (type === "configurationChanged") this.update();
+      if (type !== "commitAdvanced" || !this.#isChanging) continue;
+      this.#settlesAt = Math.min(this.#settlesAt, now + this.#raft.options.timing.electionTimeoutMs[1]);
+    }
+    if (now >= this.#settlesAt) this.update();
   }
 
   /** The ids of all members, introduced ones included; this node may be among them. */
@@ -49,8 +39,9 @@ export class PeerBook {
     return new Set([...this.#introduced.keys(), ...this.#members.keys()]);
   }
 
-  /** Replaces the configurations in use: the latest committed one, then those after it. Forgets introduced members. */
-  use(configurations: readonly PlacedConfiguration[]): void {
+  /** Makes the members of the configurations in use the peers. Forgets introduced members. */
+  update(): void {
+    const configurations = this.#raft.configurationsInUse;
     this.#isChanging = configurations.length > 1;
     this.#settlesAt = Number.POSITIVE_INFINITY;
     this.#members = new Map(configurations.flatMap(({ configuration }) => this.#membersOf(configuration)));
@@ -76,4 +67,33 @@ export class PeerBook {
   #updatePeers(): void {
     this.#transport.setPeers(new Map([...this.#introduced, ...this.#members]), this.#committedIndex);
   }
+}
+
+/** Passes to the core what an event of the transport implies: this node was removed, or its cluster exists already. */
+export function onTransportEvent({ raft, publish }: Loop, event: TransportEvent): void {
+  publish(event);
+  const isFailure = event.type === "peerUnreachable" || event.type === "peerDisconnected";
+  if (isFailure && event.configurationIndex !== undefined) raft.reportRemoval(event.configurationIndex);
+  if (event.type !== "peerRefused" || event.code !== "QUORATE_PEER_UNKNOWN" || (event.term ?? 0) === 0) return;
+  const outcome = raft.reportExistingCluster(event.peer);
+  if (outcome !== undefined) publish(clusterExists({ nodeId: raft.options.id, member: event.peer, outcome }));
+}
+
+/** A server outside the initial members has been in a term: their disks were probably lost. */
+function clusterExists(facts: {
+  readonly nodeId: NodeId;
+  readonly member: NodeId;
+  readonly outcome: "prevented" | "tooLate";
+}): NodeWarning {
+  const { nodeId, member, outcome } = facts;
+  const consequence = {
+    prevented: `${nodeId} has no data, does not form a new cluster, and waits for a leader`,
+    tooLate: `${nodeId} leads a new cluster without the data of the existing one`,
+  };
+  return {
+    type: "nodeWarning",
+    code: "QUORATE_CLUSTER_EXISTS",
+    detail: `${member} is a member of an existing cluster of the same name: ${consequence[outcome]}`,
+    hint: "if all initial members lost their disks, empty their data directories and restart them with joins: true and a configuration of the remaining members",
+  };
 }

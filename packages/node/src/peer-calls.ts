@@ -9,7 +9,7 @@ import { busy, closed, outcomeUnknown } from "./errors.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { Waiting } from "./waiting.ts";
 
-export type PeerCallsParts = {
+type PeerCallsParts = {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;

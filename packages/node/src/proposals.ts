@@ -2,24 +2,58 @@
 // why unknown outcomes cannot be avoided.
 
 import { RecentMap } from "@quorate/contracts/adapter-kit";
-import type { Entry, EntryId } from "@quorate/core";
+import type { Entry, Raft } from "@quorate/core";
 import type { Proposed } from "./api.ts";
-import { outcomeUnknown, proposalDropped } from "./errors.ts";
+import { busy, outcomeUnknown, proposalDropped, proposalRefused } from "./errors.ts";
 import type { Waiting } from "./waiting.ts";
 
-/** The proposals of one node that are not decided yet, by index. */
+/** A command that the core has not received yet. */
+export type Proposal<Result> = {
+  readonly type: "proposal";
+  readonly data: Uint8Array;
+  readonly caller: Waiting<Proposed<Result>>;
+};
+
+/** The proposals of one node that are not decided yet. */
 export class Proposals<Result> {
+  readonly #raft: Raft;
+  /** Proposals that arrived during a disk write. They share the next write and one message to each peer (group commit). */
+  #queued: Proposal<Result>[] = [];
+  #queuedBytes = 0;
   /** A later leadership may propose at an index that an earlier, undecided proposal still waits for. */
   readonly #byIndex = new RecentMap<{ readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]>();
 
-  get size(): number {
-    return this.#byIndex.size;
+  constructor(raft: Raft) {
+    this.#raft = raft;
   }
 
-  add({ index, term }: EntryId, caller: Waiting<Proposed<Result>>): void {
+  get size(): number {
+    return this.#queued.length + this.#byIndex.size;
+  }
+
+  /** Passes a proposal to the core. */
+  submit({ data, caller }: Proposal<Result>): void {
+    const result = this.#raft.propose(data);
+    if (!result.accepted) {
+      const size = { sizeBytes: data.byteLength, limitBytes: this.#raft.options.limits.maxCommandBytes };
+      return caller.reject(proposalRefused(result.reason, this.#raft.status(), size));
+    }
+    const { index, term } = result;
     const others = this.#byIndex.get(index);
     if (others === undefined) this.#byIndex.set(index, [{ term, caller }]);
     else others.push({ term, caller });
+  }
+
+  /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
+  enqueue(proposal: Proposal<Result>): void {
+    const bytes = this.#queuedBytes + proposal.data.byteLength;
+    if (bytes > this.#raft.options.limits.maxUncommittedBytes) return proposal.caller.reject(busy("proposals"));
+    this.#queuedBytes = bytes;
+    this.#queued.push(proposal);
+  }
+
+  submitQueued(): void {
+    for (const proposal of this.#takeQueued()) this.submit(proposal);
   }
 
   /** `entry` is committed and applied; `result` is what the state machine answered, if it was a command. */
@@ -46,6 +80,10 @@ export class Proposals<Result> {
 
   /** Ends everything whose time is over, and forgets what its caller has given up. */
   expire(nowMs: number): void {
+    for (const proposal of this.#takeQueued()) {
+      if (nowMs < proposal.caller.deadlineMs) this.enqueue(proposal);
+      else proposal.caller.reject(busy("proposals"));
+    }
     for (const [index, waiting] of this.#byIndex.entries()) {
       // Most have time left: this is asked often, and of every proposal that is under way.
       if (waiting.every(({ caller }) => !caller.isSettled && nowMs < caller.deadlineMs)) continue;
@@ -60,9 +98,26 @@ export class Proposals<Result> {
     }
   }
 
-  /** Ends everything. */
-  rejectAll(error: () => Error): void {
-    for (const waiting of this.#byIndex.values()) for (const { caller } of waiting) caller.reject(error());
+  rejectAll(error: (outcome: "none" | "unknown") => Error): void {
+    for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
+    for (const waiting of this.#byIndex.values()) for (const { caller } of waiting) caller.reject(error("unknown"));
     this.#byIndex.clear();
   }
+
+  #takeQueued(): readonly Proposal<Result>[] {
+    const queued = this.#queued;
+    this.#queued = [];
+    this.#queuedBytes = 0;
+    return queued.filter(({ caller }) => !caller.isSettled);
+  }
+}
+
+/**
+ * The command as a plain array with a buffer of its own, as it arrives at the other servers. A `Buffer` would have other methods
+ * there, and a part of a larger or shared buffer is likely to be written to again: such bytes are copied.
+ */
+export function ownBytes(data: Uint8Array): Uint8Array {
+  const { buffer, byteLength } = data;
+  const isPlain = Object.getPrototypeOf(data) === Uint8Array.prototype;
+  return isPlain && buffer instanceof ArrayBuffer && buffer.byteLength === byteLength ? data : new Uint8Array(data);
 }

@@ -1,13 +1,15 @@
-// The public API of a node: start, propose, query, watch, close. The driver implements it.
+// A node: one serial loop that passes inputs to the core (`#handle`) and performs its outputs (`#perform`). It never waits: disk
+// writes, reads and sends run concurrently, and their completions are inputs. Proposals that arrive during a disk write form the
+// next batch, so throughput rises with load and a single write is not delayed.
 
-import type { PeerDirectory, QuorateError } from "@quorate/contracts";
-import type { MembershipChange, NodeId } from "@quorate/core";
+import { type PeerDirectory, type QuorateError, type StoreIdentity, systemClock } from "@quorate/contracts";
+import { type Entry, type MembershipChange, type NodeId, Raft, type Ready } from "@quorate/core";
 import type {
   CallOptions,
   Changed,
   ChangeOptions,
-  NodeEvent,
   LogPosition,
+  NodeEvent,
   NodeStatus,
   Proposed,
   Queried,
@@ -15,18 +17,80 @@ import type {
   RaftNodeOptions,
   Transferred,
 } from "./api.ts";
-import { closeAfter } from "./close-all.ts";
-import { Driver } from "./driver.ts";
-import { recover } from "./recovery.ts";
-import { checkArguments, checkNodeOptions, refused } from "./shapes.ts";
+import { PendingCalls } from "./calls.ts";
+import {
+  aborted,
+  BROKEN_STORAGE,
+  closeAfter,
+  closeAll,
+  closed,
+  contradiction,
+  DEFECT,
+  failureOf,
+  lostEntries,
+  nodeFailed,
+  storageFull,
+} from "./errors.ts";
+import { Broadcast, endlessLog, failedEvent, printProblem } from "./events.ts";
+import { LogWork } from "./log-work.ts";
+import { type Input, type Loop, Turns } from "./loop.ts";
+import { checkArguments, checkNodeOptions, coreOptions } from "./options.ts";
+import { onTransportEvent, PeerBook } from "./peer-book.ts";
+import { ownBytes, type Proposal } from "./proposals.ts";
+import { recover, type Recovered } from "./recovery.ts";
+import { Replica } from "./replica.ts";
+import { SnapshotWork } from "./snapshots.ts";
+import { reportedStatus } from "./status.ts";
+import { StoreCheck } from "./store-check.ts";
+import { Waiting } from "./waiting.ts";
 
 /** A running member of a cluster: a core, its storage, its transport and a state machine. */
 export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
-  readonly #driver: Driver<Query, Answer, Result>;
+  readonly #options: RaftNodeOptions<Query, Answer, Result>;
+  readonly #identity: StoreIdentity;
+  readonly #events: Broadcast<NodeEvent>;
+  readonly #statuses = new Broadcast<NodeStatus>();
+  readonly #raft: Raft;
+  readonly #loop: Loop;
+  readonly #turns: Turns;
+  readonly #replica: Replica<Query, Answer, Result>;
+  readonly #calls: PendingCalls<Query, Answer, Result>;
+  readonly #peers: PeerBook;
+  readonly #log: LogWork;
+  readonly #snapshots: SnapshotWork | undefined;
+  readonly #storeCheck: StoreCheck;
+  /** Committed entries that are applied before the next input. */
+  #committed: readonly Entry[] = [];
+  /** The last applied index in a published status. */
+  #shownIndex = 0;
+  #state: NodeStatus["state"] = "running";
+  #failure: QuorateError | undefined;
+  #closing: Promise<void> | undefined;
 
   /** Use {@link RaftNode.start}. */
-  constructor(driver: Driver<Query, Answer, Result>) {
-    this.#driver = driver;
+  constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
+    const { storage, transport, snapshots, clock = systemClock } = options;
+    const { identity, restored, lastApplied, snapshotBytes } = recovered;
+    const replica = new Replica(options.stateMachine, lastApplied);
+    const loop: Loop = {
+      raft: new Raft(coreOptions(options, identity.incarnation), restored),
+      clock,
+      input: (input) => this.#input(input),
+      scheduleTurn: () => this.#turns.scheduleTurn(),
+      publish: (event) => this.#events.publish(event),
+    };
+    this.#options = options;
+    this.#identity = identity;
+    this.#events = new Broadcast(options.onEvent ?? printProblem);
+    this.#raft = loop.raft;
+    this.#loop = loop;
+    this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
+    this.#replica = replica;
+    this.#calls = new PendingCalls(loop, replica);
+    this.#peers = new PeerBook(loop.raft, transport, options.peerAddress);
+    this.#log = new LogWork(loop, storage);
+    this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica, transport, snapshotBytes });
+    this.#storeCheck = new StoreCheck({ ...loop, recovered, storage, transport, peers: this.#peers });
   }
 
   /**
@@ -42,9 +106,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   ): Promise<RaftNode<Query, Answer, Result>> {
     checkNodeOptions(options);
     try {
-      const driver = new Driver(options, await recover(options));
-      await driver.start();
-      return new RaftNode(driver);
+      const node = new RaftNode(options, await recover(options));
+      await node.#join();
+      return node;
     } catch (error) {
       throw await closeAfter(error, [options.transport, options.storage, options.snapshots?.store]);
     }
@@ -61,7 +125,18 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * `QUORATE_PROPOSAL_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or the failure that stopped the node.
    */
   propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<Result>> {
-    return refused("propose", data, options) ?? this.#driver.propose(data, options);
+    try {
+      checkArguments("propose", data, options);
+      this.#admit(options);
+      if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
+    const proposal = { type: "proposal", data: ownBytes(data), caller } as const;
+    if (this.#log.isWriting && this.#raft.isLeader) this.#calls.proposals.enqueue(proposal);
+    else this.#input(proposal);
+    return caller.promise;
   }
 
   /**
@@ -72,16 +147,20 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * older than that index: the read waits for it, or rejects with `QUORATE_INDEX_NOT_REACHED`. The answer names the level
    * that was really used.
    */
-  query(query: Query, options?: QueryOptions): Promise<Queried<Answer>> {
-    return refused("query", query, options) ?? this.#driver.query(query, options);
+  async query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
+    checkArguments("query", query, options);
+    this.#admit(options);
+    return this.#calls.reads.run(query, options);
   }
 
   /**
    * Takes a snapshot of the state machine now, and lets the log forget what it contains, but for a tail. Resolves with its
    * place when it is durable; undefined if a newer one came from the leader meanwhile, or if this node keeps none.
    */
-  takeSnapshot(): Promise<LogPosition | undefined> {
-    return this.#driver.takeSnapshot();
+  async takeSnapshot(): Promise<LogPosition | undefined> {
+    this.#admit();
+    const stored = await this.#snapshots?.take();
+    return stored && { index: stored.index, term: stored.term };
   }
 
   /**
@@ -91,8 +170,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`,
    * `QUORATE_CHANGE_REFUSED` (all: nothing has changed), or with an error of `outcome: "unknown"`.
    */
-  changeMembership(changes: readonly MembershipChange[], options?: ChangeOptions): Promise<Changed> {
-    return refused("changeMembership", changes, options) ?? this.#driver.changeMembership(changes, options);
+  async changeMembership(changes: readonly MembershipChange[], options: ChangeOptions = {}): Promise<Changed> {
+    checkArguments("changeMembership", changes, options);
+    this.#admit(options);
+    return this.#calls.changeMembership(changes, options);
   }
 
   /**
@@ -102,8 +183,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_TRANSFER_REFUSED`, or `QUORATE_TRANSFER_ABORTED` if the
    * target has not taken over within an election timeout: then this node goes on leading.
    */
-  transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
-    return refused("transferLeadership", to, options) ?? this.#driver.transferLeadership(to, options);
+  async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
+    checkArguments("transferLeadership", to, options);
+    this.#admit(options);
+    return this.#calls.transferLeadership(to, options);
   }
 
   /**
@@ -112,12 +195,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    */
   introduce(peers: PeerDirectory): void {
     checkArguments("introduce", peers);
-    this.#driver.introduce(peers);
+    if (this.#state === "running") this.#peers.introduce(peers);
   }
 
   /** The state of this moment. Works in every state, also after a failure. */
   currentStatus(): NodeStatus {
-    return this.#driver.status();
+    const { clusterId, incarnation } = this.#identity;
+    const { isShortOfSpace } = this.#log;
+    const state = this.#state;
+    const status = reportedStatus(this.#raft.status(this.#loop.clock.now()), state === "running", this.#raft.options);
+    return { ...status, clusterId, incarnation, state, isShortOfSpace, incomingSnapshot: this.#snapshots?.incoming };
   }
 
   /**
@@ -125,17 +212,19 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * oldest ones. When the node is closed or fails, the last status reports this and names no leader; then the iteration ends.
    */
   status(): AsyncIterableIterator<NodeStatus> {
-    return this.#driver.statuses.read([this.#driver.status()]);
+    return this.#statuses.read([this.currentStatus()]);
   }
 
   /** Everything that happens from now on, until the node is closed. A slow reader misses the oldest. */
   events(): AsyncIterableIterator<NodeEvent> {
-    return this.#driver.events.read();
+    return this.#events.read();
   }
 
   /** Explains why there is no leader, or why writes do not commit. */
   explain(): string {
-    return this.#driver.explain();
+    if (this.#state !== "running") return this.#stopError("none").message;
+    const explanation = this.#raft.explain(this.#loop.clock.now());
+    return this.#log.isShortOfSpace ? `${explanation}; ${storageFull(this.#identity.nodeId).message}` : explanation;
   }
 
   /**
@@ -143,7 +232,12 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * members elect a leader. Calls are rejected with the code of `failure`, and the event `failed` reports it.
    */
   fail(failure: QuorateError): void {
-    this.#driver.fail(failure);
+    if (this.#state !== "running") return;
+    this.#failure = failure;
+    this.#stop("failed");
+    this.#events.publish(failedEvent(failure));
+    // `close` reports the errors of this.
+    void closeAll([this.#options.transport]);
   }
 
   /**
@@ -151,10 +245,138 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * not to be missed calls `transferLeadership` first.
    */
   close(): Promise<void> {
-    return this.#driver.close();
+    return (this.#closing ??= this.#close());
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  async #join(): Promise<void> {
+    const { clusterId, nodeId, incarnation } = this.#identity;
+    const { storage, transport, snapshots } = this.#options;
+    this.#peers.update();
+    await transport.start({
+      identity: { clusterId, nodeId, incarnation },
+      onMessage: (message, sender) => this.#storeCheck.receive(message, sender),
+      onEvent: (event) => this.#handle({ type: "transportEvent", event }),
+    });
+    const { term, lastIndex } = this.#raft.status();
+    this.#events.publish({ type: "started", term, lastIndex, incarnation });
+    if (storage.supports.durable && snapshots === undefined) this.#events.publish(endlessLog(nodeId));
+    this.#turns.scheduleTurn();
+  }
+
+  #input(input: Input | Proposal<Result>): void {
+    this.#run(() => this.#handle(input));
+    this.#turns.scheduleTurn();
+  }
+
+  #handle(input: Input | Proposal<Result>): void {
+    switch (input.type) {
+      case "proposal":
+        return this.#calls.proposals.submit(input);
+      case "message": {
+        const result = this.#raft.step(input.message, input.now);
+        if (result.handled) return;
+        if (result.reason === "contradictsCommitted") throw contradiction(input.message.from);
+        if (result.reason === "lostEntries") throw lostEntries(input.message.from, this.#raft.status());
+        return;
+      }
+      case "persisted":
+        this.#log.onPersisted(input.sequence);
+        return this.#log.isWriting ? undefined : this.#calls.proposals.submitQueued();
+      case "logRead":
+        return this.#raft.logRead(input.logReadId, input.entries);
+      case "snapshotStored":
+        return this.#snapshots?.onStored(input.index);
+      case "snapshotReceived":
+        return this.#snapshots?.onReceived(input.snapshot, input.content);
+      case "noteStored":
+        return this.#storeCheck.onStored(input.note);
+      case "transportEvent":
+        return onTransportEvent(this.#loop, input.event);
+      case "storageFailed":
+        return this.fail(failureOf(input.error, BROKEN_STORAGE));
+    }
+  }
+
+  /** Handles the received messages before the timeouts, so that a pause of this process causes no election. */
+  #turn(): void {
+    const now = this.#loop.clock.now();
+    for (const message of this.#storeCheck.takeReceived()) this.#handle({ type: "message", message, now });
+    if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
+    this.#log.checkSpace(now);
+    this.#storeCheck.tick(now);
+    this.#perform(this.#raft.ready(), now);
+    this.#calls.expire(now);
+    this.#snapshots?.tick(now);
+    const deadline = Math.min(this.#raft.nextDeadline(), this.#calls.nextDeadline(), this.#storeCheck.nextDeadline());
+    this.#turns.at(Math.min(deadline, this.#snapshots?.nextDeadline() ?? deadline));
+  }
+
+  #perform(ready: Ready, now: number): void {
+    this.#log.perform(ready);
+    for (const message of ready.messages) this.#storeCheck.send(message);
+    for (const event of ready.events) this.#events.publish(event);
+    this.#peers.perform(ready, now);
+    this.#calls.perform(ready, now);
+    this.#committed = ready.committed;
+    // Writes and messages leave first, so that disk and peers work while the entries are applied.
+    if (ready.write === undefined && ready.messages.length === 0) this.#apply();
+    else if (ready.committed.length > 0) this.#turns.scheduleTurn();
+    this.#snapshots?.perform(ready);
+    this.#calls.reads.perform(ready);
+    const hasChanged = ready.events.length > 0 || this.#replica.last.index !== this.#shownIndex;
+    if (hasChanged && this.#statuses.hasReaders) this.#statuses.publish(this.currentStatus());
+    this.#shownIndex = this.#replica.last.index;
+  }
+
+  #apply(): void {
+    const entries = this.#committed;
+    if (entries.length === 0 || this.#state !== "running") return;
+    this.#committed = [];
+    this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result));
+    this.#raft.applied(this.#replica.last.index);
+    this.#snapshots?.afterApply(entries);
+    this.#turns.scheduleTurn();
+  }
+
+  /** Applies the committed entries, then runs `work`. An exception stops the node, also one of the state machine. */
+  #run(work?: () => void): void {
+    try {
+      this.#apply();
+      if (this.#state === "running") work?.();
+    } catch (error) {
+      this.fail(failureOf(error, DEFECT));
+    }
+  }
+
+  /** Throws if a call cannot begin. */
+  #admit(options?: CallOptions): void {
+    this.#run();
+    if (this.#state !== "running") throw this.#stopError("none");
+    if (options?.signal?.aborted === true) throw aborted(options.signal.reason, "none");
+  }
+
+  async #close(): Promise<void> {
+    if (this.#state === "running") this.#stop("closed");
+    const { transport, storage } = this.#options;
+    const errors = [...(await closeAll([transport, this.#snapshots])), ...(await closeAll([storage]))];
+    this.#events.close();
+    if (errors.length > 0) throw errors[0];
+  }
+
+  #stop(state: "failed" | "closed"): void {
+    this.#state = state;
+    this.#turns.stop();
+    this.#statuses.publish(this.currentStatus());
+    this.#statuses.close();
+    this.#calls.rejectAll((outcome) => this.#stopError(outcome));
+  }
+
+  #stopError(outcome: "none" | "unknown"): QuorateError {
+    const { nodeId } = this.#identity;
+    return this.#failure === undefined ? closed(nodeId, outcome) : nodeFailed(nodeId, this.#failure, outcome);
   }
 }

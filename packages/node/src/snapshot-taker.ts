@@ -10,6 +10,7 @@ import {
   type StoredSnapshot,
 } from "@quorate/contracts";
 import { snapshotBytes, snapshotPieces } from "@quorate/contracts/adapter-kit";
+import type { Entry } from "@quorate/core";
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -26,7 +27,7 @@ const MAX_GROWTH_BYTES = 1024 * MiB;
 /** Counted for each entry besides its data, so that the limits in bytes also limit the number of small entries. */
 const ENTRY_OVERHEAD_BYTES = 64;
 
-export type TakerParts = {
+type TakerParts = {
   readonly store: SnapshotStore;
   readonly clock: Pick<Clock, "defer">;
   readonly everyEntries?: number | undefined;
@@ -35,7 +36,7 @@ export type TakerParts = {
 };
 
 /** A state and its place in the log. */
-export type Captured = {
+type Captured = {
   readonly position: SnapshotPosition;
   /** Bytes of all entries up to there, by the node's count. */
   readonly totalBytes: number;
@@ -155,4 +156,48 @@ function snapshotFailed(cause: unknown): QuorateError {
     hint: "a state machine must not throw while it is asked for its state: fix it before restarting",
     cause,
   });
+}
+
+type Mark = { readonly index: number; readonly totalBytes: number };
+
+/** Marks lie this far apart, so that their number is bounded by the length of the log in bytes. */
+const MARK_BYTES = 64 * 1024;
+
+/** Counts the bytes of the entries applied since the start, to find the index from which the log has a given size. */
+export class LogVolume {
+  #totalBytes = 0;
+  /** Measurements for earlier entries, oldest first. */
+  #marks: Mark[] = [];
+
+  get totalBytes(): number {
+    return this.#totalBytes;
+  }
+
+  /** Entries were applied. */
+  add(entries: readonly Entry[]): void {
+    for (const { index, data } of entries) {
+      const { totalBytes = Number.NEGATIVE_INFINITY } = this.#marks.at(-1) ?? {};
+      if (this.#totalBytes - totalBytes >= MARK_BYTES) {
+        this.#marks.push({ index: index - 1, totalBytes: this.#totalBytes });
+      }
+      this.#totalBytes += data.byteLength;
+    }
+  }
+
+  /**
+   * The lowest index behind which, up to `upTo`, there are known to be at most `bytes`; 0 if they are not known to be more.
+   * Off by one mark at most, to the side of fewer bytes.
+   */
+  reach(upTo: number, bytes: number): number {
+    const end = this.#marks.find(({ index }) => index >= upTo)?.totalBytes ?? this.#totalBytes;
+    const place = this.#marks.findIndex(({ totalBytes }) => end - totalBytes <= bytes);
+    if (place === 0) return 0;
+    return Math.min(upTo, this.#marks[place]?.index ?? upTo);
+  }
+
+  /** The log begins behind `index` now. */
+  forget(index: number): void {
+    const place = this.#marks.findLastIndex((mark) => mark.index <= index);
+    this.#marks = this.#marks.slice(Math.max(0, place));
+  }
 }

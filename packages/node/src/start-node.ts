@@ -10,14 +10,12 @@ import {
 } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { type CommandFailure, ReplicatedState, type State, type StateLimits } from "@quorate/state";
-import { AddressBook } from "./address-book.ts";
-import type { NodeEvent, NodeLimits, RaftTuning } from "./api.ts";
-import { decodeAddress, encodeAddress, type MemberAddress } from "./member-address.ts";
+import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
+import type { NodeEvent, NodeLimits, RaftTuning, SnapshotOptions } from "./api.ts";
+import { printCommandFailure, printProblem } from "./events.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { PeerCalls } from "./peer-calls.ts";
-import { printCommandFailure, printProblem } from "./problems.ts";
 import { RaftNode } from "./raft-node.ts";
-import type { SnapshotOptions } from "./snapshots.ts";
 import { StateNode } from "./state-node.ts";
 
 /** The options of `startNode`. */

@@ -24,18 +24,17 @@ import {
   type State,
   type Watches,
 } from "@quorate/state";
-import type { AddressBook } from "./address-book.ts";
+import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
+import { StateComparison } from "./divergence.ts";
 import { busy } from "./errors.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { chunksOf, type SnapshotSource } from "./new-cluster.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
-import { repeat, type RepeatOptions } from "./repeat.ts";
-import { StateComparison } from "./state-comparison.ts";
 import { respondingVoters } from "./status.ts";
-import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
+import { DEFAULT_TIMEOUT_MS, repeat, type RepeatOptions } from "./waiting.ts";
 import { watchQuery } from "./watch.ts";
 
 /** The parts of a node for replicated state. */

@@ -2,10 +2,12 @@
 // store-history.ts. Until then messages of Raft to and from that peer wait, or are dropped: to Raft that is a slow network.
 // So a node never votes for, follows or acknowledges to a peer that knows more about its store than the store does.
 
-import type { Clock, LogStorage, Message, StoreCheckRequest, StoreCheckResponse, Transport } from "@quorate/contracts";
+import type { LogStorage, Message, StoreCheckRequest, StoreCheckResponse, Transport } from "@quorate/contracts";
 import { isRaftMessage } from "@quorate/contracts/adapter-kit";
-import type { NodeId, Message as RaftMessage } from "@quorate/core";
+import type { Message as RaftMessage, NodeId } from "@quorate/core";
 import { storeOutdated } from "./errors.ts";
+import type { Loop } from "./loop.ts";
+import type { PeerBook } from "./peer-book.ts";
 import type { Recovered } from "./recovery.ts";
 import {
   continues,
@@ -31,22 +33,14 @@ const MIN_PAUSE_MS = 50;
 /** Messages to and from one peer that wait for its confirmation; beyond it, they are dropped. */
 const MAX_WAITING = 16;
 
-/** A message and the store of its sender. */
-export type Received<Kind extends Message = Message> = { readonly message: Kind; readonly incarnation: string };
+/** A message with the incarnation from its envelope. */
+type Received = Message & { readonly incarnation: string };
 
-export type StoreCheckParts = {
-  readonly recovered: Pick<Recovered, "identity" | "notes" | "restored">;
-  readonly ports: {
-    readonly storage: Pick<LogStorage, "writeNotes">;
-    readonly transport: Pick<Transport, "send">;
-  };
-  readonly clock: Clock;
-  readonly peers: () => Iterable<NodeId>;
-  /** Asks for a turn of the loop. */
-  readonly soon: () => void;
-  /** Runs `deliver` as an input of the loop, unless the node has stopped. */
-  readonly input: (deliver: () => void) => void;
-  readonly onError: (error: unknown) => void;
+type StoreCheckParts = Loop & {
+  readonly recovered: Recovered;
+  readonly storage: LogStorage;
+  readonly transport: Transport;
+  readonly peers: PeerBook;
 };
 
 /** The checks between one node and its peers, in both directions. */
@@ -84,7 +78,7 @@ export class StoreCheck {
 
   /** Sends a message of the core, at once or when its receiver has confirmed this store. */
   send(message: RaftMessage): void {
-    const { transport } = this.#parts.ports;
+    const { transport } = this.#parts;
     this.#term = Math.max(this.#term, message.term);
     if (this.#confirmed.has(message.to)) transport.send(message);
     else {
@@ -97,14 +91,14 @@ export class StoreCheck {
 
   /** Keeps a message for the next turn. */
   receive(message: Message, incarnation: string): void {
-    this.#inbox.push({ message, incarnation });
-    this.#parts.soon();
+    this.#inbox.push({ ...message, incarnation });
+    this.#parts.scheduleTurn();
   }
 
   /**
    * Returns the messages for the core. Throws `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy.
    */
-  takeReceived(): readonly Received<RaftMessage>[] {
+  takeReceived(): readonly RaftMessage[] {
     const inbox = this.#inbox;
     this.#inbox = [];
     return inbox.filter((received) => this.#admits(received));
@@ -115,17 +109,28 @@ export class StoreCheck {
     if (nowMs < this.#nextTickMs) return;
     if (nowMs >= this.#nextGenerationMs) this.#beginGeneration(nowMs);
     const { generation } = this.#history;
-    const missing = [...this.#parts.peers()].filter((peer) => (this.#confirmed.get(peer) ?? 0) < generation);
+    const missing = [...this.#parts.peers.ids].filter((peer) => (this.#confirmed.get(peer) ?? 0) < generation);
     for (const peer of missing) this.#request(peer);
     this.#nextTickMs = missing.length === 0 ? this.#nextGenerationMs : nowMs + RETRY_MS;
+  }
+
+  /** Confirms the report of a peer, or reports a new generation of this store, now that it is durable. */
+  onStored(note: StoreHistory | KnownStore): void {
+    if ("nodeId" in note) {
+      this.#storing.delete(note.nodeId);
+      this.#respond(note, true);
+    } else {
+      this.#history = note;
+      this.#nextTickMs = Number.NEGATIVE_INFINITY;
+    }
   }
 
   nextDeadline(): number {
     return this.#nextTickMs;
   }
 
-  #admits(received: Received): received is Received<RaftMessage> {
-    const { message, incarnation } = received;
+  #admits(message: Received): message is Received & RaftMessage {
+    const { incarnation } = message;
     if (message.type === "storeCheckRequest") this.#onRequest(message, incarnation);
     else if (message.type === "storeCheckResponse") this.#onResponse(message);
     // Calls are for the program around the node: see `PeerCalls`.
@@ -150,7 +155,7 @@ export class StoreCheck {
     // Messages that waited since the previous request are too old.
     this.#waiting.delete(to);
     const history = writeHistory(this.#history);
-    this.#parts.ports.transport.send({ type: "storeCheckRequest", from, to, term: this.#term, history });
+    this.#parts.transport.send({ type: "storeCheckRequest", from, to, term: this.#term, history });
   }
 
   /** Stores the report of a peer's store and confirms it when it is durable here: only then can an older copy be detected. */
@@ -168,16 +173,13 @@ export class StoreCheck {
     else if (known !== undefined && !continues(history, known)) this.#respond(store, false);
     else {
       this.#storing.add(from);
-      this.#store(withKnownStore(this.#notes, store), () => {
-        this.#storing.delete(from);
-        this.#respond(store, true);
-      });
+      this.#store(withKnownStore(this.#notes, store), store);
     }
   }
 
   #respond({ nodeId: to, generation, run }: KnownStore, isContinued: boolean): void {
     const header = { from: this.#nodeId, to, term: this.#term };
-    this.#parts.ports.transport.send({ type: "storeCheckResponse", ...header, generation, run, isContinued });
+    this.#parts.transport.send({ type: "storeCheckResponse", ...header, generation, run, isContinued });
   }
 
   #onResponse({ from, generation, run, isContinued }: StoreCheckResponse): void {
@@ -192,15 +194,15 @@ export class StoreCheck {
   #beginGeneration(nowMs: number): void {
     this.#nextGenerationMs = nowMs + GENERATION_MS;
     const history = { ...this.#notes.history, generation: this.#notes.history.generation + 1 };
-    this.#store({ ...this.#notes, history }, () => {
-      this.#history = history;
-      this.#nextTickMs = Number.NEGATIVE_INFINITY;
-    });
+    this.#store({ ...this.#notes, history }, history);
   }
 
-  #store(notes: StoreNotes, then: () => void): void {
-    const { ports, input, onError } = this.#parts;
+  #store(notes: StoreNotes, note: StoreHistory | KnownStore): void {
+    const { storage, input } = this.#parts;
     this.#notes = notes;
-    ports.storage.writeNotes(JSON.stringify(notes)).then(() => input(then), onError);
+    storage.writeNotes(JSON.stringify(notes)).then(
+      () => input({ type: "noteStored", note }),
+      (error: unknown) => input({ type: "storageFailed", error }),
+    );
   }
 }

@@ -9,7 +9,7 @@ import type { NodeId } from "@quorate/core";
 import type { Random } from "@quorate/contracts";
 
 /** One start of a node: all generations from `firstGeneration` until the next run begins. */
-export type StoreRun = { readonly firstGeneration: number; readonly id: number };
+type StoreRun = { readonly firstGeneration: number; readonly id: number };
 
 /** The generations of one store. */
 export type StoreHistory = {

@@ -3,7 +3,7 @@
 import { type Clock, isQuorateError } from "@quorate/contracts";
 import type { Call, ReplicatedState } from "@quorate/state";
 
-export type WatchParts = {
+type WatchParts = {
   readonly machine: ReplicatedState;
   readonly clock: Clock;
   /** End the watch. A reason that is a `QuorateError` is thrown; with any other one, the watch just ends. */

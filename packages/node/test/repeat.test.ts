@@ -1,7 +1,7 @@
 // What a caller learns when attempts are repeated.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { repeat } from "../src/repeat.ts";
+import { repeat } from "../src/waiting.ts";
 import { rejectionOf } from "./support/cluster.ts";
 
 const options = { clock: systemClock, isOpen: () => true };

@@ -1,7 +1,7 @@
 // A transfer may end while a piece of it is being read: the peer needs it no more, or somebody else leads.
 import { QuorateError, type SnapshotReader, type SnapshotStore } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { SnapshotSender } from "../src/snapshot-sender.ts";
+import { SnapshotSender } from "../src/snapshot-transfer.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
 

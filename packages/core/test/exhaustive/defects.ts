@@ -73,8 +73,8 @@ export const defects: readonly Defect[] = [
     name: "memoryCounts",
     says: "counts entries in a leader's memory as durable",
     file: "commit.ts",
-    correct: "server.durability.durableIndex : (leader",
-    wrong: "server.log.lastIndex : (leader",
+    correct: "server.durability.durableIndex : progressOf",
+    wrong: "server.log.lastIndex : progressOf",
     scope: "a leader crashes",
     breaks: "Committed is durable",
   },
@@ -117,7 +117,7 @@ export const defects: readonly Defect[] = [
   {
     name: "bigStep",
     says: "replaces several voters in one step",
-    file: "configuration-change.ts",
+    file: "membership.ts",
     correct: "added.length + removed.length <= 1",
     wrong: "added.length + removed.length <= 9",
     scope: "joint consensus",
@@ -135,10 +135,10 @@ export const defects: readonly Defect[] = [
   {
     name: "configurationStays",
     says: "goes on using a configuration that was cut from its log",
-    file: "configuration-history.ts",
+    file: "configuration.ts",
     correct: "this.#placed = this.#placed.filter((each) => each.index < index);",
     wrong: "",
     scope: "a leader changes voters and goes",
-    breaks: "Configuration in use",
+    breaks: "the configuration of index . is in use",
   },
 ];

@@ -57,7 +57,7 @@ describe("P55 word by word", () => {
     server.wait(server.raft.nextDeadline() - server.now);
     server.tell({ type: "preVoteResponse", from: "n2", term: 1, campaignTerm: 2, granted: true }, "n2 a");
     const vote = { type: "voteResponse", to: "n1", term: 2, granted: true } as const;
-    expect(server.raft.step({ ...vote, from: "n3" }, server.now, "n3 b")).toMatchObject({
+    expect(server.raft.step({ ...vote, from: "n3", incarnation: "n3 b" }, server.now)).toMatchObject({
       reason: "incarnationMismatch",
     });
     expect(server.raft.status().role).toBe("candidate");
@@ -69,7 +69,7 @@ describe("P55 word by word", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
     const answer = { type: "preVoteResponse", to: "n1", term: 1, campaignTerm: 2, granted: true } as const;
-    expect(server.raft.step({ ...answer, from: "n3" }, server.now, "n3 b")).toMatchObject({
+    expect(server.raft.step({ ...answer, from: "n3", incarnation: "n3 b" }, server.now)).toMatchObject({
       reason: "incarnationMismatch",
     });
     expect(server.raft.status().role).toBe("preCandidate");
@@ -107,7 +107,7 @@ describe("P55 word by word", () => {
     const promote = { changes: [{ type: "promote", id: "n4" }], force: true } as const;
     expect(server.raft.proposeConfiguration(promote)).toMatchObject({
       accepted: false,
-      reason: "neverHeard",
+      reason: "noContactYet",
       id: "n4",
     });
     answerHeartbeat(server, "n4", "n4 a");

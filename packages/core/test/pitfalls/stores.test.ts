@@ -117,7 +117,7 @@ describe("P55 a wiped voter", () => {
     cluster.runUntil(() => cluster.status(leader).configuration.voters.includes(wiped));
     cluster.runUntil(() => cluster.applied(wiped).includes("before"));
     expect(cluster.events(leader)).toContainEqual({
-      type: "storeReplaced",
+      type: "incarnationChanged",
       peer: wiped,
       incarnation: `${wiped}, store 2`,
       expected: `${wiped}, store 1`,
@@ -279,7 +279,7 @@ describe("P12 a server whose storage lost acknowledged entries", () => {
     const { term, commitIndex } = cluster.status(leader);
     const heartbeat = { type: "heartbeatRequest", from: leader, to: victim, term, round: 999 } as const;
     const ahead = { ...heartbeat, commitIndex: commitIndex + 5 };
-    expect(cluster.raft(victim).step(ahead, cluster.now, `${leader}, store 1`)).toEqual({
+    expect(cluster.raft(victim).step({ ...ahead, incarnation: `${leader}, store 1` }, cluster.now)).toEqual({
       handled: false,
       reason: "lostEntries",
     });

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJoint } from "../../src/configuration.ts";
-import { changed, firstStep, withoutOutgoing } from "../../src/configuration-change.ts";
+import { changed, firstStep, withoutOutgoing } from "../../src/membership.ts";
 import {
   type Configuration,
   decodeConfiguration,
@@ -74,7 +74,7 @@ test("changes give the roles that sets give, and are refused when sets make no s
       const withRole = (wanted: string) =>
         [...(roles ?? [])].filter(([, role]) => role === wanted).map(([name]) => name);
       const expected = roles && { voters: withRole("voter").toSorted(), learners: withRole("learner").toSorted() };
-      const sorted = "misfit" in result ? undefined : sortedMembers(result);
+      const sorted = "invalid" in result ? undefined : sortedMembers(result);
       expect(sorted).toEqual(expected);
     }),
     { numRuns: 1_000 },
@@ -102,7 +102,7 @@ test("M1 every majority before a step meets every majority after it", () => {
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const to = changed(from, steps, (member) => `store of ${member}`);
-      if ("misfit" in to) return;
+      if ("invalid" in to) return;
       const first = firstStep(from, to);
       const path = isJoint(first) ? [from, first, withoutOutgoing(first)] : [from, first];
       for (const [position, next] of path.slice(1).entries()) {

@@ -192,8 +192,8 @@ export class Chaos {
 
   /** True if every voter still has the store that counts for it. */
   #isWhole(configuration: Configuration): boolean {
-    const storeOf = new Map(this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]));
-    return votersOf(configuration).every((id) => storeOf.get(id) === incarnationIn(configuration, id));
+    const knownIncarnation = new Map(this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]));
+    return votersOf(configuration).every((id) => knownIncarnation.get(id) === incarnationIn(configuration, id));
   }
 
   /** The log forgets most of what the snapshot contains; a short tail stays for peers that lag a little. */
@@ -263,7 +263,7 @@ export class Chaos {
   #deliver(message: Message, incarnation: string | undefined): void {
     const machine = this.#machines.find(({ id }) => id === message.to);
     if (machine === undefined || !machine.isUp || this.#cut.has(`${message.from}>${message.to}`)) return;
-    machine.raft.step(message, this.#now, incarnation);
+    machine.raft.step({ ...message, incarnation }, this.#now);
   }
 
   #perform(machine: Machine, isFaulty: boolean): void {

@@ -260,7 +260,7 @@ export class Cluster {
     if (this.#cutLinks.has(`${message.from}>${message.to}`) || this.#isLost(message)) return;
     const machine = this.#machines.get(message.to);
     if (machine === undefined || !machine.isUp) return;
-    machine.raft.step(message, this.now, incarnation);
+    machine.raft.step({ ...message, incarnation }, this.now);
     this.#settle(message.to);
   }
 

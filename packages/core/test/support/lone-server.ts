@@ -115,7 +115,7 @@ export class LoneServer {
 
   /** Delivers a message to the core and returns what it answers, with an instant disk. */
   tell(message: DistributiveOmit<Message, "to">, incarnation?: string): readonly Message[] {
-    this.raft.step({ ...message, to: this.id }, this.now, incarnation);
+    this.raft.step({ ...message, to: this.id, incarnation }, this.now);
     return this.messages();
   }
 

@@ -62,7 +62,7 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
       `members at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
   ],
   removed: ["error", "always", (e) => ("detail" in e ? e.detail : `was removed from the cluster at index ${e.index}`)],
-  storeReplaced: ["warn", "once", (e) => `${e.peer} has another disk and does not count until it is readmitted`],
+  incarnationChanged: ["warn", "once", (e) => `${e.peer} has another disk and does not count until it is readmitted`],
   entriesTruncated: ["info", "always", (e) => `${e.leaderId} replaced the entries ${e.fromIndex} to ${e.lastIndex}`],
   appendRefused: ["debug", "minutely", (e) => `the log differs from that of ${e.leaderId} at index ${e.prevLogIndex}`],
   messageIgnored: ["debug", "minutely", (e) => `ignored a ${e.messageType} from ${e.from}: ${e.reason}`],

@@ -89,7 +89,7 @@ export const membershipMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "server-records.ts",
+        file: "configuration.ts",
         find: "return expected === undefined || expected === incarnation;",
         replace: "return true;",
       },

@@ -187,7 +187,7 @@ const coreMutants: readonly Mutant[] = [
     name: "a leader does not step down when an answer has a higher term",
     edits: [
       {
-        file: "raft.ts",
+        file: "dispatch.ts",
         find: `  if (message.term > server.term) {
     moveToTerm(server, message.term);
     return undefined;
@@ -216,7 +216,7 @@ const coreMutants: readonly Mutant[] = [
     name: "counts acknowledgements that were given in an older term",
     edits: [
       {
-        file: "raft.ts",
+        file: "dispatch.ts",
         find: 'if (message.term < server.term || leader.name !== "leader") return "staleResponse";',
         replace: 'if (leader.name !== "leader") return "staleResponse";',
       },
@@ -259,7 +259,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "leader.ts",
+        file: "reads.ts",
         find: "leader.reads.add({ readId });",
         replace: "server.output.confirmedReads.push({ readId, index: server.commitIndex });",
       },
@@ -269,7 +269,7 @@ const coreMutants: readonly Mutant[] = [
     name: "answers a read before it has committed in its own term",
     edits: [
       {
-        file: "leader.ts",
+        file: "reads.ts",
         find: "return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;",
         replace: "return server.commitIndex;",
       },
@@ -279,7 +279,7 @@ const coreMutants: readonly Mutant[] = [
     name: "confirms a read by a round that began before it",
     edits: [
       {
-        file: "read-queue.ts",
+        file: "read-state.ts",
         find: "round: this.#lastRound, index",
         replace: "round: this.#lastRound - 1, index",
       },

@@ -8,7 +8,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "snapshot-work.ts",
+        file: "snapshots.ts",
         find: "configuration: raft.configurationAt(index) };",
         replace: "configuration: raft.options.configuration };",
       },
@@ -58,10 +58,10 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "snapshot-work.ts",
+        file: "snapshots.ts",
         find: "const stored = await this.#taker.take();",
         replace:
-          "const { raft, replica, input } = this.#parts;\n      input(() => void raft.compact(replica.last.index));\n      const stored = await this.#taker.take();",
+          "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await this.#taker.take();",
       },
     ],
   },
@@ -109,9 +109,10 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "apply-work.ts",
-        find: "onError(error);\n      return;",
-        replace: "void onError;\n      void error;",
+        file: "raft-node.ts",
+        find: "this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result));",
+        replace:
+          "try { this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result)); } catch {}",
       },
       {
         package: "node",

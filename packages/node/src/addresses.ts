@@ -1,7 +1,35 @@
-// The addresses of the members: from the log, or else from the options of this node.
+// The addresses of the members: from the log, where each member's are one text, or else from the options of this node.
 
 import type { Configuration, NodeId } from "@quorate/core";
-import { decodeAddress, encodeAddress, type MemberAddress } from "./member-address.ts";
+
+/** The addresses of one member. */
+export type MemberAddress = {
+  /** For the other members, as `HOST:PORT`. Missing where the transport needs no addresses. */
+  readonly peer?: string;
+  /** The base address of the HTTP interface, such as `http://127.0.0.1:8101`. */
+  readonly http?: string;
+  /** For clients with the binary protocol, as `HOST:PORT`. */
+  readonly client?: string;
+};
+
+/** Returns the addresses as text for the log. */
+export function encodeAddress({ peer, http, client }: MemberAddress): string {
+  return JSON.stringify({ peer, http, client });
+}
+
+/** Decodes the addresses of a member in the log. Returns undefined if the text is malformed. */
+export function decodeAddress(text: string): MemberAddress | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (typeof value !== "object" || value === null) return undefined;
+    const known = Object.entries(value).filter(
+      ([name, address]) => /^(?:peer|http|client)$/.test(name) && typeof address === "string",
+    );
+    return Object.fromEntries(known);
+  } catch {
+    return undefined;
+  }
+}
 
 /** The addresses that one node knows. */
 export class AddressBook {

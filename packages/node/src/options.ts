@@ -1,11 +1,24 @@
-// Validates the arguments of a node's methods for callers without a type checker. Invalid values are rejected before they
-// have any effect, with an error that names them.
+// Validates the options and arguments of a node for callers without a type checker, and derives the options of the core. Invalid
+// values are rejected before they have any effect, with an error that names them.
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
-import type { CallOptions, ChangeOptions, NodeLimits, QueryOptions, RaftNodeOptions, RaftTuning } from "./api.ts";
+import {
+  type Configuration,
+  defaultLimits,
+  type MembershipChange,
+  type RaftOptions,
+  type ServerRecord,
+} from "@quorate/core";
+import type {
+  CallOptions,
+  ChangeOptions,
+  NodeLimits,
+  QueryOptions,
+  RaftNodeOptions,
+  RaftTuning,
+  SnapshotOptions,
+} from "./api.ts";
 import type { Beginning, Founder, Stores } from "./new-cluster.ts";
-import type { SnapshotOptions } from "./snapshots.ts";
 
 const { callback, duration, flag, is, listOf, object, oneOf, optional, port, signal, text, wholeNumber } = shape;
 
@@ -157,12 +170,36 @@ export function checkArguments(call: Call, ...values: readonly unknown[]): void 
   }
 }
 
-/** A rejection with what {@link checkArguments} throws; undefined if it throws nothing. */
-export function refused(call: Call, ...values: readonly unknown[]): Promise<never> | undefined {
-  try {
-    checkArguments(call, ...values);
-    return undefined;
-  } catch (error) {
-    return Promise.reject(error);
-  }
+/** Room that a message needs around the entries that it carries. */
+const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
+
+type AnyNodeOptions = Omit<RaftNodeOptions<never, unknown, unknown>, "stateMachine">;
+
+/** The options for the core of a node. */
+export function coreOptions(options: AnyNodeOptions, incarnation: string): RaftOptions {
+  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...timing } = options.raft ?? {};
+  const { maxCommandBytes = defaultLimits.maxCommandBytes, ...otherLimits } = options.limits ?? {};
+  const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
+  return {
+    id: options.nodeId,
+    incarnation,
+    configuration: options.configuration,
+    random: options.random ?? Math.random,
+    timing: defined(timing),
+    protection: defined({ preVote, leaderLease, checkQuorum }),
+    reads: defined({ lease: leaseReads, maxClockDrift }),
+    membership: defined({ readmission }),
+    limits: {
+      ...defined(otherLimits),
+      maxCommandBytes: Math.min(maxCommandBytes, room),
+      maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, room),
+    },
+  };
+}
+
+/** Without the keys whose value is undefined, so that they do not hide defaults. */
+function defined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+  const entries = Object.entries(values).filter(([, value]) => value !== undefined);
+  // Object.fromEntries forgets the key type; the keys are those of `values`.
+  return Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], undefined> };
 }

@@ -1,0 +1,92 @@
+// Raft assumes that a server never loses its persistent state. A server that does gets a new incarnation, and its responses must
+// not be combined with earlier ones. The first entry of a cluster records the incarnations of all initial members. Servers that lost
+// their disks look like new ones, so a member of an existing cluster of the same name prevents them from forming another.
+
+import { encodeConfiguration, incarnationOf, isCurrentIncarnation, withRecord } from "./configuration.ts";
+import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "./message.ts";
+import { Progress } from "./progress.ts";
+import type { IgnoredReason } from "./ready.ts";
+import type { Leader, Server } from "./server.ts";
+import type { Configuration, NodeId } from "./types.ts";
+
+type Answer = HeartbeatResponse | AppendResponse | SnapshotResponse;
+
+/**
+ * Returns the progress that a response updates, or the reason to ignore it. A peer that was removed and added again may have
+ * lost its disk in between, so responses to its earlier membership are ignored.
+ */
+export function progressFor(server: Server, leader: Leader, message: Answer): Progress | IgnoredReason {
+  const { from: peer, incarnation } = message;
+  const progress = leader.peers.get(peer);
+  if (progress === undefined) return "unknownSender";
+  if (!isCurrentIncarnation(server.configuration, peer, incarnation)) {
+    if (incarnation !== undefined) recordMismatch(server, { peer, incarnation, progress });
+    return "incarnationMismatch";
+  }
+  if (message.type === "heartbeatResponse" && message.round <= progress.sinceRound) return "staleResponse";
+  const isKnown = progress.incarnation === incarnation || incarnationOf(server.configuration, peer) !== undefined;
+  const current = isKnown ? progress : progressOfNewIncarnation(server, leader, { message, progress });
+  if (current === undefined) return "staleResponse";
+  current.incarnation = incarnation;
+  // The new incarnation was readmitted: clear the mismatch.
+  if (current.mismatchedIncarnation === incarnation) current.mismatchedIncarnation = undefined;
+  leader.peers.set(peer, current);
+  return current;
+}
+
+/**
+ * Returns new progress for a learner that changed its incarnation. It may do so because it does not vote. Only the response to a
+ * heartbeat that is newer than all answered ones proves the current incarnation: others may be delayed ones of an earlier incarnation.
+ */
+function progressOfNewIncarnation(
+  server: Server,
+  leader: Leader,
+  { message, progress }: { readonly message: Answer; readonly progress: Progress },
+): Progress | undefined {
+  if (message.type !== "heartbeatResponse" || message.round <= progress.confirmedRound) return undefined;
+  if (message.round > leader.reads.lastRound) return undefined;
+  if (progress.incarnation === undefined) return progress;
+  return new Progress({ nextIndex: server.log.lastIndex + 1, now: server.now, sinceRound: progress.confirmedRound });
+}
+
+/**
+ * Records a response with another incarnation than expected. It comes from the peer's new incarnation or is a delayed one from an
+ * earlier incarnation, so the progress of the expected incarnation is kept until the new one is readmitted.
+ */
+function recordMismatch(
+  server: Server,
+  { peer, incarnation, progress }: { readonly peer: NodeId; readonly incarnation: string; readonly progress: Progress },
+): void {
+  progress.mismatchSeenAt = server.now;
+  if (progress.mismatchedIncarnation === incarnation) return;
+  progress.mismatchedIncarnation = incarnation;
+  server.emit({ type: "incarnationChanged", peer, incarnation, expected: incarnationOf(server.configuration, peer) });
+}
+
+/** The data of the first entry: the initial configuration with the incarnations of the servers that voted for it. */
+export function formedConfiguration(
+  configuration: Configuration,
+  incarnations: ReadonlyMap<NodeId, string>,
+): Uint8Array {
+  let formed = configuration;
+  for (const [id, incarnation] of incarnations) formed = withRecord(formed, { id, incarnation });
+  return encodeConfiguration(formed);
+}
+
+/** Handles the report that `member` belongs to an existing cluster. Returns what it changed, or undefined. */
+export function reportExistingCluster(server: Server, member: NodeId): "prevented" | "tooLate" | undefined {
+  if (server.existingMember !== undefined) return undefined;
+  // This cluster has removed it.
+  if (server.configurations.lastIndexWith(member) !== undefined) return undefined;
+  const { role } = server;
+  const isUnused = server.isUnused && server.mayCampaign;
+  // A follower's log may lack the newest members, but a leader knows them all.
+  const isOther = role.name === "leader" && server.configurations.current.index === 1;
+  if (!isUnused && !isOther) return undefined;
+  server.existingMember = member;
+  if (!isUnused) return "tooLate";
+  if (role.name === "leader") {
+    server.stepDown(role, "clusterExists", `${member} is a member of an existing cluster of the same name`);
+  }
+  return "prevented";
+}

@@ -1,0 +1,178 @@
+// The state behind the rules of reads.ts: the reads that wait at a leader or at a follower, and the leader's lease.
+
+import type { NodeId } from "./types.ts";
+
+/** A read that waits at a leader: a local one, or the request of the follower `from`. */
+type QueuedRead = { readonly readId: number; readonly from?: NodeId };
+
+/** A read that requires the state machine to have applied `index`. */
+type IndexedRead = QueuedRead & { readonly index: number };
+
+/** The reads that wait at a leader, and the heartbeat rounds that confirm them. */
+export class ReadQueue {
+  /** Reads that no heartbeat round covers yet. */
+  #waiting: QueuedRead[] = [];
+  /** Reads that a pending round will confirm; ascending by round. */
+  #asked: (IndexedRead & { readonly round: number })[] = [];
+  #lastRound = 0;
+
+  get size(): number {
+    return this.#waiting.length + this.#asked.length;
+  }
+
+  /** The number of the latest heartbeat round. */
+  get lastRound(): number {
+    return this.#lastRound;
+  }
+
+  /** True if reads wait for a round and no earlier round with reads is pending. */
+  get needsRound(): boolean {
+    return this.#waiting.length > 0 && this.#asked.length === 0;
+  }
+
+  add(read: QueuedRead): void {
+    this.#waiting.push(read);
+  }
+
+  /**
+   * Starts a heartbeat round and returns its number. The round confirms all waiting reads at `readIndex`. If that is undefined
+   * (nothing of this term is committed yet), they continue to wait.
+   */
+  startRound(readIndex: number | undefined): number {
+    this.#lastRound += 1;
+    if (readIndex !== undefined) {
+      for (const read of this.#waiting) this.#asked.push({ ...read, round: this.#lastRound, index: readIndex });
+      this.#waiting = [];
+    }
+    return this.#lastRound;
+  }
+
+  /** Removes and returns, in order of arrival, all reads of rounds up to `round`, which a majority has confirmed. */
+  confirmUpTo(round: number): readonly IndexedRead[] {
+    const pending = this.#asked.findIndex((read) => read.round > round);
+    return this.#asked.splice(0, pending === -1 ? this.#asked.length : pending);
+  }
+
+  /** Removes and returns all reads. */
+  takeAll(): readonly QueuedRead[] {
+    const all = [...this.#asked, ...this.#waiting];
+    this.#asked = [];
+    this.#waiting = [];
+    return all;
+  }
+}
+
+type PendingRequest = {
+  readonly requestId: number;
+  readonly readIds: readonly number[];
+  readonly askedAt: number;
+  /** When the request was last sent. It is repeated with every heartbeat, in case a message was lost. */
+  sentAt: number;
+};
+
+/** The reads of one follower that wait for its leader. One request at a time covers all reads that have arrived. */
+export class ForwardedReads {
+  #leaderId: NodeId | undefined;
+  #waiting: number[] = [];
+  #request: PendingRequest | undefined;
+  /** Starts at a random number, so that responses to requests from before a restart do not match. */
+  #lastRequestId: number | undefined;
+
+  get size(): number {
+    return this.#waiting.length + (this.#request?.readIds.length ?? 0);
+  }
+
+  /** The leader that the reads wait for. */
+  get leaderId(): NodeId | undefined {
+    return this.#leaderId;
+  }
+
+  get request(): PendingRequest | undefined {
+    return this.#request;
+  }
+
+  /** True if reads wait and no request is pending. */
+  get needsRequest(): boolean {
+    return this.#waiting.length > 0 && this.#request === undefined;
+  }
+
+  add(readId: number, leaderId: NodeId): void {
+    this.#leaderId = leaderId;
+    this.#waiting.push(readId);
+  }
+
+  /** Starts a request for all waiting reads. Returns its id. */
+  ask(now: number, random: () => number): number {
+    this.#lastRequestId = (this.#lastRequestId ?? Math.floor(random() * 2 ** 48)) + 1;
+    const requestId = this.#lastRequestId;
+    this.#request = { requestId, readIds: this.#waiting, askedAt: now, sentAt: now };
+    this.#waiting = [];
+    return requestId;
+  }
+
+  /** Closes the request with this id and returns its reads; none if it is not pending. */
+  answered(requestId: number): readonly number[] {
+    if (this.#request?.requestId !== requestId) return [];
+    const { readIds } = this.#request;
+    this.#request = undefined;
+    return readIds;
+  }
+
+  /** Removes and returns all reads. */
+  takeAll(): readonly number[] {
+    const all = [...(this.#request?.readIds ?? []), ...this.#waiting];
+    this.#request = undefined;
+    this.#waiting = [];
+    return all;
+  }
+}
+
+/** Maximum number of rounds whose send time is kept. */
+const MAX_ROUNDS = 64;
+
+/**
+ * The lease of one leader in one term. A voter that accepted a heartbeat refuses votes for the minimum election timeout. After a
+ * majority has confirmed a heartbeat, no other leader can be elected for that long. The lease starts when the heartbeat was *sent*,
+ * and is shortened by the maximum clock drift. Thesis 6.4.1.
+ */
+export class ReadLease {
+  readonly #durationMs: number;
+  #sent: { readonly round: number; readonly sentAt: number }[] = [];
+  #until = Number.NEGATIVE_INFINITY;
+  #isForfeited = false;
+
+  /** `durationMs` is the minimum election timeout less the maximum clock drift. */
+  constructor(durationMs: number) {
+    this.#durationMs = durationMs;
+  }
+
+  /** True if no other leader can have been elected up to `now`. */
+  isValid(now: number): boolean {
+    return now < this.#until;
+  }
+
+  sent(round: number, sentAt: number): void {
+    this.#sent.push({ round, sentAt });
+    if (this.#sent.length > MAX_ROUNDS) this.#sent.shift();
+  }
+
+  /** A majority has echoed `round` or a later one. */
+  confirmed(round: number): void {
+    const latest = this.#sent.findLast((sent) => sent.round <= round);
+    if (latest === undefined || this.#isForfeited) return;
+    this.#until = Math.max(this.#until, latest.sentAt + this.#durationMs);
+    this.#sent = this.#sent.filter((sent) => sent.round > round);
+  }
+
+  /** Ends the lease after a change of configuration, because another majority decides now. */
+  restart(): void {
+    this.#sent = [];
+    this.#until = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Ends the lease for the rest of the term: the target of a leadership transfer may campaign at any time. */
+  forfeit(): void {
+    this.#isForfeited = true;
+    this.restart();
+  }
+}

@@ -1,0 +1,137 @@
+// Linearizable reads without writing to the log (ReadIndex). The leader records its commit index when a read arrives. The read is
+// answered after a majority has confirmed the leadership and the state machine has applied that index. A follower requests the index
+// from its leader and answers from its own state machine. Thesis 6.4.
+
+import type { ReadIndexRequest, ReadIndexResponse } from "./message.ts";
+import { reachedByMajority } from "./quorum.ts";
+import type { IgnoredReason, ReadIndexResult, RejectedRead } from "./ready.ts";
+import { type Leader, progressOf, type Server } from "./server.ts";
+import type { NodeId } from "./types.ts";
+
+/**
+ * Queues a read, to be confirmed by a heartbeat round that starts after this call. A follower accepts it only with `forward`
+ * and requests the read index from its leader. Thesis 6.4.
+ */
+export function requestRead(
+  server: Server,
+  { readId, forward }: { readonly readId: number; readonly forward: boolean },
+): ReadIndexResult {
+  const leader = server.role;
+  if (leader.name !== "leader") return forward ? requestForwardedRead(server, readId) : notLeader(server);
+  if (leader.reads.size >= server.options.limits.maxPendingReads) {
+    return { accepted: false, reason: "busy", leaderId: server.id };
+  }
+  leader.reads.add({ readId });
+  return { accepted: true, readId };
+}
+
+function requestForwardedRead(server: Server, readId: number): ReadIndexResult {
+  const { leaderId, forwardedReads } = server;
+  if (leaderId === undefined) return notLeader(server);
+  if (forwardedReads.size >= server.options.limits.maxPendingReads)
+    return { accepted: false, reason: "busy", leaderId };
+  forwardedReads.add(readId, leaderId);
+  return { accepted: true, readId };
+}
+
+function notLeader({ leaderId }: Server): ReadIndexResult {
+  return { accepted: false, reason: "notLeader", leaderId };
+}
+
+/**
+ * Returns the read index for a lease read at `now`; undefined if the lease does not cover that time. The caller must check
+ * again after it has computed the answer, because the process may have been paused in between. Thesis 6.4.1.
+ */
+export function leaseReadIndex(server: Server, now: number): number | undefined {
+  const leader = server.role;
+  if (!server.options.reads.lease || leader.name !== "leader" || !leader.lease.isValid(now)) return undefined;
+  return readIndex(server, leader);
+}
+
+/**
+ * Returns the read index for a read that arrives now. Undefined until an entry of this term is committed: before that, this
+ * leader does not know the commit index of its predecessors. Thesis 6.4, step 1.
+ */
+export function readIndex(server: Server, leader: Leader): number | undefined {
+  return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
+}
+
+export function confirmReads(server: Server, leader: Leader): void {
+  const confirmed = reachedByMajority(server.configuration, (voter) =>
+    voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,
+  );
+  leader.lease.confirmed(confirmed);
+  for (const { readId, from, index } of leader.reads.confirmUpTo(confirmed)) {
+    if (from === undefined) server.output.confirmedReads.push({ readId, index });
+    else
+      server.send({
+        type: "readIndexResponse",
+        from: server.id,
+        to: from,
+        term: server.term,
+        requestId: readId,
+        index,
+      });
+  }
+}
+
+/** Requests a read index for new reads, and rejects reads after a timeout or a change of leader; called once per turn. */
+export function forwardReads(server: Server): void {
+  const { forwardedReads: reads } = server;
+  if (reads.size === 0) return;
+  if (server.role.name === "leader" || server.leaderId !== reads.leaderId) {
+    reject(server, reads.takeAll(), "leaderChanged");
+    return;
+  }
+  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
+  const { request } = reads;
+  if (request !== undefined && server.now - request.askedAt >= 2 * maxTimeout) {
+    reject(server, reads.answered(request.requestId), "unanswered");
+  }
+  if (reads.needsRequest && reads.leaderId !== undefined) {
+    send(server, reads.leaderId, reads.ask(server.now, server.options.random));
+  }
+}
+
+/** Repeats the pending request after a heartbeat from the leader, in case the request or its response was lost. */
+export function repeatReadRequest(server: Server): void {
+  const { request, leaderId } = server.forwardedReads;
+  if (request === undefined || leaderId !== server.leaderId || leaderId === undefined) return;
+  if (server.now - request.sentAt < server.options.timing.heartbeatMs) return;
+  request.sentAt = server.now;
+  send(server, leaderId, request.requestId);
+}
+
+/** Queues a follower's request for a read index. */
+export function onReadIndexRequest(server: Server, message: ReadIndexRequest): IgnoredReason | undefined {
+  const { from, requestId } = message;
+  const leader = server.role;
+  const isFull = leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads;
+  if (isFull) {
+    server.send({ type: "readIndexResponse", from: server.id, to: from, term: server.term, requestId });
+    return leader.name === "leader" ? undefined : "staleResponse";
+  }
+  if (!leader.peers.has(from)) return "unknownSender";
+  leader.reads.add({ readId: requestId, from });
+  return undefined;
+}
+
+/**
+ * Confirms the reads of a request. The response is valid in any term: the sender was the leader after the request was sent.
+ */
+export function onReadIndexResponse(server: Server, message: ReadIndexResponse): IgnoredReason | undefined {
+  const { requestId, index } = message;
+  const readIds = server.forwardedReads.answered(requestId);
+  if (readIds.length === 0) return "staleResponse";
+  if (index === undefined) reject(server, readIds, "unanswered");
+  else for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
+  return undefined;
+}
+
+function reject(server: Server, readIds: readonly number[], reason: RejectedRead["reason"]): void {
+  for (const readId of readIds) server.output.rejectedReads.push({ readId, reason });
+}
+
+function send(server: Server, to: NodeId, requestId: number): void {
+  server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, requestId });
+}

@@ -1,0 +1,98 @@
+// How events reach their readers, and a default output of problems if no program listens.
+
+import { type QuorateError, rootCauseOf } from "@quorate/contracts";
+import type { CommandFailure } from "@quorate/state";
+import type { NodeEvent, NodeFailed, NodeWarning } from "./api.ts";
+
+/** How many values wait for one reader before the oldest are dropped. */
+const MAX_BUFFERED = 10_000;
+
+type Reader<T> = {
+  buffer: T[];
+  wake: (() => void) | undefined;
+};
+
+/** Sends values to any number of `for await` loops. A slow reader loses its oldest values and does not delay the node. */
+export class Broadcast<T> {
+  readonly #readers = new Set<Reader<T>>();
+  readonly #listener: ((value: T) => void) | undefined;
+  #isClosed = false;
+
+  /** `listener` receives every value immediately, before all readers. */
+  constructor(listener?: (value: T) => void) {
+    this.#listener = listener;
+  }
+
+  get hasReaders(): boolean {
+    return this.#readers.size > 0;
+  }
+
+  publish(value: T): void {
+    this.#listener?.(value);
+    for (const reader of this.#readers) {
+      if (reader.buffer.length >= MAX_BUFFERED) reader.buffer.shift();
+      reader.buffer.push(value);
+      reader.wake?.();
+    }
+  }
+
+  /** Ends all loops after the values that they still have to read. */
+  close(): void {
+    this.#isClosed = true;
+    for (const reader of this.#readers) reader.wake?.();
+  }
+
+  /** Values from now on, after `first` if given. Reading begins at the call, not at the first `next()`. */
+  read(first: readonly T[] = []): AsyncIterableIterator<T> {
+    const reader: Reader<T> = { buffer: [...first], wake: undefined };
+    this.#readers.add(reader);
+    return this.#drain(reader);
+  }
+
+  async *#drain(reader: Reader<T>): AsyncGenerator<T, undefined> {
+    try {
+      for (;;) {
+        const value = reader.buffer.shift();
+        if (value !== undefined) yield value;
+        else if (this.#isClosed) return undefined;
+        else await new Promise<void>((resolve) => (reader.wake = resolve));
+      }
+    } finally {
+      this.#readers.delete(reader);
+    }
+  }
+}
+
+/** The event of a failure that has stopped the node. */
+export function failedEvent(failure: QuorateError): NodeFailed {
+  const { code, message, hint, details } = failure;
+  return { type: "failed", code, detail: message, hint, details, stack: rootCauseOf(failure).stack };
+}
+
+/** Nothing ever shortens the log of this node. */
+export function endlessLog(nodeId: string): NodeWarning {
+  return {
+    type: "nodeWarning",
+    code: "QUORATE_NO_SNAPSHOTS",
+    detail: `${nodeId} keeps its whole log: it grows until the disk is full, and every start applies all of it`,
+    hint: "give RaftNode.start the option snapshots, for example { store: fileSnapshotStore({ directory }) }",
+  };
+}
+
+/** The listener of a node that was given none: a server must not stop, or fill its disk, without a word. */
+export function printProblem(event: NodeEvent): void {
+  if (event.type === "nodeWarning") console.warn(`${event.code}: ${event.detail}. To do: ${event.hint}.`);
+  if (event.type === "removed") {
+    console.warn(`This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`);
+  }
+  if (event.type !== "failed") return;
+  console.error(`${event.code}: the node has stopped: ${event.detail}. To do: ${event.hint}.\n${event.stack ?? ""}`);
+}
+
+/** The listener of a replicated state that was given none: the caller gets a code alone. */
+export function printCommandFailure({ path, index, error }: CommandFailure): void {
+  console.error(
+    `QUORATE_COMMAND_FAILED: ${path} at index ${index} threw an error, and its changes were undone:`,
+    error,
+  );
+}

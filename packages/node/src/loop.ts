@@ -1,0 +1,85 @@
+// The inputs of a node's loop, and the timing of its turns.
+
+import type { Clock, StoredSnapshot, TransportEvent } from "@quorate/contracts";
+import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
+import type { NodeEvent } from "./api.ts";
+import type { KnownStore, StoreHistory } from "./store-history.ts";
+
+/** Everything that happens to a node besides the calls of its methods. `RaftNode` handles one input at a time. */
+export type Input =
+  | { readonly type: "message"; readonly message: RaftMessage; readonly now: number }
+  | { readonly type: "transportEvent"; readonly event: TransportEvent }
+  | { readonly type: "persisted"; readonly sequence: number }
+  | { readonly type: "logRead"; readonly logReadId: number; readonly entries: readonly Entry[] }
+  /** A snapshot of this node's state is durable. */
+  | { readonly type: "snapshotStored"; readonly index: number }
+  /** A snapshot from the leader is durable. */
+  | { readonly type: "snapshotReceived"; readonly snapshot: StoredSnapshot; readonly content: Uint8Array }
+  /** A new generation of this node's store, or the report of a peer's store, is durable. */
+  | { readonly type: "noteStored"; readonly note: StoreHistory | KnownStore }
+  | { readonly type: "storageFailed"; readonly error: unknown };
+
+/** The loop as the parts of a node use it. */
+export type Loop = {
+  readonly raft: Raft;
+  readonly clock: Clock;
+  /** Handles an input, unless the node has stopped. */
+  readonly input: (input: Input) => void;
+  /** Requests a turn, in which the outputs of the core are performed. */
+  readonly scheduleTurn: () => void;
+  readonly publish: (event: NodeEvent) => void;
+};
+
+/** Schedules turns: soon after an input, or at the next deadline. Uses one timer and one deferred call. */
+export class Turns {
+  readonly #loop: Loop;
+  readonly #turn: () => void;
+  #isDeferred = false;
+  #isStopped = false;
+  #cancelTimer: (() => void) | undefined;
+  #timerDueMs = Number.POSITIVE_INFINITY;
+
+  constructor(loop: Loop, turn: () => void) {
+    this.#loop = loop;
+    this.#turn = turn;
+  }
+
+  /** A turn after the inputs that wait at this moment. */
+  scheduleTurn(): void {
+    if (this.#isDeferred || this.#isStopped) return;
+    this.#isDeferred = true;
+    this.#loop.clock.defer(() => {
+      this.#isDeferred = false;
+      if (!this.#isStopped) this.#turn();
+    });
+  }
+
+  /** A turn at `dueMs` or a little earlier; Infinity for none. */
+  at(dueMs: number): void {
+    // A timer that fires early costs one idle turn; moving it at every turn would cost more.
+    if (this.#isStopped || (this.#cancelTimer !== undefined && this.#timerDueMs <= dueMs)) return;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    if (dueMs === Number.POSITIVE_INFINITY) return;
+    this.#timerDueMs = dueMs;
+    this.#cancelTimer = this.#loop.clock.schedule(dueMs, () => this.#onTimer());
+  }
+
+  /** No more turns. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+  }
+
+  #onTimer(): void {
+    this.#cancelTimer = undefined;
+    const { raft, clock, publish } = this.#loop;
+    const lateMs = clock.now() - this.#timerDueMs;
+    if (lateMs > raft.options.timing.electionTimeoutMs[0])
+      publish({ type: "loopStalled", stalledMs: Math.round(lateMs) });
+    this.#timerDueMs = Number.POSITIVE_INFINITY;
+    // Deferred, so that messages that arrived while this process was suspended are handled before timeouts.
+    this.scheduleTurn();
+  }
+}

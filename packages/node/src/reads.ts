@@ -1,0 +1,144 @@
+// Answers queries by their consistency level. A linearizable read waits until a majority has confirmed the leader, and then until
+// the state machine has applied the index that was committed at its arrival. Thesis 6.4.
+
+import { LeaseClock, RecentMap } from "@quorate/contracts/adapter-kit";
+import type { Ready } from "@quorate/core";
+import type { Consistency, Queried, QueryOptions } from "./api.ts";
+import { busy, indexNotReached, notLeader, readLost, readTimeout, staleTooOld } from "./errors.ts";
+import type { Loop } from "./loop.ts";
+import type { Replica } from "./replica.ts";
+import { Waiting } from "./waiting.ts";
+
+type PendingRead<Query, Answer> = {
+  readonly query: Query;
+  readonly consistency: Consistency;
+  /** The index that the caller requires to be applied; 0 by default. */
+  readonly minIndex: number;
+  readonly caller: Waiting<Queried<Answer>>;
+};
+
+/** The reads of one node. */
+export class PendingReads<Query, Answer> {
+  readonly #loop: Loop;
+  readonly #replica: Replica<Query, Answer, unknown>;
+  readonly #leaseClock: LeaseClock;
+  readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
+  /** These wait only for the state machine to reach an index. */
+  #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
+
+  constructor(loop: Loop, replica: Replica<Query, Answer, unknown>) {
+    this.#loop = loop;
+    this.#replica = replica;
+    this.#leaseClock = new LeaseClock(loop.clock, loop.raft.options);
+  }
+
+  get size(): number {
+    return this.#unconfirmed.size + this.#confirmed.length;
+  }
+
+  /** Answers, or waits until it can. Throws or rejects with the error that the caller gets. */
+  run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+    if (options.consistency === "stale") return this.#stale(query, options);
+    const underLease = options.consistency === "lease" ? this.#underLease(query, options) : undefined;
+    return underLease ?? this.#linearizable(query, options);
+  }
+
+  /** Handles the reads that the core has confirmed or rejected, and answers those whose index is applied. */
+  perform({ confirmedReads, rejectedReads }: Ready): void {
+    for (const { readId, index } of confirmedReads) {
+      const read = this.#unconfirmed.get(readId);
+      this.#unconfirmed.delete(readId);
+      if (read !== undefined) this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
+    }
+    for (const { readId, reason } of rejectedReads) {
+      this.#unconfirmed.get(readId)?.caller.reject(readLost(this.#loop.raft.options.id, reason));
+      this.#unconfirmed.delete(readId);
+    }
+    if (this.#confirmed.length === 0) return;
+    for (const { index, read } of this.#confirmed) if (index <= this.#replica.last.index) this.#answer(read);
+    this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
+  }
+
+  /** Rejects reads whose time is over, and forgets aborted ones. */
+  expire(nowMs: number): void {
+    for (const [readId, { caller }] of this.#unconfirmed.entries()) {
+      if (nowMs >= caller.deadlineMs) caller.reject(readTimeout(caller.timeoutMs));
+      if (caller.isSettled) this.#unconfirmed.delete(readId);
+    }
+    const lastApplied = this.#replica.last.index;
+    this.#confirmed = this.#confirmed.filter(({ read: { caller, minIndex } }) => {
+      const { timeoutMs, deadlineMs } = caller;
+      if (nowMs < deadlineMs) return true;
+      if (minIndex <= lastApplied) caller.reject(readTimeout(timeoutMs));
+      else caller.reject(indexNotReached(this.#loop.raft.options.id, { minIndex, lastApplied, timeoutMs }));
+      return false;
+    });
+  }
+
+  rejectAll(error: () => Error): void {
+    for (const { caller } of this.#unconfirmed.values()) caller.reject(error());
+    for (const { read } of this.#confirmed) read.caller.reject(error());
+    this.#unconfirmed.clear();
+    this.#confirmed = [];
+  }
+
+  #linearizable(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    const { raft } = this.#loop;
+    this.#refuseBeyondLimit();
+    const result = raft.readIndex({ forward: options.forward === true });
+    if (!result.accepted) throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
+    const read = this.#pending(query, "linearizable", options);
+    this.#unconfirmed.set(result.readId, read);
+    return read.caller.promise;
+  }
+
+  /** Returns undefined if no lease covers the read from its beginning to its end: this machine may be stopped at any point. */
+  #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Answer> | undefined {
+    const { raft } = this.#loop;
+    const index = raft.leaseReadIndex(this.#leaseClock.now());
+    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex)) return undefined;
+    const answer = this.#replica.answer(query, "lease");
+    return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
+  }
+
+  #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+    const { minIndex = 0, maxAgeMs } = options;
+    if (this.#replica.last.index >= minIndex) {
+      this.#refuseIfOlder(maxAgeMs);
+      return this.#replica.answer(query, "stale");
+    }
+    this.#refuseBeyondLimit();
+    const read = this.#pending(query, "stale", options);
+    this.#confirmed.push({ index: minIndex, read });
+    return read.caller.promise.then((answered) => {
+      this.#refuseIfOlder(maxAgeMs);
+      return answered;
+    });
+  }
+
+  #pending(query: Query, consistency: Consistency, options: QueryOptions): PendingRead<Query, Answer> {
+    const { minIndex = 0 } = options;
+    this.#loop.scheduleTurn();
+    return { query, consistency, minIndex, caller: new Waiting(this.#loop.clock.now(), options, "none") };
+  }
+
+  /** If the state machine throws on a query, only that query is rejected. */
+  #answer({ query, consistency, caller }: PendingRead<Query, Answer>): void {
+    try {
+      if (!caller.isSettled) caller.resolve(this.#replica.answer(query, consistency));
+    } catch (error) {
+      caller.reject(error);
+    }
+  }
+
+  #refuseIfOlder(maxAgeMs: number | undefined): void {
+    if (maxAgeMs === undefined) return;
+    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(this.#loop.clock.now());
+    if (stateAgeMs > maxAgeMs) throw staleTooOld(id, stateAgeMs, maxAgeMs);
+  }
+
+  /** The core bounds the reads that wait for confirmation; this bounds those that wait for the state machine too. */
+  #refuseBeyondLimit(): void {
+    if (this.size >= this.#loop.raft.options.limits.maxPendingReads) throw busy("reads");
+  }
+}
