@@ -15,6 +15,8 @@ catalog:
   "@nestjs/schedule": 12.0.2
   "@preact/signals": 2.11.4
   "@types/node": ^26.0.0
+  "@seriousme/openapi-schema-validator": 2.11.0
+  "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.1
   "@types/node-forge": ^1.3.14
   axe-core: 4.14.1

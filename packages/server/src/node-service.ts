@@ -9,7 +9,7 @@ import { callRoutes } from "./http/call-routes.ts";
 import { EventFeed } from "./http/event-feed.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
-import { type DeclareRoutes, type Route, routesOf } from "./http/routes.ts";
+import { checkedRoute, type DeclareRoutes, type Route, routesOf } from "./http/routes.ts";
 import type { DiscoveryParts } from "./members/member-discovery.ts";
 import { MembershipMonitor } from "./members/membership-monitor.ts";
 import type { Service } from "./service-node.ts";
@@ -31,6 +31,13 @@ export type AnswerOptions<S extends State> = {
   /** Asks other members who belongs to the cluster. Default: the global `fetch`. */
   readonly fetch?: DiscoveryParts["fetch"];
 };
+
+const clientOperation = {
+  summary: "The binary protocol of @quorate/client",
+  role: "read",
+  body: "application/octet-stream",
+  responses: { 200: "application/octet-stream" },
+} as const;
 
 /** How long a stopping leader waits for its successor, in ms. */
 const handOverMs = 1000;
@@ -63,8 +70,8 @@ export class NodeService<S extends State> {
     const routes: readonly Route[] = [
       ...routesOf(node.state, declare),
       ...callRoutes,
-      { method: "POST", path: "/v1/client", role: "read", answer: ({ request, caller }) => clients(request, caller) },
-      { method: "GET", path: "/v1/events", answer: ({ request }) => this.#feed.get(request) },
+      checkedRoute(["POST", "/v1/client"], clientOperation, ({ request, caller }) => clients(request, caller)),
+      this.#feed.route,
     ];
     this.handle = createHttpHandler(this.#parts(options), { ...http, routes });
   }

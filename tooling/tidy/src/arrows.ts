@@ -63,7 +63,7 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "client"],
     testsMayImport: ["certificates", "memory"],
-    outsideLibraries: 2,
+    outsideLibraries: 4,
     nodeModulesIn: "all",
   },
   "packages/simulator": {

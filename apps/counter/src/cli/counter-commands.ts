@@ -1,8 +1,9 @@
-// quorate counter get|add
+// quorate counter get|add|delete
 
 import { Argument, type Command } from "commander";
 import type { CliIo } from "./io.ts";
 import { addReadOptions, addWriteOptions, parseInteger, type SharedValues, valuesOf } from "./options.ts";
+import { addPrefixCommands } from "./prefix-commands.ts";
 import { type Answered, pathOf, readState, writeState } from "./state-requests.ts";
 
 /** Adds the commands about counters. */
@@ -26,4 +27,13 @@ export function addCounterCommands(program: Command, io: CliIo): void {
       const path = `${pathOf("counters", name)}/increments`;
       print(values, await writeState(io, values, { method: "POST", path, body: { by } }));
     });
+
+  addWriteOptions(counter.command("delete <name>"))
+    .description("delete the counter")
+    .action(async (name: string, _options: unknown, command: Command) => {
+      const values = valuesOf(command);
+      const deleted = await writeState(io, values, { method: "DELETE", path: pathOf("counters", name) });
+      if (values.output === "json") print(values, { name, ...deleted });
+    });
+  addPrefixCommands(counter, io, "counters");
 }

@@ -5,6 +5,7 @@ import { UsageError } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 import type { JsonValue } from "@quorate/server/http";
 import { addReadOptions, addWriteOptions, parseInteger, parseValue, type SharedValues, valuesOf } from "./options.ts";
+import { addPrefixCommands } from "./prefix-commands.ts";
 import { type Answered, pathOf, readState, writeState } from "./state-requests.ts";
 
 type WriteValues = SharedValues & {
@@ -20,6 +21,7 @@ export function addRegisterCommands(program: Command, io: CliIo): void {
   addSet(register, io);
   addCompareAndSet(register, io);
   addDelete(register, io);
+  addPrefixCommands(register, io, "registers");
 }
 
 function addGet(register: Command, io: CliIo): void {

@@ -19,7 +19,7 @@ export function pathOf(collection: "counters" | "registers", name: string): stri
 }
 
 /** Reads at the level of the options. Rejects with a `UsageError` for options that exclude each other. */
-export async function readState(io: CliIo, values: SharedValues, path: string): Promise<Answered> {
+export async function readState(io: CliIo, values: SharedValues, path: string, query = {}): Promise<Answered> {
   const { consistency, maxAgeMs, minIndex, forward } = values;
   if (maxAgeMs !== undefined && consistency !== "stale") {
     throw new UsageError("--max-age-ms is only for stale reads", "Add --consistency stale.");
@@ -28,6 +28,7 @@ export async function readState(io: CliIo, values: SharedValues, path: string): 
     throw new UsageError("--forward is not for stale reads", "Remove it: any node answers stale reads.");
   }
   const parameters = new URLSearchParams({
+    ...query,
     ...(consistency !== undefined && { consistency }),
     ...(maxAgeMs !== undefined && { max_age_ms: String(maxAgeMs) }),
     ...(forward === true && { forward: "true" }),

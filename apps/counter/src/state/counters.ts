@@ -1,6 +1,6 @@
 // Counters: integers within ±(2^53−1) that start at 0.
 
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, type PageRequest, refusal, table } from "@quorate/state";
 import { isName, nameRule } from "./inputs.ts";
 
 /** The counters of the service. */
@@ -18,6 +18,15 @@ export const counters = defineState({
       values.set(name, before + by);
       return before + by;
     },
+    /** Returns the last value. The next addition starts at 0. */
+    delete({ counters: values }, { name }: { readonly name: string }) {
+      const value = values.get(name);
+      values.delete(name);
+      return value ?? refusal("QUORATE_NOT_FOUND");
+    },
   },
-  queries: { get: ({ counters: values }, name: string) => values.get(name) },
+  queries: {
+    get: ({ counters: values }, name: string) => values.get(name),
+    list: ({ counters: values }, request: PageRequest | undefined) => values.page(request),
+  },
 });

@@ -1,6 +1,6 @@
 // Registers: JSON values that can be written on condition.
 
-import { defineState, isSameData, refusal, table, type WritableTable } from "@quorate/state";
+import { defineState, isSameData, type PageRequest, refusal, table, type WritableTable } from "@quorate/state";
 import type { JsonValue } from "@quorate/server/http";
 import { isJson, isName, nameRule } from "./inputs.ts";
 
@@ -15,20 +15,12 @@ export type Written = { readonly revision: number; readonly created: boolean };
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
-    set(
-      { registers: all },
-      { key, value, expected }: Keyed & { value: JsonValue; expected?: ExpectedRevision },
-      { index },
-    ) {
+    set({ registers: all }, { key, value, expected }: Change<ExpectedRevision>, { index }) {
       const register = all.get(key);
       return isExpected(register, expected) ? write(all, { key, value, revision: index }) : unexpected(register);
     },
     /** Compares values deeply. Without `expected`, the register must not exist. */
-    compareAndSet(
-      { registers: all },
-      { key, value, expected }: Keyed & { value: JsonValue; expected?: JsonValue },
-      { index },
-    ) {
+    compareAndSet({ registers: all }, { key, value, expected }: Change<JsonValue>, { index }) {
       const register = all.get(key);
       if (isSameData(register?.value, expected)) return write(all, { key, value, revision: index });
       return unexpected(register, register?.value);
@@ -42,10 +34,14 @@ export const registers = defineState({
       return undefined;
     },
   },
-  queries: { get: ({ registers: all }, key: string) => all.get(key) },
+  queries: {
+    get: ({ registers: all }, key: string) => all.get(key),
+    list: ({ registers: all }, request: PageRequest | undefined) => all.page(request),
+  },
 });
 
 type Keyed = { readonly key: string };
+type Change<Expected> = Keyed & { readonly value: JsonValue; readonly expected?: Expected };
 
 function isExpected(register: Register | undefined, expected: ExpectedRevision | undefined): boolean {
   if (expected === undefined) return true;

@@ -15,7 +15,7 @@ export function describeRefusal({ code, facts }: RefusalsOf<typeof serviceState>
     case "QUORATE_PRECONDITION":
       return `The register is not as expected: ${facts.exists ? `its revision is ${facts.revision}` : "it does not exist"}.`;
     case "QUORATE_NOT_FOUND":
-      return "There is no such register.";
+      return "There is nothing with this name.";
     case "QUORATE_NAME_INVALID":
       return `Names have ${facts.minBytes} to ${facts.maxBytes} bytes of UTF-8.`;
     case "QUORATE_REQUEST_INVALID":

@@ -166,7 +166,7 @@ function wrongRoute(random: Draw): Malformed {
   return pick(random, [
     { method, path: route, headers: {}, body: undefined },
     { method: "PATCH", path: "/v1/registers/r", headers: {}, body: undefined },
-    { method: "DELETE", path: "/v1/counters/c", headers: {}, body: undefined },
+    { method: "PATCH", path: "/v1/counters/c", headers: {}, body: undefined },
   ]);
 }
 

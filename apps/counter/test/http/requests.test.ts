@@ -10,7 +10,7 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-test.each(["/", "/v1", "/v1/counters", "/v1/counters/", "/v2/counters/a", "/v1/counters/a/", "/v1/counters/a/b/c"])(
+test.each(["/", "/v1", "/v1/counter", "/v1/counters/", "/v2/counters/a", "/v1/counters/a/", "/v1/counters/a/b/c"])(
   "%s is 404 as a problem",
   async (path) => {
     const reply = await service.request("GET", path);
@@ -20,7 +20,7 @@ test.each(["/", "/v1", "/v1/counters", "/v1/counters/", "/v2/counters/a", "/v1/c
 );
 
 test.each([
-  { method: "PUT", path: "/v1/counters/a", allow: "GET, HEAD" },
+  { method: "PUT", path: "/v1/counters/a", allow: "DELETE, GET, HEAD" },
   { method: "GET", path: increments, allow: "POST" },
   { method: "POST", path: "/v1/registers/a", allow: "DELETE, GET, HEAD, PUT" },
   { method: "PUT", path: "/v1/registers/a/compare-and-set", allow: "POST" },

@@ -1,6 +1,7 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
 import { Hono } from "hono";
+import * as v from "valibot";
 import {
   AccessControl,
   anonymousCaller,
@@ -17,6 +18,8 @@ import { addMember, changeMember, changeMembers, getMembers, readmitMember, remo
 import { type HostRules, refuseOtherSites } from "./guard.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
+import { builtIn, type BuiltInAnswer, optional } from "./operation.ts";
+import * as responses from "./responses.ts";
 import { pathOf, problemResponse, requestError } from "./problem.ts";
 import { isProbe, livenessResponse, ReadinessRoute } from "./probes.ts";
 import type { Answer, Route } from "./routes.ts";
@@ -37,7 +40,6 @@ export type ListedRoute = {
 /** The handler of a node, and its routes. */
 export type HttpInterface = HttpHandler & { readonly routes: readonly ListedRoute[] };
 
-type BuiltInAnswer = (service: Service, request: Request) => Response | Promise<Response>;
 type ServedRoute = ListedRoute & {
   readonly respond: (request: Request, caller: Caller) => Response | Promise<Response>;
 };
@@ -59,10 +61,10 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
   const routes = routeTable(service, options);
   const app = createApp(service, routes);
   // Routes of the application never receive a request without credentials, whatever their paths are.
-  const [builtIn, anonymous] = [createApp(service, routes.slice(options.routes?.length)), anonymousCaller()];
+  const [common, anonymous] = [createApp(service, routes.slice(options.routes?.length)), anonymousCaller()];
   const answer: HttpHandler = (request, remote) => {
     const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
-    if ("code" in caller) return answerUnidentified(request, caller, () => builtIn.fetch(request, anonymous));
+    if ("code" in caller) return answerUnidentified(request, caller, () => common.fetch(request, anonymous));
     caller.countRequest();
     // Load balancers choose any host for their health checks.
     if (!isProbe(pathOf(request.url))) refuseOtherSites(service, request, hostRules);
@@ -80,6 +82,19 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
   };
   return Object.assign(handle, { routes });
 }
+
+const described = {
+  backup: { summary: "Download the whole state", kind: "read", responses: { 200: "application/octet-stream" } },
+  snapshot: { summary: "Take a snapshot and shorten the log", body: {}, responses: { 200: responses.takenSnapshot } },
+  status: { summary: "This node's view of the cluster", responses: { 200: responses.status } },
+  live: { summary: "Fails only if a restart would help", responses: { 200: responses.probe } },
+  ready: {
+    summary: "Fails while this node cannot serve requests",
+    query: { writes: optional(v.picklist(["required", "optional"]), "With optional, refused writes are no failure.") },
+    responses: { 200: responses.probe },
+  },
+  openApi: { summary: "This document", responses: { 200: "application/json" } },
+} as const;
 
 /** Returns the routes of the application, followed by those that every service has. */
 function routeTable(service: Service, { routes = [], limits }: HttpOptions): readonly ServedRoute[] {
@@ -106,11 +121,17 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
   route("PATCH", "/v1/cluster/members/:id", changeMember);
   route("DELETE", "/v1/cluster/members/:id", removeMember);
   route("POST", "/v1/cluster/members/:id/readmission", readmitMember);
-  route("GET", "/v1/cluster/snapshot", (...asked) => snapshots.get(...asked), "admin");
-  route("POST", "/v1/cluster/snapshot", takeSnapshot);
-  route("GET", "/v1/status", statusResponse, "member");
-  route("GET", "/livez", livenessResponse);
-  route("GET", "/readyz", (...asked) => readiness.get(...asked));
+  route("GET", "/v1/cluster/snapshot", builtIn(described.backup, snapshots.get.bind(snapshots)), "admin");
+  route("POST", "/v1/cluster/snapshot", builtIn(described.snapshot, takeSnapshot));
+  route("GET", "/v1/status", builtIn(described.status, statusResponse), "member");
+  route("GET", "/livez", builtIn(described.live, livenessResponse));
+  route("GET", "/readyz", builtIn(described.ready, readiness.get.bind(readiness)));
+  let document: Promise<object> | undefined;
+  const describe = async (): Promise<Response> => {
+    document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
+    return Response.json(await document);
+  };
+  route("GET", "/openapi.json", builtIn(described.openApi, describe));
   return table;
 }
 

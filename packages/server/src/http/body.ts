@@ -1,6 +1,7 @@
 // Request bodies: JSON of at most 1 MiB, read with its limit enforced before everything is in memory.
 
 import { codeOf } from "@quorate/contracts";
+import * as v from "valibot";
 import { refuseInexactIntegers } from "./exact-integers.ts";
 import { jsonErrorPosition } from "./json-position.ts";
 import { checkStorable, isDeeperThan, type JsonValue, maxNesting } from "./json-value.ts";
@@ -62,26 +63,29 @@ export async function readValue(request: Request, emptyAllowed: boolean): Promis
   return parseJson(textOf(bytes), "The body");
 }
 
-/** A member that may be any JSON value. Throws `QUORATE_REQUEST_INVALID`. */
-export function valueMember(body: JsonObject, field: string): JsonValue {
-  const value = body[field];
-  if (value === undefined) throw invalidField(field, "is missing");
-  return storable(value, `The member "${field}"`, { field });
-}
+/** The schema of a member that may be any JSON value that the state can store. */
+export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
+  v.custom<JsonValue>((value) => value !== undefined),
+  v.check(
+    (value) => whyUnstorable(value) === undefined,
+    ({ input }) => whyUnstorable(input) ?? "",
+  ),
+);
 
 /** Returns a value that can be stored. Throws `QUORATE_REQUEST_INVALID`; `subject` names the value there. */
-export function storable(
-  value: JsonValue,
-  subject: string,
-  details: Readonly<Record<string, unknown>> = {},
-): JsonValue {
+export function storable(value: JsonValue, subject: string): JsonValue {
+  const problem = whyUnstorable(value);
+  if (problem === undefined) return value;
+  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`);
+}
+
+function whyUnstorable(value: JsonValue): string | undefined {
   try {
     checkStorable(value);
-    return value;
+    return undefined;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const message = `${subject} contains a value that cannot be stored: ${error.message}.`;
-    throw requestError("QUORATE_REQUEST_INVALID", message, details);
+    return `contains a value that cannot be stored: ${error.message}`;
   }
 }
 

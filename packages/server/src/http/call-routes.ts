@@ -1,38 +1,35 @@
 // Every command and query of a state in plain JSON, for people and programs in any language. Needs no route of the application.
 
+import * as v from "valibot";
 import type { Exchange } from "./exchange.ts";
+import { type Operation, optional } from "./operation.ts";
 import { plainJson } from "./plain-json.ts";
-import type { Route } from "./routes.ts";
+import { answerSchema } from "./responses.ts";
+import { checkedRoute, type Route } from "./routes.ts";
+
+const result = { answer: v.optional(v.unknown()) };
+const responses = { 200: answerSchema(result) };
+const query = { input: optional(v.string(), "The input of the query, as JSON.") };
+const body = "application/json";
+const call: Operation = { summary: "Call any command; the body is its input", kind: "write", body, responses };
+const read: Operation = { summary: "Answer any query", role: "read", kind: "read", responses };
+const events = { 200: v.object({ ...result, index: v.number() }) };
+const watch: Operation = { summary: "Watch any query", kind: "watch", query, responses: events };
 
 /** The routes of commands, queries and watches, by the names of the state. */
 export const callRoutes: readonly Route[] = [
-  {
-    method: "POST",
-    path: "/v1/call/:definition/:command",
-    answer: async (exchange) => {
-      const call = { path: pathOf(exchange, "command"), input: await exchange.value() };
-      return answered(exchange, await exchange.call(call));
-    },
-  },
-  {
-    method: "POST",
-    path: "/v1/read/:definition/:query",
-    role: "read",
-    answer: async (exchange) => {
-      const call = { path: pathOf(exchange, "query"), input: await exchange.value() };
-      return answered(exchange, await exchange.read(call));
-    },
-  },
-  {
-    method: "GET",
-    path: "/v1/read/:definition/:query",
-    answer: async (exchange) => answered(exchange, await exchange.read(queryOf(exchange))),
-  },
-  {
-    method: "GET",
-    path: "/v1/watch/:definition/:query",
-    answer: (exchange) => exchange.events(queryOf(exchange), (answer) => ({ answer: plainJson(answer) })),
-  },
+  checkedRoute(["POST", "/v1/call/:definition/:command"], call, async (exchange) =>
+    answered(exchange, await exchange.call({ path: pathOf(exchange, "command"), input: await exchange.value() })),
+  ),
+  checkedRoute(["POST", "/v1/read/:definition/:query"], { ...read, body }, async (exchange) =>
+    answered(exchange, await exchange.read({ path: pathOf(exchange, "query"), input: await exchange.value() })),
+  ),
+  checkedRoute(["GET", "/v1/read/:definition/:query"], { ...read, query }, async (exchange) =>
+    answered(exchange, await exchange.read(queryOf(exchange))),
+  ),
+  checkedRoute(["GET", "/v1/watch/:definition/:query"], watch, (exchange) =>
+    exchange.events(queryOf(exchange), (answer) => ({ answer: plainJson(answer) })),
+  ),
 ];
 
 function queryOf(exchange: Exchange): { readonly path: string; readonly input: unknown } {

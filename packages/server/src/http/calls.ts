@@ -5,7 +5,7 @@ import type { Call } from "@quorate/state";
 import type { Service } from "../service-node.ts";
 import type { AnswerFacts } from "./answers.ts";
 import { detailOf, leaderOf, pathOf, problemResponse } from "./problem.ts";
-import { queryOptionsOf, readRequestOf, refusesRedirect } from "./request-headers.ts";
+import { readRequestOf, refusesRedirect } from "./request-headers.ts";
 
 /** Reads at the level that the request asks for. */
 export async function read(
@@ -13,11 +13,11 @@ export async function read(
   request: Request,
   query: Call,
 ): Promise<{ readonly answer: unknown; readonly facts: AnswerFacts }> {
-  const asked = readRequestOf(request);
+  const { options, maxAgeMs } = readRequestOf(request);
   // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-  const { answer, index, term, consistency } = await service.node.query(query, queryOptionsOf(asked));
+  const { answer, index, term, consistency } = await service.node.query(query, options);
   // Checked after the query: while it waited for the index, the node may have found or lost a leader.
-  const ageMs = asked.consistency === "stale" ? checkedAge(service, asked.maxAgeMs) : undefined;
+  const ageMs = options.consistency === "stale" ? checkedAge(service, maxAgeMs) : undefined;
   return { answer, facts: { position: { index, term }, consistency, ageMs } };
 }
 

@@ -4,7 +4,10 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/node";
 import { streamHeaders } from "./answers.ts";
-import { choiceInUrl, lastEventIdOf } from "./request-headers.ts";
+import { flag, optional } from "./operation.ts";
+import { lastEventIdOf } from "./request-headers.ts";
+import * as responses from "./responses.ts";
+import { checkedRoute, type Route } from "./routes.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
   readonly type: "eventsDropped";
@@ -20,10 +23,20 @@ const MAX_READERS = 64;
 /** Proxies close a stream that is silent for a minute. */
 const KEEP_ALIVE_MS = 15_000;
 
+const operation = {
+  summary: "The recent events of this node, then each new one",
+  kind: "watch",
+  query: { follow: optional(flag, "With false, the stream ends after the recent events.") },
+  responses: { 200: responses.event },
+} as const;
+
 /** Serves the events of one node. */
 export class EventFeed {
   /** Events that readers missed because they were too slow or away for too long. */
   dropped = 0;
+  readonly route: Route = checkedRoute(["GET", "/v1/events"], operation, ({ request }, { follow }) =>
+    this.#get(request, follow),
+  );
   readonly #parts: Parts;
   /** Ids count from the time of the start, so that those of an earlier process are recognised. */
   readonly #firstId: number;
@@ -37,8 +50,8 @@ export class EventFeed {
   }
 
   /** Throws `QUORATE_BUSY` and `QUORATE_REQUEST_INVALID`. */
-  get({ url, headers, method }: Request): Response {
-    const follows = choiceInUrl(url, "follow", ["true", "false"]) === "true" && method === "GET" && !this.#isClosed;
+  #get({ headers, method }: Request, follow = true): Response {
+    const follows = follow && method === "GET" && !this.#isClosed;
     const sequence = lastEventIdOf(headers) - this.#firstId;
     const isOwn = sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
     const position = { sequence: isOwn ? sequence : undefined };

@@ -3,13 +3,16 @@
 export type { Exchange } from "./exchange.ts";
 export { routesOf } from "./routes.ts";
 export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./routes.ts";
-export { invalidField, valueMember } from "./body.ts";
+export { invalidField, storableJson } from "./body.ts";
 export type { JsonObject } from "./body.ts";
 export { checkName } from "./names.ts";
 export { requestError } from "./problem.ts";
 export { describeProblem, problemType } from "./problem-catalogue.ts";
 export type { ProblemDescription } from "./problem-catalogue.ts";
-export { expectedRevisionIn, refusePreconditions } from "./request-headers.ts";
+export { decimal, optional } from "./operation.ts";
+export type { Fields, InputOf, Operation } from "./operation.ts";
+export { pageQuery } from "./request-headers.ts";
+export { answerSchema } from "./responses.ts";
 export { defaultHttpLimits, httpLimitNames } from "./limits.ts";
 export type { HttpLimits } from "./limits.ts";
 // Configurations list the limits of both ports.

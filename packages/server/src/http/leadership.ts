@@ -1,23 +1,35 @@
 // The route that moves leadership: to a voter that the caller names, or to the one that has most of the log.
 
 import { codeOf } from "@quorate/contracts";
+import * as v from "valibot";
 import type { Service } from "../service-node.ts";
 import { transferAnswer } from "./answers.ts";
-import { invalidField, type JsonObject, readObject } from "./body.ts";
+import { builtIn, type BuiltInAnswer, optional, refuseHeaders } from "./operation.ts";
 import { failureResponse } from "./calls.ts";
 import { detailOf, leaderOf, problemResponse } from "./problem.ts";
-import { refusePreconditions } from "./request-headers.ts";
+import { newLeader } from "./responses.ts";
 
 const maxIdBytes = 256;
 
 /** Refusals that hold until the configuration changes; the others are about this moment and end by themselves. */
 const impossible: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
+const sizeRule = ({ received }: { received: string }): string => `has ${received} bytes; ids have 1 to ${maxIdBytes}`;
+const id = v.pipe(
+  v.string("must be the id of a node, as a string"),
+  v.minBytes(1, sizeRule),
+  v.maxBytes(maxIdBytes, sizeRule),
+);
+const transfer = {
+  summary: "Transfer the leadership",
+  body: { to: optional(id, "Default: the voter with the most complete log.") },
+  responses: { 200: newLeader },
+};
+
 /** `POST /v1/cluster/leader-transfer` */
-export async function transferLeadership(service: Service, request: Request): Promise<Response> {
+export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (service, request, { to }) => {
   // A transfer has no key: repeated, it would move leadership once more.
-  refusePreconditions(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
-  const to = targetOf(await readObject(request, ["to"], true));
+  refuseHeaders(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
   try {
     const { leaderId, term } = await service.node.transferLeadership(to);
     const leader = leaderOf(service, leaderId);
@@ -26,16 +38,7 @@ export async function transferLeadership(service: Service, request: Request): Pr
   } catch (error) {
     return transferFailure(service, request, error);
   }
-}
-
-function targetOf(body: JsonObject): string | undefined {
-  const { to } = body;
-  if (to === undefined) return undefined;
-  if (typeof to !== "string") throw invalidField("to", "must be the id of a node, as a string");
-  const sizeBytes = Buffer.byteLength(to);
-  if (sizeBytes >= 1 && sizeBytes <= maxIdBytes) return to;
-  throw invalidField("to", `has ${sizeBytes} bytes; ids have 1 to ${maxIdBytes}`);
-}
+});
 
 function transferFailure(service: Service, request: Request, error: unknown): Response {
   switch (codeOf(error)) {

@@ -2,109 +2,140 @@
 // Thesis chapter 4.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { encodeAddress, type MembershipChange } from "@quorate/node";
+import { encodeAddress, type MemberAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
+import * as v from "valibot";
+import { formatHostPort, type HostPort, isWildcard, parseHostPort, parseHttpAddress, urlOf } from "../addresses.ts";
 import type { Service } from "../service-node.ts";
-import { invalidField, readObject } from "./body.ts";
+import { invalidField } from "./body.ts";
 import { failureResponse } from "./calls.ts";
 import { memberList } from "./member-list.ts";
-import {
-  addressesIn,
-  type ChangeConditions,
-  completeAddress,
-  conditionsOf,
-  idIn,
-  idsIn,
-  memberInPath,
-  priorityIn,
-  roleIn,
-} from "./member-request.ts";
-import { detailOf, problemResponse, requestError } from "./problem.ts";
-import { queryOptionsOf, readRequestOf, refusePreconditions } from "./request-headers.ts";
+import { builtIn, type BuiltInAnswer, flag, type InputOf, optional, refuseHeaders } from "./operation.ts";
+import { detailOf, pathOf, problemResponse, requestError } from "./problem.ts";
+import { readRequestOf } from "./request-headers.ts";
+import { members } from "./responses.ts";
+
+const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
+const anId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
+const ids = v.optional(v.array(anId, "must be a list of ids"), []);
+const aRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
+const range = "must be a whole number from 0 to 100";
+const aPriority = v.pipe(v.number(range), v.integer(range), v.minValue(0, range), v.maxValue(100, range));
+const hostPort = addressSchema("HOST:PORT", (text) => parseHostPort(text, 1), formatHostPort);
+const baseUrl = addressSchema("HOST:PORT or https://HOST:PORT", parseHttpAddress, urlOf);
+const addresses = { peer: v.optional(hostPort), http: v.optional(baseUrl), client: v.optional(hostPort) };
+const indexTag = v.pipe(v.string(), v.regex(/^"(0|[1-9]\d{0,14})"$/, 'must be a configuration index, such as "17"'));
+
+const anyChange = {
+  summary: "Change the members",
+  query: { force: optional(flag, "Makes the change even if the cluster would lose its quorum.") },
+  headers: { "If-Match": optional(indexTag, "Only if this is the configurationIndex.") },
+  responses: { 200: members },
+};
+
+type Addresses = { readonly [Purpose in keyof MemberAddress]?: string | undefined };
 
 /** Refusals that hold until the caller asks for something else; the others are about this moment. */
 const impossible: ReadonlySet<unknown> = new Set(["noVotersLeft", "addressTooLong"]);
 
-/** `GET /v1/cluster/members`: the leader's word, or with `consistency=stale` that of any node. */
-export async function getMembers(service: Service, request: Request): Promise<Response> {
-  // Any linearizable read confirms that this node leads, or that its state is up to date.
-  const used = await service.node.query(emptyQuery, queryOptionsOf(readRequestOf(request)));
-  return listResponse(service, used.consistency);
-}
+/** `GET /v1/cluster/members` */
+export const getMembers: BuiltInAnswer = builtIn(
+  { summary: "List the members", kind: "read", responses: { 200: members } },
+  async (service, request) => {
+    // Any linearizable read confirms that this node leads, or that its state is up to date.
+    const used = await service.node.query(emptyQuery, readRequestOf(request).options);
+    return listResponse(service, used.consistency);
+  },
+);
 
-/** `POST /v1/cluster/members`: a new member; `role: "voter"` makes it a learner that is promoted when it has caught up. */
-export async function addMember(service: Service, request: Request): Promise<Response> {
-  const conditions = conditionsOf(request);
-  const body = await readObject(request, ["id", "peer", "http", "client", "role"]);
-  const id = idIn(body);
-  const promotes = (roleIn(body) ?? "voter") === "voter";
-  const given = addressesIn(body);
-  return change(service, request, conditions, () => [
-    { type: "addLearner", id, address: encodeAddress(completeAddress(service, id, given)), promotes },
-  ]);
-}
+/** `POST /v1/cluster/members` */
+export const addMember: BuiltInAnswer = builtIn(
+  {
+    ...anyChange,
+    summary: "Add a member; a voter is a learner until it has caught up",
+    body: { id: anId, role: v.optional(aRole, "voter"), ...addresses, http: baseUrl },
+  },
+  (service, request, { id, role, ...input }) =>
+    change(service, request, input, () => [
+      { type: "addLearner", id, address: addressOf(service, id, input), promotes: role === "voter" },
+    ]),
+);
 
-/**
- * `PATCH /v1/cluster/members/{id}`: gives or takes its vote, or notes where it is from now on, or how much it is wanted as
- * the leader.
- */
-export async function changeMember(service: Service, request: Request): Promise<Response> {
-  const conditions = conditionsOf(request);
-  const id = memberInPath(request.url);
-  const body = await readObject(request, ["role", "priority", "peer", "http", "client"]);
-  const role = roleIn(body);
-  const priority = priorityIn(body);
-  const given = addressesIn(body);
-  if (role === undefined && priority === undefined && Object.keys(given).length === 0) {
-    throw invalidField("role", "or a priority or an address is needed: nothing is to be changed");
-  }
-  return change(service, request, conditions, () => {
-    if (!isMember(service, id)) throw unknownMember(id);
-    const prioritized = priority === undefined ? [] : [{ type: "prioritize", id, priority } as const];
-    return [...roleChanges(service, id, role), ...prioritized, ...moves(service, id, given)];
-  });
-}
+/** `PATCH /v1/cluster/members/{id}` */
+export const changeMember: BuiltInAnswer = builtIn(
+  {
+    ...anyChange,
+    summary: "Change the role, the priority or addresses of a member",
+    body: { role: v.optional(aRole), priority: v.optional(aPriority), ...addresses },
+  },
+  (service, request, { role, priority, ...input }) => {
+    const id = memberInPath(request);
+    const moves = Object.keys(addresses).some((purpose) => purpose in input);
+    if (role === undefined && priority === undefined && !moves) {
+      throw invalidField("role", "or a priority or an address is needed: nothing is to be changed");
+    }
+    return change(service, request, input, () => {
+      if (!isMember(service, id)) throw unknownMember(id);
+      const changes = [...roleChanges(service, id, role)];
+      if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
+      const merged = { ...service.addresses.of(id), ...input };
+      if (moves) changes.push({ type: "move", id, address: addressOf(service, id, merged) });
+      return changes;
+    });
+  },
+);
 
-/** `PATCH /v1/cluster/members`: several members in one step; by joint consensus if more than one vote comes or goes. */
-export async function changeMembers(service: Service, request: Request): Promise<Response> {
-  const conditions = conditionsOf(request);
-  const body = await readObject(request, ["promote", "demote", "remove"]);
-  const changes = (["promote", "demote", "remove"] as const).flatMap((type) =>
-    idsIn(body, type).map((id) => ({ type, id })),
-  );
-  if (changes.length === 0) throw invalidField("promote", "or demote or remove is needed: nothing is to be changed");
-  return change(service, request, conditions, () => changes);
-}
+/** `PATCH /v1/cluster/members`: uses joint consensus if more than one vote comes or goes. */
+export const changeMembers: BuiltInAnswer = builtIn(
+  { ...anyChange, summary: "Change several members in one step", body: { promote: ids, demote: ids, remove: ids } },
+  (service, request, input) => {
+    const types = ["promote", "demote", "remove"] as const;
+    const changes = types.flatMap((type) => input[type].map((id) => ({ type, id })));
+    if (changes.length === 0) throw invalidField("promote", "or demote or remove is needed: nothing is to be changed");
+    return change(service, request, input, () => changes);
+  },
+);
 
 /** `DELETE /v1/cluster/members/{id}` */
-export function removeMember(service: Service, request: Request): Promise<Response> {
-  const conditions = conditionsOf(request);
-  const id = memberInPath(request.url);
-  return change(service, request, conditions, () => [{ type: "remove", id }]);
-}
+export const removeMember: BuiltInAnswer = builtIn(
+  { ...anyChange, summary: "Remove a member" },
+  (service, request, input) => {
+    const id = memberInPath(request);
+    return change(service, request, input, () => [{ type: "remove", id }]);
+  },
+);
 
-/** `POST /v1/cluster/members/{id}/readmission`: takes back a member that lost its store. */
-export async function readmitMember(service: Service, request: Request): Promise<Response> {
-  const conditions = conditionsOf(request);
-  refusePreconditions(request.headers, ["if-none-match"]);
-  const id = memberInPath(request.url);
-  await readObject(request, [], true);
-  return change(service, request, conditions, () => {
-    const incarnation = service.node.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
-    if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
-    if (!isMember(service, id)) throw unknownMember(id);
-    const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
-    throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
-  });
-}
+/** `POST /v1/cluster/members/{id}/readmission` */
+export const readmitMember: BuiltInAnswer = builtIn(
+  { ...anyChange, summary: "Readmit a member that lost its disk", body: {} },
+  (service, request, input) => {
+    const id = memberInPath(request);
+    return change(service, request, input, () => {
+      const incarnation = service.node.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
+      if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
+      if (!isMember(service, id)) throw unknownMember(id);
+      const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
+      throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
+    });
+  },
+);
 
 /** Only the leader compares a change with the members, so that the result does not depend on the node. */
 async function change(
   service: Service,
   request: Request,
-  conditions: ChangeConditions,
+  { force, "If-Match": tag }: InputOf<typeof anyChange>,
   changesOf: () => readonly MembershipChange[],
 ): Promise<Response> {
+  refuseHeaders(request.headers, ["if-none-match"]);
+  if (request.headers.has("idempotency-key")) {
+    const message = 'The header Idempotency-Key is not supported here; use If-Match: "<configurationIndex>" instead.';
+    throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
+  }
+  const conditions = {
+    ...(tag !== undefined && { expectedIndex: Number(tag.slice(1, -1)) }),
+    ...(force === true && { force }),
+  };
   try {
     if (service.node.currentStatus().role !== "leader") throw notLeader(service);
     const changes = changesOf();
@@ -142,11 +173,44 @@ function roleChanges(service: Service, id: string, role: "voter" | "learner" | u
   return [{ type: role === "voter" ? "promote" : "demote", id }];
 }
 
-/** The addresses that are not given stay as they are. */
-function moves(service: Service, id: string, given: ReturnType<typeof addressesIn>): readonly MembershipChange[] {
-  if (Object.keys(given).length === 0) return [];
-  const address = encodeAddress(completeAddress(service, id, { ...service.addresses.of(id), ...given }));
-  return [{ type: "move", id, address }];
+function memberInPath({ url }: Request): string {
+  const id = pathOf(url).split(/[/?]/)[4];
+  if (v.is(anId, id)) return id;
+  throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
+}
+
+/** Accepts an address that other nodes can connect to, and returns its normal form. */
+function addressSchema<Address extends HostPort>(
+  form: string,
+  parse: (text: string) => Address | undefined,
+  format: (address: Address) => string,
+): v.GenericSchema<string> {
+  return v.pipe(
+    v.string(`must be ${form}`),
+    v.description(form),
+    v.rawTransform(({ dataset, addIssue, NEVER }) => {
+      const address = parse(dataset.value);
+      if (address !== undefined && !isWildcard(address.host)) return format(address);
+      addIssue({ message: address === undefined ? `must be ${form}` : "cannot be dialled by the other nodes" });
+      return NEVER;
+    }),
+  );
+}
+
+/** Encodes the addresses of a member. It needs the same kinds as this node, and none that another member has. */
+function addressOf(service: Service, id: string, given: Addresses): string {
+  const { peer, http, client } = given;
+  if (http === undefined) throw invalidField("http", "is missing");
+  const own = service.addresses.of(service.nodeId);
+  if (peer === undefined && own?.peer !== undefined) throw invalidField("peer", "is missing");
+  const { voters, learners } = service.node.currentStatus().configuration;
+  for (const other of [...voters, ...learners].filter((member) => member !== id)) {
+    for (const field of ["peer", "http", "client"] as const) {
+      if (given[field] === undefined || given[field] !== service.addresses.of(other)?.[field]) continue;
+      throw invalidField(field, `is the address of ${other}`);
+    }
+  }
+  return encodeAddress({ ...(peer !== undefined && { peer }), http, ...(client !== undefined && { client }) });
 }
 
 function changeFailure(service: Service, request: Request, error: unknown): Response {

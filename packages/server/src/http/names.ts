@@ -2,7 +2,7 @@
 
 import { pathOf, requestError } from "./problem.ts";
 
-const maxNameBytes = 256;
+export const maxNameBytes = 256;
 
 /** Returns the segments of the parameters of a route: `name` is 3 in `/v1/counters/:name`. */
 export function parametersOf(path: string): ReadonlyMap<string, number> {

@@ -6,7 +6,6 @@ import { codeOf } from "@quorate/contracts";
 import { emptyQuery } from "@quorate/state";
 import type { Service } from "../service-node.ts";
 import { problemResponse, requestError } from "./problem.ts";
-import { choiceInUrl } from "./request-headers.ts";
 
 /** Time in which a ready node catches up with the leader, in ms. Probes of Kubernetes wait for one second by default. */
 const catchUpMs = 800;
@@ -30,8 +29,8 @@ export function livenessResponse(service: Service, { url }: Request): Response {
 export class ReadinessRoute {
   #check: Promise<[reads: readonly string[], writes: readonly string[] | undefined]> | undefined;
 
-  async get(service: Service, { url }: Request): Promise<Response> {
-    const needsWrites = choiceInUrl(url, "writes", ["required", "optional"]) === "required";
+  async get(service: Service, { url }: Request, query: { writes: string | undefined }): Promise<Response> {
+    const needsWrites = query.writes !== "optional";
     this.#check ??= Promise.all([reasonsOf(service), service.node.writeRefusals()]).finally(() => {
       this.#check = undefined;
     });

@@ -3,9 +3,12 @@
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
 import type { Exchange } from "./exchange.ts";
+import { type InputOf, inputOf, type Operation } from "./operation.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
-export type Answer = (exchange: Exchange) => Response | Promise<Response>;
+export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & { readonly operation?: Operation };
+
+type CheckedAnswer<O extends Operation> = (exchange: Exchange, input: InputOf<O>) => Response | Promise<Response>;
 
 /** Options of a route. */
 export type RouteOptions = {
@@ -18,9 +21,12 @@ export type Route = RouteOptions & { readonly method: string; readonly path: str
 
 const methods = ["get", "post", "put", "patch", "delete"] as const;
 
-/** Takes routes: `http.get("/v1/counters/:name", answer)`. */
+/** Takes routes: `http.get("/v1/counters/:name", answer)`. With an operation, requests are checked before `answer` is called. */
 export type RouteTable = {
-  readonly [Method in (typeof methods)[number]]: (path: string, answer: Answer, options?: RouteOptions) => void;
+  readonly [Method in (typeof methods)[number]]: {
+    <const O extends Operation>(path: string, operation: O, answer: CheckedAnswer<O>): void;
+    (path: string, answer: Answer, options?: RouteOptions): void;
+  };
 };
 
 /**
@@ -36,17 +42,34 @@ export type DeclareRoutes<S extends State> = (
 /** Returns the routes that an application declares. */
 export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): readonly Route[] {
   const routes: Route[] = [];
-  const takers = methods.map((method) => [
-    method,
-    (path: string, answer: Answer, options?: RouteOptions) =>
-      void routes.push({ ...options, method: method.toUpperCase(), path, answer }),
-  ]);
+  const takers = methods.map((name) => {
+    const method = name.toUpperCase();
+    const take = (path: string, first: Answer | Operation, second?: RouteOptions | CheckedAnswer<Operation>): void => {
+      if (typeof first === "function" && typeof second !== "function")
+        routes.push({ ...second, method, path, answer: first });
+      else if (typeof first === "object" && typeof second === "function")
+        routes.push(checkedRoute([method, path], first, second));
+      else throw new Error(`the route ${method} ${path} needs one function that answers it`);
+    };
+    return [name, take];
+  });
   declare(
     Object.fromEntries(takers) as RouteTable, // one function for each method
     commandCallers(state, (call, exchange?: Exchange) => exchangeOf(exchange).call(call)),
     queryCallers(state, (call, exchange?: Exchange) => exchangeOf(exchange).read(call)),
   );
   return routes;
+}
+
+/** Returns a route that checks its requests by the operation. */
+export function checkedRoute<const O extends Operation>(
+  [method, path]: readonly [method: string, path: string],
+  operation: O,
+  answer: CheckedAnswer<O>,
+): Route {
+  const checked: Answer = async (exchange) => answer(exchange, await inputOf(operation, exchange.request));
+  const { role } = operation;
+  return { method, path, ...(role && { role }), answer: Object.assign(checked, { operation }) };
 }
 
 function exchangeOf(exchange: Exchange | undefined): Exchange {

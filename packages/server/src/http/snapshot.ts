@@ -5,9 +5,8 @@ import type { SnapshotSource } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import { encodeHeader } from "../snapshot-file.ts";
 import { streamHeaders } from "./answers.ts";
-import { readObject } from "./body.ts";
 import type { Service } from "../service-node.ts";
-import { queryOptionsOf, readRequestOf } from "./request-headers.ts";
+import { readRequestOf } from "./request-headers.ts";
 
 /** `GET /v1/cluster/snapshot`, and how many clients are reading one. */
 export class SnapshotRoute {
@@ -20,7 +19,7 @@ export class SnapshotRoute {
 
   /** The snapshot contains every write that was acknowledged before, unless a stale one is asked for. */
   async get(service: Service, request: Request): Promise<Response> {
-    const used = await service.node.query(emptyQuery, queryOptionsOf(readRequestOf(request)));
+    const used = await service.node.query(emptyQuery, readRequestOf(request).options);
     // A snapshot that nothing reads is not taken.
     if (request.method === "HEAD") return new Response(null, { status: 200 });
     if (this.#count >= this.#maxAtOnce) throw tooMany(service, this.#count);
@@ -51,8 +50,7 @@ export type TakenSnapshot = {
 };
 
 /** `POST /v1/cluster/snapshot`: this node, leader or not, stores a snapshot now and shortens its log. */
-export async function takeSnapshot(service: Service, request: Request): Promise<Response> {
-  await readObject(request, [], true);
+export async function takeSnapshot(service: Service): Promise<Response> {
   const taken = await service.node.takeSnapshot();
   if (taken === undefined) throw none(service);
   const { index, term, sizeBytes } = taken;

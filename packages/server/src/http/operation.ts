@@ -1,0 +1,136 @@
+// The declaration of a route's input. The same schemas check each request and generate the OpenAPI document.
+
+import type { StandardSchema } from "@quorate/state";
+import * as v from "valibot";
+import type { Role } from "../access/rules.ts";
+import type { Service } from "../service-node.ts";
+import { readObject } from "./body.ts";
+import { requestError } from "./problem.ts";
+
+/** Synchronous schemas by name, of valibot or another Standard Schema library. A field is optional if its schema accepts undefined. */
+export type Fields = Readonly<Record<string, StandardSchema>>;
+
+/** Describes a route, and declares the checks of its requests. */
+export type Operation = {
+  readonly summary: string;
+  /** Default: `read` for GET, otherwise `write`. */
+  readonly role?: Role;
+  /** Adds the parameters that all reads, writes or watches have. A write refuses `If-Match` and `If-None-Match` unless it lists them. */
+  readonly kind?: "read" | "write" | "watch";
+  /** Their schemas receive text. */
+  readonly query?: Fields;
+  readonly headers?: Fields;
+  /** The members of the JSON object in the body; others are refused. Or the media type of a body that the route reads itself. */
+  readonly body?: Fields | string;
+  /** Successes by status: the schema of the JSON (for a watch: of each event), another media type, or null without a body. */
+  readonly responses: Readonly<Record<number, StandardSchema | string | null>>;
+};
+
+type ValuesOf<F> = F extends Fields
+  ? { readonly [Name in keyof F]: NonNullable<F[Name]["~standard"]["types"]>["output"] }
+  : unknown;
+
+/** The checked query parameters, headers and body members of a request, in one object. */
+export type InputOf<O extends Operation> = ValuesOf<O["query"]> & ValuesOf<O["headers"]> & ValuesOf<O["body"]>;
+
+/** Answers a request to a route that every service has. */
+export type BuiltInAnswer = ((service: Service, request: Request) => Response | Promise<Response>) & {
+  readonly operation?: Operation;
+};
+
+/** Returns an answer that checks its requests by the operation. */
+export function builtIn<const O extends Operation>(
+  operation: O,
+  answer: (service: Service, request: Request, input: InputOf<O>) => Response | Promise<Response>,
+): BuiltInAnswer {
+  const checked: BuiltInAnswer = async (service, request) =>
+    answer(service, request, await inputOf(operation, request));
+  return Object.assign(checked, { operation });
+}
+
+/** Reads and checks a request. Rejects with `QUORATE_REQUEST_INVALID` and the errors of `readObject`. */
+export async function inputOf<O extends Operation>(operation: O, request: Request): Promise<InputOf<O>> {
+  const { kind, query, headers, body } = operation;
+  if (kind === "write") {
+    if (headers?.["If-Match"] === undefined) refuseHeaders(request.headers, ["if-match"]);
+    if (headers?.["If-None-Match"] === undefined) refuseHeaders(request.headers, ["if-none-match"]);
+  }
+  const input = {
+    ...(query && checkQuery(query, request.url)),
+    ...(headers && checkHeaders(headers, request.headers)),
+  };
+  if (typeof body === "object") {
+    const members = await readObject(request, Object.keys(body), Object.values(body).every(isOptional));
+    const memberOf = (name: string): unknown => (Object.hasOwn(members, name) ? members[name] : undefined);
+    Object.assign(input, checkFields(body, "member", memberOf));
+  }
+  return input as InputOf<O>; // the outputs of these three groups of schemas
+}
+
+export function checkQuery<F extends Fields>(fields: F, url: string): ValuesOf<F> {
+  const parameters = new URL(url).searchParams;
+  return checkFields(fields, "parameter", (field) => {
+    const values = parameters.getAll(field);
+    if (values.length <= 1) return values[0];
+    throw requestError("QUORATE_REQUEST_INVALID", `${field} is given ${values.length} times.`, { field });
+  });
+}
+
+export function checkHeaders<F extends Fields>(fields: F, headers: Headers): ValuesOf<F> {
+  return checkFields(fields, "header", (name) => headers.get(name) ?? undefined);
+}
+
+/** Refuses conditions where none are evaluated: ignoring them would look like success. */
+export function refuseHeaders(headers: Headers, names: readonly string[]): void {
+  const field = names.find((name) => headers.has(name));
+  if (field === undefined) return;
+  throw requestError("QUORATE_REQUEST_INVALID", `The header ${field} is not supported here.`, { field });
+}
+
+export function isOptional(schema: StandardSchema): boolean {
+  return validate(schema, undefined).issues === undefined;
+}
+
+/** Returns the schema of an optional field with its description. */
+export function optional<Input, Output>(
+  schema: v.GenericSchema<Input, Output>,
+  description: string,
+): v.GenericSchema<Input | undefined, Output | undefined> {
+  return v.optional(v.pipe(schema, v.description(description)));
+}
+
+/** Returns the schema of a whole number in a query parameter or header. Both bounds are inclusive. */
+export function decimal(from: number, to: number = Number.MAX_SAFE_INTEGER): v.GenericSchema<string, number> {
+  const rule = `must be a whole number from ${from} to ${to}`;
+  const bounded = v.pipe(v.number(), v.integer(rule), v.minValue(from, rule), v.maxValue(to, rule));
+  return v.pipe(v.string(), v.digits(rule), v.transform(Number), bounded);
+}
+
+/** The schema of `true` or `false` in a query parameter. */
+export const flag: v.GenericSchema<string, boolean> = v.pipe(
+  v.picklist(["true", "false"], "must be true or false"),
+  v.transform((text) => text === "true"),
+  v.boolean(),
+);
+
+function checkFields<F extends Fields>(fields: F, place: string, valueOf: (name: string) => unknown): ValuesOf<F> {
+  const values: Record<string, unknown> = {};
+  for (const [field, schema] of Object.entries(fields)) {
+    const value = valueOf(field);
+    const result = validate(schema, value);
+    if (result.issues !== undefined) {
+      const message = value === undefined ? "is missing" : (result.issues[0]?.message ?? "").slice(0, 200);
+      // The default messages of libraries are whole sentences.
+      const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
+      throw requestError("QUORATE_REQUEST_INVALID", `The ${place} "${field}" ${problem}.`, { field });
+    }
+    if (result.value !== undefined) values[field] = result.value;
+  }
+  return values as ValuesOf<F>; // the output of each schema
+}
+
+function validate(schema: StandardSchema, value: unknown) {
+  const result = schema["~standard"].validate(value);
+  if (result instanceof Promise) throw new Error("the schemas of a route must be synchronous");
+  return result;
+}
