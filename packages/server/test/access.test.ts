@@ -1,0 +1,230 @@
+// Tokens, certificates, roles, limits and the audit, on the sockets of both ports.
+
+import { once } from "node:events";
+import { connect as connectSocket } from "node:net";
+import { Authority } from "@quorate/certificates";
+import { connect, type ConnectOptions } from "@quorate/client";
+import { fetchWith } from "@quorate/client/protocol";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { AccessControl, type Caller, memberToken } from "../src/access/access-control.ts";
+import { type AccessLimits, type AuditRecord, hashToken, memberFetch, type Role, serve, serveClients, type ServeOptions } from "../src/index.ts";
+import { hit, type Shop } from "./support/cluster.ts";
+import { ManualClock } from "./support/manual-clock.ts";
+import { singleMember } from "./support/single-member.ts";
+
+const grant = (name: string, role: Role) => ({ name, role, hash: hashToken(`${name}-token`) });
+const [viewer, app, operator] = [grant("viewer", "read"), grant("app", "write"), grant("operator", "admin")];
+const tokens = [viewer, app, operator];
+const watchPath = '/v1/watch/counters/get?input="hits"';
+const loopback = { host: "127.0.0.1", port: 0 };
+const patiently = { timeout: 20_000 };
+
+async function start(options: ServeOptions<Shop> = {}) {
+  const audit: AuditRecord[] = [];
+  const node = await singleMember();
+  onTestFinished(() => node.close());
+  const service = await serve(node, { http: 0, client: 0, access: { tokens }, onAudit: (record) => audit.push(record), ...options });
+  onTestFinished(() => service.close());
+  const client = (port: "url" | "clientUrl", credentials: Partial<ConnectOptions>) => {
+    const made = connect<Shop>({ endpoints: [service[port] ?? ""], ...credentials });
+    onTestFinished(() => made.close());
+    return made;
+  };
+  const ask = (token: string | undefined, path: string, init: RequestInit = {}) =>
+    fetchWith({ token })(`${service.url}${path}`, { headers: { "content-type": "application/json" }, ...init });
+  return { node, service, audit, client, ask };
+}
+
+describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
+  test.each([undefined, "wrong", operator.hash.slice("sha256:".length)])("is rejected with the token %s", async (token) => {
+    const client = (await start()).client(port, { token });
+    const rejected = { code: "QUORATE_UNAUTHENTICATED", outcome: "none", retryable: false };
+    await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: rejected.code });
+    await expect(client.read.counters.get("hits")).rejects.toMatchObject(rejected);
+    await expect(client.status()).rejects.toMatchObject(rejected);
+    await expect(Array.fromAsync(client.watch.counters.get("hits"))).rejects.toMatchObject(rejected);
+  });
+
+  test("may do what its role includes, and its administrative requests are recorded", async () => {
+    const { client, audit } = await start();
+    const as = (name: string) => client(port, { token: `${name}-token` });
+    expect(await as("app").call.counters.add(hit)).toBe(1);
+    await expect(as("viewer").call.counters.add(hit)).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+    expect(await as("viewer").read.counters.get("hits")).toBe(1);
+    await expect(as("app").transferLeadership()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+    await expect(as("operator").transferLeadership()).rejects.toMatchObject({ code: "QUORATE_TRANSFER_REFUSED" });
+    expect(audit).toMatchObject([
+      { client: "app", action: "transfer leadership", result: "QUORATE_FORBIDDEN" },
+      { client: "operator", action: "transfer leadership", result: "QUORATE_TRANSFER_REFUSED" },
+    ]);
+  });
+
+  test("loses its watch with its token, and continues if it has a new one", async () => {
+    const { service, client } = await start();
+    let token = "app-token";
+    const [revoked, rotating] = [client(port, { token }), client(port, { token: () => token })];
+    await rotating.call.counters.add(hit);
+    const watch = revoked.watch.counters.get("hits")[Symbol.asyncIterator]();
+    expect((await watch.next()).value).toBe(1);
+    token = "next-token";
+    service.setAccess({ tokens: [grant("next", "write")] });
+    expect(await rotating.call.counters.add(hit)).toBe(2);
+    await expect(watch.next()).rejects.toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
+  });
+
+  test("shares its limit of watches with its event streams", async () => {
+    const { client, ask } = await start({ access: { tokens, limits: { maxWatches: 1 } } });
+    const watching = client(port, { token: "app-token" });
+    await watching.watch.counters.get("hits")[Symbol.asyncIterator]().next();
+    const limited = await ask("app-token", watchPath);
+    expect([limited.status, limited.headers.get("retry-after")]).toEqual([429, "1"]);
+    expect((await ask("viewer-token", watchPath)).status).toBe(200);
+    await watching.close();
+    await expect.poll(async () => (await ask("app-token", watchPath)).status, patiently).toBe(200);
+  });
+
+  test.each(["request", "response"])("is limited after a large %s, and other clients are not", async (large) => {
+    const { client, ask, node } = await start({ access: { tokens, limits: { bytesPerSecond: 100 } } });
+    const name = "x".repeat(100_000);
+    await node.call.counters.add({ name, by: 1 });
+    const { counters } = client(port, { token: "app-token" }).read;
+    await (large === "request" ? counters.get(name) : counters.all());
+    expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({ code: "QUORATE_RATE_LIMITED", retryable: true });
+    expect((await ask("viewer-token", "/v1/status")).status).toBe(200);
+  });
+
+  test("repeats calls beyond its limit of requests, and each takes effect once", async () => {
+    const { client, node } = await start({ access: { tokens, limits: { requestsPerSecond: 20 } } });
+    const { counters } = client(port, { token: "app-token", timeoutMs: 30_000 }).call;
+    const startMs = performance.now();
+    await Promise.all(Array.from({ length: 25 }, () => counters.add(hit)));
+    expect(performance.now() - startMs).toBeGreaterThan(240);
+    expect(await node.read.counters.get("hits")).toBe(25);
+  });
+});
+
+test("requests are limited per second and name, also over a reload", async () => {
+  const clock = new ManualClock();
+  const limits: AccessLimits = { requestsPerSecond: 2 };
+  const control = new AccessControl({ access: { tokens, limits }, clock });
+  const request = (token: string) => () => (control.identify(token) as Caller).countRequest();
+  await clock.advance(60_000);
+  expect(request("app-token")).not.toThrow();
+  expect(request("app-token")).not.toThrow();
+  control.replace({ tokens: [{ ...app, hash: hashToken("next"), limits }] });
+  expect(request("next")).toThrow("app has reached its limit of 2 requests per second");
+  await clock.advance(500);
+  expect(request("next")).not.toThrow();
+  expect(request("next")).toThrow("limit");
+});
+
+test("an event stream sends nothing after its token was revoked", async () => {
+  const { service, ask, node } = await start();
+  const stream = await ask("viewer-token", watchPath);
+  service.setAccess({ tokens: [app] });
+  await node.call.counters.add({ name: "hits", by: 4711 });
+  expect(await stream.text()).not.toContain("4711");
+});
+
+test("HEAD of an event stream leaves no watch open", async () => {
+  const { ask } = await start({ http: { ...loopback, limits: { maxWatches: 1 } } });
+  await ask("app-token", watchPath, { method: "HEAD" });
+  expect((await ask("app-token", watchPath)).status).toBe(200);
+});
+
+test("routes of the application get no request without a token, and no command with the role read", async () => {
+  const { ask } = await start({
+    routes: (http, call) => {
+      http.get("/add", async (exchange) => exchange.answer({ value: await call.counters.add(hit, exchange) }));
+      http.get("/*", () => new Response("a secret of the application"), { role: "admin" });
+    },
+  });
+  expect((await ask("viewer-token", "/add")).status).toBe(403);
+  expect((await ask("app-token", "/other")).status).toBe(403);
+  expect(await (await ask(undefined, "/livez")).text()).toBe('{"status":"ok"}');
+  expect(await (await ask(undefined, "/", { headers: { accept: "text/html" } })).text()).not.toContain("a secret of");
+});
+
+test("the audit has client, address, request and result, and no ordinary requests", async () => {
+  const { ask, audit } = await start();
+  const input = '{"priority":3}';
+  await ask("operator-token", "/v1/status");
+  await ask("operator-token", "/v1/cluster/members/a", { method: "PATCH", body: input });
+  const address = expect.stringMatching(/^127\.0\.0\.1:\d+$/);
+  expect(audit).toEqual([{ client: "operator", address, action: "PATCH /v1/cluster/members/a", input, result: "ok" }]);
+});
+
+test("a node with one common hash gets the members, but no data", async () => {
+  const { ask, client } = await start();
+  const token = memberToken({ tokens: [grant("other", "read"), operator] });
+  expect((await ask(token, "/v1/cluster/members")).status).toBe(200);
+  expect((await ask(memberToken({ tokens: [grant("other", "read")] }), "/v1/cluster/members")).status).toBe(401);
+  await expect(client("clientUrl", { token }).read.counters.all()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+});
+
+test.each([
+  [{ http: { host: "0.0.0.0", port: 0 }, access: undefined }, "access is missing"],
+  [{ client: { host: "0.0.0.0", port: 0 } }, "unencrypted"],
+  [{ access: { tokens: [{ ...app, hash: "app-token" }] } }, /^access.tokens\[0].hash must be sha256: and 64 hexadecimal digits$/],
+  [{ access: { tokens: [app, { ...app, role: "admin" }] } }, "twice"],
+  [{ access: { tokens, limits: { watches: 1 } } }, "access.limits.watches must be one of the keys"],
+  [{ access: {} }, "must list"],
+  [{ access: null }, "access must be"],
+])("serve refuses %j", async (options, message) => {
+  await expect(start(options as ServeOptions<Shop>)).rejects.toThrow(message);
+});
+
+test("neither a reload nor a port of its own opens a node by accident", async () => {
+  const { service, node, ask } = await start();
+  expect(() => service.setAccess(undefined)).toThrow("cannot switch");
+  expect((await ask(undefined, "/v1/status")).status).toBe(401);
+  await expect(serveClients(node, { listen: { host: "0.0.0.0", port: 0 } })).rejects.toThrow("access is missing");
+});
+
+describe("with TLS", () => {
+  const [authority, other] = [new Authority(), new Authority("Other")];
+  const own = authority.issue({ name: "a", ips: ["127.0.0.1"], uris: ["quorate://counting/a"] });
+  const tls = { ca: authority.pem, ...own };
+  const billing = { ...tls, ...authority.issue({ name: "billing" }) };
+  const forged = { ...tls, ...other.issue({ name: "billing", ips: ["127.0.0.1"] }) };
+  const access = { tokens, certificates: [{ name: "billing", role: "write" as const }] };
+  const options = { access, http: { ...loopback, tls }, client: { ...loopback, tls } };
+
+  test.each(["url", "clientUrl"] as const)("a certificate is an alternative to a token at %s", async (port) => {
+    const { client, service } = await start(options);
+    const rejected = { code: "QUORATE_UNAUTHENTICATED" };
+    const certified = client(port, { tls: billing });
+    expect(await certified.call.counters.add(hit)).toBe(1);
+    expect(await client(port, { tls: { ca: tls.ca }, token: "viewer-token" }).read.counters.get("hits")).toBe(1);
+    await expect(certified.transferLeadership()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+    await expect(client(port, { tls: forged }).status()).rejects.toMatchObject(rejected);
+    service.setAccess({ tokens });
+    await expect(certified.read.counters.all()).rejects.toMatchObject(rejected);
+  });
+
+  test("a node without tokens is identified by its certificate", async () => {
+    const { service } = await start(options);
+    const send = memberFetch({ access: { certificates: access.certificates }, tls });
+    expect((await send(`${service.url}/v1/cluster/members`, {})).status).toBe(200);
+    expect((await send(`${service.url}/v1/read/counters/all`, {})).status).toBe(403);
+  });
+
+  test("new connections get the new certificate, and open ones lose a removed authority", async () => {
+    const { service } = await start(options);
+    const status = async (used: object) => (await fetchWith({ tls: used })(`${service.url}/v1/status`, {})).json();
+    expect(await status(billing)).toMatchObject({ id: "a" });
+    service.setHttpTls({ ...tls, ca: other.pem });
+    expect(await status(billing)).toMatchObject({ status: 401 });
+    service.setHttpTls({ ...forged, ca: other.pem });
+    expect(await status({ ...forged, ca: other.pem })).toMatchObject({ id: "a" });
+  });
+
+  test("connections that never finish their handshake do not keep out health checks", async () => {
+    const { service } = await start({ http: { ...options.http, limits: { maxConnections: 1, probeConnections: 0, headersTimeoutMs: 600_000, requestTimeoutMs: 600_000 } } });
+    const silent = connectSocket(Number(new URL(service.url ?? "").port), "127.0.0.1").resume();
+    const closed = once(silent, "close");
+    await once(silent, "connect");
+    expect((await fetchWith({ tls })(`${service.url}/livez`, {})).status).toBe(200);
+    await closed;
+  });
+});
