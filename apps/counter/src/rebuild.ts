@@ -1,12 +1,14 @@
 // A node with damaged files must not vote or acknowledge entries. It stops with advice or, if configured, sets the files
 // aside and starts with an empty store. The other nodes then readmit it as a learner, and as a voter when it has caught up.
 
-import { mkdir, open, readdir, rename } from "node:fs/promises";
+import { mkdir, open, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Logger } from "pino";
 import { storeFiles } from "./compose.ts";
 import type { Config } from "./config/types.ts";
+import { memberFetch } from "@quorate/server";
 import { urlOf } from "@quorate/server/http";
 
 type Context = {
@@ -115,9 +117,10 @@ async function findLeader(context: Context): Promise<string | undefined> {
   }
 }
 
-async function askForLeader(url: string, { cluster, id }: Config): Promise<string | undefined> {
+async function askForLeader(url: string, { cluster, id, access, http }: Config): Promise<string | undefined> {
   try {
-    const response = await fetch(`${url}/v1/status`, { signal: AbortSignal.timeout(answerWithinMs) });
+    const send = memberFetch({ access, tls: http.tls && (await readTls(http.tls)) });
+    const response = await send(`${url}/v1/status`, { signal: AbortSignal.timeout(answerWithinMs) });
     // The shape of the response is part of the HTTP interface. Any other response counts as one without a leader.
     const status = (await response.json()) as { cluster?: unknown; leader?: { id?: unknown } | null };
     const leader = status.cluster === cluster ? status.leader?.id : undefined;
@@ -125,6 +128,11 @@ async function askForLeader(url: string, { cluster, id }: Config): Promise<strin
   } catch {
     return undefined;
   }
+}
+
+async function readTls({ ca, cert, key }: CertificateSet): Promise<CertificateSet> {
+  const own = { cert: await readFile(cert, "utf8"), key: await readFile(key, "utf8") };
+  return ca === undefined ? own : { ...own, ca: await readFile(ca, "utf8") };
 }
 
 /**

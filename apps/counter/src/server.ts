@@ -4,7 +4,7 @@ import type { Transport } from "@quorate/contracts";
 import type { MemberAddress } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/http";
 import { type DestinationStream, type Logger, pino } from "pino";
-import { type ClientCertificate, readClientCertificate } from "./client-certificate.ts";
+import { AccessFiles } from "./access-files.ts";
 import { composeAdapters } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
 import { logEvent } from "./event-log.ts";
@@ -51,11 +51,15 @@ export async function startServer(
   const files = await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
   const failed = Promise.withResolvers<Failure>();
-  const certificate = await readClientCertificate(config, logger);
+  // The audit does not depend on the level of the log.
+  const audit = logger.child({}, { level: "info" });
+  const access = new AccessFiles(checked, audit);
   const start = (): Promise<RunningService> =>
     startService({
       ...nodeOptionsOf(config, logger, wrap),
-      ...portsOf(config, logger, certificate),
+      ...portsOf(config, logger, access),
+      access: config.access,
+      onAudit: (record) => audit.info(record, "audit"),
       onDefect: (err) => logger.error({ err }, "defect"),
       onEvent: (event) => {
         logEvent(logger, event);
@@ -65,19 +69,20 @@ export async function startServer(
     });
   let service: RunningService;
   try {
+    await access.load();
     service = await startOrRebuild({ config, logger }, start);
   } catch (error) {
-    certificate?.close();
+    access.close();
     throw error;
   }
-  certificate?.follow((tls) => service.setClientTls(tls));
+  access.follow(service);
   const { url = "", clientUrl } = service;
   logger.info(factsOf(config, { url, clientUrl }), "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
     logger.info("stopping");
-    certificate?.close();
+    access.close();
     await service.close();
     logger.info("stopped");
   };
@@ -111,16 +116,16 @@ function nodeOptionsOf(config: Config, logger: Logger, wrap: (transport: Transpo
 function portsOf(
   { listen, http, client }: Config,
   logger: Logger,
-  certificate: ClientCertificate | undefined,
+  { ports }: AccessFiles,
 ): Pick<ServiceOptions, "http" | "client"> {
-  const requests = { ...listen.http, ...http };
+  const requests = { ...listen.http, hosts: http.hosts, limits: http.limits, ...ports.http };
   if (listen.client === undefined) return { http: requests };
   return {
     http: requests,
     client: {
       ...listen.client,
       limits: client.limits,
-      ...(certificate !== undefined && { tls: certificate.tls }),
+      ...ports.client,
       onDisconnected: (facts) => logger.warn(facts, "clientDisconnected"),
     },
   };

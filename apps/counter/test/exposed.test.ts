@@ -15,7 +15,10 @@ import { startService } from "../src/service.ts";
 
 const defects: unknown[] = [];
 const id = "private-node";
-const access = { tokens: roles.map((role) => ({ name: role, role, hash: hashToken(role) })), limits: { maxWatches: 1 } };
+const access = {
+  tokens: roles.map((role) => ({ name: role, role, hash: hashToken(role) })),
+  limits: { maxWatches: 1 },
+};
 const service = await startService({
   cluster: "private-cluster",
   id,
@@ -32,18 +35,23 @@ const service = await startService({
 afterAll(() => service.close());
 await service.node.ready();
 
-const lineOf = ({ method, path }: { method: string; path: string }): string => `${method} ${path.replaceAll(/:\w+/g, "x")}`;
+const lineOf = ({ method, path }: { method: string; path: string }): string =>
+  `${method} ${path.replaceAll(/:\w+/g, "x")}`;
 const routes = service.routes.filter(({ path }) => path !== "/livez" && path !== "/readyz");
 const bearer = (token = "admin"): string => `authorization: Bearer ${token}`;
 const json = "content-type: application/json";
 
 function request(line: string, headers: readonly string[] = [], body?: string): string {
   const length = body === undefined ? [] : [`content-length: ${body.length}`];
-  return [`${line} HTTP/1.1`, "host: 127.0.0.1", "connection: close", ...length, ...headers, "", body ?? ""].join("\r\n");
+  return [`${line} HTTP/1.1`, "host: 127.0.0.1", "connection: close", ...length, ...headers, "", body ?? ""].join(
+    "\r\n",
+  );
 }
 
 function open(url = service.url) {
-  return connect(Number(new URL(url ?? "").port), "127.0.0.1").setEncoding("latin1").on("error", () => {});
+  return connect(Number(new URL(url ?? "").port), "127.0.0.1")
+    .setEncoding("latin1")
+    .on("error", () => {});
 }
 
 /** Sends one byte for each character, and returns all bytes until the node closes the connection. */
@@ -54,7 +62,16 @@ function send(bytes: string | Uint8Array, url = service.url): Promise<string> {
   return new Promise((resolve) => void socket.on("close", () => resolve(received)));
 }
 
-const oddLines = ["GET /unknown", "POST /livez", "OPTIONS /v1/status", "GET /livez/../v1/status", "GET /livez/%2e%2e/v1/status", "GET //livez", "GET /v1/status?/livez", "GET /v1/status?access_token=admin"];
+const oddLines = [
+  "GET /unknown",
+  "POST /livez",
+  "OPTIONS /v1/status",
+  "GET /livez/../v1/status",
+  "GET /livez/%2e%2e/v1/status",
+  "GET //livez",
+  "GET /v1/status?/livez",
+  "GET /v1/status?access_token=admin",
+];
 
 test.each([...routes.map(lineOf), ...oddLines])("%s reveals nothing without a token", async (line) => {
   const response = await send(request(line));
@@ -70,7 +87,9 @@ test.each(routes.filter(({ role }) => role !== "member"))("$method $path needs t
 });
 
 test("other nodes get only members and status, and all other routes of the cluster need the role admin", () => {
-  const weak = routes.filter(({ path, role }) => role === "member" || (path.startsWith("/v1/cluster") && role !== "admin"));
+  const weak = routes.filter(
+    ({ path, role }) => role === "member" || (path.startsWith("/v1/cluster") && role !== "admin"),
+  );
   expect(weak.map(lineOf)).toEqual(["GET /v1/cluster/members", "GET /v1/status"]);
 });
 
@@ -92,7 +111,8 @@ test.each([
 
 type Draw = { readonly line: string; readonly noise: string; readonly word: string };
 const put = (body: string, headers = [json]): string => request("PUT /v1/registers/x", [bearer(), ...headers], body);
-const raw = (body: string): string => request("POST /v1/client", [bearer(), "content-type: application/octet-stream"], body);
+const raw = (body: string): string =>
+  request("POST /v1/client", [bearer(), "content-type: application/octet-stream"], body);
 
 /** Each returns a request that must fail: text for the HTTP port, bytes for the client port. */
 const attacks: readonly ((draw: Draw) => string | Uint8Array)[] = [
@@ -135,10 +155,16 @@ async function attack(from: number, count: number): Promise<readonly string[]> {
     for (const number of numbers) {
       const bytes = hash("sha512", String(number), "buffer");
       const line = routes.map(lineOf)[bytes.readUint16BE() % routes.length] ?? "";
-      const sent = attacks[number % attacks.length]?.({ line, noise: bytes.toString("latin1"), word: bytes.toString("hex", 0, 30) }) ?? "";
+      const sent =
+        attacks[number % attacks.length]?.({
+          line,
+          noise: bytes.toString("latin1"),
+          word: bytes.toString("hex", 0, 30),
+        }) ?? "";
       const isHttp = typeof sent === "string";
       const response = await send(sent, isHttp ? service.url : service.clientUrl);
-      const isRejected = /"code":"QUORATE_(?!INTERNAL)/.test(response) && (!isHttp || /^HTTP\/1.1 [45]\d\d /.test(response));
+      const isRejected =
+        /"code":"QUORATE_(?!INTERNAL)/.test(response) && (!isHttp || /^HTTP\/1.1 [45]\d\d /.test(response));
       if (!isRejected && wrong.length < 5) wrong.push(`request ${number}: ${String(sent).slice(0, 200)} → ${response}`);
     }
   };
@@ -155,21 +181,28 @@ function usedMiB(): number {
   return (heapUsed + external) / 2 ** 20;
 }
 
-test("10,000 hostile requests get errors with codes, change nothing, and leave the memory flat", { timeout: 300_000 }, async () => {
+test("10,000 hostile requests get errors with codes, change nothing, and leave the memory flat", {
+  timeout: 300_000,
+}, async () => {
   const stateHash = service.node.machine.stateHash();
   expect(await attack(0, 2000)).toEqual([]);
   const warmMiB = usedMiB();
   expect(await attack(2000, 8000)).toEqual([]);
   // Closed connections are released after a moment. 2 MiB are 260 bytes for each request.
   await expect.poll(() => usedMiB() - warmMiB, { timeout: 30_000, interval: 300 }).toBeLessThan(2);
-  console.log("MEM", warmMiB, usedMiB());
   expect(service.node.machine.stateHash()).toBe(stateHash);
   expect(defects).toEqual([]);
 });
 
 test("clients that reset their connections leave no watch and no defect behind", async () => {
   const watch = 'GET /v1/watch/counters/get?input="x"';
-  const cut = [request(watch, [bearer()]), request("CONNECT x:443"), raw("12345").slice(0, -2), put("12345").slice(0, -2), request("POST /v1/cluster/members", [bearer(), json], "12345").slice(0, -2)];
+  const cut = [
+    request(watch, [bearer()]),
+    request("CONNECT x:443"),
+    raw("12345").slice(0, -2),
+    put("12345").slice(0, -2),
+    request("POST /v1/cluster/members", [bearer(), json], "12345").slice(0, -2),
+  ];
   for (const bytes of Array.from({ length: 20 }, () => cut).flat()) {
     const socket = open();
     await once(socket, "connect");

@@ -8,7 +8,13 @@ import { contentType } from "../src/protocol/index.ts";
 
 /** Returns the result of a request to a follower whose leader is on another machine, and the credentials that this leader received. */
 async function askFollower(options: ConnectOptions): Promise<readonly unknown[]> {
-  const redirect = new QuorateError({ code: "QUORATE_NOT_LEADER", message: "", hint: "", retryable: true, details: { address: "leader:1" } });
+  const redirect = new QuorateError({
+    code: "QUORATE_NOT_LEADER",
+    message: "",
+    hint: "",
+    retryable: true,
+    details: { address: "leader:1" },
+  });
   const answer = encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: {} });
   let received: string | null = null;
   const fetch: ConnectOptions["fetch"] = (url, { headers }) => {
@@ -18,7 +24,13 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
     return Promise.resolve(new Response(body, { headers: { "content-type": contentType } }));
   };
   await using client = connect({ token: "secret", fetch, ...options });
-  return [await client.transferLeadership().then(() => "ok", (error: QuorateError) => error.code), received];
+  return [
+    await client.transferLeadership().then(
+      () => "ok",
+      (error: QuorateError) => error.code,
+    ),
+    received,
+  ];
 }
 
 test.each([
@@ -29,9 +41,12 @@ test.each([
   expect(await askFollower(options)).toEqual(expected);
 });
 
-test.each(["http://node", "tcp://10.0.0.1:1", "http://127.0.0.1.example"])("no client has a token for %s", (endpoint) => {
-  expect(() => connect({ endpoints: [endpoint], token: "secret" })).toThrow("unencrypted");
-});
+test.each(["http://node", "tcp://10.0.0.1:1", "http://127.0.0.1.example"])(
+  "no client has a token for %s",
+  (endpoint) => {
+    expect(() => connect({ endpoints: [endpoint], token: "secret" })).toThrow("unencrypted");
+  },
+);
 
 test("the error for a malformed token does not contain it", () => {
   expect(() => connect({ endpoints: ["https://node"], token: "secret\n" })).toThrow(/^the token must have(?!.*secret)/);

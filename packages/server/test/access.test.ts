@@ -7,7 +7,16 @@ import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/protocol";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { AccessControl, type Caller, memberToken } from "../src/access/access-control.ts";
-import { type AccessLimits, type AuditRecord, hashToken, memberFetch, type Role, serve, serveClients, type ServeOptions } from "../src/index.ts";
+import {
+  type AccessLimits,
+  type AuditRecord,
+  hashToken,
+  memberFetch,
+  type Role,
+  serve,
+  serveClients,
+  type ServeOptions,
+} from "../src/index.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -23,27 +32,43 @@ async function start(options: ServeOptions<Shop> = {}) {
   const audit: AuditRecord[] = [];
   const node = await singleMember();
   onTestFinished(() => node.close());
-  const service = await serve(node, { http: 0, client: 0, access: { tokens }, onAudit: (record) => audit.push(record), ...options });
+  const service = await serve(node, {
+    http: 0,
+    client: 0,
+    access: { tokens },
+    onAudit: (record) => audit.push(record),
+    ...options,
+  });
   onTestFinished(() => service.close());
+  const ending = new AbortController();
+  onTestFinished(() => ending.abort());
   const client = (port: "url" | "clientUrl", credentials: Partial<ConnectOptions>) => {
     const made = connect<Shop>({ endpoints: [service[port] ?? ""], ...credentials });
     onTestFinished(() => made.close());
     return made;
   };
   const ask = (token: string | undefined, path: string, init: RequestInit = {}) =>
-    fetchWith({ token })(`${service.url}${path}`, { headers: { "content-type": "application/json" }, ...init });
+    fetchWith({ token })(`${service.url}${path}`, {
+      headers: { "content-type": "application/json" },
+      signal: ending.signal,
+      ...init,
+    });
   return { node, service, audit, client, ask };
 }
 
 describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
-  test.each([undefined, "wrong", operator.hash.slice("sha256:".length)])("is rejected with the token %s", async (token) => {
-    const client = (await start()).client(port, { token });
-    const rejected = { code: "QUORATE_UNAUTHENTICATED", outcome: "none", retryable: false };
-    await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: rejected.code });
-    await expect(client.read.counters.get("hits")).rejects.toMatchObject(rejected);
-    await expect(client.status()).rejects.toMatchObject(rejected);
-    await expect(Array.fromAsync(client.watch.counters.get("hits"))).rejects.toMatchObject(rejected);
-  });
+  test.each([undefined, "wrong", operator.hash.slice("sha256:".length)])(
+    "is rejected with the token %s",
+    async (token) => {
+      const started = await start();
+      const client = started.client(port, { token });
+      const rejected = { code: "QUORATE_UNAUTHENTICATED", outcome: "none", retryable: false };
+      await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: rejected.code });
+      await expect(client.read.counters.get("hits")).rejects.toMatchObject(rejected);
+      await expect(client.status(started.service[port] ?? "")).rejects.toMatchObject(rejected);
+      await expect(Array.fromAsync(client.watch.counters.get("hits"))).rejects.toMatchObject(rejected);
+    },
+  );
 
   test("may do what its role includes, and its administrative requests are recorded", async () => {
     const { client, audit } = await start();
@@ -89,7 +114,10 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await node.call.counters.add({ name, by: 1 });
     const { counters } = client(port, { token: "app-token" }).read;
     await (large === "request" ? counters.get(name) : counters.all());
-    expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({ code: "QUORATE_RATE_LIMITED", retryable: true });
+    expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({
+      code: "QUORATE_RATE_LIMITED",
+      retryable: true,
+    });
     expect((await ask("viewer-token", "/v1/status")).status).toBe(200);
   });
 
@@ -165,7 +193,10 @@ test("a node with one common hash gets the members, but no data", async () => {
 test.each([
   [{ http: { host: "0.0.0.0", port: 0 }, access: undefined }, "access is missing"],
   [{ client: { host: "0.0.0.0", port: 0 } }, "unencrypted"],
-  [{ access: { tokens: [{ ...app, hash: "app-token" }] } }, /^access.tokens\[0].hash must be sha256: and 64 hexadecimal digits$/],
+  [
+    { access: { tokens: [{ ...app, hash: "app-token" }] } },
+    /^access.tokens\[0].hash must be sha256: and 64 hexadecimal digits$/,
+  ],
   [{ access: { tokens: [app, { ...app, role: "admin" }] } }, "twice"],
   [{ access: { tokens, limits: { watches: 1 } } }, "access.limits.watches must be one of the keys"],
   [{ access: {} }, "must list"],
@@ -197,7 +228,7 @@ describe("with TLS", () => {
     expect(await certified.call.counters.add(hit)).toBe(1);
     expect(await client(port, { tls: { ca: tls.ca }, token: "viewer-token" }).read.counters.get("hits")).toBe(1);
     await expect(certified.transferLeadership()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
-    await expect(client(port, { tls: forged }).status()).rejects.toMatchObject(rejected);
+    await expect(client(port, { tls: forged }).read.counters.all()).rejects.toMatchObject(rejected);
     service.setAccess({ tokens });
     await expect(certified.read.counters.all()).rejects.toMatchObject(rejected);
   });
@@ -220,7 +251,12 @@ describe("with TLS", () => {
   });
 
   test("connections that never finish their handshake do not keep out health checks", async () => {
-    const { service } = await start({ http: { ...options.http, limits: { maxConnections: 1, probeConnections: 0, headersTimeoutMs: 600_000, requestTimeoutMs: 600_000 } } });
+    const { service } = await start({
+      http: {
+        ...options.http,
+        limits: { maxConnections: 1, probeConnections: 0, headersTimeoutMs: 600_000, requestTimeoutMs: 600_000 },
+      },
+    });
     const silent = connectSocket(Number(new URL(service.url ?? "").port), "127.0.0.1").resume();
     const closed = once(silent, "close");
     await once(silent, "connect");

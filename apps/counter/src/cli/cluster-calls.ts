@@ -49,17 +49,20 @@ export async function askCluster(io: CliIo, values: SharedValues, request: Clust
   let last: QuorateError | undefined;
   let unknown: QuorateError | undefined;
   for (let attemptMs = firstAttemptMs; ; attemptMs *= 2) {
+    let mayPass = false;
     for (const endpoint of endpoints) {
       const leftMs = deadline - performance.now();
       const timeoutMs = isRepeatable(request) ? Math.min(leftMs, attemptMs) : leftMs;
       const outcome = await follow({ io, request, endpoint, timeoutMs });
       if (outcome.type === "answered") return outcome.answer;
       const { error } = outcome;
+      mayPass ||= error.retryable;
       if (error.outcome === "unknown") unknown = error;
       // Prefer an error that a node returned to an unreachable endpoint.
       if (last === undefined || error.code !== "QUORATE_UNREACHABLE") last = error;
       if (performance.now() >= deadline) throw unknown === undefined ? last : unanswered(request, unknown);
     }
+    if (!mayPass && last !== undefined) throw unknown === undefined ? last : unanswered(request, unknown);
     await pause(pauseMs);
   }
 }
@@ -95,6 +98,7 @@ async function ask({ io, request, endpoint, timeoutMs }: Target): Promise<Outcom
       signal: AbortSignal.timeout(Math.max(1, Math.ceil(timeoutMs))),
     });
   } catch (error) {
+    if (error instanceof QuorateError) return { type: "again", error };
     const isUnsent = method === "GET" || wasRefused(error);
     const unreachable = unreachableError(endpoint, error, isUnsent ? "none" : "unknown");
     if (isUnsent || isRepeatable(request)) return { type: "again", error: unreachable };
@@ -139,6 +143,8 @@ function judge(received: {
   if (response.ok) return { type: "answered", answer: { body, headers } };
   const error = new QuorateError(problemIn(body, { endpoint, status }));
   if (error.retryable && (error.outcome === "none" || isRepeatable(request))) return { type: "again", error };
+  // Other nodes may have loaded a new token already.
+  if (status === 401) return { type: "again", error };
   throw error;
 }
 

@@ -46,7 +46,8 @@ const unknownFacts = { outcome: "none", retryable: false, details: {} } as const
 
 function hintOf(code: string, error: Error): string {
   const own = "hint" in error && typeof error.hint === "string" ? error.hint : "";
-  return own === "" ? describeCode(code).hint : own;
+  // The hint of a node is about HTTP headers.
+  return own === "" || code === "QUORATE_UNAUTHENTICATED" ? describeCode(code).hint : own;
 }
 
 function indent(text: string): string {

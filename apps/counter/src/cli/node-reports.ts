@@ -19,13 +19,16 @@ export type NodeReport = {
 
 /** Requests the status of the endpoints, then of the other members that they list. */
 export async function collectReports(io: CliIo, endpoints: readonly string[]): Promise<readonly NodeReport[]> {
-  const asked = await Promise.all(endpoints.map((endpoint) => ask(io, endpoint, undefined)));
+  const rejections: Error[] = [];
+  const asked = await Promise.all(endpoints.map((endpoint) => ask(io, { endpoint, id: undefined }, rejections)));
+  // Credentials that no node accepts are a mistake of the caller, and the error has its remedy.
+  if (rejections[0] !== undefined && asked.every(({ status }) => status === undefined)) throw rejections[0];
   const seen = new Set(asked.map(({ id, endpoint }) => id ?? endpoint));
   const members = asked.flatMap(({ status }) => status?.members ?? []);
   const others = new Map(
     members.flatMap(({ id, http }) => (http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]])),
   );
-  const answers = await Promise.all([...others].map(([id, http]) => ask(io, http, id)));
+  const answers = await Promise.all([...others].map(([id, http]) => ask(io, { endpoint: http, id }, [])));
   const reports = [...asked.map((report) => withMemberId(report, members)), ...answers];
   const byNode = new Map(reports.map((report) => [report.id ?? report.endpoint, report]));
   return [...byNode.values()].toSorted((a, b) => ((a.id ?? a.endpoint) < (b.id ?? b.endpoint) ? -1 : 1));
@@ -36,7 +39,11 @@ export function leaderOf(statuses: readonly NodeStatus[]): NodeStatus | undefine
   return statuses.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term)[0];
 }
 
-async function ask(io: CliIo, endpoint: string, id: string | undefined): Promise<NodeReport> {
+async function ask(
+  io: CliIo,
+  { endpoint, id }: Pick<NodeReport, "endpoint" | "id">,
+  rejections: Error[],
+): Promise<NodeReport> {
   try {
     const request = { method: "GET", path: "/v1/status" } as const;
     const { body } = await askNode({ io, request, endpoint, timeoutMs: answerWithinMs });
@@ -46,6 +53,7 @@ async function ask(io: CliIo, endpoint: string, id: string | undefined): Promise
     const code = codeOf(error);
     // Wrong addresses are mistakes of the caller, not news about a node.
     if (code === undefined || error instanceof UsageError || !(error instanceof Error)) throw error;
+    if (/UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/.test(code)) rejections.push(error);
     return { endpoint, id, status: undefined, error: { code, message: error.message } };
   }
 }

@@ -2,6 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { describeInexact, findInexactInteger, type JsonValue } from "@quorate/server/http";
+import { addCredentialOptions } from "./credentials.ts";
 import { UsageError } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 
@@ -19,12 +20,13 @@ export type SharedValues = {
 
 /** The options of every command that talks to a cluster. */
 export function addClusterOptions(command: Command): Command {
-  return command
+  command
     .addOption(outputOption())
     .addOption(
       new Option("--endpoints <urls>", "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS)"),
     )
     .addOption(new Option("--timeout-ms <ms>", "time limit (default: 10000)").argParser(parseMs));
+  return addCredentialOptions(command);
 }
 
 /** The form of what is printed. */

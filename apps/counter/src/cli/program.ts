@@ -5,6 +5,7 @@ import { exitCodes } from "../errors/catalogue.ts";
 import { addCompletion } from "./completion.ts";
 import { addConfigCommands, addStartCommand } from "./config-commands.ts";
 import { addCounterCommands } from "./counter-commands.ts";
+import { withCredentials } from "./credentials.ts";
 import { addDiskCommands } from "./disk-commands.ts";
 import { reportFailure } from "./failure.ts";
 import type { CliIo } from "./io.ts";
@@ -16,6 +17,7 @@ import { addRegisterCommands } from "./register-commands.ts";
 import { addStatusCommand } from "./status-command.ts";
 import { addSnapshotCommands } from "./snapshot-commands.ts";
 import { addTlsCommands } from "./tls-commands.ts";
+import { addTokenCommands } from "./token-commands.ts";
 
 /** Runs one command; `argv` begins after the program's name. Resolves with the exit code and never rejects. */
 export async function runCli(argv: readonly string[], io: CliIo, version: string): Promise<number> {
@@ -33,8 +35,9 @@ export async function runCli(argv: readonly string[], io: CliIo, version: string
   }
 }
 
-function createProgram(io: CliIo, version: string, setExitCode: (code: number) => void): Command {
+function createProgram(given: CliIo, version: string, setExitCode: (code: number) => void): Command {
   const program = new Command("quorate");
+  const io = withCredentials(given, program);
   // Set first: subcommands inherit them when they are made.
   program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
@@ -56,6 +59,7 @@ function createProgram(io: CliIo, version: string, setExitCode: (code: number) =
   addDiskCommands(program, io, setExitCode);
   addOfflineCommands(program, io, setExitCode);
   addTlsCommands(program, io);
+  addTokenCommands(program, io);
   addConfigCommands(program, io);
   addCompletion(program, io);
   return program;

@@ -60,7 +60,11 @@ async function save(io: CliIo, values: SharedValues, file: string): Promise<{ in
   for (const endpoint of endpointsOf(io, values)) {
     const response = await request(io, values, { method: "GET", endpoint }).catch((error: unknown) => {
       // Every node would refuse the same token.
-      if (!(error instanceof QuorateError) || /UNAUTHENTICATED|FORBIDDEN/.test(error.code)) throw error;
+      if (
+        !(error instanceof QuorateError) ||
+        /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/.test(error.code)
+      )
+        throw error;
       problems.push(`${error.code}: ${error.message}`);
     });
     if (response === undefined) continue;

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import type { Command } from "commander";
-import type { InitResult } from "../tls/init.ts";
+import type { InitOptions, InitResult } from "../tls/init.ts";
 import type { CertificateFacts } from "../tls/show.ts";
 import { loadConfigNames } from "../config/load.ts";
 import { UsageError } from "./failure.ts";
@@ -16,13 +16,15 @@ type InitValues = {
   readonly config?: string;
   readonly cluster?: string;
   readonly nodes?: string;
+  readonly hosts?: string;
+  readonly clients?: string;
   readonly days: string;
   readonly renew?: true;
 };
 
 /** Adds the commands about certificates. */
 export function addTlsCommands(program: Command, io: CliIo): void {
-  const tls = program.command("tls").description("create and show certificates for the connections between nodes");
+  const tls = program.command("tls").description("create and show certificates for nodes and clients");
 
   tls
     .command("init")
@@ -31,6 +33,8 @@ export function addTlsCommands(program: Command, io: CliIo): void {
     .option("--config <file>", "configuration file with the names of the cluster and its nodes")
     .option("--cluster <name>", "name of the cluster")
     .option("--nodes <id,id>", "ids of the nodes")
+    .option("--hosts <host,host>", "host names and IP addresses for HTTPS, besides those in the configuration")
+    .option("--clients <name,name>", "also create certificates for these clients")
     .option("--days <n>", "days for which the nodes' certificates are valid, 1 to 3650", defaultDays)
     .option("--renew", "replace existing certificates too")
     .addOption(outputOption())
@@ -66,10 +70,13 @@ function describeCertificate({ name, validUntil, usableUntil }: CertificateFacts
   return `${name}  until ${validUntil}${limit}\n`;
 }
 
-function whoseOf({ config, cluster, nodes }: InitValues): {
-  readonly cluster: string;
-  readonly nodes: readonly string[];
-} {
+function whoseOf({
+  config,
+  cluster,
+  nodes,
+  hosts,
+  clients,
+}: InitValues): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
   const named = config === undefined ? undefined : loadConfigNames(config);
   const whose = { cluster: cluster ?? named?.cluster, nodes: nodes?.split(",") ?? named?.nodes };
   if (whose.cluster === undefined || whose.nodes === undefined) {
@@ -78,7 +85,8 @@ function whoseOf({ config, cluster, nodes }: InitValues): {
       "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.",
     );
   }
-  return { cluster: whose.cluster, nodes: whose.nodes };
+  const hostsOf = (id: string): readonly string[] => [...(named?.hostsOf(id) ?? []), ...(hosts?.split(",") ?? [])];
+  return { cluster: whose.cluster, nodes: whose.nodes, hostsOf, clients: clients?.split(",") ?? [] };
 }
 
 function daysOf(text: string): number {
@@ -90,11 +98,13 @@ function daysOf(text: string): number {
   );
 }
 
-function describeMade({ ca, caKey, isNewAuthority, nodes }: InitResult): string {
+function describeMade({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
   const lines = nodes.map(({ id, cert, key, isNew }) => {
     const transport = { type: "tcp", tls: { ca, cert, key } };
     return `${id}  ${isNew ? "created" : "kept"}  "transport": ${JSON.stringify(transport)}`;
   });
+  for (const { id, cert, key, isNew } of clients)
+    lines.push(`${id}  ${isNew ? "created" : "kept"}  --cert-file ${cert} --key-file ${key}`);
   const authority = `ca  ${isNewAuthority ? "created" : "kept"}  ${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`;
   return [authority, ...lines, ""].join("\n");
 }

@@ -5,10 +5,14 @@ import { QuorateError } from "@quorate/contracts";
 import type { Config } from "./types.ts";
 
 /** Resolves with warnings, such as of a certificate that expires soon. Rejects with `QUORATE_TLS_UNUSABLE`. */
-export async function checkCertificates({ cluster, id, transport, client }: Config): Promise<readonly string[]> {
+export async function checkCertificates({ cluster, id, transport, client, http }: Config): Promise<readonly string[]> {
   const warnings: string[] = [];
   const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
-  const sets = { "transport.tls": transport.type === "tcp" ? transport.tls : undefined, "client.tls": client.tls };
+  const sets = {
+    "transport.tls": transport.type === "tcp" ? transport.tls : undefined,
+    "client.tls": client.tls,
+    "http.tls": http.tls,
+  };
   for (const [name, files] of Object.entries(sets)) {
     if (files === undefined) continue;
     const isForPeers = name === "transport.tls";

@@ -5,11 +5,11 @@ import {
   formatHostPort,
   type HostPort,
   type HttpAddress,
-  isLoopback,
   isWildcard,
   parseHostPort,
   parseHttpAddress,
 } from "@quorate/server/http";
+import { checkAccess } from "./access.ts";
 import { nearest } from "./nearest.ts";
 import { defaultsOf, nameHint, namePattern } from "./option.ts";
 import { type Given, options } from "./options.ts";
@@ -62,7 +62,7 @@ function checkMeaning(check: Check): CheckedConfig {
   const raft = { ...defaultsOf(options.raft), ...raw.raft };
   checkRaft(raft, problems);
   const { tls, ...clientLimits } = raw.client ?? {};
-  const { hosts = options.http.hosts.default, ...httpLimits } = raw.http ?? {};
+  const { hosts = options.http.hosts.default, tls: httpTls, ...httpLimits } = raw.http ?? {};
   checkHttp({ ...defaultsOf(options.http), ...httpLimits }, problems);
   problems.throwIfAny(source);
   const config: Config = {
@@ -74,11 +74,13 @@ function checkMeaning(check: Check): CheckedConfig {
     listen,
     transport,
     client: { tls, limits: clientLimits },
-    http: { hosts: hosts.map((host) => host.toLowerCase()), limits: httpLimits },
+    http: { hosts: hosts.map((host) => host.toLowerCase()), tls: httpTls, limits: httpLimits },
     storage: { ...defaultsOf(options.storage), ...raw.storage },
     raft,
   };
-  return { config, warnings: warningsOf(raw, members, listen) };
+  const { access, warnings } = checkAccess(config, problems);
+  problems.throwIfAny(source);
+  return { config: { ...config, access }, warnings: [...warningsOf(raw, members), ...warnings] };
 }
 
 function checkName(path: string, name: string, problems: Problems): void {
@@ -117,7 +119,7 @@ function checkAdvertised(
   const isHttp = path.endsWith(".http");
   const address = isHttp ? parseHttpAddress(text) : parseHostPort(text, 1);
   if (address === undefined) {
-    const hint = isHttp ? `${addressHint} For a proxy that terminates TLS, write https://HOST:PORT.` : addressHint;
+    const hint = isHttp ? `${addressHint} For HTTPS, write https://HOST:PORT.` : addressHint;
     problems.add(path, `"${text}" is not an address`, hint);
     return undefined;
   }
@@ -169,12 +171,16 @@ function checkListen({ raw, problems }: Check, own: Member | undefined): Config[
     if (address === undefined) problems.add(path, `"${text}" is not an address`, addressHint);
     return address ?? nowhere;
   };
-  if (http === undefined && own?.http.isTls === true) {
-    const message = "is missing: the node itself serves plain HTTP, and its member entry names a proxy with https://";
+  if (raw.http?.tls === undefined && http === undefined && own?.http.isTls === true) {
+    const hint =
+      "Set the certificate. Behind a proxy that terminates TLS, set listen.http instead, such as 127.0.0.1:8101.";
+    problems.add("http.tls", "is missing, but the address of this member begins with https://", hint);
+  }
+  if (raw.http?.tls !== undefined && own !== undefined && own.http.isTls !== true) {
     problems.add(
-      "listen.http",
-      message,
-      "Set it to the address to which the proxy sends requests, such as 127.0.0.1:8101.",
+      `members.${raw.id}.http`,
+      "must begin with https://, because http.tls is set",
+      `Write https://${formatHostPort(own.http)}.`,
     );
   }
   return {
@@ -220,11 +226,7 @@ function checkRaft(raft: Config["raft"], problems: Problems): void {
   }
 }
 
-function warningsOf(
-  raw: Given,
-  members: Readonly<Record<string, Member>>,
-  { http, client }: Config["listen"],
-): readonly string[] {
+function warningsOf(raw: Given, members: Readonly<Record<string, Member>>): readonly string[] {
   const warnings: string[] = [];
   const size = Object.keys(members).length;
   // Who joins does not know the size of the cluster.
@@ -235,11 +237,5 @@ function warningsOf(
     );
   }
   warnings.push(...transportWarnings(raw));
-  if (!isLoopback(http.host)) {
-    warnings.push("the HTTP API has no authentication and is reachable from other machines");
-  }
-  if (client !== undefined && !isLoopback(client.host) && raw.client?.tls?.ca === undefined) {
-    warnings.push("the client port has no authentication and is reachable from other machines");
-  }
   return warnings;
 }

@@ -2,15 +2,16 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { jsonErrorPosition } from "@quorate/server/http";
+import { jsonErrorPosition, parseHttpAddress } from "@quorate/server/http";
 import { checkConfig } from "./check.ts";
 import { type Environment, fillInId, misspelledVariables, override, type Unchecked } from "./flags.ts";
-import { isObject } from "./read.ts";
+import { isObject, valueAt } from "./read.ts";
 import type { CheckedConfig } from "./types.ts";
 
 /** Reads and checks the configuration of one node. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
 export function loadConfig(file: string | undefined, flags: Unchecked, env: Environment = process.env): CheckedConfig {
-  return check(override(loadRaw(file), env, flags), file, env);
+  const load = (): CheckedConfig => check(override(loadRaw(file), env, flags), file, env);
+  return { ...load(), ...(file !== undefined && { source: { file, load } }) };
 }
 
 /** Like `loadConfig`. If no id is set, the configuration is shared, and is checked for each member. */
@@ -49,13 +50,17 @@ export function loadRaw(file: string | undefined): Unchecked {
   throw invalid(`${file}: must be a JSON object`, "See the example in the README.");
 }
 
-/** The cluster's name and the ids of its members, as far as they are there. */
+/** The cluster's name, and the ids and hosts of its members, as far as they are there. */
 export function loadConfigNames(file: string): {
   readonly cluster: string | undefined;
   readonly nodes: readonly string[] | undefined;
+  readonly hostsOf: (id: string) => readonly string[];
 } {
   const { cluster, members } = loadRaw(file);
+  const hostOf = (address: unknown) =>
+    (typeof address === "string" ? parseHttpAddress(address)?.host : undefined) ?? [];
   return {
+    hostsOf: (id) => ["http", "client"].flatMap((port) => hostOf(valueAt(members, [id, port]))),
     cluster: typeof cluster === "string" ? cluster : undefined,
     nodes: typeof members === "object" && members !== null ? Object.keys(members) : undefined,
   };

@@ -5,6 +5,7 @@ import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import type { ClientLimits } from "@quorate/server";
 import { defaultClientLimits, defaultHttpLimits, type HttpLimits } from "@quorate/server/http";
 import { InvalidArgumentError } from "commander";
+import { accessKind } from "./access.ts";
 import {
   boolean,
   choice,
@@ -116,11 +117,12 @@ export const options = {
     ...tcpOptions,
     ...natsOptions,
   },
+  access: optional(accessKind, "tokens and certificates of clients, or open; required beyond loopback addresses"),
   client: {
     tls: {
       cert: required(text("file"), "certificate of the client port, with the host name that clients use (PEM)"),
       key: required(text("file"), "its private key"),
-      ca: optional(text("file"), "authorities of client certificates; clients without one are refused"),
+      ca: optional(text("file"), "authorities of client certificates; with open access, clients need one"),
     },
     ...limits<Exclude<keyof ClientLimits, "maxFrameBytes" | "maxRequestBytes">>(
       {
@@ -138,6 +140,11 @@ export const options = {
     ),
   },
   http: {
+    tls: {
+      cert: required(text("file"), "certificate for HTTPS, with the host name that clients use (PEM)"),
+      key: required(text("file"), "its private key"),
+      ca: optional(text("file"), "authorities of client certificates, and of the other nodes' HTTPS certificates"),
+    },
     hosts: withDefault([], hostNames, "host names of proxies, and of pages that may change the state"),
     ...limits<keyof HttpLimits>(
       {

@@ -38,7 +38,12 @@ export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "
   /** How the binary protocol is served, where there is an address to listen on. Limits that are not given have their defaults. */
   readonly client: { readonly tls: Group<"client">["tls"]; readonly limits: Omit<Group<"client">, "tls"> };
   /** How HTTP requests are served. Limits that are not given have their defaults. */
-  readonly http: { readonly hosts: readonly string[]; readonly limits: Omit<Group<"http">, "hosts"> };
+  readonly http: {
+    readonly hosts: readonly string[];
+    readonly tls: Group<"http">["tls"];
+    readonly limits: Omit<Group<"http">, "hosts" | "tls">;
+  };
+  readonly access?: Given["access"] | undefined;
   readonly storage: Required<Group<"storage">>;
   readonly raft: Required<Group<"raft">>;
   readonly snapshots: Group<"snapshots">;
@@ -46,4 +51,9 @@ export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "
 };
 
 /** A checked configuration and what its owner should know nevertheless. */
-export type CheckedConfig = { readonly config: Config; readonly warnings: readonly string[] };
+export type CheckedConfig = {
+  readonly config: Config;
+  readonly warnings: readonly string[];
+  /** The file of the configuration, and a function that loads it again with the same flags and variables. */
+  readonly source?: { readonly file: string; readonly load: () => CheckedConfig };
+};

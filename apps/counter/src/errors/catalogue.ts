@@ -76,6 +76,10 @@ const entries: Readonly<Record<string, Pick<Description, "exitCode"> & Partial<D
   QUORATE_ORIGIN_REFUSED: known(usage),
   QUORATE_HEADERS_TOO_LARGE: known(usage),
   QUORATE_TLS_UNUSABLE: known(usage),
+  QUORATE_UNAUTHENTICATED: known(
+    failure,
+    "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
+  ),
   QUORATE_TLS_REQUIRED: known(usage, "Give every member an https:// address."),
   QUORATE_CERTIFICATE_MISMATCH: known(
     usage,

@@ -2,6 +2,7 @@
 // node-forge writes the certificates, because Node can read them but not make them; the keys are Node's own.
 
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
+import { isIP } from "node:net";
 import { promisify } from "node:util";
 import forge from "node-forge";
 
@@ -14,7 +15,7 @@ const dayMs = 24 * 60 * minuteMs;
 /** A certificate and its private key, as PEM. */
 export type Pair = { readonly cert: string; readonly key: string };
 
-/** Makes an authority that signs nothing but nodes' certificates. */
+/** Makes an authority that signs no other authorities. */
 export function createAuthority(facts: { readonly cluster: string; readonly validDays: number }): Promise<Pair> {
   return sign({
     // Two authorities of one cluster need different subjects: a verifier looks for the signer of a certificate by its subject.
@@ -28,14 +29,20 @@ export function createAuthority(facts: { readonly cluster: string; readonly vali
   });
 }
 
-/** Makes a certificate for the server of this identity, see `certificateIdentity`. */
+/** Makes a certificate for the node of this identity (see `certificateIdentity`) and these hosts, or for a client without them. */
 export function issueCertificate(facts: {
   readonly authority: Pair;
-  readonly identity: string;
+  readonly identity?: string;
+  readonly hosts?: readonly string[];
   readonly subject: string;
   readonly validDays: number;
 }): Promise<Pair> {
-  const { authority, identity, subject, validDays } = facts;
+  const { authority, identity, hosts = [], subject, validDays } = facts;
+  // The numbers of the kinds of alternative names, in RFC 5280.
+  const altNames = [
+    { type: 6, value: identity },
+    ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
+  ];
   return sign({
     subject,
     validDays,
@@ -43,8 +50,8 @@ export function issueCertificate(facts: {
     extensions: [
       { name: "basicConstraints", cA: false, critical: true },
       { name: "keyUsage", digitalSignature: true, critical: true },
-      { name: "extKeyUsage", serverAuth: true, clientAuth: true },
-      { name: "subjectAltName", altNames: [{ type: uriType, value: identity }] },
+      { name: "extKeyUsage", serverAuth: identity !== undefined, clientAuth: true },
+      ...(identity === undefined ? [] : [{ name: "subjectAltName", altNames }]),
       { name: "subjectKeyIdentifier" },
       { name: "authorityKeyIdentifier", keyIdentifier: keyIdentifierOf(authority) },
     ],
@@ -64,9 +71,6 @@ export function isPair({ cert, key }: Pair): boolean {
     return false;
   }
 }
-
-/** The number of this kind of alternative name, in RFC 5280. */
-const uriType = 6;
 
 async function sign(wish: {
   readonly subject: string;

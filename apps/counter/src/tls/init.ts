@@ -11,13 +11,17 @@ export type InitOptions = {
   readonly directory: string;
   readonly cluster: string;
   readonly nodes: readonly string[];
+  /** The host names and IP addresses at which clients reach a node. Default: none. */
+  readonly hostsOf?: (id: string) => readonly string[];
+  /** Names of clients that get a certificate. */
+  readonly clients?: readonly string[];
   /** How long the nodes' certificates are valid; the authority lives ten times as long. */
   readonly validDays: number;
   /** Makes new certificates also for nodes that have one. */
   readonly renew: boolean;
 };
 
-/** The files of one node. */
+/** The files of one node or client. */
 export type NodeFiles = { readonly id: string; readonly cert: string; readonly key: string; readonly isNew: boolean };
 
 /** The files of a cluster. */
@@ -26,6 +30,7 @@ export type InitResult = {
   readonly caKey: string;
   readonly isNewAuthority: boolean;
   readonly nodes: readonly NodeFiles[];
+  readonly clients: readonly NodeFiles[];
 };
 
 const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
@@ -37,26 +42,37 @@ const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
  * authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
-  for (const name of [options.cluster, ...options.nodes]) checkName(name);
+  const { cluster, validDays, clients = [], hostsOf } = options;
+  for (const name of [cluster, ...options.nodes, ...clients]) checkName(name);
   const path = (name: string): string => join(options.directory, name);
   const [ca, caKey] = [path("ca.pem"), path("ca-key.pem")];
   mkdirSync(options.directory, { recursive: true, mode: 0o700 });
   const known = readAuthority(ca, caKey);
   const authority = known ?? (await createAuthority({ ...options, validDays: options.validDays * 10 }));
   if (known === undefined) await writePair({ cert: ca, key: caKey }, authority);
-  const nodes: NodeFiles[] = [];
-  for (const id of options.nodes) {
-    const files = { cert: path(`${id}.pem`), key: path(`${id}-key.pem`) };
+  const issue = async (
+    id: string,
+    file: string,
+    facts: { subject: string; identity?: string; hosts?: readonly string[] },
+  ): Promise<NodeFiles> => {
+    const files = { cert: path(`${file}.pem`), key: path(`${file}-key.pem`) };
     const isNew = options.renew || !existsSync(files.cert) || !existsSync(files.key);
-    if (isNew) await writePair(files, await issueFor(id, options, authority));
-    nodes.push({ id, ...files, isNew });
-  }
-  return { ca, caKey, isNewAuthority: known === undefined, nodes };
-}
-
-function issueFor(id: string, { cluster, validDays }: InitOptions, authority: Pair): Promise<Pair> {
-  const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
-  return issueCertificate({ authority, identity, subject: `${id} of ${cluster}`, validDays });
+    if (isNew) await writePair(files, await issueCertificate({ authority, validDays, ...facts }));
+    return { id, ...files, isNew };
+  };
+  const nodes = await Promise.all(
+    [...new Set(options.nodes)].map((id) => {
+      const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
+      return issue(id, id, { subject: `${id} of ${cluster}`, identity, hosts: [...new Set(hostsOf?.(id))] });
+    }),
+  );
+  return {
+    ca,
+    caKey,
+    isNewAuthority: known === undefined,
+    nodes,
+    clients: await Promise.all([...new Set(clients)].map((name) => issue(name, `client-${name}`, { subject: name }))),
+  };
 }
 
 function readAuthority(cert: string, key: string): Pair | undefined {

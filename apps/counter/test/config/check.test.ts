@@ -72,9 +72,6 @@ test("client addresses are accepted where they are given, and listened on unless
     listen: { client: { host: "127.0.0.1", port: 8201 } },
   });
   expect(check({ ...config, listen: { client: "127.0.0.1:0" } }).config.listen.client?.port).toBe(0);
-  expect(check({ ...config, listen: { client: "0.0.0.0:8201" } }).warnings).toEqual([
-    "the client port has no authentication and is reachable from other machines",
-  ]);
 });
 
 test("the complete form is accepted", () => {
@@ -351,9 +348,9 @@ test("TLS is accepted beyond loopback, without a warning about the nodes' networ
 test("insecure TCP is accepted beyond loopback, with warnings", () => {
   const config = withValue(["members", "n1"], { peer: "10.0.0.1:7101", http: "10.0.0.1:8101" });
   config["transport"] = { type: "tcp", insecure: true };
-  expect(check(config).warnings).toEqual([
+  expect(check({ ...config, access: "open" }).warnings).toEqual([
     "plain TCP between the nodes: any device in that network can read and change the data",
-    "the HTTP API has no authentication and is reachable from other machines",
+    "access is open: every client that reaches this node can read and change everything",
   ]);
 });
 

@@ -5,7 +5,7 @@ import { checkConfig } from "../../src/config/check.ts";
 
 function check(http: string, listen?: { readonly http: string }) {
   const members = { n1: { peer: "127.0.0.1:7101", http } };
-  return checkConfig({ cluster: "demo", id: "n1", data: "data", members, listen }, "n1.json");
+  return checkConfig({ cluster: "demo", id: "n1", data: "data", members, listen, access: "open" }, "n1.json");
 }
 
 test.each([
@@ -27,8 +27,8 @@ test.each([
   expect(() => check(http, { http: "127.0.0.1:8101" })).toThrow(message);
 });
 
-test("a node behind a proxy needs an address to listen on", () => {
+test("a node needs a certificate or, behind a proxy, an address to listen on", () => {
   expect(() => check("https://n1.example")).toThrow(
-    "n1.json: listen.http: is missing: the node itself serves plain HTTP, and its member entry names a proxy with https://",
+    "n1.json: http.tls: is missing, but the address of this member begins with https://",
   );
 });

@@ -124,8 +124,8 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
   route("GET", "/v1/cluster/snapshot", builtIn(described.backup, snapshots.get.bind(snapshots)), "admin");
   route("POST", "/v1/cluster/snapshot", builtIn(described.snapshot, takeSnapshot));
   route("GET", "/v1/status", builtIn(described.status, statusResponse), "member");
-  route("GET", "/livez", builtIn(described.live, livenessResponse));
-  route("GET", "/readyz", builtIn(described.ready, readiness.get.bind(readiness)));
+  route("GET", "/livez", builtIn(described.live, livenessResponse), "member");
+  route("GET", "/readyz", builtIn(described.ready, readiness.get.bind(readiness)), "member");
   let document: Promise<object> | undefined;
   const describe = async (): Promise<Response> => {
     document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
