@@ -66,7 +66,10 @@ test("a node with a client address serves the binary protocol there, and says wh
 });
 
 test("a node behind a proxy that ends TLS is a member with the proxy's address", async () => {
-  await using server = await start({ members: { n1: { peer: "127.0.0.1:7101", http: "https://n1.example" } } });
+  await using server = await start({
+    access: "open",
+    members: { n1: { peer: "127.0.0.1:7101", http: "https://n1.example" } },
+  });
   await increment(server);
   const { json } = await replyOf(await fetch(`${server.url}/v1/cluster/members`));
   expect(json).toMatchObject({ leader: { http: "https://n1.example" }, members: [{ http: "https://n1.example" }] });

@@ -238,13 +238,13 @@ export class ClientConnection {
     try {
       caller.countRequest();
       caller.countBytes(content.length);
-      authorize(caller, request);
+      const audit = authorize(caller, request);
       if (request.type === "watch") return this.#watch(id, request, caller);
+      this.#underWay += 1;
+      void answers.answer(request, audit).then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
-      return this.#send(id, encodeFailure(error));
+      this.#send(id, encodeFailure(error));
     }
-    this.#underWay += 1;
-    void answers.answer(request, caller).then((answer) => this.#onAnswer(id, answer));
   }
 
   #onAnswer(id: number, answer: Uint8Array): void {

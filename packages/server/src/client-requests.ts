@@ -81,9 +81,9 @@ export function callerRequests(
     }
     if (asked.type === "cancel")
       return earlyProblem("QUORATE_REQUEST_INVALID", "A watch over HTTP ends with its response.");
-    authorize(caller, asked);
+    const audit = authorize(caller, asked);
     if (asked.type === "watch") return asWatch(caller, respond(streamOf(watches, asked, clock)));
-    return respond(new Uint8Array(await answers.answer(asked, caller)));
+    return respond(new Uint8Array(await answers.answer(asked, audit)));
   };
 }
 

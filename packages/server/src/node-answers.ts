@@ -7,17 +7,17 @@ import {
   type CallResult,
   type Data,
   decodeCall,
+  decodeCalls,
   encodeFailure,
   encodeResult,
   type Place,
   type State,
 } from "@quorate/state";
-import type { Caller } from "./access/access-control.ts";
-import type { Role } from "./access/rules.ts";
+import type { Audit, Caller } from "./access/access-control.ts";
 import { serverStatus } from "./status.ts";
 
 /** The parts of a `StateNode` that serve clients. */
-export type ServedNode = Pick<StateNode<State>, "propose" | "raft" | "machine">;
+export type ServedNode = Pick<StateNode<State>, "propose" | "raft" | "machine" | "state">;
 
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" }>;
@@ -30,27 +30,20 @@ const noPlace: Place = { index: 0, term: 0 };
 /** The longest time that a query may wait, in ms. */
 const MAX_WAIT_MS = 60_000;
 
-const requiredRoles: Readonly<Record<ClientRequest["type"], Role>> = {
-  query: "read",
-  watch: "read",
-  cancel: "read",
-  status: "read",
-  entry: "write",
-  transfer: "admin",
-};
-
-/** Throws `QUORATE_FORBIDDEN` unless the role of the client allows the request. */
-export function authorize(caller: Caller, request: ClientRequest): void {
-  try {
-    caller.require(requiredRoles[request.type]);
-  } catch (error) {
-    audit(caller, request, "QUORATE_FORBIDDEN");
-    throw error;
+/** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
+export function authorize(caller: Caller, request: ClientRequest): Audit | undefined {
+  const { isOpen, adminCommands } = caller.control;
+  switch (request.type) {
+    case "transfer":
+      return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
+    case "entry":
+      return isOpen ? undefined : caller.requireCommands(adminCommands.size === 0 ? [] : decodeCalls(request.entry));
+    case "query":
+    case "watch":
+    case "cancel":
+    case "status":
+      return void caller.require("read");
   }
-}
-
-function audit(caller: Caller, request: ClientRequest, result: string): void {
-  if (request.type === "transfer") caller.audit({ action: "transfer leadership", input: request.to ?? "", result });
 }
 
 /** Answers requests with one node. */
@@ -64,13 +57,13 @@ export class NodeAnswers {
   }
 
   /** Resolves with the bytes of the result or failure. Does not reject. */
-  async answer(request: SingleRequest, caller: Caller): Promise<Uint8Array> {
+  async answer(request: SingleRequest, audit?: Audit): Promise<Uint8Array> {
     try {
       const result = await this.#resultOf(request);
-      audit(caller, request, "ok");
+      audit?.(result.type === "refused" ? result.code : "ok");
       return encodeResult(result);
     } catch (error) {
-      audit(caller, request, codeOf(error) ?? "QUORATE_INTERNAL");
+      audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
       return this.failure(error);
     }
   }

@@ -77,7 +77,7 @@ export async function serveClients(node: ServedNode, options: ServeClientsOption
   return await listenClients(
     node,
     options,
-    new AccessControl({ ...options, ports: [{ ...options.listen, tls: options.tls }] }),
+    new AccessControl({ ...options, state: node.state, ports: [{ ...options.listen, tls: options.tls }] }),
   );
 }
 

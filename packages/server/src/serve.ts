@@ -107,7 +107,11 @@ export async function serve<S extends State>(
   // On loopback, foreign host names are a sign of DNS rebinding; elsewhere the set of valid names is unknown.
   const refusesOtherHosts = http !== undefined && (isLoopback(http.host) || hosts.length > 0);
   const hostRules = { hosts, refusesOtherHosts };
-  const access = new AccessControl({ ...options, ports: [http, client].filter((place) => place !== undefined) });
+  const access = new AccessControl({
+    ...options,
+    state: node.state,
+    ports: [http, client].filter((place) => place !== undefined),
+  });
   let httpTls = http?.tls;
   const fetch = (url: string, init: RequestInit): Promise<Response> =>
     memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);

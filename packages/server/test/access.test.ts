@@ -66,7 +66,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
       await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: rejected.code });
       await expect(client.read.counters.get("hits")).rejects.toMatchObject(rejected);
       await expect(client.status(started.service[port] ?? "")).rejects.toMatchObject(rejected);
-      await expect(Array.fromAsync(client.watch.counters.get("hits"))).rejects.toMatchObject(rejected);
+      await expect(client.watch.counters.get("hits")[Symbol.asyncIterator]().next()).rejects.toMatchObject(rejected);
     },
   );
 
@@ -82,6 +82,20 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
       { client: "app", action: "transfer leadership", result: "QUORATE_FORBIDDEN" },
       { client: "operator", action: "transfer leadership", result: "QUORATE_TRANSFER_REFUSED" },
     ]);
+  });
+
+  test("needs the role admin for an administrative command, also within a batch", async () => {
+    const { client, audit, ask } = await start();
+    const writer = client(port, { token: "app-token" });
+    const forbidden = { code: "QUORATE_FORBIDDEN" };
+    await expect(writer.call.counters.reset("hits")).rejects.toMatchObject(forbidden);
+    await expect(writer.batch(({ counters }) => [counters.add(hit), counters.reset("hits")])).rejects.toMatchObject(
+      forbidden,
+    );
+    expect((await ask("app-token", "/v1/call/counters/%72eset", { method: "POST", body: '"hits"' })).status).toBe(403);
+    await client(port, { token: "operator-token" }).call.counters.reset("hits");
+    expect(audit).toHaveLength(4);
+    expect(audit[3]).toMatchObject({ client: "operator", action: "counters.reset", input: '"hits"', result: "ok" });
   });
 
   test("loses its watch with its token, and continues if it has a new one", async () => {

@@ -82,6 +82,13 @@ export function decodeCall(bytes: Uint8Array): Call {
   return { path: entry.path, input: entry.input };
 }
 
+/** Returns the calls in an entry: one, those of a batch, or none. Throws `QUORATE_BYTES_MALFORMED`. */
+export function decodeCalls(bytes: Uint8Array): readonly Call[] {
+  const entry = decodeEntry(bytes);
+  if (entry?.type === "batch") return entry.calls;
+  return entry?.type === "call" ? [entry] : [];
+}
+
 /** Returns the bytes that open a session. The answer is its number. */
 export function encodeOpenSession(): Uint8Array {
   return Uint8Array.of(kind.open);

@@ -23,7 +23,14 @@ export type {
   Watches,
   WatchOptions,
 } from "./definition.ts";
-export { decodeCall, encodeCall, encodeCloseSession, encodeKeepSession, encodeOpenSession } from "./entry.ts";
+export {
+  decodeCall,
+  decodeCalls,
+  encodeCall,
+  encodeCloseSession,
+  encodeKeepSession,
+  encodeOpenSession,
+} from "./entry.ts";
 export type { Call, CallName } from "./entry.ts";
 export type { StateHash } from "./hash-history.ts";
 export { localState } from "./local-state.ts";

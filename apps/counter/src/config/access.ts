@@ -26,8 +26,13 @@ const properties = {
 export const accessKind: Kind<Access> = {
   expected: '"open" or an object',
   schema: { anyOf: [{ const: "open" }, { type: "object", properties, additionalProperties: false }] },
-  // `checkAccess` reports mistakes without quoting the value, which may be a token in the wrong place.
+  // `fault` and `checkAccess` report mistakes without quoting the value, which may be a token in the wrong place.
   accepts: (value): value is Access => value !== undefined,
+  fault: (value) =>
+    value === "open" || (typeof value === "object" && value !== null && !Array.isArray(value))
+      ? undefined
+      : 'must be "open" or an object',
+  hint: "See ACCESS.md.",
   argument: "open",
   parse: (value) => {
     if (value === "open") return value;

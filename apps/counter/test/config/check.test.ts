@@ -78,6 +78,7 @@ test("the complete form is accepted", () => {
   const config = {
     ...valid(),
     listen: { peer: "0.0.0.0:7101", http: "[::1]:0" },
+    access: "open",
     transport: { type: "tcp", insecure: true },
     storage: { type: "sqlite", onCorruption: "rebuild" },
     raft: { electionTimeoutMs: [300, 600], heartbeatMs: 100, preVote: false, leaderLease: false, checkQuorum: false },
@@ -119,7 +120,7 @@ const bad: readonly { path: readonly string[]; value: unknown; text: string; hin
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint: "Keys of a configuration: cluster, id, data, members, listen, transport, client, http, storage, raft, snapshots, limits, join, addresses.",
+    hint: "Keys of a configuration: cluster, id, data, members, listen, transport, access, client, http, storage, raft, snapshots, limits, join, addresses.",
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -340,7 +341,10 @@ test("TLS is accepted beyond loopback, without a warning about the nodes' networ
   const config = withValue(["members", "n1", "peer"], "10.0.0.1:7101");
   config["listen"] = { peer: "0.0.0.0:7101" };
   config["transport"] = { type: "tcp", tls };
-  const checked = check(config);
+  const checked = check({
+    ...config,
+    access: { tokens: [{ name: "a", role: "read", hash: `sha256:${"0".repeat(64)}` }] },
+  });
   expect(checked.config.transport).toEqual({ type: "tcp", insecure: false, tls });
   expect(checked.warnings).toEqual([]);
 });

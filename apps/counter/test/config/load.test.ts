@@ -43,7 +43,7 @@ test("a byte order mark at the beginning of the file does no harm", () => {
 test("every key can be a flag, and no file is needed", () => {
   const line = [
     "--cluster demo --id n2 --data ./d",
-    "--members n1=10.0.0.1:7101,10.0.0.1:8101 --members n2=10.0.0.2:7101,10.0.0.2:8101,10.0.0.2:8201",
+    "--members n1=10.0.0.1:7101,10.0.0.1:8101 --members n2=10.0.0.2:7101,https://10.0.0.2:8101,10.0.0.2:8201",
     "--listen-peer 0.0.0.0:7101 --listen-http 127.0.0.1:8101 --listen-client 127.0.0.1:8201",
     "--client-tls-cert c.pem --client-tls-key k.pem --client-tls-ca a.pem",
     "--transport-type tcp --transport-insecure --storage sqlite",
@@ -54,18 +54,19 @@ test("every key can be a flag, and no file is needed", () => {
     "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 --limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
     "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 --limits-max-promotion-lag 11 --limits-max-state-bytes 12",
     "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 --client-max-watches 14",
-    "--join --addresses file",
+    "--join --addresses file --access open --http-tls-cert h.pem --http-tls-key k.pem",
   ].join(" ");
   const given = flags(...line.split(" "));
   expect(loadConfig(undefined, given).config).toEqual({
     cluster: "demo",
     id: "n2",
     data: "./d",
+    access: "open",
     members: {
       n1: { peer: { host: "10.0.0.1", port: 7101 }, http: { host: "10.0.0.1", port: 8101 }, client: undefined },
       n2: {
         peer: { host: "10.0.0.2", port: 7101 },
-        http: { host: "10.0.0.2", port: 8101 },
+        http: { host: "10.0.0.2", port: 8101, isTls: true },
         client: { host: "10.0.0.2", port: 8201 },
       },
     },
@@ -75,7 +76,11 @@ test("every key can be a flag, and no file is needed", () => {
       client: { host: "127.0.0.1", port: 8201 },
     },
     client: { tls: { cert: "c.pem", key: "k.pem", ca: "a.pem" }, limits: { maxWatches: 14 } },
-    http: { hosts: ["quorate.example", "proxy"], limits: { maxConnections: 512, maxWatches: 13 } },
+    http: {
+      hosts: ["quorate.example", "proxy"],
+      tls: { cert: "h.pem", key: "k.pem" },
+      limits: { maxConnections: 512, maxWatches: 13 },
+    },
     transport: { type: "tcp", insecure: true, tls: undefined },
     storage: { type: "sqlite", onCorruption: "halt" },
     raft: {

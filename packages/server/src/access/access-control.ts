@@ -2,6 +2,8 @@
 
 import { createHmac } from "node:crypto";
 import { type Clock, errorCatalogue, QuorateError, systemClock } from "@quorate/contracts";
+import type { Call, State } from "@quorate/state";
+import { plainJson } from "../http/plain-json.ts";
 import {
   type Access,
   type AccessLimits,
@@ -35,6 +37,9 @@ export type AccessOptions = {
   readonly onAudit?: (record: AuditRecord) => void;
 };
 
+/** Records the result of an administrative request: `ok`, or the code of its error. */
+export type Audit = (result: string) => void;
+
 /** The connection of a client. */
 export type Remote = {
   readonly address?: string;
@@ -56,7 +61,11 @@ type Account = {
   readonly limits: AccessLimits;
   readonly usage: Usage;
 };
-type AccessParts = AccessOptions & { readonly ports?: readonly ExposedPort[]; readonly clock?: Clock };
+type AccessParts = AccessOptions & {
+  readonly ports?: readonly ExposedPort[];
+  readonly state?: State;
+  readonly clock?: Clock;
+};
 
 const ranks: readonly RequiredRole[] = ["member", ...roles];
 const memberPrefix = "quorate-member.";
@@ -76,6 +85,8 @@ export class AccessControl {
   readonly isOpen: boolean;
   readonly clock: Clock;
   readonly onAudit: AccessOptions["onAudit"];
+  /** Paths such as `locks.revoke`. */
+  readonly adminCommands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
   readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
   readonly #member: Account = { name: "a member", role: "member", limits: {}, usage: noUsage() };
@@ -85,10 +96,15 @@ export class AccessControl {
   #certificates: ReadonlyMap<string, Account> = new Map();
 
   /** Throws `QUORATE_OPTIONS_INVALID`. */
-  constructor({ access, onAudit, ports = [], clock = systemClock }: AccessParts = {}) {
+  constructor({ access, onAudit, ports = [], state = {}, clock = systemClock }: AccessParts = {}) {
     this.isOpen = typeof access !== "object";
     this.clock = clock;
     this.onAudit = onAudit;
+    this.adminCommands = new Set(
+      Object.entries(state).flatMap(([name, { adminCommands }]) =>
+        adminCommands.map((command) => `${name}.${command}`),
+      ),
+    );
     this.#ports = ports;
     this.replace(access);
   }
@@ -182,6 +198,22 @@ export class Caller {
     const { name, role } = this.#account;
     if (ranks.indexOf(role) >= ranks.indexOf(required)) return;
     throw rejection("QUORATE_FORBIDDEN", `${name} has the role ${role}, but this request needs the role ${required}`);
+  }
+
+  /** Requires the role `admin`, and records a rejection. Returns the function that records any other result. */
+  requireAdmin(request: Pick<AuditRecord, "action" | "input">): Audit {
+    const audit: Audit = (result) => this.audit({ ...request, result });
+    if (this.#account.role !== "admin") audit("QUORATE_FORBIDDEN");
+    this.require("admin");
+    return audit;
+  }
+
+  /** Requires the role `write` for these commands, or acts like `requireAdmin` if one of them is administrative. */
+  requireCommands(calls: readonly Call[]): Audit | undefined {
+    const found = calls.filter(({ path }) => this.control.adminCommands.has(path));
+    if (found.length === 0) return void this.require("write");
+    const input = found.map((call) => JSON.stringify(plainJson(call.input))).join(", ");
+    return this.requireAdmin({ action: found.map(({ path }) => path).join(", "), input });
   }
 
   /** Counts a request. Throws `QUORATE_RATE_LIMITED`. */

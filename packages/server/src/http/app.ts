@@ -103,7 +103,7 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
   const table = routes.map(({ method, path, answer, role = method === "GET" ? "read" : "write" }): ServedRoute => {
     const parameters = parametersOf(path);
     const respond: ServedRoute["respond"] = (request, caller) =>
-      answerWith(answer, new Exchange(service, request, { path, parameters, caller }));
+      answerWith(answer, new Exchange(service, request, { path, parameters, role, caller }));
     return { method, path, role, answer, respond };
   });
   const route = (

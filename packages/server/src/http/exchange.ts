@@ -1,8 +1,9 @@
 // One request to a route of an application: its checked parts, its calls of the state, and its answer.
 
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
 import type { Caller } from "../access/access-control.ts";
+import type { Role } from "../access/rules.ts";
 import type { Service } from "../service-node.ts";
 import { type AnswerFacts, emptyAnswer, jsonAnswer, streamHeaders } from "./answers.ts";
 import { type JsonObject, parseJson, readObject, readValue, storable } from "./body.ts";
@@ -11,8 +12,12 @@ import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
 import { idempotencyKeyOf, lastEventIdOf } from "./request-headers.ts";
 
-/** The path of a route, and the segments of its parameters. */
-export type RoutePath = { readonly path: string; readonly parameters: ReadonlyMap<string, number> };
+/** The path of a route, its role, and the segments of its parameters. */
+export type RoutePath = {
+  readonly path: string;
+  readonly role: Role;
+  readonly parameters: ReadonlyMap<string, number>;
+};
 
 /** A request and the way to its answer. Everything here throws errors that become problems. */
 export class Exchange {
@@ -62,9 +67,13 @@ export class Exchange {
 
   /** Calls a command, once for each `Idempotency-Key`. Rejects with its refusal, or the error of `StateNode.propose`. */
   async call(call: Call): Promise<unknown> {
-    this.caller.require("write");
     const key = idempotencyKeyOf(this.request.headers);
-    const { result } = await this.#service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
+    // A route for the role admin has its own audit record.
+    const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands([call]);
+    const proposal = this.#service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
+    if (audit !== undefined) proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
+    const { result } = await proposal;
+    audit?.(result.type === "refused" ? result.code : "ok");
     const { index, term, replayed } = result;
     this.#facts = { position: { index, term }, consistency: "linearizable" };
     if (replayed) this.headers["idempotency-replayed"] = "true";

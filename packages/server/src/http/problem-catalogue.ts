@@ -68,6 +68,7 @@ const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Part
   QUORATE_COMMAND_UNKNOWN: known(404),
   QUORATE_QUERY_UNKNOWN: known(404),
   QUORATE_INPUT_INVALID: known(400),
+  QUORATE_BYTES_MALFORMED: known(400),
   QUORATE_DATA_INVALID: known(400),
   QUORATE_REQUEST_INVALID: entry(400, "The request is not valid", "Correct the request; it had no effect."),
   QUORATE_JSON_INVALID: entry(400, "The body is not JSON", "Send one JSON object in UTF-8."),

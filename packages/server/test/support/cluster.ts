@@ -19,7 +19,9 @@ export const counters = defineState({
       own.set(name, value);
       return value;
     },
+    reset: ({ counters: own }, name: string) => void own.delete(name),
   },
+  adminCommands: ["reset"],
   queries: {
     get: ({ counters: own }, name: string) => own.get(name),
     all: ({ counters: own }) => Object.fromEntries(own.entries()),
