@@ -10,6 +10,11 @@ export { envelopeFields, findMalformed, isRaftMessage, messageFields } from "./m
 // Storages
 export { createLogStorage } from "./create-log-storage.ts";
 export type { LogDisk } from "./create-log-storage.ts";
+export { createSnapshotStore } from "./create-snapshot-store.ts";
+export type { SnapshotDisk, SnapshotDraft } from "./create-snapshot-store.ts";
+export { StoreLifecycle } from "./store-lifecycle.ts";
+export * from "./store-errors.ts";
+export * from "./log-checks.ts";
 export { changeLog, emptyLog, readLog, storedStateOf } from "./log-content.ts";
 export type { LogChange, LogContent } from "./log-content.ts";
 export { logStorageFiles, refuseOtherLogStorage } from "./other-storage.ts";

@@ -1,8 +1,9 @@
 // The content of a log storage, and the rules by which calls change it: for adapters that keep the log in memory too.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
-import { QuorateError } from "./errors.ts";
+import { checkBase, checkRange, checkWrite, type LogBounds } from "./log-checks.ts";
 import type { LogRange, LogWrite, StoredState, StoreIdentity } from "./log-storage.ts";
+import { alreadyInitialised } from "./store-errors.ts";
 
 /** Everything that a log storage stores. */
 export type LogContent = {
@@ -37,11 +38,7 @@ export function changeLog(content: LogContent, change: LogChange): void {
   else if ("compact" in change) compact(content, change.compact);
   else if ("writeNotes" in change) content.notes = change.writeNotes;
   else if (content.identity === undefined) content.identity = change.initialise;
-  else {
-    const { nodeId, clusterId } = content.identity;
-    const message = `The store belongs to server ${nodeId} of cluster ${clusterId}.`;
-    throw new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details: { nodeId, clusterId } });
-  }
+  else throw alreadyInitialised(content.identity);
 }
 
 /**
@@ -49,12 +46,10 @@ export function changeLog(content: LogContent, change: LogChange): void {
  *
  * @throws QuorateError `QUORATE_OUT_OF_RANGE`
  */
-export function readLog(content: LogContent, { firstIndex, lastIndex, maxBytes }: LogRange): readonly Entry[] {
+export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
   const { base, entries } = content;
-  if (firstIndex <= base.index || lastIndex < firstIndex || lastIndex > base.index + entries.length) {
-    const message = `Entries ${firstIndex} to ${lastIndex} are not inside ${describe(content)}.`;
-    throw new QuorateError({ code: "QUORATE_OUT_OF_RANGE", message });
-  }
+  const { firstIndex, lastIndex, maxBytes } = range;
+  checkRange(boundsOf(content), range);
   const found: Entry[] = [];
   let bytes = 0;
   for (const entry of entries.slice(firstIndex - base.index - 1, lastIndex - base.index)) {
@@ -82,22 +77,15 @@ export function storedStateOf({ identity, hardState, base, entries, notes }: Log
 
 function write(content: LogContent, change: LogWrite): void {
   const { base, entries } = content;
-  const kept = change.truncateFrom === undefined ? entries.length : change.truncateFrom - base.index - 1;
-  if (kept < 0 || kept > entries.length)
-    throw refused(`truncation from ${change.truncateFrom} in ${describe(content)}`);
-  let last: EntryId = entries[kept - 1] ?? base;
-  for (const entry of change.entries) {
-    if (entry.index !== last.index + 1) throw refused(`entry ${entry.index} after entry ${last.index}`);
-    if (entry.term < last.term) throw refused(`entry ${entry.index} of term ${entry.term} after term ${last.term}`);
-    last = entry;
-  }
-  entries.length = kept;
+  checkWrite(boundsOf(content), change);
+  if (change.truncateFrom !== undefined) entries.length = change.truncateFrom - base.index - 1;
   for (const entry of change.entries) entries.push(entry);
   content.hardState = change.hardState ?? content.hardState;
 }
 
 function compact(content: LogContent, base: EntryId): void {
   const { base: before, entries } = content;
+  checkBase(base);
   if (base.index <= before.index) return;
   const position = base.index - before.index - 1;
   const isInLog = entries[position]?.term === base.term;
@@ -105,10 +93,7 @@ function compact(content: LogContent, base: EntryId): void {
   content.base = base;
 }
 
-function refused(misfit: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_WRITE_REFUSED", message: `The write does not match the log: ${misfit}.` });
-}
-
-function describe({ base, entries }: LogContent): string {
-  return `a log of ${base.index + 1} to ${base.index + entries.length}`;
+function boundsOf({ base, entries }: LogContent): LogBounds {
+  const termAt = (index: number): number => (entries[index - base.index - 1] ?? base).term;
+  return { base, lastIndex: base.index + entries.length, termAt };
 }

@@ -18,3 +18,8 @@ export type WholeNumberOption = {
 export function checkWholeNumber({ option, value, hint, ...bounds }: WholeNumberOption): void {
   check(wholeNumber(bounds), { name: option, value, hint });
 }
+
+/** Returns whether a number is a safe integer and not negative. */
+export function isCount(value: number): boolean {
+  return Number.isSafeInteger(value) && value >= 0;
+}

@@ -7,17 +7,20 @@ import {
   codeOf,
   type Entry,
   type EntryId,
-  isQuorateError,
   type LogRange,
   type LogStorage,
   type LogWrite,
-  type QuorateError,
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { refuseOtherLogStorage } from "@quorate/contracts/adapter-kit";
+import {
+  alreadyInitialised,
+  checkBase,
+  checkWrite,
+  refuseOtherLogStorage,
+  StoreLifecycle,
+} from "@quorate/contracts/adapter-kit";
 import { EntryIndex, type EntryPlace } from "./entry-index.ts";
-import { alreadyInitialised, asStorageFailure, closed, notLoaded, storageFailed, writeRefused } from "./errors.ts";
 import { type FileSystem, nodeFileSystem } from "./file-system.ts";
 import { LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
 import { type HardStateSlot, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
@@ -27,7 +30,6 @@ import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { NotesFile } from "./notes-file.ts";
-import { MAX_VOTED_FOR_BYTES } from "./records.ts";
 import { type RecoveredLog, recoverLog } from "./recovery.ts";
 import { LogSegment, segmentFileName, sortNames } from "./segment-files.ts";
 import { SegmentRemoval } from "./segment-removal.ts";
@@ -51,6 +53,7 @@ export function openFileLogStorage(options: FileLogStorageOptions, fileSystem: F
 
 /** The state after a successful `load`. */
 type LoadedLog = {
+  readonly stored: StoredState;
   readonly lock: DirectoryLock;
   readonly logId: Uint8Array;
   readonly index: EntryIndex;
@@ -64,35 +67,28 @@ class FileLogStorage implements LogStorage {
   readonly #settings: LogSettings;
   readonly #fileSystem: FileSystem;
   readonly #directory: string;
-  #isLoading = false;
-  #loading: Promise<StoredState> | undefined;
-  #log: LoadedLog | undefined;
+  readonly #lifecycle: StoreLifecycle<LoadedLog>;
   #identity: StoreIdentity | undefined;
   #initialising: Promise<void> | undefined;
-  #failure: QuorateError | undefined;
-  #closing: Promise<void> | undefined;
   readonly #reads = new Set<Promise<unknown>>();
 
   constructor(settings: LogSettings, fileSystem: FileSystem) {
     this.#settings = settings;
     this.#fileSystem = fileSystem;
     this.#directory = resolve(settings.directory);
+    this.#lifecycle = new StoreLifecycle(this.#directory);
   }
 
   get isShortOfSpace(): boolean {
-    return this.#log?.writer.isShortOfSpace === true;
+    return this.#lifecycle.loaded?.writer.isShortOfSpace === true;
   }
 
   async load(): Promise<StoredState> {
-    if (this.#closing !== undefined) throw closed(this.#directory);
-    if (this.#isLoading) throw notLoaded(this.#directory);
-    this.#isLoading = true;
-    this.#loading = this.#load();
-    return this.#loading;
+    return (await this.#lifecycle.load(() => this.#load())).stored;
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
-    const { writer, logId } = this.#opened();
+    const { writer, logId } = this.#lifecycle.use();
     if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
     this.#identity = identity;
     this.#initialising = this.#writeIdentity({ identity, logId: Buffer.from(logId).toString("hex") }, writer);
@@ -101,9 +97,8 @@ class FileLogStorage implements LogStorage {
 
   write(write: LogWrite): Promise<void> {
     try {
-      const { writer, index } = this.#opened();
-      const misfit = describeMisfit(write, index);
-      if (misfit !== undefined) throw writeRefused(misfit);
+      const { writer, index } = this.#lifecycle.use();
+      checkWrite(index, write);
       return writer.write(write);
     } catch (error) {
       return Promise.reject(error);
@@ -111,23 +106,23 @@ class FileLogStorage implements LogStorage {
   }
 
   async writeNotes(notes: string): Promise<void> {
-    const log = this.#opened();
+    const log = this.#lifecycle.use();
     try {
       await log.notes.write(notes);
     } catch (error) {
-      throw codeOf(error) === "QUORATE_WRITE_REFUSED" ? error : this.#fail(error);
+      throw codeOf(error) === "QUORATE_WRITE_REFUSED" ? error : this.#lifecycle.fail(error);
     }
   }
 
   async read(range: LogRange): Promise<readonly Entry[]> {
-    const { index, writer } = this.#opened();
+    const { index, writer } = this.#lifecycle.use();
     const source = { place: this.#place, index, findGroup: (place: EntryPlace) => writer.findGroup(place) };
     const reading = readEntries(source, range);
     this.#reads.add(reading);
     try {
       return await reading;
     } catch (error) {
-      if (codeOf(error) !== "QUORATE_OUT_OF_RANGE") this.#fail(error);
+      if (codeOf(error) !== "QUORATE_OUT_OF_RANGE") this.#lifecycle.fail(error);
       throw error;
     } finally {
       this.#reads.delete(reading);
@@ -136,9 +131,8 @@ class FileLogStorage implements LogStorage {
 
   compact(base: EntryId): Promise<void> {
     try {
-      const { writer, index, removal } = this.#opened();
-      const misfit = describeInvalidBase(base);
-      if (misfit !== undefined) throw writeRefused(misfit);
+      const { writer, index, removal } = this.#lifecycle.use();
+      checkBase(base);
       const durable = writer.compact(base);
       // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
       const neededId = index.firstSegmentId ?? writer.segmentId;
@@ -153,23 +147,22 @@ class FileLogStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close();
-    return this.#closing;
+    return this.#lifecycle.close(async ({ writer, notes, removal, lock }) => {
+      await this.#initialising?.catch(() => undefined);
+      await writer.close();
+      await notes.settled();
+      await removal.settled();
+      await lock.release();
+    });
   }
 
   get #place(): { readonly fileSystem: FileSystem; readonly directory: string } {
     return { fileSystem: this.#fileSystem, directory: this.#directory };
   }
 
-  #opened(): LoadedLog {
-    if (this.#closing !== undefined) throw closed(this.#directory);
-    if (this.#failure !== undefined) throw this.#failure;
-    if (this.#log === undefined) throw notLoaded(this.#directory);
-    return this.#log;
-  }
-
-  async #load(): Promise<StoredState> {
-    const lock = await this.#claim();
+  async #load(): Promise<LoadedLog> {
+    await this.#fileSystem.makeDirectory(this.#directory);
+    const lock = await this.#fileSystem.lock(this.#directory, "lock");
     try {
       const { identity, recovered, slot, notes, noted } = await this.#recover();
       this.#identity = identity?.identity;
@@ -193,7 +186,7 @@ class FileLogStorage implements LogStorage {
           isSealed: recovered?.isSealed ?? false,
           spare: recovered?.spare && LogSegment.existing(recovered.spare),
         },
-        onFailure: (cause) => this.#fail(cause),
+        onFailure: (cause) => this.#lifecycle.fail(cause),
       });
       const state = { hardState, log: index.summary, configurations: recovered?.configurations ?? [], notes: noted };
       // The reported state must survive a later crash. The slot refers to durable batches only, so sync the log first.
@@ -208,23 +201,13 @@ class FileLogStorage implements LogStorage {
         place,
         firstSegmentId: recovered?.firstSegmentId ?? 1,
         readsInFlight: () => Promise.allSettled(this.#reads),
-        onFailure: (cause) => this.#fail(cause),
+        onFailure: (cause) => this.#lifecycle.fail(cause),
       });
       removal.removeBefore(index.firstSegmentId ?? writer.segmentId);
-      this.#log = { lock, logId, index, writer, removal, notes };
-      return { identity: this.#identity, ...state };
+      return { lock, logId, index, writer, removal, notes, stored: { identity: this.#identity, ...state } };
     } catch (error) {
       await lock.release();
-      throw asStorageFailure(error, { action: "open the log in", path: this.#directory });
-    }
-  }
-
-  async #claim(): Promise<DirectoryLock> {
-    try {
-      await this.#fileSystem.makeDirectory(this.#directory);
-      return await this.#fileSystem.lock(this.#directory, "lock");
-    } catch (error) {
-      throw asStorageFailure(error, { action: "open the directory", path: this.#directory });
+      throw error;
     }
   }
 
@@ -287,54 +270,7 @@ class FileLogStorage implements LogStorage {
       await writer.ensureSegment();
       await writeIdentity(this.#place, stored);
     } catch (cause) {
-      throw this.#fail(cause);
+      throw this.#lifecycle.fail(cause);
     }
   }
-
-  /** Ends the store: all later calls reject with the returned error. */
-  #fail(cause: unknown): QuorateError {
-    const isFinal = isQuorateError(cause) && cause.code === "QUORATE_STORAGE_FAILED";
-    this.#failure ??= isFinal
-      ? cause
-      : storageFailed({ action: "go on with", path: this.#directory, cause: rootOf(cause) });
-    return this.#failure;
-  }
-
-  async #close(): Promise<void> {
-    await this.#loading?.catch(() => undefined);
-    await this.#initialising?.catch(() => undefined);
-    await this.#log?.writer.close();
-    await this.#log?.notes.settled();
-    await this.#log?.removal.settled();
-    await this.#log?.lock.release();
-  }
-}
-
-/** Returns the system error in the chain of causes, if there is one: its code selects the remedy. */
-function rootOf(cause: unknown): unknown {
-  return isQuorateError(cause) && cause.cause !== undefined ? cause.cause : cause;
-}
-
-/** Describes why the write does not match the log, or returns undefined if it does. */
-function describeMisfit(write: LogWrite, index: EntryIndex): string | undefined {
-  const truncateFrom = write.truncateFrom ?? index.lastIndex + 1;
-  const firstIndex = index.base.index + 1;
-  if (!Number.isInteger(truncateFrom) || truncateFrom < firstIndex || truncateFrom > index.lastIndex + 1) {
-    return `a truncation from ${truncateFrom} in a log of ${firstIndex} to ${index.lastIndex}`;
-  }
-  let lastIndex = truncateFrom - 1;
-  let lastTerm = index.termAt(lastIndex);
-  for (const entry of write.entries) {
-    if (entry.index !== lastIndex + 1) return `entry ${entry.index} after entry ${lastIndex}`;
-    if (!(entry.term >= lastTerm)) return `entry ${entry.index} of term ${entry.term} after one of term ${lastTerm}`;
-    lastIndex = entry.index;
-    lastTerm = entry.term;
-  }
-  const votedForBytes = Buffer.byteLength(write.hardState?.votedFor ?? "");
-  return votedForBytes <= MAX_VOTED_FOR_BYTES ? undefined : `a vote for a name of ${votedForBytes} bytes`;
-}
-
-function describeInvalidBase({ index, term }: EntryId): string | undefined {
-  const isValid = Number.isSafeInteger(index) && index >= 0 && Number.isSafeInteger(term) && term >= 0;
-  return isValid ? undefined : `a base of index ${index} and term ${term}`;
 }

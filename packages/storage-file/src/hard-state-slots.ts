@@ -5,10 +5,9 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { HardState } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, storageFailed } from "./errors.ts";
+import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type FileSystem, readBytes } from "./file-system.ts";
 import { getUint53, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
-import { MAX_VOTED_FOR_BYTES } from "./records.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentFileName } from "./segment-files.ts";
 

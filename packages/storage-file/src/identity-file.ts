@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, storageFailed } from "./errors.ts";
+import { formatUnsupported, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type FileSystem, readBytes } from "./file-system.ts";
 import { segmentFileName } from "./segment-files.ts";
 

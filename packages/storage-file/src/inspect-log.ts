@@ -2,9 +2,9 @@
 
 import { join, resolve } from "node:path";
 import { type Entry, type EntryId, type HardState, isQuorateError, type StoreIdentity } from "@quorate/contracts";
+import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type Damage, damageOf } from "./damage.ts";
 import type { EntryIndex } from "./entry-index.ts";
-import { dataLocked, storageFailed } from "./errors.ts";
 import { type FileSystem, nodeFileSystem } from "./file-system.ts";
 import { readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { readIdentity, refuseOtherLog } from "./identity-file.ts";

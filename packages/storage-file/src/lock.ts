@@ -7,7 +7,7 @@ import { open, readdir, rename, unlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { codeOf } from "@quorate/contracts";
-import { dataLocked, storageFailed } from "./errors.ts";
+import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
 /** The lock on a directory. */
 export type DirectoryLock = {

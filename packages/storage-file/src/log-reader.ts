@@ -3,8 +3,8 @@
 
 import { join } from "node:path";
 import type { Entry, LogRange } from "@quorate/contracts";
+import { checkRange, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import { logCorrupt, outOfRange, storageFailed } from "./errors.ts";
 import { type FileSystem, readBytes } from "./file-system.ts";
 import { checkRecord, dataStart, entryKindOf, getRecordHeader, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
 import { segmentFileName } from "./segment-files.ts";
@@ -34,11 +34,7 @@ export async function readEntries(
   { place, index, findGroup }: { readonly place: Place; readonly index: EntryIndex; readonly findGroup: FindGroup },
   range: LogRange,
 ): Promise<readonly Entry[]> {
-  const { firstIndex, lastIndex } = range;
-  const { base } = index;
-  if (firstIndex <= base.index || lastIndex < firstIndex || lastIndex > index.lastIndex) {
-    throw outOfRange(`entries ${firstIndex} to ${lastIndex} of a log of ${base.index + 1} to ${index.lastIndex}`);
-  }
+  checkRange(index, range);
   // Look up everything that a later write could change before the first await.
   const spans = findSpans(index, { range, findGroup }).map((span) => ({
     span,

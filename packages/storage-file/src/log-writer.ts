@@ -3,8 +3,8 @@
 
 import { join } from "node:path";
 import { type EntryId, type HardState, isQuorateError, type LogWrite } from "@quorate/contracts";
+import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import { queueFull, storageFailed, writeTooLarge } from "./errors.ts";
 import type { OpenFile } from "./file-system.ts";
 import { BATCH_HEADER_BYTES, batchKinds, recordKinds, SEGMENT_HEADER_BYTES } from "./format.ts";
 import type { HardStateSlots } from "./hard-state-slots.ts";

@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { maxNotesBytes } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, storageFailed, writeRefused } from "./errors.ts";
+import { formatUnsupported, logCorrupt, storageFailed, writeRefused } from "@quorate/contracts/adapter-kit";
 import { type FileSystem, readBytes } from "./file-system.ts";
 import { viewOf } from "./format.ts";
 

@@ -3,9 +3,6 @@
 import type { Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
 import { RECORD_OVERHEAD_BYTES, recordKinds } from "./format.ts";
 
-/** Maximum length of `votedFor` in UTF-8. */
-export const MAX_VOTED_FOR_BYTES = 512;
-
 export type BatchRecord = {
   readonly kind: number;
   readonly index: number;

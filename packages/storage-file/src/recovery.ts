@@ -3,8 +3,8 @@
 
 import { join } from "node:path";
 import type { Entry, HardState } from "@quorate/contracts";
+import { formatUnsupported, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import { EntryIndex } from "./entry-index.ts";
-import { formatUnsupported, logCorrupt, storageFailed } from "./errors.ts";
 import { type FileSystem, readBytes } from "./file-system.ts";
 import {
   batchKinds,

@@ -3,7 +3,7 @@
 
 import { isQuorateError } from "@quorate/contracts";
 import { join } from "node:path";
-import { notMade, storageFailed } from "./errors.ts";
+import { creationFailed, storageFailed } from "@quorate/contracts/adapter-kit";
 import type { FileSystem } from "./file-system.ts";
 import { encodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES, type SegmentHeader } from "./format.ts";
 import type { DirectoryLock } from "./lock.ts";
@@ -133,7 +133,7 @@ async function writeUnfinished(fileSystem: FileSystem, path: string, header: Seg
     await writeZeroed(fileSystem, { path: `${path}.tmp`, header });
   } catch (cause) {
     await fileSystem.remove(`${path}.tmp`).catch(() => undefined);
-    throw notMade({ action: "create the segment", path, cause });
+    throw creationFailed({ action: "create the segment", path, cause });
   }
 }
 

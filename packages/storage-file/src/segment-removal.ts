@@ -2,7 +2,7 @@
 // before the next, so that a crash never leaves a gap.
 
 import { join } from "node:path";
-import { storageFailed } from "./errors.ts";
+import { storageFailed } from "@quorate/contracts/adapter-kit";
 import { segmentFileName, type SegmentPlace } from "./segment-files.ts";
 
 export class SegmentRemoval {

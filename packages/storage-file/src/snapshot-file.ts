@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoredSnapshot } from "@quorate/contracts";
-import { formatUnsupported, snapshotCorrupt, storageFailed } from "./errors.ts";
+import { formatUnsupported, snapshotCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type FileSystem, type OpenFile, readBytes } from "./file-system.ts";
 import { viewOf } from "./format.ts";
 import {

@@ -49,6 +49,14 @@ export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): nu
   return crc32(content, crc32(place, crc32(id)));
 }
 
+/** Returns the content of a block followed by its checksum. */
+export function encodeBlock(id: Uint8Array, block: number, content: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(content.length + BLOCK_CRC_BYTES);
+  bytes.set(content);
+  viewOf(bytes).setUint32(content.length, blockCrc(id, block, content), true);
+  return bytes;
+}
+
 export function encodeSnapshotHeader(stored: StoredSnapshot, id: Uint8Array): Uint8Array {
   const configuration = encodeConfiguration(stored.configuration);
   const bytes = new Uint8Array(fixedBytes + configuration.length + headerCrcBytes);

@@ -5,7 +5,7 @@ import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
 import type { Entry, EntryId, TermRun } from "@quorate/contracts";
-import { logCorrupt } from "./errors.ts";
+import { logCorrupt } from "@quorate/contracts/adapter-kit";
 import {
   baseLink,
   type ChainLink,
@@ -26,8 +26,7 @@ import {
   packEntries,
   unpackEntries,
 } from "./log-protocol.ts";
-import { moveWalIntoDatabase, openDatabase } from "./open-database.ts";
-import { Refusal } from "./refusal.ts";
+import { moveWalIntoDatabase, openDatabase, prepareAll } from "./open-database.ts";
 
 /** Number of compacted rows that a transaction deletes in addition to its own changes. */
 const collectedAtOnce = 1000;
@@ -62,7 +61,7 @@ export class LogEngine {
     const { database, file, isFresh } = openDatabase(logDatabase, place);
     this.file = file;
     this.#database = database;
-    this.#statements = prepareAll(database);
+    this.#statements = prepareAll(database, queries);
     this.#state = freshState(randomUUID());
     this.#isFresh = isFresh;
   }
@@ -243,12 +242,7 @@ export class LogEngine {
     this.#database.exec("COMMIT");
   }
 
-  #corrupt(expected: string, found: string): Refusal {
-    return new Refusal(logCorrupt({ file: this.file, expected, found }));
+  #corrupt(expected: string, found: string): Error {
+    return logCorrupt({ file: this.file, expected, found });
   }
-}
-
-function prepareAll(database: DatabaseSync): Statements {
-  const prepared = Object.entries(queries).map(([name, sql]) => [name, database.prepare(sql)]);
-  return Object.fromEntries(prepared) as Statements;
 }

@@ -4,7 +4,7 @@
 
 import { crc32 } from "node:zlib";
 import type { Entry, EntryKind, HardState, StoreIdentity } from "@quorate/contracts";
-import { logCorrupt } from "./errors.ts";
+import { logCorrupt } from "@quorate/contracts/adapter-kit";
 import type { DatabaseKind } from "./open-database.ts";
 
 /** The database of a log. */

@@ -4,29 +4,17 @@
 
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import {
-  codeOf,
-  type Entry,
-  type EntryId,
-  type ErrorFacts,
-  type LogRange,
-  type LogStorage,
-  type LogWrite,
-  QuorateError,
-  type StoredState,
-  type StoreIdentity,
-} from "@quorate/contracts";
-import { refuseOtherLogStorage } from "@quorate/contracts/adapter-kit";
+import type { Entry, EntryId, LogRange, LogStorage, LogWrite, StoredState, StoreIdentity } from "@quorate/contracts";
 import {
   alreadyInitialised,
-  closed,
-  failedWith,
-  notLoaded,
-  outOfRange,
+  checkBase,
+  checkRange,
+  checkWrite,
   queueFull,
-  writeRefused,
+  refuseOtherLogStorage,
+  StoreLifecycle,
   writeTooLarge,
-} from "./errors.ts";
+} from "@quorate/contracts/adapter-kit";
 import { logDatabase } from "./log-format.ts";
 import { LogOutline } from "./log-outline.ts";
 import { type LogAnswer, type LogFound, type LogOperation, packEntries, unpackEntries } from "./log-protocol.ts";
@@ -65,17 +53,15 @@ type Call = {
   readonly reject: (error: unknown) => void;
 };
 
+type LoadedLog = { readonly link: WorkerLink; readonly found: LogFound; readonly outline: LogOutline };
+
 class SqliteLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: false };
   readonly #settings: LogSettings;
   readonly #maxPages: number | undefined;
   readonly #file: string;
-  #link: WorkerLink | undefined;
-  #loading: Promise<StoredState> | undefined;
-  #outline: LogOutline | undefined;
+  readonly #lifecycle: StoreLifecycle<LoadedLog>;
   #identity: StoreIdentity | undefined;
-  #failure: QuorateError | undefined;
-  #closing: Promise<void> | undefined;
   #waiting: Call[] = [];
   #waitingBytes = 0;
   /** Resolves when all queued calls are done; undefined if the store is idle. */
@@ -88,18 +74,20 @@ class SqliteLogStorage implements LogStorage {
     this.#settings = settings;
     this.#maxPages = maxPages;
     this.#file = join(settings.directory, logDatabase.fileName);
+    this.#lifecycle = new StoreLifecycle(this.#file);
   }
 
   async load(): Promise<StoredState> {
-    if (this.#closing !== undefined) throw new QuorateError(closed(this.#file));
-    if (this.#loading !== undefined) throw new QuorateError(notLoaded(this.#file));
-    this.#loading = this.#load();
-    return this.#loading;
+    const { hasLeftovers, ...stored } = (await this.#lifecycle.load(() => this.#load())).found;
+    this.#identity = stored.identity;
+    this.#hasLeftovers = hasLeftovers;
+    if (hasLeftovers && !this.#lifecycle.isClosed) this.#startWork();
+    return stored;
   }
 
   initialise(identity: StoreIdentity): Promise<void> {
     return this.#change(() => {
-      if (this.#identity !== undefined) throw new QuorateError(alreadyInitialised(this.#identity));
+      if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
       this.#identity = identity;
       return { operation: { type: "initialise", identity }, bytes: 0 };
     });
@@ -107,8 +95,7 @@ class SqliteLogStorage implements LogStorage {
 
   write(write: LogWrite): Promise<void> {
     return this.#change((outline) => {
-      const misfit = outline.misfitOf(write);
-      if (misfit !== undefined) throw new QuorateError(writeRefused(misfit));
+      checkWrite(outline, write);
       const { hardState, truncateFrom } = write;
       const bytes = write.entries.reduce((sum, { data }) => sum + data.length + entryOverheadBytes, 0);
       this.#refuseTooMuch(bytes);
@@ -123,9 +110,7 @@ class SqliteLogStorage implements LogStorage {
   }
 
   async read(range: LogRange): Promise<readonly Entry[]> {
-    const outline = this.#opened();
-    const outside = outline.describeOutside(range);
-    if (outside !== undefined) throw new QuorateError(outOfRange(outside));
+    checkRange(this.#lifecycle.use().outline, range);
     const { firstIndex, lastIndex, maxBytes } = range;
     return this.#enqueue({ operation: { type: "read", firstIndex, lastIndex, maxBytes }, bytes: 0 });
   }
@@ -133,9 +118,7 @@ class SqliteLogStorage implements LogStorage {
   compact(base: EntryId): Promise<void> {
     return this.#change((outline) => {
       const { index, term } = base;
-      if (!Number.isSafeInteger(index) || index < 0 || !Number.isSafeInteger(term) || term < 0) {
-        throw new QuorateError(writeRefused(`a base of index ${index} and term ${term}`));
-      }
+      checkBase(base);
       const effect = outline.compact({ index, term });
       // A call without effect must also resolve after the preceding calls.
       if (effect === "ignored") return { operation: { type: "collect" }, bytes: 0 };
@@ -144,45 +127,36 @@ class SqliteLogStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close();
-    return this.#closing;
+    clearTimeout(this.#sealTimer);
+    return this.#lifecycle.close(async ({ link }) => {
+      while (this.#working !== undefined) await this.#working;
+      await link.close();
+    });
   }
 
-  #opened(): LogOutline {
-    if (this.#closing !== undefined) throw new QuorateError(closed(this.#file));
-    if (this.#failure !== undefined) throw this.#failure;
-    if (this.#outline === undefined) throw new QuorateError(notLoaded(this.#file));
-    return this.#outline;
-  }
-
-  async #load(): Promise<StoredState> {
+  async #load(): Promise<LoadedLog> {
     const { directory } = this.#settings;
     // Opening the database creates a missing directory, and reports an unreadable one.
     const names = await readdir(directory).catch(() => []);
     refuseOtherLogStorage({ directory, names, own: logDatabase.fileName });
-    this.#link = new WorkerLink({ engine: "log", directory, file: this.#file, maxPages: this.#maxPages });
+    const link = new WorkerLink({ engine: "log", directory, file: this.#file, maxPages: this.#maxPages });
     // The worker returns this type for `load`.
-    const found = (await this.#link.load()) as LogFound;
-    this.#outline = new LogOutline(found.log);
-    this.#identity = found.identity;
-    this.#hasLeftovers = found.hasLeftovers;
-    if (this.#hasLeftovers) this.#startWork();
-    const { identity, hardState, log, configurations, notes } = found;
-    return { identity, hardState, log, configurations, notes };
+    const found = (await link.load()) as LogFound;
+    return { link, found, outline: new LogOutline(found.log) };
   }
 
   /** Validates and records a call, then queues it. Rejects with the error of the validation. */
   async #change(check: (outline: LogOutline) => Pick<Call, "operation" | "bytes">): Promise<void> {
-    await this.#enqueue(check(this.#opened()));
+    await this.#enqueue(check(this.#lifecycle.use().outline));
   }
 
   #refuseTooMuch(bytes: number): void {
-    if (bytes > maxWriteBytes) throw new QuorateError(writeTooLarge({ bytes, maxBytes: maxWriteBytes }));
+    if (bytes > maxWriteBytes) throw writeTooLarge({ bytes, maxBytes: maxWriteBytes });
     const queuedBytes = this.#waitingBytes + bytes;
     const { maxQueuedBytes } = this.#settings;
     // Always accept a write into an empty queue, even above the limit.
     if (this.#waitingBytes === 0 || queuedBytes <= maxQueuedBytes) return;
-    throw new QuorateError(queueFull({ queuedBytes, maxQueuedBytes }));
+    throw queueFull({ queuedBytes, maxQueuedBytes });
   }
 
   #enqueue({ operation, bytes }: Pick<Call, "operation" | "bytes">): Promise<readonly Entry[]> {
@@ -202,12 +176,12 @@ class SqliteLogStorage implements LogStorage {
   async #work(): Promise<void> {
     // Calls of the same turn join the first group.
     await Promise.resolve();
-    while (this.#failure === undefined && (this.#waiting.length > 0 || this.#hasLeftovers)) {
+    while (this.#lifecycle.failure === undefined && (this.#waiting.length > 0 || this.#hasLeftovers)) {
       await this.#sendGroup(this.#takeGroup());
-      if (this.#closing !== undefined && this.#waiting.length === 0) break;
+      if (this.#lifecycle.isClosed && this.#waiting.length === 0) break;
     }
     this.#working = undefined;
-    if (this.#failure === undefined && !this.#isSealed && this.#closing === undefined) this.#sealLater();
+    if (this.#lifecycle.failure === undefined && !this.#isSealed && !this.#lifecycle.isClosed) this.#sealLater();
   }
 
   /** Removes the calls of the next group from the queue. */
@@ -230,10 +204,10 @@ class SqliteLogStorage implements LogStorage {
         resolve(packed === undefined ? [] : unpackEntries(packed));
       }
     } catch (error) {
-      this.#fail(error);
+      this.#lifecycle.fail(error);
       // Reads reject with the damage that was found; other calls reject with the failure of the store.
-      for (const { operation, reject } of calls) reject(operation.type === "read" ? error : this.#failure);
-      for (const { reject } of this.#waiting.splice(0)) reject(this.#failure);
+      for (const { operation, reject } of calls) reject(operation.type === "read" ? error : this.#lifecycle.failure);
+      for (const { reject } of this.#waiting.splice(0)) reject(this.#lifecycle.failure);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);
   }
@@ -243,7 +217,8 @@ class SqliteLogStorage implements LogStorage {
       operation.type === "write" ? operation.entries.bytes.buffer : [],
     );
     // The worker returns this type for groups of calls. Packed bytes have buffers of their own.
-    const answer = (await this.#link?.request({ type: "log", operations }, buffers as ArrayBuffer[])) as LogAnswer;
+    const link = this.#lifecycle.loaded?.link;
+    const answer = (await link?.request({ type: "log", operations }, buffers as ArrayBuffer[])) as LogAnswer;
     this.#hasLeftovers = answer.hasLeftovers;
     if (operations.some(({ type }) => type !== "read")) this.#isSealed = operations.at(-1)?.type === "seal";
     return answer;
@@ -257,20 +232,7 @@ class SqliteLogStorage implements LogStorage {
   }
 
   async #seal(): Promise<void> {
-    await this.#run([{ type: "seal" }]).catch((error: unknown) => this.#fail(error));
+    await this.#run([{ type: "seal" }]).catch((error: unknown) => this.#lifecycle.fail(error));
     await this.#work();
-  }
-
-  #fail(error: unknown): void {
-    if (codeOf(error) === "QUORATE_STORAGE_FAILED" && error instanceof QuorateError) this.#failure ??= error;
-    const facts: ErrorFacts = failedWith(error, { action: "go on with", path: this.#file });
-    this.#failure ??= new QuorateError(facts);
-  }
-
-  async #close(): Promise<void> {
-    clearTimeout(this.#sealTimer);
-    await this.#loading?.catch(() => undefined);
-    while (this.#working !== undefined) await this.#working;
-    await this.#link?.close();
   }
 }

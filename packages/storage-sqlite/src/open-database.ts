@@ -5,11 +5,10 @@
 
 import { closeSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
-import type { ErrorFacts } from "@quorate/contracts";
-import { formatUnsupported, storageFailed } from "./errors.ts";
+import { DatabaseSync, type StatementSync } from "node:sqlite";
+import { type DamageFacts, formatUnsupported, storageFailed } from "@quorate/contracts/adapter-kit";
 import { findHeaderDamage } from "./header-check.ts";
-import { mayMeanDamagedHeader, Refusal } from "./refusal.ts";
+import { mayMeanDamagedHeader } from "./sqlite-errors.ts";
 import { findWalDamage } from "./wal-check.ts";
 
 /** The purpose and format of a database. */
@@ -20,7 +19,7 @@ export type DatabaseKind = {
   readonly formatVersion: number;
   /** The statements that create the tables, exactly as SQLite stores them. */
   readonly tables: readonly string[];
-  readonly damaged: (facts: { readonly file: string; readonly expected: string; readonly found: string }) => ErrorFacts;
+  readonly damaged: (facts: DamageFacts) => Error;
 };
 
 /** An open, verified database. */
@@ -50,7 +49,7 @@ export function openDatabase(
   } catch (error) {
     database.close();
     const damage = mayMeanDamagedHeader(error) ? findHeaderDamage(file) : undefined;
-    throw damage === undefined ? error : new Refusal(kind.damaged({ file, ...damage }));
+    throw damage === undefined ? error : kind.damaged({ file, ...damage });
   }
 }
 
@@ -58,7 +57,16 @@ export function openDatabase(
 export function moveWalIntoDatabase(database: DatabaseSync, file: string): void {
   const { busy, log } = firstRow(database, "PRAGMA wal_checkpoint(TRUNCATE)");
   if (busy === 0 && log === 0) return;
-  throw new Refusal(storageFailed({ action: "empty the write-ahead log of", path: file, reason: "EIO" }));
+  throw storageFailed({ action: "empty the write-ahead log of", path: file, reason: "EIO" });
+}
+
+/** Prepares statements, by name. */
+export function prepareAll<Name extends string>(
+  database: DatabaseSync,
+  queries: Readonly<Record<Name, string>>,
+): Record<Name, StatementSync> {
+  const prepared = Object.entries<string>(queries).map(([name, sql]) => [name, database.prepare(sql)]);
+  return Object.fromEntries(prepared);
 }
 
 /** Returns the first row of a statement's result, or an empty object. */
@@ -100,7 +108,7 @@ function refuseOrphanedWal(kind: DatabaseKind, file: string): void {
   const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (sizeOf(file) > 0 || sizeOf(`${file}-wal`) === 0) return;
   const found = "a write-ahead log without its database";
-  throw new Refusal(kind.damaged({ file, expected: "a database", found }));
+  throw kind.damaged({ file, expected: "a database", found });
 }
 
 /**
@@ -112,7 +120,7 @@ function refuseDamagedWal(kind: DatabaseKind, file: string): void {
   if (damage === undefined) return;
   // Another process may be writing to the log at this moment, which would look like damage.
   refuseIfLocked(file);
-  throw new Refusal(kind.damaged({ file: `${file}-wal`, ...damage }));
+  throw kind.damaged({ file: `${file}-wal`, ...damage });
 }
 
 /** Throws SQLite's error if another connection has the database open. A read-only connection does not change the files. */
@@ -141,13 +149,13 @@ function isUnused(database: DatabaseSync): boolean {
 
 function checkFormat(database: DatabaseSync, kind: DatabaseKind, file: string): void {
   const refuse = (expected: string, found: string): never => {
-    throw new Refusal(kind.damaged({ file, expected, found }));
+    throw kind.damaged({ file, expected, found });
   };
   const { application_id: id } = firstRow(database, "PRAGMA application_id");
   if (id !== kind.applicationId) refuse(`application id ${kind.applicationId}`, `${String(id)}: a foreign database`);
   const { user_version: version } = firstRow(database, "PRAGMA user_version");
   if (typeof version === "number" && version > kind.formatVersion) {
-    throw new Refusal(formatUnsupported({ file, version, supported: kind.formatVersion }));
+    throw formatUnsupported({ file, version, supported: kind.formatVersion });
   }
   if (version !== kind.formatVersion) refuse(`format version ${kind.formatVersion}`, String(version));
   const tables = database.prepare("SELECT sql FROM sqlite_schema ORDER BY rowid").all();
@@ -173,7 +181,7 @@ function configure(database: DatabaseSync, file: string): void {
     // Builds without memory mapping do not have this setting.
     if (actual === found || (pragma === "mmap_size" && actual === undefined)) continue;
     const reason = `SQLite keeps ${pragma} at ${String(actual)} instead of ${value}`;
-    throw new Refusal(storageFailed({ action: "use", path: file, reason }));
+    throw storageFailed({ action: "use", path: file, reason });
   }
 }
 
@@ -188,10 +196,10 @@ function createTables(database: DatabaseSync, { applicationId, formatVersion, ta
 /** Verifies the page structure: a page that is used twice, or not at all, would be overwritten later. */
 function checkPages(database: DatabaseSync, kind: DatabaseKind, file: string): void {
   const { integrity_check: verdict } = firstRow(database, "PRAGMA integrity_check(1)");
-  if (verdict !== "ok") throw new Refusal(kind.damaged({ file, expected: "pages in order", found: String(verdict) }));
+  if (verdict !== "ok") throw kind.damaged({ file, expected: "pages in order", found: String(verdict) });
   const { auto_vacuum: autoVacuum } = firstRow(database, "PRAGMA auto_vacuum");
   if (autoVacuum === 0) return;
-  throw new Refusal(kind.damaged({ file, expected: "no page map", found: `auto_vacuum ${String(autoVacuum)}` }));
+  throw kind.damaged({ file, expected: "no page map", found: `auto_vacuum ${String(autoVacuum)}` });
 }
 
 /**

@@ -2,9 +2,8 @@
 
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
-import { snapshotCorrupt } from "./errors.ts";
-import { openDatabase } from "./open-database.ts";
-import { Refusal } from "./refusal.ts";
+import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import { openDatabase, prepareAll } from "./open-database.ts";
 import {
   blockBytes,
   blockChecksum,
@@ -15,7 +14,14 @@ import {
   snapshotDatabase,
   type SnapshotKey,
 } from "./snapshot-format.ts";
-import type { SnapshotOperation } from "./snapshot-protocol.ts";
+
+/** One request of the store. Changes are durable when the worker answers. A read must be within the content. */
+export type SnapshotOperation = Readonly<
+  | { type: "block"; key: SnapshotKey; blockNumber: number; data: Uint8Array }
+  | { type: "install"; snapshot: InstalledSnapshot }
+  | { type: "forget"; key: SnapshotKey }
+  | { type: "read"; snapshot: InstalledSnapshot; offsetBytes: number; lengthBytes: number }
+>;
 
 const queries = {
   state: "SELECT content, checksum FROM state WHERE id = 1",
@@ -39,8 +45,7 @@ export class SnapshotEngine {
     this.file = file;
     this.#database = database;
     this.#isFresh = isFresh;
-    const prepared = Object.entries(queries).map(([name, sql]) => [name, database.prepare(sql)]);
-    this.#statements = Object.fromEntries(prepared) as Record<keyof typeof queries, StatementSync>;
+    this.#statements = prepareAll(database, queries);
   }
 
   /** Verifies the whole latest snapshot, then deletes all other blocks. */
@@ -123,7 +128,7 @@ export class SnapshotEngine {
     throw this.#corrupt(`block ${blockNumber} as it was written`, row === undefined ? "no such row" : "other bytes");
   }
 
-  #corrupt(expected: string, found: string): Refusal {
-    return new Refusal(snapshotCorrupt({ file: this.file, expected, found }));
+  #corrupt(expected: string, found: string): Error {
+    return snapshotCorrupt({ file: this.file, expected, found });
   }
 }

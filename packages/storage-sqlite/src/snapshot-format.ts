@@ -3,7 +3,7 @@
 
 import { crc32 } from "node:zlib";
 import type { StoredSnapshot } from "@quorate/contracts";
-import { snapshotCorrupt } from "./errors.ts";
+import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import type { DatabaseKind } from "./open-database.ts";
 
 /** The database of the snapshots. */

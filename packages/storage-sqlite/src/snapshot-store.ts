@@ -3,37 +3,13 @@
 
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import {
-  codeOf,
-  QuorateError,
-  type SnapshotPosition,
-  type SnapshotReader,
-  type SnapshotStore,
-  type SnapshotWriter,
-  type StoredSnapshot,
-} from "@quorate/contracts";
-import { closed, failedWith, notLoaded, snapshotStale, writeRefused } from "./errors.ts";
+import { crc32 } from "node:zlib";
+import type { SnapshotReader, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
+import { createSnapshotStore, type SnapshotDisk, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
 import { checkDirectory, type SqliteSnapshotStoreOptions } from "./options.ts";
-import { type InstalledSnapshot, snapshotDatabase, type SnapshotKey } from "./snapshot-format.ts";
-import type { SnapshotOperation } from "./snapshot-protocol.ts";
-import { SqliteSnapshotReader } from "./snapshot-reader.ts";
-import { SqliteSnapshotWriter } from "./snapshot-writer.ts";
+import type { SnapshotOperation } from "./snapshot-engine.ts";
+import { blockBytes, type InstalledSnapshot, snapshotDatabase } from "./snapshot-format.ts";
 import { WorkerLink } from "./worker-link.ts";
-
-const maxConfigurationBytes = 1024 * 1024;
-
-/** The parts of the store that writers and readers use. */
-export type SnapshotHost = {
-  readonly file: string;
-  /** Throws if the store is closed, has failed or is not loaded. */
-  check(): void;
-  /** Runs an operation in the database. Every failure except damage ends the store. */
-  run(operation: SnapshotOperation): Promise<unknown>;
-  /** Makes a snapshot with complete blocks the latest one. Rejects if it is stale. */
-  install(snapshot: InstalledSnapshot): Promise<void>;
-  /** Called when the writer or reader is closed. */
-  leave(part: SqliteSnapshotWriter | SqliteSnapshotReader): void;
-};
 
 /**
  * Durable snapshot storage in a SQLite database, for one server. `load` creates and locks the database.
@@ -49,147 +25,81 @@ export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): Snapsh
 
 /** Like `sqliteSnapshotStore`, with a maximum number of database pages, to simulate a full disk. */
 export function openSqliteSnapshotStore(options: SqliteSnapshotStoreOptions, maxPages?: number): SnapshotStore {
-  return new SqliteSnapshotStore(checkDirectory(options), maxPages);
+  const directory = checkDirectory(options);
+  const file = join(directory, snapshotDatabase.fileName);
+  return createSnapshotStore(file, async () => {
+    const link = new WorkerLink({ engine: "snapshots", directory, file, maxPages });
+    // The worker returns this type for `load`.
+    return new SnapshotTables(link, (await link.load()) as InstalledSnapshot | undefined);
+  });
 }
 
-class SqliteSnapshotStore implements SnapshotStore, SnapshotHost {
-  readonly file: string;
-  readonly #directory: string;
-  readonly #maxPages: number | undefined;
-  readonly #writers = new Set<SqliteSnapshotWriter>();
-  readonly #readers = new Set<SqliteSnapshotReader>();
-  #link: WorkerLink | undefined;
-  #loading: Promise<StoredSnapshot | undefined> | undefined;
-  #isLoaded = false;
-  #latest: InstalledSnapshot | undefined;
-  /** Replaced snapshots that still have open readers. */
-  readonly #replaced = new Set<SnapshotKey>();
-  #lastNumber = 0;
-  #failure: QuorateError | undefined;
-  #closing: Promise<void> | undefined;
-  /** Snapshots are installed one after the other. */
-  #turn: Promise<unknown> = Promise.resolve();
+/** The blocks of a snapshot are kept while it has users: its readers, and the store while it is the latest one. */
+type UsedSnapshot = { readonly snapshot: InstalledSnapshot; users: number };
 
-  constructor(directory: string, maxPages: number | undefined) {
-    this.#directory = directory;
-    this.#maxPages = maxPages;
-    this.file = join(directory, snapshotDatabase.fileName);
+class SnapshotTables implements SnapshotDisk {
+  readonly found: StoredSnapshot | undefined;
+  readonly blockBytes = blockBytes;
+  readonly crc32 = crc32;
+  readonly #link: WorkerLink;
+  #latest: UsedSnapshot | undefined;
+  #lastNumber: number;
+  /** The first failed change. Nothing is changed after it, not even to delete blocks. */
+  #failure: unknown;
+
+  constructor(link: WorkerLink, snapshot: InstalledSnapshot | undefined) {
+    this.found = snapshot?.stored;
+    this.#link = link;
+    this.#latest = snapshot && { snapshot, users: 1 };
+    this.#lastNumber = snapshot?.key.number ?? 0;
   }
 
-  async load(): Promise<StoredSnapshot | undefined> {
-    if (this.#closing !== undefined) throw new QuorateError(closed(this.file));
-    if (this.#loading !== undefined) throw new QuorateError(notLoaded(this.file));
-    this.#loading = this.#load();
-    return this.#loading;
+  async begin(): Promise<SnapshotDraft> {
+    const key = { number: ++this.#lastNumber, id: randomUUID() };
+    return {
+      append: (data, blockNumber) => this.#change({ type: "block", key, blockNumber, data }),
+      install: (stored) => this.#install({ key, stored }),
+      discard: () => this.#change({ type: "forget", key }),
+    };
   }
 
-  async create(position: SnapshotPosition): Promise<SnapshotWriter> {
-    this.check();
-    const { index, term, configuration } = position;
-    if (!Number.isSafeInteger(index) || !Number.isSafeInteger(term) || term < 0) {
-      throw new QuorateError(writeRefused(`a snapshot at index ${index} of term ${term}`));
-    }
-    if (Buffer.byteLength(JSON.stringify(configuration)) > maxConfigurationBytes) {
-      throw new QuorateError(writeRefused("a configuration of more than a mebibyte"));
-    }
-    this.#refuseStale(index);
-    this.#lastNumber += 1;
-    const writer = new SqliteSnapshotWriter(this, position, { number: this.#lastNumber, id: randomUUID() });
-    this.#writers.add(writer);
-    return writer;
-  }
-
-  async openLatest(): Promise<SnapshotReader | undefined> {
-    this.check();
-    if (this.#latest === undefined) return undefined;
-    const reader = new SqliteSnapshotReader(this, this.#latest);
-    this.#readers.add(reader);
-    return reader;
+  async open(): Promise<SnapshotReader | undefined> {
+    const used = this.#latest;
+    if (used === undefined) return undefined;
+    used.users += 1;
+    const { snapshot } = used;
+    return {
+      snapshot: snapshot.stored,
+      read: (offsetBytes, lengthBytes) => {
+        const operation = { type: "read", snapshot, offsetBytes, lengthBytes } as const;
+        // The worker returns bytes for reads.
+        return this.#link.request({ type: "snapshots", operation }) as Promise<Uint8Array>;
+      },
+      close: async () => this.#release(used),
+    };
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close();
-    return this.#closing;
+    return this.#link.close();
   }
 
-  check(): void {
-    if (this.#closing !== undefined) throw new QuorateError(closed(this.file));
+  async #install(snapshot: InstalledSnapshot): Promise<void> {
+    await this.#change({ type: "install", snapshot });
+    if (this.#latest !== undefined) this.#release(this.#latest);
+    this.#latest = { snapshot, users: 1 };
+  }
+
+  /** If deleting fails, the next change reports it, and the next `load` deletes the blocks. */
+  #release(used: UsedSnapshot): void {
+    used.users -= 1;
+    if (used.users === 0) this.#change({ type: "forget", key: used.snapshot.key }).catch(() => undefined);
+  }
+
+  async #change(operation: SnapshotOperation): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    if (!this.#isLoaded) throw new QuorateError(notLoaded(this.file));
-  }
-
-  async run(operation: SnapshotOperation): Promise<unknown> {
-    if (this.#failure !== undefined) throw this.#failure;
-    const buffers = operation.type === "block" ? [operation.data.buffer as ArrayBuffer] : [];
-    try {
-      return await this.#link?.request({ type: "snapshots", operation }, buffers);
-    } catch (error) {
-      // Damage affects only that snapshot. The store stays usable and a new snapshot replaces it.
-      if (codeOf(error) !== "QUORATE_SNAPSHOT_CORRUPT" || operation.type !== "read") this.#fail(error);
-      throw this.#failure ?? error;
-    }
-  }
-
-  install(snapshot: InstalledSnapshot): Promise<void> {
-    const installed = this.#turn.then(async () => this.#installNow(snapshot));
-    this.#turn = installed.catch(() => undefined);
-    return installed;
-  }
-
-  async #installNow(snapshot: InstalledSnapshot): Promise<void> {
-    this.#refuseStale(snapshot.stored.index);
-    await this.run({ type: "install", snapshot });
-    if (this.#latest !== undefined) this.#replaced.add(this.#latest.key);
-    this.#latest = snapshot;
-    this.#forgetUnread();
-  }
-
-  leave(part: SqliteSnapshotWriter | SqliteSnapshotReader): void {
-    if (part instanceof SqliteSnapshotWriter) this.#writers.delete(part);
-    else this.#readers.delete(part);
-    this.#forgetUnread();
-  }
-
-  /** Deletes replaced snapshots without readers. The next `load` deletes the remaining ones. */
-  #forgetUnread(): void {
-    for (const key of this.#replaced) {
-      if ([...this.#readers].some((reader) => reader.key === key)) continue;
-      this.#replaced.delete(key);
-      this.run({ type: "forget", key }).catch(() => undefined);
-    }
-  }
-
-  #refuseStale(index: number): void {
-    const latestIndex = this.#latest?.stored.index ?? 0;
-    if (index <= latestIndex) throw new QuorateError(snapshotStale({ index, latestIndex }));
-  }
-
-  async #load(): Promise<StoredSnapshot | undefined> {
-    const start = {
-      engine: "snapshots",
-      directory: this.#directory,
-      file: this.file,
-      maxPages: this.#maxPages,
-    } as const;
-    this.#link = new WorkerLink(start);
-    // The worker returns this type for `load`.
-    this.#latest = (await this.#link.load()) as InstalledSnapshot | undefined;
-    this.#lastNumber = this.#latest?.key.number ?? 0;
-    this.#isLoaded = true;
-    return this.#latest?.stored;
-  }
-
-  #fail(error: unknown): void {
-    if (codeOf(error) === "QUORATE_STORAGE_FAILED" && error instanceof QuorateError) this.#failure ??= error;
-    this.#failure ??= new QuorateError(failedWith(error, { action: "go on with", path: this.file }));
-  }
-
-  async #close(): Promise<void> {
-    await this.#loading?.catch(() => undefined);
-    // Aborting a writer waits for a commit that has begun.
-    await Promise.all([...this.#writers].map(async (writer) => writer.abort()));
-    await Promise.all([...this.#readers].map(async (reader) => reader.close()));
-    await this.#turn;
-    await this.#link?.close();
+    await this.#link.request({ type: "snapshots", operation }).catch((error: unknown) => {
+      this.#failure ??= error;
+      throw error;
+    });
   }
 }

@@ -2,8 +2,8 @@
 // reported as a failure. The worker keeps the process alive only while requests are pending.
 
 import { Worker } from "node:worker_threads";
-import { type ErrorFacts, QuorateError } from "@quorate/contracts";
-import { closed, failedWith } from "./errors.ts";
+import { QuorateError } from "@quorate/contracts";
+import { storageFailed } from "@quorate/contracts/adapter-kit";
 import type { WorkerAnswer, WorkerRequest, WorkerStart } from "./worker.ts";
 
 type Waiting = { readonly resolve: (answer: unknown) => void; readonly reject: (error: unknown) => void };
@@ -13,7 +13,7 @@ export class WorkerLink {
   readonly #worker: Worker;
   readonly #waiting: Waiting[] = [];
   readonly #ended: Promise<void>;
-  #end: ErrorFacts | undefined;
+  #end: QuorateError | undefined;
 
   constructor(start: WorkerStart) {
     this.#start = start;
@@ -22,10 +22,10 @@ export class WorkerLink {
     this.#worker = new Worker(file, { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));
-    this.#worker.on("error", (cause) => this.#onEnd(failedWith(cause, { action: "use", path: start.file })));
+    this.#worker.on("error", (cause) => this.#onEnd(cause));
     this.#ended = new Promise((resolve) => {
       this.#worker.on("exit", () => {
-        this.#onEnd(closed(start.file));
+        this.#onEnd(new Error("its thread ended"));
         resolve();
       });
     });
@@ -43,7 +43,7 @@ export class WorkerLink {
 
   /** Sends a request to the worker. Rejects with the worker's error. */
   request(request: WorkerRequest, transfer: readonly ArrayBuffer[] = []): Promise<unknown> {
-    if (this.#end !== undefined) return Promise.reject(new QuorateError(this.#end));
+    if (this.#end !== undefined) return Promise.reject(this.#end);
     this.#worker.ref();
     return new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
@@ -65,15 +65,8 @@ export class WorkerLink {
     else waiting?.reject(new QuorateError(answer.refusal));
   }
 
-  #onEnd(facts: ErrorFacts): void {
-    this.#end ??= facts;
-    const { code } = this.#end;
-    // An unrequested end of the worker is a failure, so do not report it as closed.
-    const error = code === "QUORATE_CLOSED" ? failedWith(new Error("its thread ended"), this.#context) : this.#end;
-    for (const { reject } of this.#waiting.splice(0)) reject(new QuorateError(error));
-  }
-
-  get #context(): { readonly action: string; readonly path: string } {
-    return { action: "go on with", path: this.#start.file };
+  #onEnd(cause: unknown): void {
+    this.#end ??= storageFailed({ action: "use", path: this.#start.file, cause });
+    for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
   }
 }

@@ -3,12 +3,11 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import type { ErrorFacts } from "@quorate/contracts";
-import { logCorrupt, snapshotCorrupt } from "./errors.ts";
+import { logCorrupt, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import { LogEngine } from "./log-engine.ts";
 import type { LogAnswer, LogOperation } from "./log-protocol.ts";
-import { factsOf } from "./refusal.ts";
-import { SnapshotEngine } from "./snapshot-engine.ts";
-import type { SnapshotOperation } from "./snapshot-protocol.ts";
+import { translateError } from "./sqlite-errors.ts";
+import { SnapshotEngine, type SnapshotOperation } from "./snapshot-engine.ts";
 
 export type WorkerStart = {
   readonly engine: "log" | "snapshots";
@@ -50,7 +49,9 @@ function answerTo(request: WorkerRequest): WorkerAnswer {
       file,
       damaged: (found: string) => damaged({ file, expected: "a sound database", found }),
     };
-    return { refusal: factsOf(error, context) };
+    // An error loses its own fields on the way to another thread.
+    const { code, message, hint, details, cause } = translateError(error, context);
+    return { refusal: { code, message, hint, details, cause } };
   }
 }
 

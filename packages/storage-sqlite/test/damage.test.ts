@@ -5,11 +5,11 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { logCorrupt } from "../src/errors.ts";
+import { logCorrupt } from "@quorate/contracts/adapter-kit";
 import { LogEngine } from "../src/log-engine.ts";
 import { packEntries, unpackEntries } from "../src/log-protocol.ts";
 import { sqliteLogStorage } from "../src/index.ts";
-import { factsOf } from "../src/refusal.ts";
+import { translateError } from "../src/sqlite-errors.ts";
 import { findWalDamage } from "../src/wal-check.ts";
 import { copyOf, copyWith, flipped } from "./copies.ts";
 import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
@@ -46,7 +46,7 @@ function look(directory: string): string {
   } catch (error) {
     const file = join(directory, "log.sqlite");
     const damaged = (found: string) => logCorrupt({ file, expected: "a sound database", found });
-    return factsOf(error, { action: "open", file, damaged }).code;
+    return translateError(error, { action: "open", file, damaged }).code;
   } finally {
     engine?.close();
   }
@@ -172,7 +172,7 @@ describe("a healthy log is not called damaged", () => {
     ["an interrupted statement", sqliteError(9), "error 9"],
     ["a read-only connection", sqliteError(8), "EACCES"],
   ])("for %s", (_, error, reason) => {
-    const facts = factsOf(error, context);
+    const facts = translateError(error, context);
     expect(facts).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
       message: expect.stringContaining(reason),
@@ -181,7 +181,7 @@ describe("a healthy log is not called damaged", () => {
   });
 
   test.each([11, 26])("but is for the result code %i of SQLite, which says so", (errcode) => {
-    expect(factsOf(sqliteError(errcode), context).code).toBe("QUORATE_LOG_CORRUPT");
+    expect(translateError(sqliteError(errcode), context).code).toBe("QUORATE_LOG_CORRUPT");
   });
 
   test("when the process may not flush files", async () => {

@@ -1,19 +1,9 @@
-// Expected failures inside the worker, and the translation of SQLite's errors.
+// Translates the errors of SQLite into those of a store.
 
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { codeOf, type ErrorFacts } from "@quorate/contracts";
-import { dataLocked, failedWith, storageFailed } from "./errors.ts";
-
-/** An error that carries the facts for the worker's answer. */
-export class Refusal extends Error {
-  readonly facts: ErrorFacts;
-
-  constructor(facts: ErrorFacts) {
-    super(facts.message);
-    this.facts = facts;
-  }
-}
+import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { asStorageFailure, dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
 /** SQLite's primary result codes for failures of the file. */
 const resultCodes = {
@@ -32,18 +22,18 @@ const resultCodes = {
 };
 
 /**
- * Returns the facts of an error that SQLite, the system or this package threw. Only SQLite's codes for damage and the checks
+ * Translates an error that SQLite, the system or this package threw. Only SQLite's codes for damage and the checks
  * of this package count as damage, because the files of a damaged database are set aside. All other errors fail the store.
  */
-export function factsOf(
+export function translateError(
   error: unknown,
   context: {
     readonly action: string;
     readonly file: string;
-    readonly damaged: (found: string) => ErrorFacts;
+    readonly damaged: (found: string) => QuorateError;
   },
-): ErrorFacts {
-  if (error instanceof Refusal) return error.facts;
+): QuorateError {
+  if (isQuorateError(error)) return error;
   const { action, file } = context;
   // Thrown for a row with an integer beyond 2^53, which this package never writes.
   if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.damaged("an integer beyond 2^53");
@@ -52,7 +42,7 @@ export function factsOf(
     case resultCodes.busy:
     case resultCodes.locked:
     case resultCodes.protocol:
-      return dataLocked({ file, holder: describeHolder(file) });
+      return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
     case resultCodes.full:
       return storageFailed({ action, path: file, reason: "ENOSPC", cause: error });
     case resultCodes.diskIo:
@@ -66,7 +56,7 @@ export function factsOf(
     case resultCodes.notADatabase:
       return context.damaged(`an error of SQLite: ${String(error)}`);
     case undefined:
-      return failedWith(error, { action, path: file });
+      return asStorageFailure(error, { action, path: file });
     default:
       return storageFailed({ action, path: file, reason: `SQLite reports ${String(error)}`, cause: error });
   }
