@@ -11,7 +11,7 @@ import { eventually } from "./eventually.ts";
 import { helloBytes, messageBytes, RawPeer } from "./raw-peer.ts";
 import { type Actor, addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
-const seed = Number(process.env["QUORATE_SEED"] ?? Math.floor(Math.random() * 2 ** 31));
+const seed = Number(process.env["QUORATE_SEED"]);
 const valid = messageBytes(append("n3", "n1", 200), { incarnation: "n3-i" });
 
 let collectGarbage: () => void;

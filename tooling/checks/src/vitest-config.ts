@@ -1,11 +1,16 @@
 // The one vitest configuration: packages resolve each other's sources, so that no test needs a build,
 // and every run leaves its counts in reports/vitest.json for the summary.
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 
 // Node keeps compiled modules here. Tests start hundreds of processes and threads from TypeScript sources, and most of their
 // time would be spent on removing the types again.
 process.env["NODE_COMPILE_CACHE"] ??= resolve(import.meta.dirname, "../../../node_modules/.cache/quorate/compiled");
+
+// The same commit gives the same result. Another seed tries other random inputs.
+process.env["QUORATE_SEED"] ??= "1";
+const setupFiles = existsSync("node_modules/fast-check") ? [resolve(import.meta.dirname, "seed-properties.ts")] : [];
 
 const conditions = ["quorate-source", "module", "node", "development|production"];
 
@@ -33,6 +38,7 @@ export function packageTests(overrides: ViteUserConfig["test"] = {}): ViteUserCo
     test: {
       include: ["test/**/*.test.ts"],
       reporters: ["default", ["json", { outputFile: "reports/vitest.json" }]],
+      setupFiles,
       allowOnly: false,
       testTimeout: hangMs,
       hookTimeout: hangMs,

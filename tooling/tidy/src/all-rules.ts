@@ -15,7 +15,6 @@ import { places } from "./rules/places.ts";
 import { plainEnglish } from "./rules/plain-english.ts";
 import { platformNeutral } from "./rules/platform-neutral.ts";
 import { projectReferences } from "./rules/project-references.ts";
-import { pureCore } from "./rules/pure-core.ts";
 import { syntax } from "./rules/syntax.ts";
 import { usedDependencies } from "./rules/used-dependencies.ts";
 import { wording } from "./rules/wording.ts";
@@ -26,7 +25,6 @@ export const allRules: readonly Rule[] = [
   projectReferences,
   noCycles,
   platformNeutral,
-  pureCore,
   errorCodes,
   fileSize,
   functionSize,

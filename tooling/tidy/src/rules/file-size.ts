@@ -1,6 +1,5 @@
-// Files and package READMEs stay short enough to be read in one go.
+// Style sheets, pages and package READMEs stay short enough to be read in one go. oxlint limits the other sources.
 import type { Rule } from "../rule.ts";
-import { isSourcePath } from "../source.ts";
 
 const maximumLines = 400;
 const maximumReadmeLines = 150;
@@ -24,6 +23,6 @@ export const fileSize: Rule = {
 };
 
 function lineLimit(path: string): number | undefined {
-  if (isSourcePath(path)) return maximumLines;
+  if (/\.(css|html)$/.test(path)) return maximumLines;
   return /^(packages|apps)\/[^/]+\/README\.md$/.test(path) ? maximumReadmeLines : undefined;
 }

@@ -1,5 +1,4 @@
-// Syntax that the house does without: default exports, `any`, `!`, enums, namespaces, parameter properties,
-// decorators, and `private` where `#field` is truly private.
+// Unwanted syntax for which oxlint has no rule: enums, decorators, `private` instead of `#field`, and `import.meta` in the core.
 import type { AccessorProperty, MethodDefinition, Node, PropertyDefinition } from "oxc-parser";
 import type { Finding } from "../rule.ts";
 import { sourceRule } from "../rule.ts";
@@ -21,23 +20,11 @@ type Complaint = Pick<Finding, "message" | "subject">;
 
 function complaintAbout(node: Node, path: string): Complaint | undefined {
   switch (node.type) {
-    case "ExportDefaultDeclaration":
-      return isConfiguration(path) ? undefined : { subject: "default", message: "export by name, not as the default" };
-    case "TSAnyKeyword":
-      return { subject: "any", message: "write `unknown` and narrow it, not `any`" };
-    case "TSNonNullExpression":
-      return { subject: "!", message: "handle the missing value, do not assert it away with `!`" };
+    case "MetaProperty":
+      if (node.meta.name !== "import" || !path.startsWith("packages/core/src/")) return undefined;
+      return { subject: "import.meta", message: "the core is a function of its inputs: pass this value in" };
     case "TSEnumDeclaration":
       return { subject: "enum", message: "write a union of literals, not an enum" };
-    case "TSModuleDeclaration":
-      return node.kind === "namespace"
-        ? { subject: "namespace", message: "a module is the namespace: write a file, not `namespace`" }
-        : undefined;
-    case "TSParameterProperty":
-      return {
-        subject: "parameter property",
-        message: "declare the field as `#field` and assign it in the constructor",
-      };
     case "Decorator":
       return { subject: "decorator", message: "call the function instead of decorating: the syntax must be erasable" };
     case "PropertyDefinition":
@@ -58,8 +45,4 @@ function complaintAboutMember(node: PropertyDefinition | MethodDefinition | Acce
     return { subject: "!", message: "give the field a value, do not promise one with `!`" };
   }
   return undefined;
-}
-
-function isConfiguration(path: string): boolean {
-  return /(^|\/)[\w-]+\.config\.[cm]?[jt]s$/.test(path);
 }

@@ -3,13 +3,13 @@ import { expect, test } from "vitest";
 import { fileSize } from "../../src/rules/file-size.ts";
 import { findingsIn, lines } from "../fixtures.ts";
 
-test("a source file may have 400 lines", () => {
-  expect(findingsIn(fileSize, { "packages/core/src/a.ts": lines(400) })).toEqual([]);
+test("a style sheet may have 400 lines", () => {
+  expect(findingsIn(fileSize, { "packages/core/src/a.css": lines(400) })).toEqual([]);
 });
 
-test("a source file may not have 401 lines", () => {
-  expect(findingsIn(fileSize, { "packages/core/src/a.ts": lines(401) })).toEqual([
-    "packages/core/src/a.ts:401 401 lines, more than 400: find the second idea in it and move it",
+test("a style sheet may not have 401 lines", () => {
+  expect(findingsIn(fileSize, { "packages/core/src/a.css": lines(401) })).toEqual([
+    "packages/core/src/a.css:401 401 lines, more than 400: find the second idea in it and move it",
   ]);
 });
 

@@ -4,16 +4,9 @@ import { syntax } from "../../src/rules/syntax.ts";
 import { findingsIn } from "../fixtures.ts";
 
 test.each([
-  "export default 1;",
-  "export default function f() {}",
-  "const a: any = 1;",
-  "function f(a: readonly any[]) {}",
-  "const a = b!;",
-  "const a = b!.c;",
+  "const here = import.meta.url;",
   "enum Color { Red }",
   "const enum Color { Red }",
-  "namespace N { export const a = 1; }",
-  "class A { constructor(readonly b: number) {} }",
   "class A { private b = 1; }",
   "class A { private b() {} }",
   "class A { private static b = 1; }",
@@ -34,8 +27,4 @@ test.each([
   'const text = "any enum namespace private";',
 ])("accepts %s", (text) => {
   expect(findingsIn(syntax, { "packages/core/src/a.ts": text })).toEqual([]);
-});
-
-test("a configuration file may have a default export, because its tool asks for one", () => {
-  expect(findingsIn(syntax, { "packages/core/vitest.config.ts": "export default 1;" })).toEqual([]);
 });
