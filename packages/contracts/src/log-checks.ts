@@ -9,14 +9,18 @@ import { isCount } from "./whole-number.ts";
 export const MAX_VOTED_FOR_BYTES = 512;
 
 /** The log after all preceding calls. `termAt` receives indexes from the base to the last one, inclusive. */
-export type LogBounds = { readonly base: EntryId; readonly lastIndex: number; termAt(index: number): number };
+export type LogBounds = {
+  readonly base: EntryId;
+  readonly lastIndex: number;
+  termAt(index: number): number | undefined;
+};
 
 /** Throws `QUORATE_WRITE_REFUSED` unless the write continues the log. */
 export function checkWrite(log: LogBounds, { hardState, entries, truncateFrom = log.lastIndex + 1 }: LogWrite): void {
   if (!isCount(truncateFrom) || truncateFrom <= log.base.index || truncateFrom > log.lastIndex + 1) {
     throw writeRefused(`a truncation from ${truncateFrom} in ${describe(log)}`);
   }
-  let last: EntryId = { index: truncateFrom - 1, term: log.termAt(truncateFrom - 1) };
+  let last: EntryId = { index: truncateFrom - 1, term: log.termAt(truncateFrom - 1) ?? log.base.term };
   for (const entry of entries) {
     const { index, term } = entry;
     if (index !== last.index + 1) throw writeRefused(`entry ${index} after entry ${last.index}`);

@@ -71,11 +71,11 @@ export function snapshotCorrupt(details: DamageFacts): QuorateError {
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: describeDamage(details), details });
 }
 
-/** A later version of the adapter wrote the file. */
+/** Another version of the adapter wrote the file. */
 export function formatUnsupported(
   details: Readonly<{ file: string; version: number; supported: number }>,
 ): QuorateError {
-  const message = `${details.file} has format version ${details.version}; this program supports versions up to ${details.supported}.`;
+  const message = `${details.file} has format version ${details.version}; this program supports version ${details.supported}.`;
   return new QuorateError({ code: "QUORATE_FORMAT_UNSUPPORTED", message, details });
 }
 

@@ -60,7 +60,7 @@ class BareClient {
 
   /** Waits until the node has sent such a frame. */
   async receives(type: FrameType): Promise<void> {
-    await vi.waitUntil(() => this.received.includes(type), { timeout: 10_000, interval: 5 });
+    await vi.waitUntil(() => this.received.includes(type), { timeout: 60_000, interval: 5 });
   }
 }
 

@@ -21,7 +21,7 @@ import {
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import { EntryIndex, type EntryPlace } from "./entry-index.ts";
-import { type FileSystem, nodeFileSystem } from "./file-system.ts";
+import { type FileSystem, nodeFileSystem, overwrite } from "./file-system.ts";
 import { LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
 import { type HardStateSlot, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { identityFileName, readIdentity, refuseOtherLog, type StoredIdentity, writeIdentity } from "./identity-file.ts";
@@ -237,13 +237,7 @@ class FileLogStorage implements LogStorage {
   /** Overwrites everything after the end of the log with zeros, so that no part of it can be mistaken for a later batch. */
   async #removeTornWrite({ segment, offset, tornBytes }: RecoveredLog): Promise<void> {
     const path = join(this.#directory, segmentFileName(segment.segmentId));
-    const file = await this.#fileSystem.open(path, "write");
-    try {
-      await file.write(new Uint8Array(tornBytes), offset);
-      await file.datasync();
-    } finally {
-      await file.close();
-    }
+    await overwrite(this.#fileSystem, { path, position: offset, bytes: new Uint8Array(tornBytes) });
     this.#settings.onEvent({ type: "tornWriteRemoved", file: path, offset, bytes: tornBytes });
   }
 

@@ -43,6 +43,9 @@ export type FileSystem = {
   holder(directory: string, name: LockName): Promise<string | undefined>;
 };
 
+/** The directory of a store. */
+export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
+
 // Two calls need two round trips to the thread pool, half the cost of a small write. On Linux, O_DSYNC is equivalent to
 // fdatasync. On other systems it may stop at the disk's cache, unlike Node's datasync.
 const writesThrough = process.platform === "linux";
@@ -82,6 +85,33 @@ export async function readBytes(
     const { position, limit = Number.POSITIVE_INFINITY } = span;
     const bytes = new Uint8Array(span.length ?? Math.min(limit, Math.max(0, (await file.sizeBytes()) - position)));
     return bytes.subarray(0, await file.read(bytes, span.position));
+  } finally {
+    await file.close();
+  }
+}
+
+/** Creates a file durably. It gets its name only when it is complete. */
+export async function createFile(fileSystem: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
+  const file = await fileSystem.open(`${path}.tmp`, "create");
+  try {
+    await file.write(bytes, 0);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await fileSystem.rename({ from: `${path}.tmp`, to: path });
+  await fileSystem.syncDirectory(dirname(path));
+}
+
+/** Replaces bytes inside a file durably. This changes no metadata and needs no space. */
+export async function overwrite(
+  fileSystem: FileSystem,
+  { path, position, bytes }: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
+): Promise<void> {
+  const file = await fileSystem.open(path, "write");
+  try {
+    await file.write(bytes, position);
+    await file.datasync();
   } finally {
     await file.close();
   }

@@ -6,8 +6,6 @@ import { crc32 } from "node:zlib";
 import type { EntryKind } from "@quorate/contracts";
 
 export const FORMAT_VERSION = 2;
-/** Since this version, term and vote are also stored in `hard-state.bin`. */
-export const FIRST_VERSION_WITH_SLOTS = 2;
 
 /** The header has a page of its own, so that writing a batch never touches its sectors. */
 export const SEGMENT_HEADER_BYTES = 4096;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES, storageFailed } from "@quorate/contracts/adapter-kit";
-import { type FileSystem, readBytes } from "./file-system.ts";
+import { createFile, overwrite, type Place, readBytes } from "./file-system.ts";
 import { getUint53, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentFileName } from "./segment-files.ts";
@@ -34,8 +34,6 @@ export type HardStateSlot = {
   readonly position: number;
 };
 
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
-
 /** Writes the slots of an open log. */
 export class HardStateSlots {
   readonly #place: Place;
@@ -60,42 +58,16 @@ export class HardStateSlots {
     const generation = (newest?.generation ?? 0) + 1;
     const slot = { logId: this.#logId, hardState, sequence, generation, position };
     const path = join(this.#place.directory, hardStateFileName);
+    const { fileSystem } = this.#place;
+    const bytes = encodeSlot(slot);
     try {
-      if (newest === undefined) await this.#create(path, encodeSlot(slot));
-      else await this.#overwrite(path, encodeSlot(slot), position * pageBytes);
+      // The file has its full size from the start, so that a vote needs no space.
+      if (newest === undefined) await createFile(fileSystem, path, Buffer.concat([bytes], 2 * pageBytes));
+      else await overwrite(fileSystem, { path, position: position * pageBytes, bytes });
     } catch (cause) {
       throw storageFailed({ action: "write term and vote to", path, cause });
     }
     this.#newest = slot;
-  }
-
-  /**
-   * Creates the file at its full size and renames it when it is complete. Later writes then change no metadata and need no
-   * space.
-   */
-  async #create(path: string, bytes: Uint8Array): Promise<void> {
-    const { fileSystem, directory } = this.#place;
-    const file = await fileSystem.open(`${path}.tmp`, "create");
-    try {
-      const whole = new Uint8Array(2 * pageBytes);
-      whole.set(bytes);
-      await file.write(whole, 0);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await fileSystem.rename({ from: `${path}.tmp`, to: path });
-    await fileSystem.syncDirectory(directory);
-  }
-
-  async #overwrite(path: string, bytes: Uint8Array, at: number): Promise<void> {
-    const file = await this.#place.fileSystem.open(path, "write");
-    try {
-      await file.write(bytes, at);
-      await file.datasync();
-    } finally {
-      await file.close();
-    }
   }
 }
 
@@ -120,7 +92,7 @@ export async function readHardStateSlots(
 }
 
 /**
- * Throws if the log ends before the batch in which term and vote became durable, or if required slots are missing. Later
+ * Throws if the log ends before the batch in which term and vote became durable, or if its slots are missing. Later
  * batches of the log may have a newer term and vote: the process may have ended between the two writes.
  */
 export function refuseForgottenVote(
@@ -130,7 +102,7 @@ export function refuseForgottenVote(
 ): void {
   const file = join(directory, hardStateFileName);
   if (slot === undefined) {
-    if (log?.hasSlots !== true) return;
+    if (log === undefined) return;
     throw logCorrupt({ file, offset: 0, expected: "term and vote beside the log", found: "no such file" });
   }
   if (log === undefined) {

@@ -5,13 +5,12 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
-import { type FileSystem, readBytes } from "./file-system.ts";
+import { createFile, type Place, readBytes } from "./file-system.ts";
 import { segmentFileName } from "./segment-files.ts";
 
 /** Other storage adapters recognise the directory by this name: see `logStorageFiles`. */
 export const identityFileName = "identity.json";
 const IDENTITY_VERSION = 1;
-const unfinishedName = `${identityFileName}.tmp`;
 
 /** An identity and the id of its log. */
 export type StoredIdentity = {
@@ -20,24 +19,13 @@ export type StoredIdentity = {
   readonly logId: string;
 };
 
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
-
 /** Persists the identity. */
 export async function writeIdentity({ fileSystem, directory }: Place, stored: StoredIdentity): Promise<void> {
   const path = join(directory, identityFileName);
-  const temporary = join(directory, unfinishedName);
   const content = JSON.stringify(stored);
   const text = `${JSON.stringify({ format: IDENTITY_VERSION, checksum: crc32(content), content }, undefined, 2)}\n`;
   try {
-    const file = await fileSystem.open(temporary, "create");
-    try {
-      await file.write(new TextEncoder().encode(text), 0);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await fileSystem.rename({ from: temporary, to: path });
-    await fileSystem.syncDirectory(directory);
+    await createFile(fileSystem, path, new TextEncoder().encode(text));
   } catch (cause) {
     throw storageFailed({ action: "write the identity", path, cause });
   }

@@ -5,7 +5,7 @@ import { type Entry, type EntryId, type HardState, isQuorateError, type StoreIde
 import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 import { type Damage, damageOf } from "./damage.ts";
 import type { EntryIndex } from "./entry-index.ts";
-import { type FileSystem, nodeFileSystem } from "./file-system.ts";
+import { type FileSystem, nodeFileSystem, type Place } from "./file-system.ts";
 import { readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { readIdentity, refuseOtherLog } from "./identity-file.ts";
 import type { LockName } from "./lock.ts";
@@ -55,8 +55,6 @@ export type LogInspection = {
 };
 
 const readAtOnceBytes = 1024 * 1024;
-
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 
 /**
  * Reads and verifies the whole log of a stopped server, without changing anything. Damage is part of the result and is not

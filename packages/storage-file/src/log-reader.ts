@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Entry, LogRange } from "@quorate/contracts";
 import { checkRange, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import { type FileSystem, readBytes } from "./file-system.ts";
+import { type Place, readBytes } from "./file-system.ts";
 import { checkRecord, dataStart, entryKindOf, getRecordHeader, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
 import { segmentFileName } from "./segment-files.ts";
 import type { WriteGroup } from "./write-group.ts";
@@ -15,7 +15,6 @@ const readThroughBytes = 4096;
 /** A record's checksum continues the previous checksum, which is in the four bytes before the record. */
 const seedBytes = 4;
 
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 /** Returns the queued group with the record at this location, or undefined if the record is on disk. */
 type FindGroup = (place: EntryPlace) => WriteGroup | undefined;
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { maxNotesBytes } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, storageFailed, writeRefused } from "@quorate/contracts/adapter-kit";
-import { type FileSystem, readBytes } from "./file-system.ts";
+import { createFile, type FileSystem, overwrite, type Place, readBytes } from "./file-system.ts";
 import { viewOf } from "./format.ts";
 
 const notesFileName = "notes.bin";
@@ -15,19 +15,15 @@ const headerBytes = 20;
 const checksumAt = 16;
 const copyBytes = 64 * 1024;
 
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
-
 /** The notes of a directory that is claimed. */
 export class NotesFile {
   readonly #fileSystem: FileSystem;
-  readonly #directory: string;
   readonly #path: string;
   #exists = false;
   #latest: Promise<void> = Promise.resolve();
 
   constructor({ fileSystem, directory }: Place) {
     this.#fileSystem = fileSystem;
-    this.#directory = directory;
     this.#path = join(directory, notesFileName);
   }
 
@@ -75,32 +71,14 @@ export class NotesFile {
   }
 
   async #overwrite(bytes: Uint8Array): Promise<void> {
-    const file = await this.#fileSystem.open(this.#path, "write");
-    try {
-      for (const at of [0, copyBytes]) {
-        await file.write(bytes, at);
-        await file.datasync();
-      }
-    } finally {
-      await file.close();
-    }
+    for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path: this.#path, position, bytes });
   }
 
-  /** At full size and under its name only when it is whole. */
   async #create(bytes: Uint8Array): Promise<void> {
-    const unfinished = `${this.#path}.tmp`;
     const whole = new Uint8Array(2 * copyBytes);
     whole.set(bytes, 0);
     whole.set(bytes, copyBytes);
-    const file = await this.#fileSystem.open(unfinished, "create");
-    try {
-      await file.write(whole, 0);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await this.#fileSystem.rename({ from: unfinished, to: this.#path });
-    await this.#fileSystem.syncDirectory(this.#directory);
+    await createFile(this.#fileSystem, this.#path, whole);
   }
 }
 

@@ -5,14 +5,8 @@ import { join } from "node:path";
 import type { Entry, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
 import { EntryIndex } from "./entry-index.ts";
-import { type FileSystem, readBytes } from "./file-system.ts";
-import {
-  batchKinds,
-  decodeSegmentHeader,
-  FIRST_VERSION_WITH_SLOTS,
-  FORMAT_VERSION,
-  SEGMENT_HEADER_BYTES,
-} from "./format.ts";
+import { type FileSystem, type Place, readBytes } from "./file-system.ts";
+import { batchKinds, decodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES } from "./format.ts";
 import { LogReplay } from "./log-replay.ts";
 import { type Segment, segmentFileName } from "./segment-files.ts";
 import {
@@ -32,8 +26,6 @@ export type RecoveredLog = {
   readonly hardState: HardState;
   /** Number of the last batch with term and vote, or 0. */
   readonly hardStateSequence: number;
-  /** Whether the slots existed when one of the segments was created. */
-  readonly hasSlots: boolean;
   readonly configurations: readonly Entry[];
   /** The segment of the log's end. */
   readonly segment: Segment;
@@ -47,10 +39,8 @@ export type RecoveredLog = {
   readonly tornBytes: number;
 };
 
-type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 type OpenedSegment = {
   readonly segment: Segment;
-  readonly version: number;
   readonly logId: Uint8Array;
   readonly bytes: Uint8Array;
 };
@@ -80,7 +70,6 @@ export async function recoverLog(
   const firstSegmentId = segmentIds[0] ?? 1;
   const replay = new LogReplay(new EntryIndex(), { hasFirstSegment: firstSegmentId === 1 });
   let logId: Uint8Array | undefined;
-  let hasSlots = false;
   let last: ScannedSegment | undefined;
   let spare: Segment | undefined;
   for (const [position, segmentId] of segmentIds.entries()) {
@@ -88,7 +77,6 @@ export async function recoverLog(
     if (segmentId !== expectedId) throw segmentMissing(place, expectedId, `segment ${segmentId}`);
     const opened = await openSegment(place, { segmentId, logId });
     logId = opened.logId;
-    hasSlots ||= opened.version >= FIRST_VERSION_WITH_SLOTS;
     if (last !== undefined && last.scan.lastKind !== batchKinds.end) {
       onRead({ ...opened, ...unused(last), isSpare: true, replay });
       refuseUsed(place, opened, last);
@@ -109,7 +97,6 @@ export async function recoverLog(
     index: replay.index,
     hardState: replay.hardState,
     hardStateSequence: replay.hardStateSequence,
-    hasSlots,
     configurations: replay.configurations,
     segment,
     offset: scan.offset,
@@ -159,13 +146,13 @@ async function openSegment(
   if ("problem" in decoded) return refuse("a segment header", decoded.problem);
   const { header, seed } = decoded;
   const { version } = header;
-  if (version > FORMAT_VERSION) throw formatUnsupported({ file: path, version, supported: FORMAT_VERSION });
+  if (version !== FORMAT_VERSION) throw formatUnsupported({ file: path, version, supported: FORMAT_VERSION });
   if (header.segmentId !== segmentId) return refuse(`segment ${segmentId}`, `segment ${header.segmentId}`);
   if (expected.logId !== undefined && Buffer.compare(header.logId, expected.logId) !== 0) {
     return refuse("a segment of the same log as the one before", "a segment of another log");
   }
   if (bytes.length !== header.sizeBytes) return refuse(`a file of ${header.sizeBytes} bytes`, `${bytes.length} bytes`);
-  return { segment: { segmentId, sizeBytes: header.sizeBytes, seed }, version, logId: header.logId, bytes };
+  return { segment: { segmentId, sizeBytes: header.sizeBytes, seed }, logId: header.logId, bytes };
 }
 
 // Distinguishes a torn write from damage. Only one group of batches is written at a time, and each batch has the number of

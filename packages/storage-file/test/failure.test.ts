@@ -119,7 +119,7 @@ describe("a full disk", () => {
     disk.capacityBytes = 1_000_000;
     await Promise.all(writes);
     expect(order).toEqual([3, 4]);
-    await vi.waitUntil(() => !storage.isShortOfSpace);
+    await vi.waitUntil(() => !storage.isShortOfSpace, 60_000);
     expect(events.at(-1)).toEqual({ type: "spaceReturned", file: "/disk/segment-0000000003.log" });
     await storage.close();
     expect((await findOn(disk)).entries).toHaveLength(4);

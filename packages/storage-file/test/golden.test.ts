@@ -1,4 +1,4 @@
-// The bytes on disk, written down once: a directory of version 1 or 2 must open for as long as they are promised, and writing
+// The bytes on disk, written down once: a directory must open for as long as its version is supported, and writing
 // must keep giving these very bytes. If this test fails, the format has changed: give it another version.
 
 import { readFileSync } from "node:fs";
@@ -35,7 +35,7 @@ const fresh = [
 const hardState = { term: 2 ** 40 + 2, votedFor: "n2" };
 
 /** A golden file holds the used bytes of a segment, in lines of hexadecimal digits. */
-function goldenBytes(name = "segment-v1.hex"): Uint8Array {
+function goldenBytes(name: string): Uint8Array {
   const digits = readFileSync(join(import.meta.dirname, "golden", name), "utf8").replaceAll(/\s/g, "");
   return Uint8Array.from(Buffer.from(digits, "hex"));
 }
@@ -50,13 +50,10 @@ function diskWith(header: Uint8Array, batches: Uint8Array): TestDisk {
   return disk;
 }
 
-/** A golden file begins with the 52 bytes of the segment's header that are used. */
-const goldenDisk = (name?: string): TestDisk =>
-  diskWith(goldenBytes(name).subarray(0, 52), goldenBytes(name).subarray(52));
-
-/** A disk of version 2: a golden segment and its slots. */
-function goldenDisk2(): TestDisk {
-  const disk = goldenDisk("segment-v2.hex");
+/** A golden segment and its slots. The file begins with the 52 bytes of the segment's header that are used. */
+function goldenDisk(): TestDisk {
+  const used = goldenBytes("segment-v2.hex");
+  const disk = diskWith(used.subarray(0, 52), used.subarray(52));
   const bytes = new Uint8Array(2 * slotPageBytes);
   const golden = goldenBytes("hard-state-v2.hex");
   bytes.set(golden.subarray(0, slotBytes));
@@ -71,12 +68,12 @@ function slotsOf(disk: TestDisk): string {
   return toLines([bytes.subarray(0, slotBytes), bytes.subarray(slotPageBytes, slotPageBytes + slotBytes)]);
 }
 
-/** A disk with an empty segment of this version, and an empty slot if the version has slots. */
-async function emptyDisk(version: number): Promise<TestDisk> {
-  const { bytes } = encodeSegmentHeader({ version, segmentId: 1, sizeBytes: segmentBytes, logId });
-  const disk = diskWith(bytes, new Uint8Array(0));
+/** A disk with a segment of these batches, and an empty slot. */
+async function newDisk(batches: Uint8Array = new Uint8Array(0)): Promise<TestDisk> {
+  const { bytes } = encodeSegmentHeader({ version: 2, segmentId: 1, sizeBytes: segmentBytes, logId });
+  const disk = diskWith(bytes, batches);
   const slots = new HardStateSlots({ fileSystem: disk.fileSystem, directory: "/disk" }, logId, undefined);
-  if (version > 1) await slots.record({ term: 0, votedFor: undefined }, 0);
+  await slots.record({ term: 0, votedFor: undefined }, 0);
   return disk;
 }
 
@@ -96,37 +93,32 @@ function usedBytes(disk: TestDisk): string {
   return toLines([written.subarray(0, 52), used]);
 }
 
-const versions = [
-  { version: 1, file: "segment-v1.hex", golden: () => goldenDisk() },
-  { version: 2, file: "segment-v2.hex", golden: goldenDisk2 },
-];
-
-test.each(versions)("a segment of version $version holds what was put in", async ({ golden }) => {
-  expect(await findOn(golden())).toEqual({ hardState, base: { index: 0, term: 0 }, entries: [...kept, ...fresh] });
+test("a segment holds what was put in", async () => {
+  expect(await findOn(goldenDisk())).toEqual({ hardState, base: { index: 0, term: 0 }, entries: [...kept, ...fresh] });
 });
 
-test.each(versions)("the same writes give the same bytes in a segment of version $version", async (one) => {
-  const disk = await emptyDisk(one.version);
+test("the same writes give the same bytes in a segment", async () => {
+  const disk = await newDisk();
   await writeAll(disk);
-  expect(usedBytes(disk)).toBe(toLines([goldenBytes(one.file)]));
+  expect(usedBytes(disk)).toBe(toLines([goldenBytes("segment-v2.hex")]));
   const golden = readFileSync(join(import.meta.dirname, "golden", "identity-v1.json"), "utf8");
   expect(new TextDecoder().decode(disk.bytesOf("identity.json"))).toBe(golden);
 });
 
 test("the same terms and votes give the same slots", async () => {
-  const disk = await emptyDisk(2);
+  const disk = await newDisk();
   await writeAll(disk);
   expect(slotsOf(disk)).toBe(toLines([goldenBytes("hard-state-v2.hex")]));
 });
 
-test("a compacted log of version 1 holds what was left in it", async () => {
+test("a compacted log holds what was left in it", async () => {
   const entries = [{ index: 2 ** 33 + 1, term: 9, kind: "command", data: text("after") }];
-  const found = await findOn(goldenDisk("compacted-v1.hex"));
+  const found = await findOn(await newDisk(goldenBytes("compacted-v2.hex").subarray(52)));
   expect(found).toEqual({ hardState, base: { index: 2 ** 33, term: 8 }, entries });
 });
 
 test("the same compactions give the same bytes", async () => {
-  const disk = await emptyDisk(1);
+  const disk = await newDisk();
   const storage = storageOn(disk);
   await storage.load();
   await storage.write({ hardState, entries: kept });
@@ -134,7 +126,7 @@ test("the same compactions give the same bytes", async () => {
   await storage.compact({ index: 2 ** 33, term: 8 });
   await storage.write({ entries: [{ index: 2 ** 33 + 1, term: 9, kind: "command", data: text("after") }] });
   await storage.close();
-  expect(usedBytes(disk)).toBe(toLines([goldenBytes("compacted-v1.hex")]));
+  expect(usedBytes(disk)).toBe(toLines([goldenBytes("compacted-v2.hex")]));
 });
 
 test("an identity of version 1 is read", async () => {

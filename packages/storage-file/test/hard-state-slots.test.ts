@@ -2,7 +2,7 @@
 
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { encodeSegmentHeader, SEGMENT_HEADER_BYTES } from "../src/format.ts";
+import { SEGMENT_HEADER_BYTES } from "../src/format.ts";
 import { hardStateFileName as slots } from "../src/hard-state-slots.ts";
 import { inspectLogOn } from "../src/inspect-log.ts";
 import { endOfContent } from "../src/segment-scan.ts";
@@ -171,25 +171,4 @@ describe("the slots", () => {
     expect(await codeOfRejection(storage.write({ entries: [command(1, 2)] }))).toBe("QUORATE_STORAGE_FAILED");
     await storage.close();
   });
-});
-
-test("a directory of version 1, which has no slots, is given them when it is opened", async () => {
-  const disk = new TestDisk();
-  const logId = Uint8Array.from({ length: 16 }, (_, position) => position + 1);
-  const { bytes } = encodeSegmentHeader({ version: 1, segmentId: 1, sizeBytes: 64 * 1024, logId });
-  const whole = new Uint8Array(64 * 1024);
-  whole.set(bytes);
-  disk.replace(segment, whole);
-  const storage = storageOn(disk);
-  await findIn(storage);
-  await storage.write({ hardState: vote, entries: [command(1, 2, 40_000)] });
-  await storage.close();
-  expect((await findOn(disk)).hardState).toEqual(vote);
-  const again = storageOn(disk);
-  await again.load();
-  // The segments from here on say that there are slots.
-  await again.write({ entries: [command(2, 2, 40_000)] });
-  await again.close();
-  disk.replace(slots, undefined);
-  expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
 });

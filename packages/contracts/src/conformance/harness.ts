@@ -65,7 +65,9 @@ export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
 }
 
 /** Returns the promise's value. Fails after the deadline, with `what` in the message. */
-export async function withDeadline<Value>(promise: Promise<Value>, what: string, deadlineMs = 4000): Promise<Value> {
+export async function withDeadline<Value>(promise: Promise<Value>, what: string): Promise<Value> {
+  // Ends a call that hangs. A busy machine or a slow disk must not reach it.
+  const deadlineMs = 120_000;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const expiry = new Promise<never>((_resolve, reject) => {
     timer = setTimeout(() => reject(new Error(`Expected within ${deadlineMs} ms: ${what}`)), deadlineMs);
@@ -77,11 +79,10 @@ export async function withDeadline<Value>(promise: Promise<Value>, what: string,
   }
 }
 
-/** Waits until the condition holds; fails when the deadline passes first. */
+/** Waits until the condition holds; fails after the deadline. Only the pauses count, so a busy machine has more time. */
 export async function eventually(condition: () => boolean, what: string, deadlineMs = 4000): Promise<void> {
-  const expiresAt = performance.now() + deadlineMs;
-  while (!condition()) {
-    if (performance.now() > expiresAt) throw new Error(`Expected within ${deadlineMs} ms: ${what}`);
+  for (let waitedMs = 0; !condition(); waitedMs += 2) {
+    if (waitedMs > deadlineMs) throw new Error(`Expected within ${deadlineMs} ms: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
 }

@@ -3,6 +3,7 @@
 
 import { codeOf } from "../errors.ts";
 import { assertEqual, assertRejects, assertThat, SeededRandom, skipTest, type TestFramework } from "./harness.ts";
+import type { AnyStore, StoreSetup } from "./store-session.ts";
 
 /** Access to the files of a closed store. */
 export type StoreFiles<Location> = {
@@ -14,8 +15,10 @@ export type StoreFiles<Location> = {
   copy(location: Location): Location | Promise<Location>;
 };
 
-/** The faults that a test setup can inject into a store. */
-export type StoreHazards<Location, Store> = {
+/** A test setup, with the faults that it can inject into a store. */
+export type StoreHazards<Location, Store> = StoreSetup<Location, Store> & {
+  /** Number of bits that are flipped in each file, one at a time. Default 100. */
+  readonly flipsPerFile?: number;
   /** For tests with flipped bits, truncated files and unrelated files. */
   readonly files?: StoreFiles<Location>;
   /** Opens the store on a disk with a capacity of a few mebibytes. */
@@ -174,9 +177,9 @@ export function declareFileLaws<Location>(framework: TestFramework, parts: FileL
 }
 
 /** Declares the test with a read-only location. */
-export function declareReadOnlyLaw<Location, Store extends { load(): Promise<unknown>; close(): Promise<void> }>(
+export function declareReadOnlyLaw<Location, Store extends AnyStore>(
   framework: TestFramework,
-  options: StoreHazards<Location, Store> & { open(location: Location): Store | Promise<Store> },
+  options: StoreHazards<Location, Store>,
 ): void {
   const need = {
     title: "a read-only location is rejected, with a remedy",

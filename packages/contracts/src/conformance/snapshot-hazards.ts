@@ -8,11 +8,11 @@ import {
   assertLatest,
   contentOf,
   positionAt,
-  snapshotLaws,
   type SnapshotStoreConformance,
   storedAt,
   writeSnapshot,
 } from "./snapshot-session.ts";
+import { storeLaws, withStore } from "./store-session.ts";
 
 const damageCodes = ["QUORATE_SNAPSHOT_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"];
 /** An upper bound: a small disk is full long before. */
@@ -106,7 +106,7 @@ async function fillUp(store: SnapshotStore): Promise<unknown> {
 }
 
 function declareOpenerLaw<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law } = snapshotLaws(framework, options);
+  const { law } = storeLaws(framework, options);
   const noNeed = options.isDurable === true ? undefined : "the store is not declared durable (isDurable)";
   const missing = options.cannotLock ?? options.cannotReopen ?? noNeed;
   const title = "a second process cannot open the store until the first has closed it";
@@ -126,14 +126,10 @@ function declareOpenerLaw<Location>(framework: TestFramework, options: SnapshotS
 }
 
 async function fill<Location>(options: SnapshotStoreConformance<Location>, location: Location): Promise<void> {
-  const store = await options.open(location);
-  try {
-    await store.load();
+  await withStore(options, location, async ({ store }) => {
     await writeSnapshot(store, older);
     await writeSnapshot(store, latest);
-  } finally {
-    await store.close();
-  }
+  });
 }
 
 /** Opens the location and compares everything. Rejects with the store's error or with the difference. */
@@ -142,11 +138,8 @@ async function look<Location>(
   location: Location,
   expected: { readonly position: SnapshotPosition; readonly content: Uint8Array },
 ): Promise<void> {
-  const store = await options.open(location);
-  try {
-    assertEqual(await store.load(), storedAt(expected.position, expected.content), "the result of load");
+  await withStore(options, location, async ({ store, loaded }) => {
+    assertEqual(loaded, storedAt(expected.position, expected.content), "the result of load");
     await assertLatest(store, expected);
-  } finally {
-    await store.close();
-  }
+  });
 }

@@ -1,8 +1,8 @@
-// Opens, closes and reopens a snapshot store under test, and builds the snapshots for the tests.
+// The setup of the snapshot store suite, and the snapshots for its tests.
 
 import { crc32 } from "../crc32.ts";
 import type { SnapshotPosition, SnapshotReader, SnapshotStore, StoredSnapshot } from "../snapshot-store.ts";
-import { assertEqual, assertThat, skipTest, type TestFramework, withDeadline } from "./harness.ts";
+import { assertEqual, assertThat } from "./harness.ts";
 import type { StorageCrash, StoreHazards } from "./hazards.ts";
 
 export type SnapshotToWrite = { readonly position: SnapshotPosition; readonly content: Uint8Array };
@@ -12,96 +12,14 @@ export type SnapshotToWrite = { readonly position: SnapshotPosition; readonly co
  * parts are missing are reported as skipped, with the reason.
  */
 export type SnapshotStoreConformance<Location> = StoreHazards<Location, SnapshotStore> & {
-  /** Shown in the titles of the tests. */
-  readonly name: string;
-  /** Creates an empty location. The caller deletes it after the tests. */
-  newLocation(): Location | Promise<Location>;
-  /** Creates a store at the location, without loading it. Called again for the same location after `close`. */
-  open(location: Location): SnapshotStore | Promise<SnapshotStore>;
-  /** Set, with the reason, if stored data cannot be opened again. The tests that reopen a store are then skipped. */
-  readonly cannotReopen?: string;
   /** Whether a committed snapshot survives the process. The store must then reject a second process. Default false. */
   readonly isDurable?: boolean;
-  /** Number of bits that are flipped in each file, one at a time. Default 100. */
-  readonly flipsPerFile?: number;
   /**
    * Writes the snapshots in sequence to a new store. Yields the location as it may be after a crash between any two
    * operations on the disk. `acknowledged` counts commits.
    */
   crashes?(snapshots: readonly SnapshotToWrite[]): AsyncIterable<StorageCrash<Location>>;
 };
-
-/** A store that is open and loaded, and can be closed and opened again. */
-export class SnapshotSession<Location> {
-  readonly #options: SnapshotStoreConformance<Location>;
-  readonly #location: Location;
-  #store: SnapshotStore;
-  #loaded: StoredSnapshot | undefined;
-
-  private constructor(start: {
-    readonly options: SnapshotStoreConformance<Location>;
-    readonly location: Location;
-    readonly store: SnapshotStore;
-    readonly loaded: StoredSnapshot | undefined;
-  }) {
-    this.#options = start.options;
-    this.#location = start.location;
-    this.#store = start.store;
-    this.#loaded = start.loaded;
-  }
-
-  static async start<Place>(options: SnapshotStoreConformance<Place>): Promise<SnapshotSession<Place>> {
-    const location = await options.newLocation();
-    const store = await options.open(location);
-    return new SnapshotSession({ options, location, store, loaded: await store.load() });
-  }
-
-  get location(): Location {
-    return this.#location;
-  }
-
-  get store(): SnapshotStore {
-    return this.#store;
-  }
-
-  /** The result of the latest `load`. */
-  get loaded(): StoredSnapshot | undefined {
-    return this.#loaded;
-  }
-
-  /** Closes the store, opens its location again and loads it. */
-  async reopen(): Promise<StoredSnapshot | undefined> {
-    await this.#store.close();
-    this.#store = await this.#options.open(this.#location);
-    this.#loaded = await this.#store.load();
-    return this.#loaded;
-  }
-
-  async end(): Promise<void> {
-    await this.#store.close();
-  }
-}
-
-type Declare<Location> = (title: string, check: (session: SnapshotSession<Location>) => Promise<void>) => void;
-
-/** Returns the functions that declare tests for this store; tests declared with `reopenLaw` open it several times. */
-export function snapshotLaws<Location>(
-  framework: TestFramework,
-  options: SnapshotStoreConformance<Location>,
-): { readonly law: Declare<Location>; readonly reopenLaw: Declare<Location> } {
-  const law: Declare<Location> = (title, check) => {
-    framework.test(title, async () => {
-      const session = await SnapshotSession.start(options);
-      try {
-        await withDeadline(check(session), title, 20_000);
-      } finally {
-        await session.end();
-      }
-    });
-  };
-  const reason = options.cannotReopen;
-  return { law, reopenLaw: reason === undefined ? law : (title) => skipTest(framework, { title, reason }) };
-}
 
 /** Returns a position in term 3, with a configuration that uses every field. */
 export function positionAt(index: number): SnapshotPosition {

@@ -9,11 +9,11 @@ import {
   contentOf,
   openedLatest,
   positionAt,
-  snapshotLaws,
   type SnapshotStoreConformance,
   storedAt,
   writeSnapshot,
 } from "./snapshot-session.ts";
+import { storeLaws } from "./store-session.ts";
 
 /**
  * Declares the tests that every `SnapshotStore` must pass.
@@ -42,7 +42,7 @@ const first = { position: positionAt(10), content: contentOf(1, 30_000) };
 const second = { position: positionAt(20), content: contentOf(2, 170_000) };
 
 function declareContentLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = snapshotLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
   law("a fresh store has none", async ({ store, loaded }) => {
     assertEqual(loaded, undefined, "the result of load");
@@ -91,7 +91,7 @@ function declareContentLaws<Location>(framework: TestFramework, options: Snapsho
 }
 
 function declareCommitLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = snapshotLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
   reopenLaw("alone makes a snapshot the latest one", async (session) => {
     await writeSnapshot(session.store, first);
@@ -192,7 +192,7 @@ function declareCommitLaws<Location>(framework: TestFramework, options: Snapshot
 }
 
 function declareReaderLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law } = snapshotLaws(framework, options);
+  const { law } = storeLaws(framework, options);
 
   law("return any range, fewer bytes at the end and none after it", async ({ store }) => {
     await writeSnapshot(store, second);
@@ -251,7 +251,7 @@ function declareReaderLaws<Location>(framework: TestFramework, options: Snapshot
 }
 
 function declareLifetimeLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = snapshotLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
   law("close may be called again, also while the first close is running", async ({ store }) => {
     await Promise.all([store.close(), store.close()]);

@@ -4,7 +4,8 @@ import type { LogStorage } from "../log-storage.ts";
 import { assertCode, assertEqual, assertRejects, assertThat, type TestFramework, withDeadline } from "./harness.ts";
 import { assertRemedy, declareFileLaws, declareIf, declareReadOnlyLaw } from "./hazards.ts";
 import { callStorage, describeCall, LogModel, scriptedCalls, type StorageCall } from "./storage-model.ts";
-import { assertContent, entry, type StorageConformance, storageLaws } from "./storage-session.ts";
+import { assertContent, entry, type StorageConformance } from "./storage-session.ts";
+import { storeLaws, withStore } from "./store-session.ts";
 
 const damageCodes = ["QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"];
 /** An upper bound: a small disk is full long before. */
@@ -89,16 +90,16 @@ function declareFullDiskLaw<Location>(
   const title = "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept";
   declareIf(framework, { title, ...smallDisk }, async (openOnSmallDisk) => {
     const location = await options.newLocation();
-    const storage = await openOnSmallDisk(location);
-    await storage.load();
+    const store = await openOnSmallDisk(location);
+    await store.load();
     const model = new LogModel();
-    const { call, error } = await fillUp(storage, model);
+    const { call, error } = await fillUp(store, model);
     assertCode(error, "QUORATE_STORAGE_FAILED", "a write on a full disk");
     assertRemedy(error);
-    await assertRejects(storage.write({ entries: [] }), "QUORATE_STORAGE_FAILED", "a write after a failed one");
+    await assertRejects(store.write({ entries: [] }), "QUORATE_STORAGE_FAILED", "a write after a failed one");
     const range = { firstIndex: 1, lastIndex: 1, maxBytes: 1 };
-    await assertRejects(storage.read(range), "QUORATE_STORAGE_FAILED", "a read after a failed write");
-    await storage.close();
+    await assertRejects(store.read(range), "QUORATE_STORAGE_FAILED", "a read after a failed write");
+    await store.close();
     // The write that failed was not acknowledged, so it need not be there.
     const failure = await failureOfLook(options, location, model);
     if (failure === undefined) return;
@@ -116,36 +117,36 @@ function declareSpaceLaw<Location>(
     "a disk that fills up is reported early: a vote still fits, larger writes wait, and opening needs no space";
   declareIf(framework, { title, ...smallDisk }, async (openOnSmallDisk) => {
     const location = await options.newLocation();
-    const storage = await openOnSmallDisk(location);
-    await storage.load();
-    assertEqual(storage.isShortOfSpace, false, "isShortOfSpace of a store that has space");
+    const store = await openOnSmallDisk(location);
+    await store.load();
+    assertEqual(store.isShortOfSpace, false, "isShortOfSpace of a store that has space");
     const model = new LogModel();
-    await writeUntilShort(storage, model);
+    await writeUntilShort(store, model);
     const vote: StorageCall = { type: "write", write: { hardState: { term: 2, votedFor: "n2" }, entries: [] } };
-    await callStorage(storage, vote);
+    await callStorage(store, vote);
     model.take(vote);
     const index = model.lastIndex + 1;
     const large = { index, term: 2, kind: "command", data: new Uint8Array(largeBytes).fill(7) } as const;
     let isSettled = false;
-    const waiting = storage.write({ entries: [large] }).finally(() => {
+    const waiting = store.write({ entries: [large] }).finally(() => {
       isSettled = true;
     });
     waiting.catch(() => undefined);
     const range = { firstIndex: index - 1, lastIndex: index - 1, maxBytes: 1 };
-    assertEqual((await storage.read(range)).length, 1, "entries that are read while a write waits for space");
+    assertEqual((await store.read(range)).length, 1, "entries that are read while a write waits for space");
     assertThat(!isSettled, "a write that does not fit waits for space");
-    await storage.close();
+    await store.close();
     const end = "a write that waited for space when the store was closed";
     assertRemedy(await withDeadline(assertRejects(waiting, "QUORATE_STORAGE_FAILED", end), end));
     await look({ ...options, open: openOnSmallDisk }, location, model);
   });
 }
 
-async function writeUntilShort(storage: LogStorage, model: LogModel): Promise<void> {
+async function writeUntilShort(store: LogStorage, model: LogModel): Promise<void> {
   for (let count = 0; count < mostWrites; count += 1) {
-    if (storage.isShortOfSpace === true) return;
+    if (store.isShortOfSpace === true) return;
     const call = nextWrite(model, count);
-    await withDeadline(callStorage(storage, call), "a write to a store that does not report that space runs short");
+    await withDeadline(callStorage(store, call), "a write to a store that does not report that space runs short");
     model.take(call);
   }
   throw new Error(`Expected: a small disk is short of space after ${mostWrites} writes of 60,000 bytes`);
@@ -158,13 +159,13 @@ function nextWrite(model: LogModel, count: number): StorageCall {
 
 /** Writes until a write fails. The model does not include the failed write. */
 async function fillUp(
-  storage: LogStorage,
+  store: LogStorage,
   model: LogModel,
 ): Promise<{ readonly call: StorageCall; readonly error: unknown }> {
   for (let count = 0; count < mostWrites; count += 1) {
     const call = nextWrite(model, count);
     try {
-      await callStorage(storage, call);
+      await callStorage(store, call);
     } catch (error) {
       return { call, error };
     }
@@ -174,7 +175,7 @@ async function fillUp(
 }
 
 function declareOpenerLaw<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { law } = storageLaws(framework, options);
+  const { law } = storeLaws(framework, options);
   const noNeed = options.supports.durable ? undefined : "a store in memory needs no lock";
   const missing = options.cannotLock ?? options.cannotReopen ?? noNeed;
   const title = "a second process cannot open the store until the first has closed it";
@@ -183,16 +184,16 @@ function declareOpenerLaw<Location>(framework: TestFramework, options: StorageCo
     return;
   }
   law(title, async (session) => {
-    await session.storage.write({ entries: [entry(1, 1, "first")] });
+    await session.store.write({ entries: [entry(1, 1, "first")] });
     for (let attempt = 0; attempt < 2; attempt += 1) {
       const second = await options.open(session.location);
       assertRemedy(await assertRejects(second.load(), "QUORATE_DATA_LOCKED", "load by a second process"));
       await second.close();
     }
-    await session.storage.write({ entries: [entry(2, 1, "second")] });
+    await session.store.write({ entries: [entry(2, 1, "second")] });
     const content = { base: { index: 0, term: 0 }, entries: [entry(1, 1, "first"), entry(2, 1, "second")] };
     const loaded = await session.reopen();
-    await assertContent(session.storage, content, loaded);
+    await assertContent(session.store, content, loaded);
   });
 }
 
@@ -203,13 +204,9 @@ function modelOf(calls: readonly StorageCall[]): LogModel {
 }
 
 async function fill<Location>(options: StorageConformance<Location>, location: Location): Promise<void> {
-  const storage = await options.open(location);
-  try {
-    await storage.load();
-    for (const call of scriptedCalls) await callStorage(storage, call);
-  } finally {
-    await storage.close();
-  }
+  await withStore(options, location, async ({ store }) => {
+    for (const call of scriptedCalls) await callStorage(store, call);
+  });
 }
 
 /** Returns how the location differs from the model, or undefined if it does not. */
@@ -232,13 +229,9 @@ async function look<Location>(
   location: Location,
   model: LogModel,
 ): Promise<void> {
-  const storage = await options.open(location);
-  try {
-    const loaded = await storage.load();
+  await withStore(options, location, async ({ store, loaded }) => {
     assertEqual(loaded.identity, model.identity, "identity");
     assertEqual(loaded.hardState, model.hardState, "hard state");
-    await assertContent(storage, model.content, loaded);
-  } finally {
-    await storage.close();
-  }
+    await assertContent(store, model.content, loaded);
+  });
 }

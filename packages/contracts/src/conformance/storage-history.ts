@@ -6,15 +6,16 @@ import type { LogWrite } from "../log-storage.ts";
 import { assertEqual, inFlight, SeededRandom, type TestFramework } from "./harness.ts";
 import { shortestFailing } from "./shrink.ts";
 import { callStorage, describeCall, LogModel, scriptedWrites, type StorageCall } from "./storage-model.ts";
-import { assertContentReopened, type StorageConformance, storageLaws, StorageSession } from "./storage-session.ts";
+import { assertContentReopened, type StorageConformance, type StorageSession } from "./storage-session.ts";
+import { storeLaws, withStore } from "./store-session.ts";
 
 export function declareHistoryLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { reopenLaw } = storageLaws(framework, options);
+  const { reopenLaw } = storeLaws(framework, options);
 
   reopenLaw("nothing is lost or added when the store is opened again after every step", async (session) => {
     const model = new LogModel();
     for (const write of scriptedWrites) {
-      await session.storage.write(write);
+      await session.store.write(write);
       model.write(write);
       await assertEqualsModel(session, model);
     }
@@ -47,14 +48,11 @@ async function runHistory<Location>(
   steps: readonly number[],
   trace: string[],
 ): Promise<void> {
-  const session = await StorageSession.start(options);
-  try {
+  await withStore(options, await options.newLocation(), async (session) => {
     const history = new History(session, trace);
     for (const seed of steps) await history.step(new SeededRandom(seed));
     await history.reopen();
-  } finally {
-    await session.end();
-  }
+  });
 }
 
 class History<Location> {
@@ -87,7 +85,7 @@ class History<Location> {
   #call(call: StorageCall): void {
     this.#trace.push(describeCall(call));
     this.#model.take(call);
-    this.#calls.push(inFlight(callStorage(this.#session.storage, call)));
+    this.#calls.push(inFlight(callStorage(this.#session.store, call)));
   }
 
   async #settle(): Promise<void> {
@@ -104,7 +102,7 @@ class History<Location> {
     const maxBytes = random.chance(0.5) ? Number.MAX_SAFE_INTEGER : random.integer(0, 500);
     this.#trace.push(`read entries ${firstIndex} to ${lastIndex} within ${maxBytes} bytes`);
     const expected = expectedRead(model.slice(firstIndex, lastIndex), maxBytes);
-    const read = await this.#session.storage.read({ firstIndex, lastIndex, maxBytes });
+    const read = await this.#session.store.read({ firstIndex, lastIndex, maxBytes });
     assertEqual(read, expected, `entries ${firstIndex} to ${lastIndex}`);
   }
 }

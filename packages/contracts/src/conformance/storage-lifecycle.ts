@@ -2,14 +2,8 @@
 
 import type { StoredState } from "../log-storage.ts";
 import { assertEqual, assertRejects, type TestFramework } from "./harness.ts";
-import {
-  assertReopened,
-  entries,
-  entry,
-  someIdentity,
-  type StorageConformance,
-  storageLaws,
-} from "./storage-session.ts";
+import { assertReopened, entries, entry, someIdentity, type StorageConformance } from "./storage-session.ts";
+import { storeLaws } from "./store-session.ts";
 
 const emptyState: StoredState = {
   identity: undefined,
@@ -20,10 +14,10 @@ const emptyState: StoredState = {
 };
 
 export function declareLifecycleLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { law, reopenLaw } = storageLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
-  law("reports the expected guarantees", async ({ storage }) => {
-    assertEqual(storage.supports, options.supports, "supports");
+  law("reports the expected guarantees", async ({ store }) => {
+    assertEqual(store.supports, options.supports, "supports");
   });
 
   law("a fresh store has no identity, no term, no vote and no entries", async ({ loaded }) => {
@@ -35,24 +29,24 @@ export function declareLifecycleLaws<Location>(framework: TestFramework, options
   });
 
   reopenLaw("an identity is found again, with everything else still empty", async (session) => {
-    await session.storage.initialise(someIdentity);
+    await session.store.initialise(someIdentity);
     assertEqual(await session.reopen(), { ...emptyState, identity: someIdentity }, "state after initialise");
   });
 
-  law("a second identity is refused", async ({ storage }) => {
-    await storage.initialise(someIdentity);
+  law("a second identity is refused", async ({ store }) => {
+    await store.initialise(someIdentity);
     await assertRejects(
-      storage.initialise({ ...someIdentity, nodeId: "n2" }),
+      store.initialise({ ...someIdentity, nodeId: "n2" }),
       "QUORATE_ALREADY_INITIALISED",
       "a second initialise",
     );
   });
 
   reopenLaw("a second identity is refused after a restart too, and the first one stays", async (session) => {
-    await session.storage.initialise(someIdentity);
+    await session.store.initialise(someIdentity);
     await session.reopen();
     await assertRejects(
-      session.storage.initialise({ ...someIdentity, incarnation: "incarnation-2" }),
+      session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" }),
       "QUORATE_ALREADY_INITIALISED",
       "initialise after a restart",
     );
@@ -60,53 +54,53 @@ export function declareLifecycleLaws<Location>(framework: TestFramework, options
   });
 
   reopenLaw("an identity may come after the first write", async (session) => {
-    await session.storage.write({ entries: [entry(1, 1)] });
-    await session.storage.initialise(someIdentity);
+    await session.store.write({ entries: [entry(1, 1)] });
+    await session.store.initialise(someIdentity);
     const loaded = await assertReopened(session, [entry(1, 1)]);
     assertEqual(loaded.identity, someIdentity, "identity");
   });
 
   reopenLaw("notes are found again, the latest alone, and leave log, term and vote as they are", async (session) => {
-    await session.storage.write({ hardState: { term: 3, votedFor: "n2" }, entries: [entry(1, 3)] });
-    await session.storage.writeNotes("an older note");
-    await Promise.all([session.storage.writeNotes("a long note".repeat(300)), session.storage.writeNotes("schön: 中")]);
+    await session.store.write({ hardState: { term: 3, votedFor: "n2" }, entries: [entry(1, 3)] });
+    await session.store.writeNotes("an older note");
+    await Promise.all([session.store.writeNotes("a long note".repeat(300)), session.store.writeNotes("schön: 中")]);
     const { notes, hardState } = await assertReopened(session, [entry(1, 3)]);
     assertEqual({ notes, hardState }, { notes: "schön: 中", hardState: { term: 3, votedFor: "n2" } }, "notes and vote");
-    await session.storage.write({ entries: [entry(2, 3)] });
+    await session.store.write({ entries: [entry(2, 3)] });
     assertEqual((await session.reopen()).notes, "schön: 中", "notes after another write");
   });
 
-  law("close may be called again, also while the first close is running", async ({ storage }) => {
-    await Promise.all([storage.close(), storage.close()]);
-    await storage.close();
+  law("close may be called again, also while the first close is running", async ({ store }) => {
+    await Promise.all([store.close(), store.close()]);
+    await store.close();
   });
 
-  law("every call after close is rejected", async ({ storage }) => {
-    await storage.write({ entries: entries({ firstIndex: 1, lastIndex: 2, term: 1 }) });
-    await storage.close();
+  law("every call after close is rejected", async ({ store }) => {
+    await store.write({ entries: entries({ firstIndex: 1, lastIndex: 2, term: 1 }) });
+    await store.close();
     const range = { firstIndex: 1, lastIndex: 1, maxBytes: 100 };
-    await assertRejects(storage.write({ entries: [entry(3, 1)] }), "QUORATE_CLOSED", "write after close");
-    await assertRejects(storage.read(range), "QUORATE_CLOSED", "read after close");
-    await assertRejects(storage.compact({ index: 1, term: 1 }), "QUORATE_CLOSED", "compact after close");
-    await assertRejects(storage.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
-    await assertRejects(storage.writeNotes("a note"), "QUORATE_CLOSED", "writeNotes after close");
-    await assertRejects(storage.load(), "QUORATE_CLOSED", "load after close");
+    await assertRejects(store.write({ entries: [entry(3, 1)] }), "QUORATE_CLOSED", "write after close");
+    await assertRejects(store.read(range), "QUORATE_CLOSED", "read after close");
+    await assertRejects(store.compact({ index: 1, term: 1 }), "QUORATE_CLOSED", "compact after close");
+    await assertRejects(store.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
+    await assertRejects(store.writeNotes("a note"), "QUORATE_CLOSED", "writeNotes after close");
+    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
   });
 
   law("a store that was never loaded can be closed", async () => {
-    const storage = await options.open(await options.newLocation());
-    await storage.close();
-    await assertRejects(storage.load(), "QUORATE_CLOSED", "load after close");
+    const store = await options.open(await options.newLocation());
+    await store.close();
+    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
   });
 
   reopenLaw("close waits for the writes that were called before it", async (session) => {
     const log = entries({ firstIndex: 1, lastIndex: 20, term: 1 });
     const settled: number[] = [];
     const writes = log.map(async (one) => {
-      await session.storage.write({ entries: [one] });
+      await session.store.write({ entries: [one] });
       settled.push(one.index);
     });
-    const closed = session.storage.close().then(() => settled.length);
+    const closed = session.store.close().then(() => settled.length);
     await Promise.all(writes);
     assertEqual(await closed, 20, "writes that were settled when close was");
     await assertReopened(session, log);

@@ -11,14 +11,14 @@ export type StorageCall =
   | { readonly type: "initialise"; readonly identity: StoreIdentity };
 
 /** Makes the call. */
-export function callStorage(storage: LogStorage, call: StorageCall): Promise<void> {
+export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
   switch (call.type) {
     case "write":
-      return storage.write(call.write);
+      return store.write(call.write);
     case "compact":
-      return storage.compact(call.base);
+      return store.compact(call.base);
     case "initialise":
-      return storage.initialise(call.identity);
+      return store.initialise(call.identity);
   }
 }
 

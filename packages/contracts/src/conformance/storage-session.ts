@@ -1,32 +1,23 @@
-// Opens, closes and reopens a log storage under test, as a restarted server does, and builds the entries for the tests.
+// The setup of the log storage suite, and the entries for its tests.
 
 import type { Entry, EntryId, EntryKind } from "@quorate/core";
 import type { LogStorage, LogStorageSupports, StoredState, StoreIdentity } from "../log-storage.ts";
-import { assertEqual, assertRejects, skipTest, type TestFramework, withDeadline } from "./harness.ts";
+import { assertEqual, assertRejects } from "./harness.ts";
 import type { StorageCrash, StoreHazards } from "./hazards.ts";
 import type { StorageCall } from "./storage-model.ts";
+import type { StoreSession } from "./store-session.ts";
 
 /**
  * The setup for the log storage suite. `Location` identifies the stored data, for example a path. Tests whose optional parts
  * are missing are reported as skipped, with the reason.
  */
 export type StorageConformance<Location> = StoreHazards<Location, LogStorage> & {
-  /** Shown in the titles of the tests. */
-  readonly name: string;
-  /** Creates an empty location. The caller deletes it after the tests. */
-  newLocation(): Location | Promise<Location>;
-  /** Creates a store at the location, without loading it. Called again for the same location after `close`. */
-  open(location: Location): LogStorage | Promise<LogStorage>;
   /** The expected guarantees, compared with the adapter's `supports`. */
   readonly supports: LogStorageSupports;
-  /** Set, with the reason, if stored data cannot be opened again. The tests that reopen a store are then skipped. */
-  readonly cannotReopen?: string;
   /** First seed of the random histories. Default 1. */
   readonly seed?: number;
   /** Number of random histories, one per seed. Default 40. */
   readonly runs?: number;
-  /** Number of bits that are flipped in each file, one at a time. Default 100. */
-  readonly flipsPerFile?: number;
   /**
    * Makes the calls on a new store, each after the previous one has resolved. Yields the location as it may be after a crash
    * between any two operations on the disk, with data that was not yet durable present, missing or torn.
@@ -34,84 +25,7 @@ export type StorageConformance<Location> = StoreHazards<Location, LogStorage> & 
   crashes?(calls: readonly StorageCall[]): AsyncIterable<StorageCrash<Location>>;
 };
 
-/** A store that is open and loaded, and can be closed and opened again. */
-export class StorageSession<Location> {
-  readonly #options: StorageConformance<Location>;
-  readonly #location: Location;
-  #storage: LogStorage;
-  #loaded: StoredState;
-
-  private constructor(start: {
-    readonly options: StorageConformance<Location>;
-    readonly location: Location;
-    readonly storage: LogStorage;
-    readonly loaded: StoredState;
-  }) {
-    this.#options = start.options;
-    this.#location = start.location;
-    this.#storage = start.storage;
-    this.#loaded = start.loaded;
-  }
-
-  static async start<Place>(options: StorageConformance<Place>): Promise<StorageSession<Place>> {
-    const location = await options.newLocation();
-    const storage = await options.open(location);
-    return new StorageSession({ options, location, storage, loaded: await storage.load() });
-  }
-
-  get location(): Location {
-    return this.#location;
-  }
-
-  get storage(): LogStorage {
-    return this.#storage;
-  }
-
-  /** The result of the latest `load`. */
-  get loaded(): StoredState {
-    return this.#loaded;
-  }
-
-  /** Closes the store, opens its location again and loads it. */
-  async reopen(): Promise<StoredState> {
-    await this.#storage.close();
-    this.#storage = await this.#options.open(this.#location);
-    this.#loaded = await this.#storage.load();
-    return this.#loaded;
-  }
-
-  async end(): Promise<void> {
-    await this.#storage.close();
-  }
-}
-
-/** The functions that declare tests: a title, and a check on a new store. */
-export type StorageLaws<Location> = {
-  readonly law: (title: string, check: (session: StorageSession<Location>) => Promise<void>) => void;
-  /** Declares a test that opens the store several times. */
-  readonly reopenLaw: (title: string, check: (session: StorageSession<Location>) => Promise<void>) => void;
-};
-
-/** Returns the functions that declare tests for this adapter. */
-export function storageLaws<Location>(
-  framework: TestFramework,
-  options: StorageConformance<Location>,
-): StorageLaws<Location> {
-  const law: StorageLaws<Location>["law"] = (title, check) => {
-    framework.test(title, async () => {
-      const session = await StorageSession.start(options);
-      try {
-        await withDeadline(check(session), title, 20_000);
-      } finally {
-        await session.end();
-      }
-    });
-  };
-  const reason = options.cannotReopen;
-  const reopenLaw: StorageLaws<Location>["reopenLaw"] =
-    reason === undefined ? law : (title) => skipTest(framework, { title, reason });
-  return { law, reopenLaw };
-}
+export type StorageSession<Location> = StoreSession<Location, LogStorage>;
 
 /** An identity to initialise a store with. */
 export const someIdentity: StoreIdentity = {
@@ -146,12 +60,12 @@ const noBase: EntryId = { index: 0, term: 0 };
 export type LogContent = { readonly base: EntryId; readonly entries: readonly Entry[] };
 
 /** Fails unless the log contains exactly these entries. Also compares the summary if `loaded` is given. */
-export async function assertLog(storage: LogStorage, expected: readonly Entry[], loaded?: StoredState): Promise<void> {
-  await assertContent(storage, { base: noBase, entries: expected }, loaded);
+export async function assertLog(store: LogStorage, expected: readonly Entry[], loaded?: StoredState): Promise<void> {
+  await assertContent(store, { base: noBase, entries: expected }, loaded);
 }
 
 /** The same for a log that may have been compacted. */
-export async function assertContent(storage: LogStorage, content: LogContent, loaded?: StoredState): Promise<void> {
+export async function assertContent(store: LogStorage, content: LogContent, loaded?: StoredState): Promise<void> {
   const { base, entries: expected } = content;
   if (loaded !== undefined) {
     assertEqual(loaded.log, summaryOf(content), "summary of the log");
@@ -160,13 +74,13 @@ export async function assertContent(storage: LogStorage, content: LogContent, lo
   }
   const maxBytes = Number.MAX_SAFE_INTEGER;
   if (base.index > 0) {
-    const compacted = storage.read({ firstIndex: base.index, lastIndex: base.index, maxBytes });
+    const compacted = store.read({ firstIndex: base.index, lastIndex: base.index, maxBytes });
     await assertRejects(compacted, "QUORATE_OUT_OF_RANGE", `a read of the base ${base.index}`);
   }
   const last = expected.at(-1);
   if (last === undefined) return;
   const range = { firstIndex: base.index + 1, lastIndex: last.index, maxBytes };
-  assertEqual(await storage.read(range), expected, "entries of the log");
+  assertEqual(await store.read(range), expected, "entries of the log");
 }
 
 /** Opens the store again. Fails unless the log contains exactly these entries. Returns the result of `load`. */
@@ -183,7 +97,7 @@ export async function assertContentReopened<Location>(
   content: LogContent,
 ): Promise<StoredState> {
   const loaded = await session.reopen();
-  await assertContent(session.storage, content, loaded);
+  await assertContent(session.store, content, loaded);
   return loaded;
 }
 

@@ -3,7 +3,8 @@
 import type { Entry } from "@quorate/core";
 import type { LogWrite } from "../log-storage.ts";
 import { assertEqual, assertRejects, inFlight, type TestFramework } from "./harness.ts";
-import { assertLog, assertReopened, entries, entry, type StorageConformance, storageLaws } from "./storage-session.ts";
+import { assertLog, assertReopened, entries, entry, type StorageConformance } from "./storage-session.ts";
+import { storeLaws } from "./store-session.ts";
 
 export function declareWriteLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
   declareAppendLaws(framework, options);
@@ -13,7 +14,7 @@ export function declareWriteLaws<Location>(framework: TestFramework, options: St
 }
 
 function declareAppendLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { law, reopenLaw } = storageLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
   reopenLaw("entries of every kind are found again as they were written", async (session) => {
     const log = [
@@ -23,21 +24,21 @@ function declareAppendLaws<Location>(framework: TestFramework, options: StorageC
       entry(4, 3, "", "command"),
       entry(5, 3, "n1", "configuration"),
     ];
-    await session.storage.write({ entries: log });
-    await assertLog(session.storage, log);
+    await session.store.write({ entries: log });
+    await assertLog(session.store, log);
     await assertReopened(session, log);
   });
 
   reopenLaw("entries of many writes make one log", async (session) => {
     const log = entries({ firstIndex: 1, lastIndex: 30, term: 2 });
-    for (const one of log) await session.storage.write({ entries: [one] });
+    for (const one of log) await session.store.write({ entries: [one] });
     await assertReopened(session, log);
   });
 
   reopenLaw("large indexes, terms and data are kept exactly", async (session) => {
     const data = Uint8Array.from({ length: 300_000 }, (_, position) => (position * 31) % 251);
     const log: Entry[] = [{ index: 1, term: 2 ** 45 + 7, kind: "command", data }];
-    await session.storage.write({ hardState: { term: 2 ** 45 + 8, votedFor: "ñ-节点" }, entries: log });
+    await session.store.write({ hardState: { term: 2 ** 45 + 8, votedFor: "ñ-节点" }, entries: log });
     const loaded = await assertReopened(session, log);
 
     assertEqual(loaded.hardState, { term: 2 ** 45 + 8, votedFor: "ñ-节点" }, "hard state");
@@ -46,7 +47,7 @@ function declareAppendLaws<Location>(framework: TestFramework, options: StorageC
   reopenLaw("data that is a view into a larger buffer is stored as the view alone", async (session) => {
     const larger = Uint8Array.of(9, 9, 1, 2, 3, 9, 9);
     const view = larger.subarray(2, 5);
-    await session.storage.write({ entries: [{ index: 1, term: 1, kind: "command", data: view }] });
+    await session.store.write({ entries: [{ index: 1, term: 1, kind: "command", data: view }] });
     const expected: Entry = { index: 1, term: 1, kind: "command", data: Uint8Array.of(1, 2, 3) };
     await assertReopened(session, [expected]);
     assertEqual(larger, Uint8Array.of(9, 9, 1, 2, 3, 9, 9), "the buffer that was handed over");
@@ -54,16 +55,16 @@ function declareAppendLaws<Location>(framework: TestFramework, options: StorageC
 
   reopenLaw("a truncation deletes the entry at its index and all after it", async (session) => {
     const log = entries({ firstIndex: 1, lastIndex: 10, term: 1 });
-    await session.storage.write({ entries: log });
-    await session.storage.write({ truncateFrom: 4, entries: [] });
+    await session.store.write({ entries: log });
+    await session.store.write({ truncateFrom: 4, entries: [] });
     await assertReopened(session, log.slice(0, 3));
   });
 
   reopenLaw("a truncation may empty the log, which can then be filled again", async (session) => {
-    await session.storage.write({ entries: entries({ firstIndex: 1, lastIndex: 3, term: 1 }) });
-    await session.storage.write({ truncateFrom: 1, entries: [] });
+    await session.store.write({ entries: entries({ firstIndex: 1, lastIndex: 3, term: 1 }) });
+    await session.store.write({ truncateFrom: 1, entries: [] });
     await assertReopened(session, []);
-    await session.storage.write({ entries: [entry(1, 5, "again")] });
+    await session.store.write({ entries: [entry(1, 5, "again")] });
     await assertReopened(session, [entry(1, 5, "again")]);
   });
 
@@ -71,68 +72,68 @@ function declareAppendLaws<Location>(framework: TestFramework, options: StorageC
     const kept = [entry(1, 1), entry(2, 1, "first", "configuration")];
     const lost = [entry(3, 1, "lost", "configuration"), entry(4, 2, "lost too")];
     const fresh = [entry(3, 3, "fresh"), entry(4, 4, "second", "configuration")];
-    await session.storage.write({ entries: [...kept, ...lost] });
-    await session.storage.write({ truncateFrom: 3, entries: fresh });
-    await assertLog(session.storage, [...kept, ...fresh]);
+    await session.store.write({ entries: [...kept, ...lost] });
+    await session.store.write({ truncateFrom: 3, entries: fresh });
+    await assertLog(session.store, [...kept, ...fresh]);
     await assertReopened(session, [...kept, ...fresh]);
   });
 
-  law("a truncation right after the last entry deletes nothing", async ({ storage }) => {
+  law("a truncation right after the last entry deletes nothing", async ({ store }) => {
     const log = entries({ firstIndex: 1, lastIndex: 4, term: 1 });
-    await storage.write({ entries: log.slice(0, 3) });
-    await storage.write({ truncateFrom: 4, entries: log.slice(3) });
-    await assertLog(storage, log);
+    await store.write({ entries: log.slice(0, 3) });
+    await store.write({ truncateFrom: 4, entries: log.slice(3) });
+    await assertLog(store, log);
   });
 }
 
 function declareHardStateLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { reopenLaw } = storageLaws(framework, options);
+  const { reopenLaw } = storeLaws(framework, options);
 
   reopenLaw("the latest term and vote are kept", async (session) => {
-    await session.storage.write({ hardState: { term: 1, votedFor: "n1" }, entries: [] });
-    await session.storage.write({ hardState: { term: 2, votedFor: "n3" }, entries: [] });
+    await session.store.write({ hardState: { term: 1, votedFor: "n1" }, entries: [] });
+    await session.store.write({ hardState: { term: 2, votedFor: "n3" }, entries: [] });
     assertEqual((await session.reopen()).hardState, { term: 2, votedFor: "n3" }, "hard state");
   });
 
   reopenLaw("a term without a vote differs from a vote for an empty id", async (session) => {
-    await session.storage.write({ hardState: { term: 4, votedFor: "" }, entries: [] });
+    await session.store.write({ hardState: { term: 4, votedFor: "" }, entries: [] });
     assertEqual((await session.reopen()).hardState, { term: 4, votedFor: "" }, "hard state");
-    await session.storage.write({ hardState: { term: 5, votedFor: undefined }, entries: [] });
+    await session.store.write({ hardState: { term: 5, votedFor: undefined }, entries: [] });
     assertEqual((await session.reopen()).hardState, { term: 5, votedFor: undefined }, "hard state");
   });
 
   reopenLaw("one write takes hard state, truncation and entries together", async (session) => {
-    await session.storage.write({ entries: entries({ firstIndex: 1, lastIndex: 5, term: 1 }) });
+    await session.store.write({ entries: entries({ firstIndex: 1, lastIndex: 5, term: 1 }) });
     const fresh = entries({ firstIndex: 3, lastIndex: 4, term: 7 });
-    await session.storage.write({ hardState: { term: 7, votedFor: "n2" }, truncateFrom: 3, entries: fresh });
+    await session.store.write({ hardState: { term: 7, votedFor: "n2" }, truncateFrom: 3, entries: fresh });
     const loaded = await assertReopened(session, [...entries({ firstIndex: 1, lastIndex: 2, term: 1 }), ...fresh]);
     assertEqual(loaded.hardState, { term: 7, votedFor: "n2" }, "hard state");
   });
 
   reopenLaw("a write without hard state leaves it as it was", async (session) => {
-    await session.storage.write({ hardState: { term: 3, votedFor: "n2" }, entries: [] });
-    await session.storage.write({ entries: [entry(1, 3)] });
-    await session.storage.write({ truncateFrom: 1, entries: [] });
+    await session.store.write({ hardState: { term: 3, votedFor: "n2" }, entries: [] });
+    await session.store.write({ entries: [entry(1, 3)] });
+    await session.store.write({ truncateFrom: 1, entries: [] });
     assertEqual((await session.reopen()).hardState, { term: 3, votedFor: "n2" }, "hard state");
   });
 
   reopenLaw("a write of nothing changes nothing", async (session) => {
-    await session.storage.write({ hardState: { term: 3, votedFor: "n2" }, entries: [entry(1, 2)] });
-    await session.storage.write({ entries: [] });
+    await session.store.write({ hardState: { term: 3, votedFor: "n2" }, entries: [entry(1, 2)] });
+    await session.store.write({ entries: [] });
     const loaded = await assertReopened(session, [entry(1, 2)]);
     assertEqual(loaded.hardState, { term: 3, votedFor: "n2" }, "hard state");
   });
 }
 
 function declareOrderLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { law, reopenLaw } = storageLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
 
-  law("of several writes in flight each resolves after all before it", async ({ storage }) => {
+  law("of several writes in flight each resolves after all before it", async ({ store }) => {
     const log = entries({ firstIndex: 1, lastIndex: 50, term: 1 });
     const resolved: number[] = [];
     await Promise.all(
       log.map(async (one) => {
-        await storage.write({ entries: [one] });
+        await store.write({ entries: [one] });
         resolved.push(one.index);
       }),
     );
@@ -143,11 +144,11 @@ function declareOrderLaws<Location>(framework: TestFramework, options: StorageCo
     );
   });
 
-  law("large and small writes in flight resolve in call order", async ({ storage }) => {
+  law("large and small writes in flight resolve in call order", async ({ store }) => {
     const large = new Uint8Array(500_000).fill(7);
     const resolved: string[] = [];
     const writeAndNote = async (name: string, write: LogWrite): Promise<void> => {
-      await storage.write(write);
+      await store.write(write);
       resolved.push(name);
     };
     await Promise.all([
@@ -159,16 +160,16 @@ function declareOrderLaws<Location>(framework: TestFramework, options: StorageCo
   });
 
   reopenLaw("writes in flight take effect in call order", async (session) => {
-    const { storage } = session;
+    const { store } = session;
     const writes = [
-      storage.write({ entries: entries({ firstIndex: 1, lastIndex: 8, term: 1 }) }),
-      storage.write({ truncateFrom: 5, entries: entries({ firstIndex: 5, lastIndex: 6, term: 2 }) }),
-      storage.write({ hardState: { term: 3, votedFor: "n1" }, truncateFrom: 2, entries: [] }),
-      storage.write({ entries: entries({ firstIndex: 2, lastIndex: 3, term: 3 }) }),
+      store.write({ entries: entries({ firstIndex: 1, lastIndex: 8, term: 1 }) }),
+      store.write({ truncateFrom: 5, entries: entries({ firstIndex: 5, lastIndex: 6, term: 2 }) }),
+      store.write({ hardState: { term: 3, votedFor: "n1" }, truncateFrom: 2, entries: [] }),
+      store.write({ entries: entries({ firstIndex: 2, lastIndex: 3, term: 3 }) }),
     ];
     await Promise.all(writes);
     const log = [entry(1, 1, "t1-i1"), entry(2, 3, "t3-i2"), entry(3, 3, "t3-i3")];
-    await assertLog(storage, log);
+    await assertLog(store, log);
     const loaded = await assertReopened(session, log);
 
     assertEqual(loaded.hardState, { term: 3, votedFor: "n1" }, "hard state");
@@ -176,7 +177,7 @@ function declareOrderLaws<Location>(framework: TestFramework, options: StorageCo
 }
 
 function declareRefusalLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { law, reopenLaw } = storageLaws(framework, options);
+  const { law, reopenLaw } = storeLaws(framework, options);
   const start = entries({ firstIndex: 1, lastIndex: 3, term: 2 });
 
   const refusals = [
@@ -192,20 +193,20 @@ function declareRefusalLaws<Location>(framework: TestFramework, options: Storage
   ];
   for (const { what, write } of refusals) {
     reopenLaw(`rejects the whole write, and stays usable: ${what}`, async (session) => {
-      await session.storage.write({ hardState: { term: 2, votedFor: "n1" }, entries: start });
+      await session.store.write({ hardState: { term: 2, votedFor: "n1" }, entries: start });
       const refused = { ...write, hardState: { term: 9, votedFor: "n9" } };
-      await assertRejects(session.storage.write(refused), "QUORATE_WRITE_REFUSED", `a write of ${what}`);
-      await session.storage.write({ entries: [entry(4, 2, "next")] });
+      await assertRejects(session.store.write(refused), "QUORATE_WRITE_REFUSED", `a write of ${what}`);
+      await session.store.write({ entries: [entry(4, 2, "next")] });
       const loaded = await assertReopened(session, [...start, entry(4, 2, "next")]);
       assertEqual(loaded.hardState, { term: 2, votedFor: "n1" }, "hard state");
     });
   }
 
-  law("a refusal does not disturb the writes in flight around it", async ({ storage }) => {
-    const before = inFlight(storage.write({ entries: start }));
-    const refused = assertRejects(storage.write({ entries: [entry(9, 2)] }), "QUORATE_WRITE_REFUSED", "the gap");
-    const after = inFlight(storage.write({ entries: [entry(4, 2, "after")] }));
+  law("a refusal does not disturb the writes in flight around it", async ({ store }) => {
+    const before = inFlight(store.write({ entries: start }));
+    const refused = assertRejects(store.write({ entries: [entry(9, 2)] }), "QUORATE_WRITE_REFUSED", "the gap");
+    const after = inFlight(store.write({ entries: [entry(4, 2, "after")] }));
     await Promise.all([before, refused, after]);
-    await assertLog(storage, [...start, entry(4, 2, "after")]);
+    await assertLog(store, [...start, entry(4, 2, "after")]);
   });
 }

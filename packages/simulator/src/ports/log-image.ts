@@ -122,21 +122,6 @@ export class LogImage {
     }
   }
 
-  /** Why a write does not fit, or undefined if it does. */
-  misfitOf({ truncateFrom, entries }: LogWrite): string | undefined {
-    const keptUntil = (truncateFrom ?? this.lastIndex + 1) - 1;
-    if (keptUntil < this.base.index || keptUntil > this.lastIndex) {
-      return `truncation from ${keptUntil + 1} in a log of ${this.base.index + 1} to ${this.lastIndex}`;
-    }
-    let last = { index: keptUntil, term: this.termAt(keptUntil) ?? 0 };
-    for (const entry of entries) {
-      if (entry.index !== last.index + 1) return `entry ${entry.index} after entry ${last.index}`;
-      if (entry.term < last.term) return `entry ${entry.index} of term ${entry.term} after one of term ${last.term}`;
-      last = entry;
-    }
-    return undefined;
-  }
-
   /** Returns the stored state for a process that starts. */
   load(): StoredState {
     const { identity, hardState, base, lastIndex, notes } = this;

@@ -9,7 +9,7 @@ import {
   type SnapshotWriter,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { crc32 } from "@quorate/contracts/adapter-kit";
+import { crc32, snapshotBytes, storeClosed } from "@quorate/contracts/adapter-kit";
 import type { Disk } from "./disk.ts";
 import type { SnapshotImage } from "./log-image.ts";
 import type { Process } from "./process.ts";
@@ -66,10 +66,10 @@ export class SimulatedSnapshots implements SnapshotStore {
   }
 
   #writer(position: SnapshotPosition): SnapshotWriter {
-    let content = new Uint8Array(0);
+    let content: Uint8Array = new Uint8Array(0);
     let isOver = false;
     const refuseOver = (): void => {
-      if (isOver) throw closed();
+      if (isOver) throw storeClosed("a simulated disk");
     };
     return {
       get sizeBytes() {
@@ -78,7 +78,7 @@ export class SimulatedSnapshots implements SnapshotStore {
       write: (chunk) =>
         this.#soon(() => {
           refuseOver();
-          content = joined(content, chunk);
+          content = snapshotBytes([content, chunk]);
         }),
       commit: async (expected) => {
         refuseOver();
@@ -110,7 +110,7 @@ export class SimulatedSnapshots implements SnapshotStore {
       snapshot: snapshot.stored,
       read: (offsetBytes, lengthBytes) =>
         this.#soon(() => {
-          if (isOver) throw closed();
+          if (isOver) throw storeClosed("a simulated disk");
           if (this.#disk.rot.snapshot !== undefined) throw corrupt("its bytes have changed on the disk");
           return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
         }),
@@ -129,7 +129,7 @@ export class SimulatedSnapshots implements SnapshotStore {
   }
 
   #refuseClosed(): void {
-    if (this.#isClosed) throw closed();
+    if (this.#isClosed) throw storeClosed("a simulated disk");
     if (this.#disk.failure !== undefined) throw this.#disk.failure;
   }
 
@@ -165,13 +165,6 @@ export class SimulatedSnapshots implements SnapshotStore {
   }
 }
 
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array<ArrayBuffer> {
-  const both = new Uint8Array(a.byteLength + b.byteLength);
-  both.set(a);
-  both.set(b, a.byteLength);
-  return both;
-}
-
 function measure(content: Uint8Array): Expected {
   return { sizeBytes: content.byteLength, checksum: crc32(content) };
 }
@@ -186,13 +179,5 @@ function corrupt(what: string): QuorateError {
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `The simulated snapshot is damaged: ${what}.`,
     hint: "Part of the simulation: the node must not go on from it.",
-  });
-}
-
-function closed(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CLOSED",
-    message: "The snapshot store, writer or reader has been closed.",
-    hint: "Open it again; a closed store cannot be used.",
   });
 }

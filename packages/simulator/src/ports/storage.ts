@@ -1,15 +1,7 @@
 // The log storage that a node sees: one process's handle on a disk.
 
-import {
-  type Entry,
-  type EntryId,
-  type LogRange,
-  type LogStorage,
-  type LogWrite,
-  QuorateError,
-  type StoredState,
-  type StoreIdentity,
-} from "@quorate/contracts";
+import type { Entry, EntryId, LogRange, LogStorage, LogWrite, StoredState, StoreIdentity } from "@quorate/contracts";
+import { alreadyInitialised, checkRange, checkWrite, logCorrupt, storeClosed } from "@quorate/contracts/adapter-kit";
 import type { World } from "../world/world.ts";
 import type { Disk } from "./disk.ts";
 import type { DiskOperation } from "./log-image.ts";
@@ -45,7 +37,7 @@ export class SimulatedStorage implements LogStorage {
   }
 
   load(): Promise<StoredState> {
-    if (this.#closing !== undefined) return Promise.reject(closed());
+    if (this.#closing !== undefined) return Promise.reject(storeClosed("a simulated disk"));
     const [bad] = this.#disk.rot.entries;
     if (bad !== undefined) return Promise.reject(corrupt(bad));
     const stored = this.#disk.visible.load();
@@ -59,9 +51,10 @@ export class SimulatedStorage implements LogStorage {
   }
 
   write(write: LogWrite): Promise<void> {
-    if (this.#closing === undefined && this.#disk.failure === undefined) {
-      const misfit = this.#disk.visible.misfitOf(write);
-      if (misfit !== undefined) return Promise.reject(writeRefused(misfit));
+    try {
+      if (this.#closing === undefined && this.#disk.failure === undefined) checkWrite(this.#disk.visible, write);
+    } catch (error) {
+      return Promise.reject(error);
     }
     return this.#submit({ kind: "write", write });
   }
@@ -71,11 +64,13 @@ export class SimulatedStorage implements LogStorage {
   }
 
   read({ firstIndex, lastIndex, maxBytes }: LogRange): Promise<readonly Entry[]> {
-    if (this.#closing !== undefined) return Promise.reject(closed());
+    if (this.#closing !== undefined) return Promise.reject(storeClosed("a simulated disk"));
     const { failure, visible } = this.#disk;
     if (failure !== undefined) return Promise.reject(failure);
-    if (firstIndex <= visible.base.index || lastIndex < firstIndex || lastIndex > visible.lastIndex) {
-      return Promise.reject(outOfRange({ firstIndex, lastIndex }, visible.base.index + 1, visible.lastIndex));
+    try {
+      checkRange(visible, { firstIndex, lastIndex, maxBytes });
+    } catch (error) {
+      return Promise.reject(error);
     }
     const bad = this.#disk.rot.entries.find((index) => firstIndex <= index && index <= lastIndex);
     if (bad !== undefined) return Promise.reject(corrupt(bad));
@@ -95,7 +90,7 @@ export class SimulatedStorage implements LogStorage {
   }
 
   #submit(operation: DiskOperation): Promise<void> {
-    if (this.#closing !== undefined) return Promise.reject(closed());
+    if (this.#closing !== undefined) return Promise.reject(storeClosed("a simulated disk"));
     // The process has crashed: the write never reached the disk, and the promise never settles.
     if (!this.#process.mayAct()) return new Promise(() => undefined);
     if (operation.kind === "write" && this.#disk.failure === undefined) this.#onWrite(operation.write);
@@ -130,42 +125,6 @@ export function settled(
   return promise;
 }
 
-function alreadyInitialised({ nodeId, clusterId }: StoreIdentity): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_ALREADY_INITIALISED",
-    message: `The store belongs to server ${nodeId} of cluster ${clusterId}.`,
-    hint: "Use the store for that server, or another store for this one.",
-  });
-}
-
-function writeRefused(misfit: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_WRITE_REFUSED",
-    message: `The write does not fit the log: ${misfit}.`,
-    hint: "The caller has lost track of the log. Nothing was changed.",
-  });
-}
-
-function outOfRange(asked: { firstIndex: number; lastIndex: number }, first: number, last: number): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OUT_OF_RANGE",
-    message: `Asked for entries ${asked.firstIndex} to ${asked.lastIndex} of a log of ${first} to ${last}.`,
-    hint: "Read only what the log holds: from `base.index + 1` to `lastIndex`.",
-  });
-}
-
-function corrupt(index: number): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
-    message: `The record of entry ${index} in the simulated log does not fit its checksum, or its place.`,
-    hint: "Part of the simulation: the node must not vote or acknowledge from what is left.",
-  });
-}
-
-function closed(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CLOSED",
-    message: "The log storage has been closed.",
-    hint: "Open it again; a closed store cannot be used.",
-  });
+function corrupt(index: number): Error {
+  return logCorrupt({ file: "The simulated log", expected: `entry ${index}`, found: "a record with a wrong checksum" });
 }
