@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { LongRun } from "./support/long-run.ts";
 
-const proposals = Number(process.env["QUORATE_LONG_RUN"] ?? 1_000_000);
+const proposals = Number(process.env["QUORATE_LONG_RUN"] ?? (process.env["CI"] === "true" ? 1_000_000 : 200_000));
 
 /** Entries of 8 bytes that 64 KiB hold, with what is counted for each. */
 const CACHED = 910;
 
-test("five cores take a million proposals and keep no more of them than their limits say", async () => {
+test(`five cores take ${proposals} proposals and keep no more of them than their limits say`, async () => {
   const run = new LongRun({ maxCachedBytes: 64 * 1024 });
   const parts: { readonly heapBytes: number; readonly entries: number }[] = [];
   for (let part = 1; part <= 10; part++) {

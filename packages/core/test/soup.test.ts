@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Soup, type SoupReport } from "./support/soup.ts";
 
-const seeds = Number(process.env["QUORATE_SOUP_SEEDS"] ?? 10);
+const seeds = Number(process.env["QUORATE_SOUP_SEEDS"] ?? (process.env["CI"] === "true" ? 10 : 3));
 const steps = Number(process.env["QUORATE_SOUP_STEPS"] ?? 8_000);
 
 test(`P77 every message up to three times, mixed in a window of 20: ${seeds} seeds of ${steps} steps break no law and converge`, () => {

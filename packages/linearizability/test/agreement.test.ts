@@ -48,7 +48,8 @@ test.each([
     stringRule,
     25_000,
   ],
-] as const)("on %s, both checkers agree", (_, verdictOf, object, rule, count) => {
+] as const)("on %s, both checkers agree", (_, verdictOf, object, rule, countInCi) => {
+  const count = process.env["CI"] === "true" ? countInCi : countInCi / 5;
   const seen = { linearizable: 0, "not-linearizable": 0, undecided: 0 };
   for (let seed = 1; seed <= count; seed += 1) {
     const history = randomSmall(seed, object);

@@ -7,6 +7,8 @@ import { findSnapshotOn, snapshotsOn, take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const segmentBytes = 8 * 1024;
+/** All bits in CI; otherwise one bit of each byte. */
+const bitsPerByte = process.env["CI"] === "true" ? 8 : 1;
 const identity = {
   clusterId: "c1",
   nodeId: "n1",
@@ -45,13 +47,18 @@ function configuration(index: number, term: number): Entry {
 type Outcomes = { readonly detected: ReadonlyMap<string, number>; readonly harmless: number };
 
 /** Turns over every bit of a file and looks each time; fails if something else is found than before. */
-async function flipEveryBit(name: string, look: (copy: TestDisk) => Promise<unknown>): Promise<Outcomes> {
+async function flipEveryBit(
+  name: string,
+  look: (copy: TestDisk) => Promise<unknown>,
+  bits = bitsPerByte,
+): Promise<Outcomes> {
   const detected = new Map<string, number>();
   let harmless = 0;
   const original = JSON.stringify(await look(disk.clone()));
   const bytes = disk.bytesOf(name);
   for (let bit = 0; bit < bytes.length * 8; bit += 1) {
     const at = bit >>> 3;
+    if ((bit + at) % 8 >= bits) continue;
     const flipped = bytes.slice();
     flipped[at] = (flipped[at] ?? 0) ^ (1 << (bit & 7));
     const copy = new TestDisk();
@@ -90,8 +97,8 @@ describe("a flipped bit is detected or harmless", () => {
     const { detected, harmless } = await flipEveryBit("segment-0000000002.log", findOn);
     expect([...detected.keys()]).toEqual(["QUORATE_LOG_CORRUPT"]);
     // The header, and all batches but the seal.
-    expect(detected.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(1000 * 8);
-    expect(harmless + (detected.get("QUORATE_LOG_CORRUPT") ?? 0)).toBe(segmentBytes * 8);
+    expect(detected.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(1000 * bitsPerByte);
+    expect(harmless + (detected.get("QUORATE_LOG_CORRUPT") ?? 0)).toBe(segmentBytes * bitsPerByte);
   });
 
   test("wherever it is in the segment that was made ahead", async () => {
@@ -101,14 +108,14 @@ describe("a flipped bit is detected or harmless", () => {
   });
 
   test("wherever it is in the identity", async () => {
-    const { detected } = await flipEveryBit("identity.json", findOn);
+    const { detected } = await flipEveryBit("identity.json", findOn, 8);
     expect(new Set(detected.keys())).toEqual(new Set(["QUORATE_FORMAT_UNSUPPORTED", "QUORATE_LOG_CORRUPT"]));
   });
 
   test("wherever it is in the slots of term and vote: the log has them too, and one of the slots is enough", async () => {
     const { detected, harmless } = await flipEveryBit("hard-state.bin", findOn);
     expect([...detected.keys()]).toEqual([]);
-    expect(harmless).toBe(disk.bytesOf("hard-state.bin").length * 8);
+    expect(harmless).toBe(disk.bytesOf("hard-state.bin").length * bitsPerByte);
   });
 
   test("wherever it is in the snapshot", async () => {

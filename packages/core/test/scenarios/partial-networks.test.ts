@@ -78,7 +78,9 @@ describe("partial networks", () => {
   test("every failure of links between five servers", () => {
     const ids = ["s1", "s2", "s3", "s4", "s5"];
     const pairs = ids.flatMap((a) => ids.filter((b) => a < b).map((b): Link => [a, b]));
-    expect(complaintsAbout(ids, subsetsOf(pairs).map(bothWays))).toEqual([]);
+    // Outside CI, a sample: most of the 1,024 networks differ only in the names of their servers.
+    const networks = subsetsOf(pairs).filter((_, number) => process.env["CI"] === "true" || number % 7 === 0);
+    expect(complaintsAbout(ids, networks.map(bothWays))).toEqual([]);
   });
 
   test("two servers at the edge, each of which reaches only one of the middle, do not disturb the leader", () => {
