@@ -64,19 +64,12 @@ export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
   return promise;
 }
 
-/** Returns the promise's value. Fails after the deadline, with `what` in the message. */
-export async function withDeadline<Value>(promise: Promise<Value>, what: string): Promise<Value> {
-  // Ends a call that hangs. A busy machine or a slow disk must not reach it.
-  const deadlineMs = 120_000;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const expiry = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error(`Expected within ${deadlineMs} ms: ${what}`)), deadlineMs);
-  });
-  try {
-    return await Promise.race([promise, expiry]);
-  } finally {
-    clearTimeout(timer);
-  }
+/** Returns the promise's value. Fails after the deadline, which counts like that of `eventually`, with `what` in the message. */
+export async function withDeadline<Value>(promise: Promise<Value>, what: string, deadlineMs = 4000): Promise<Value> {
+  let isSettled = false;
+  const settled = promise.finally(() => (isSettled = true));
+  await Promise.race([settled, eventually(() => isSettled, what, deadlineMs)]);
+  return settled;
 }
 
 /** Waits until the condition holds; fails after the deadline. Only the pauses count, so a busy machine has more time. */

@@ -61,7 +61,7 @@ export function storeLaws<Location, Store extends AnyStore>(
 ): Record<"law" | "reopenLaw", (title: string, check: Check<Location, Store>) => void> {
   const law = (title: string, check: Check<Location, Store>): void => {
     framework.test(title, async () =>
-      withStore(setup, await setup.newLocation(), (session) => withDeadline(check(session), title)),
+      withStore(setup, await setup.newLocation(), (session) => withDeadline(check(session), title, 60_000)),
     );
   };
   const reason = setup.cannotReopen;
