@@ -153,7 +153,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   ),
   QUORATE_LOG_CORRUPT: permanent(
     "The log is damaged",
-    "Keep the directory for analysis and start the server with an empty one: if a majority of the other servers is intact, they readmit it and send it the log.",
+    "Durable data was lost, so this server must not vote or acknowledge with the remaining data: keep the directory for analysis and start the server with an empty one: if a majority of the other servers is intact, they readmit it and send it the log.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is damaged",
