@@ -119,7 +119,7 @@ class SnapshotDirectory implements SnapshotDisk {
       },
       install: (stored) =>
         this.#install({ path, header: { version: SNAPSHOT_FORMAT_VERSION, stored, id, headerBytes } }),
-      discard: () => file.close().finally(() => fileSystem.remove(path)),
+      discard: () => Promise.allSettled([file.close()]).then(() => fileSystem.remove(path)),
     };
   }
 
