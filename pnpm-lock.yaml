@@ -474,12 +474,18 @@ importers:
       '@nestjs/schedule':
         specifier: 'catalog:'
         version: 12.0.2(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(reflect-metadata@0.2.2)(rxjs@7.8.2))
+      '@quorate/linearizability':
+        specifier: workspace:^
+        version: link:../linearizability
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../simulator
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -585,13 +591,13 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../state
     devDependencies:
       '@quorate/linearizability':
         specifier: workspace:^
         version: link:../linearizability
-      '@quorate/state':
-        specifier: workspace:^
-        version: link:../state
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

@@ -3,7 +3,7 @@
 import { parseArgs } from "node:util";
 
 export type Arguments = {
-  readonly model: "register" | "counter" | "string-map";
+  readonly model: "register" | "counter" | "string-map" | "lock" | "expiring-lock";
   /** A path, or `-` for standard input. */
   readonly file: string;
   /** Whether every value is `[key, value]`. */
@@ -20,11 +20,11 @@ export class UsageError extends Error {
 }
 
 /** The output of `--help`. */
-export const usage = `Usage: linearizability check --model register|counter|string-map FILE
+export const usage = `Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
 
 Checks a history of operations as Jepsen records them, one JSON event per line. FILE may be - for standard input.
 
-  -m, --model NAME     register, counter or string-map
+  -m, --model NAME     register, counter, string-map, lock or expiring-lock
       --independent    every value is [key, value], as Jepsen's independent writes them
       --html OUT       draw the counterexample, if there is one, into the file OUT
       --max-seconds S  give up after S seconds (default 60)
@@ -73,6 +73,7 @@ function parse(args: readonly string[]) {
 
 function readModel(name: string | undefined): Arguments["model"] {
   if (name === "register" || name === "counter" || name === "string-map") return name;
+  if (name === "lock" || name === "expiring-lock") return name;
   throw new UsageError(name === undefined ? "no --model" : `unknown model "${name}"`);
 }
 

@@ -9,6 +9,7 @@ import { HistoryError } from "./history.ts";
 import { drawCounterexample } from "./html.ts";
 import type { Model } from "./model.ts";
 import { counter } from "./models/counter.ts";
+import { lock } from "./models/lock.ts";
 import { register } from "./models/register.ts";
 import { stringMap } from "./models/string-map.ts";
 import { parseHistory } from "./parse.ts";
@@ -46,6 +47,10 @@ function checkFile(read: Arguments): CheckResult {
       return check(register(), read);
     case "counter":
       return check(counter(), read);
+    case "lock":
+      return check(lock(), read);
+    case "expiring-lock":
+      return check(lock({ expires: true }), read);
     case "string-map":
       return check(stringMap(), read);
   }

@@ -10,6 +10,8 @@ export { drawCounterexample } from "./html.ts";
 export type { Json } from "./json.ts";
 export type { Hints, Model } from "./model.ts";
 export { counter } from "./models/counter.ts";
+export { lock } from "./models/lock.ts";
+export type { LockState } from "./models/lock.ts";
 export { register } from "./models/register.ts";
 export { stringMap } from "./models/string-map.ts";
 export { parseHistory } from "./parse.ts";

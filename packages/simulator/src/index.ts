@@ -1,5 +1,7 @@
 // Simulates whole clusters in virtual time from one seed.
 
+export { simulateApplication } from "./application.ts";
+export type { ApplicationOptions, Instance } from "./application.ts";
 export { presentBuild } from "./builds/build.ts";
 export type { Build, SimulatedNode } from "./builds/build.ts";
 export { simulate } from "./simulate.ts";

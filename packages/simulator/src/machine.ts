@@ -306,8 +306,11 @@ export class Machine<Query, Answer, Result> implements ObservedNode {
   #witness(stateMachine: WatchedStateMachine<Query, Answer, Result>): Witness {
     const { inspector, reached } = this.#site;
     return {
+      report: (property, message) => this.#report(property, message),
       received: (message) => inspector().received(this, message),
       sent: (message) => {
+        // Calls between members have no term and promise nothing.
+        if (message.type === "callRequest" || message.type === "callResponse") return;
         reached.sent(this.id, message);
         inspector().sent(this, message);
       },

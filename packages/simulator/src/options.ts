@@ -26,6 +26,8 @@ export type SimulationOptions<Query, Answer, Result> = {
    * An object gives the strengths of single kinds; all others are off.
    */
   readonly faults?: FaultChoice;
+  /** Makes random faults so many times rarer and longer, for clusters with long timeouts: 1 to 1000. Default 1. */
+  readonly stretch?: number;
   /** Protocol options of all nodes. Default: timeouts as in `@quorate/node`; the seed chooses the protections. */
   readonly raft?: RaftTuning;
   /** How often snapshots are taken; `false` for never. Default: chosen by the seed, much more often than in production. */
@@ -71,6 +73,7 @@ export type Settings = {
   readonly durationMs: number;
   readonly recoveryMs: number;
   readonly faults: FaultOptions;
+  readonly stretch?: number;
   readonly raft: RaftTuning;
   readonly snapshots: SnapshotSettings | false;
   readonly script?: readonly TimedAction[];
@@ -94,7 +97,7 @@ export function expandOptions(
   const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const { raft = drawnRaft, spares = drawnSpares, snapshots = drawnSnapshots.snapshots } = options;
-  const { nodes = 3, durationMs = 10_000, recoveryMs = 10_000, clients = 4, script } = options;
+  const { nodes = 3, durationMs = 10_000, recoveryMs = 10_000, clients = 4, script, stretch } = options;
   const { seed, thinkMs = 200, maxMessageBytes = drawnSnapshots.maxMessageBytes } = options;
   const check = (name: string, value: number, [min, max]: readonly [number, number]): void => {
     if (!(value >= min && value <= max))
@@ -109,6 +112,7 @@ export function expandOptions(
   check("thinkMs", thinkMs, [0, 1e9]);
   if (snapshots !== false) check("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
   check("maxMessageBytes", maxMessageBytes, [8192, 2 ** 30]);
+  check("stretch", stretch ?? 1, [1, 1000]);
   checkScript(script);
   return {
     seed,
@@ -122,6 +126,7 @@ export function expandOptions(
     clients,
     thinkMs,
     maxMessageBytes,
+    ...(stretch !== undefined && { stretch }),
     ...(script !== undefined && { script }),
   };
 }

@@ -10,7 +10,7 @@ import {
   type NodeId,
 } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/core";
-import type { Consistency, NodeStatus, Proposed, Queried, RaftTuning } from "@quorate/node";
+import type { Consistency, NodeStatus, Proposed, Queried, RaftNodeOptions, RaftTuning } from "@quorate/node";
 import type { Build, SimulatedNode } from "./builds/build.ts";
 import type { SnapshotSettings } from "./options.ts";
 import type { ProcessClock } from "./ports/clock.ts";
@@ -49,6 +49,7 @@ export type Witness = {
   readonly snapshotTaken: (snapshot: SnapshotImage) => void;
   /** The node has stopped by itself. */
   readonly failed: (code: string) => void;
+  readonly report: (property: string, message: string) => void;
 };
 
 export type ProgramParts<Query, Answer, Result> = {
@@ -88,7 +89,7 @@ export class Program<Query, Answer, Result> {
   ): Promise<Program<Query, Answer, Result>> {
     const { id, clusterId, build, founders, raft, clock, random, stateMachine } = parts;
     const { world, process, disk, network, maxMessageBytes, snapshots, witness } = parts;
-    const node = await build.start<Query, Answer, Result>({
+    const options: RaftNodeOptions<Query, Answer, Result> = {
       clusterId,
       nodeId: id,
       configuration: founders,
@@ -115,8 +116,9 @@ export class Program<Query, Answer, Result> {
       onEvent: (event) => {
         if (event.type === "failed" && process.isAlive) witness.failed(event.code);
       },
-    });
-    return new Program(node, parts);
+    };
+    const host = { world, process, clock, random, watch: stateMachine.watch, report: witness.report };
+    return new Program(await build.start(options, host), parts);
   }
 
   status(): NodeStatus {

@@ -88,6 +88,7 @@ export class Run<Query, Answer, Result> {
       random: random.fork(),
       machines: this.#machines,
       counts: this.#counts,
+      stretch: settings.stretch ?? 1,
       reached: this.#reached,
       rollout: this.#site.rollout,
     });

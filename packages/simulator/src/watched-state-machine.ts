@@ -9,7 +9,7 @@ const INDEX_BYTES = 8;
 
 /** A state machine between a node and the user's. */
 export class WatchedStateMachine<Query, Answer, Result> implements StateMachine<Query, Answer, Result> {
-  readonly #machine: StateMachine<Query, Answer, Result>;
+  #machine: StateMachine<Query, Answer, Result>;
   readonly #isWatched: () => boolean;
   readonly #onApply: (command: CommittedCommand, result: Result | undefined) => void;
   readonly #onRestore: (appliedIndex: number) => void;
@@ -38,6 +38,12 @@ export class WatchedStateMachine<Query, Answer, Result> implements StateMachine<
     this.#onRestore = options.onRestore;
     this.#onThrow = options.onThrow;
   }
+
+  /** Wraps another machine of the same kind instead. Call it before the node starts. */
+  readonly watch = <Q, A, R>(machine: StateMachine<Q, A, R>): StateMachine<Q, A, R> => {
+    this.#machine = machine as never; // the same kind has the same types
+    return this as never;
+  };
 
   /** Whether it has thrown on request. */
   get hasThrown(): boolean {

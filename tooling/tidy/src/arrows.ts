@@ -67,8 +67,8 @@ const table: Readonly<Record<string, Arrows>> = {
     nodeModulesIn: "all",
   },
   "packages/simulator": {
-    mayImport: ["core", "contracts", "node", "memory"],
-    testsMayImport: ["linearizability", "state"],
+    mayImport: ["core", "contracts", "node", "memory", "state"],
+    testsMayImport: ["linearizability"],
     outsideLibraries: Infinity,
     nodeModulesIn: /^src\/cli/,
   },

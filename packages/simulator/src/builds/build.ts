@@ -1,7 +1,21 @@
 // A version of the code that nodes can run. Clusters are updated from one version to another during a run.
 
-import type { Codec } from "@quorate/contracts";
+import type { Codec, Random, StateMachine } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions } from "@quorate/node";
+import type { ProcessClock } from "../ports/clock.ts";
+import type { Process } from "../ports/process.ts";
+import type { World } from "../world/world.ts";
+
+/** The simulated process, for builds that run more than a node. */
+export type Host = {
+  readonly world: World;
+  readonly process: Process;
+  readonly clock: ProcessClock;
+  readonly random: Random;
+  /** Replaces the state machine that the checkers observe. Returns the one to pass to the node. */
+  readonly watch: <Q, A, R>(machine: StateMachine<Q, A, R>) => StateMachine<Q, A, R>;
+  readonly report: (property: string, message: string) => void;
+};
 
 /** The part of a running node that a simulation uses, for all versions. */
 export type SimulatedNode<Query, Answer, Result> = Pick<
@@ -16,6 +30,7 @@ export type Build = {
   /** `RaftNode.start` of this version. */
   readonly start: <Query, Answer, Result>(
     options: RaftNodeOptions<Query, Answer, Result>,
+    host: Host,
   ) => Promise<SimulatedNode<Query, Answer, Result>>;
   /**
    * How this version writes and reads messages: each is written by its sender's codec and read by its receiver's. Give one

@@ -55,6 +55,7 @@ export class Nemesis {
   readonly #budget: Budget;
   readonly #draw: ActionDraw;
   readonly #script: TimedAction[] = [];
+  readonly #stretch: number;
   #isOver = false;
 
   constructor(options: {
@@ -65,7 +66,9 @@ export class Nemesis {
     readonly counts: Record<FaultKind, number>;
     readonly reached: Reached;
     readonly rollout: Rollout;
+    readonly stretch: number;
   }) {
+    this.#stretch = options.stretch;
     this.#world = options.world;
     this.#random = options.random.fork();
     this.#supervisor = options.random.fork();
@@ -92,7 +95,7 @@ export class Nemesis {
   start(faults: FaultOptions, script: readonly TimedAction[] | undefined): void {
     if (script === undefined) {
       for (const fault of this.#draw.kinds) {
-        if (faults[fault] > 0) this.#repeat(fault, MINUTE_MS / faults[fault]);
+        if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
       }
     } else for (const action of script) this.#world.at(action.atMs, () => this.#inject(action));
     this.#supervise();
@@ -112,7 +115,7 @@ export class Nemesis {
     this.#world.after(everyMs * this.#random.between(0.1, 1.9), () => {
       if (this.#isOver) return;
       const action = this.#draw.next(fault);
-      if (action !== undefined) this.#inject(action);
+      if (action !== undefined) this.#inject("forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action);
       this.#repeat(fault, everyMs);
     });
   }
@@ -127,7 +130,7 @@ export class Nemesis {
 
   /** A node that has stopped, or died in a turn, comes back after a while, as under a process supervisor. */
   #supervise(): void {
-    this.#world.after(this.#supervisor.between(200, 800), () => {
+    this.#world.after(this.#stretch * this.#supervisor.between(200, 800), () => {
       if (this.#isOver) return;
       for (const machine of this.#machines) {
         machine.inspect();

@@ -6,7 +6,7 @@ import type { World } from "../world/world.ts";
 import type { Process } from "./process.ts";
 
 /** The wall time at which the monotonic clock was 0. */
-const EPOCH_MS = 1_700_000_000_000;
+export const EPOCH_MS = 1_700_000_000_000;
 
 /** A timer may be early by this much, in ms: the sums behind it are rounded. */
 const ROUNDING_MS = 1e-3;

@@ -9,6 +9,8 @@ import { Trace } from "./trace.ts";
  * events, which changes nothing about determinism: jobs run in the order in which they were queued.
  */
 const PROMISE_HOPS = 6;
+/** The same for applications, whose chains are longer and may begin in any event. */
+const APPLICATION_HOPS = 40;
 
 /** Virtual time. */
 export class World {
@@ -19,6 +21,7 @@ export class World {
   #nowMs = 0;
   #events = 0;
   #hopsDue = 0;
+  #hopsOfEvent = 0;
   #isStopped = false;
 
   /** Milliseconds since the simulation began. */
@@ -43,7 +46,12 @@ export class World {
 
   /** Call after settling promises: their callbacks run before the next event. */
   promisesSettled(): void {
-    this.#hopsDue = PROMISE_HOPS;
+    this.#hopsDue = Math.max(PROMISE_HOPS, this.#hopsOfEvent);
+  }
+
+  /** Assumes from now on that every event settles promises. */
+  settleAfterEveryEvent(): void {
+    this.#hopsOfEvent = APPLICATION_HOPS;
   }
 
   /** Ends `run` after the event that is happening. */
@@ -59,6 +67,7 @@ export class World {
     for (let event = this.#queue.take(untilMs); event !== undefined; event = this.#queue.take(untilMs)) {
       this.#nowMs = event.atMs;
       this.#events += 1;
+      this.#hopsDue += this.#hopsOfEvent;
       event.run();
       // Most events settle nothing, and waiting costs as much as they do.
       if (this.#hopsDue > 0) await this.#settle();

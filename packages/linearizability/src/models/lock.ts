@@ -1,0 +1,41 @@
+// A lock with fencing tokens, one name at a time: acquire, check and release.
+
+import type { Action } from "../history.ts";
+import type { Json } from "../json.ts";
+import type { Model } from "../model.ts";
+
+/** The holder, or null if the lock is free, and the highest token that a caller has received. */
+export type LockState = { readonly holder: string | null; readonly token: number };
+
+/**
+ * `acquire` → a token above all earlier ones; `check` succeeds only for the holder; `release` frees the lock if its caller holds it.
+ * The input of each is a string that names the holder. A failed `acquire` found the lock held, a failed `check` found it lost.
+ *
+ * With `expires`, the lock may pass on at any moment, and failures prove nothing. A former holder must still never pass a check.
+ */
+export function lock({ expires = false }: { readonly expires?: boolean } = {}): Model<LockState> {
+  const step = (state: LockState, { f, input, outcome }: Action): LockState | undefined => {
+    const holds = state.holder === input;
+    if (f === "release") return holds ? { ...state, holder: null } : state;
+    if (f === "check") return holds === (outcome.kind === "ok") ? state : undefined;
+    if (outcome.kind === "fail") return state.holder === null ? undefined : state;
+    if ((state.holder !== null && !expires) || typeof input !== "string") return undefined;
+    if (outcome.kind === "unknown") return { ...state, holder: input };
+    return Number(outcome.value) > state.token ? { holder: input, token: Number(outcome.value) } : undefined;
+  };
+  return {
+    name: expires ? "expiring-lock" : "lock",
+    initial: { holder: null, token: 0 },
+    step,
+    ignores: ({ f, outcome }) => (outcome.kind === "fail" ? expires || f === "release" : outcome.kind === "unknown" && (f === "check" || (expires && f === "release"))),
+    isReadOnly: ({ f, outcome }) => f === "check" || outcome.kind === "fail",
+    problemWithCall,
+    problemWithResult: (f, _input, result) =>
+      f !== "acquire" || (Number.isSafeInteger(result) && Number(result) > 0) ? undefined : "ok of acquire must carry the token, an integer from 1",
+  };
+}
+
+function problemWithCall(f: string, input: Json | undefined): string | undefined {
+  if (!["acquire", "check", "release"].includes(f)) return `unknown f "${f}": a lock has acquire, check and release`;
+  return typeof input === "string" ? undefined : `the value of ${f} must be a string that names the holder`;
+}

@@ -1,0 +1,102 @@
+// The workload for locks and leadership. Every instance competes with the real API, and acts on a shared resource while its signal
+// is not aborted. Two holders must never act under the same token, and none under a token below one that has acted.
+
+import { checkHistory, type HistoryEvent, lock as lockModel } from "@quorate/linearizability";
+import { type Instance, simulateApplication } from "@quorate/simulator";
+import { type Lock, locks, type LocksCaller } from "../../src/index.ts";
+
+export type Member = Instance<{ readonly locks: typeof locks.state }>;
+
+/** Replaces parts of the package, to plant a mistake. */
+export type Variant = { readonly state?: typeof locks.state; readonly callerOf?: (member: Member) => LocksCaller };
+
+const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
+// Two clocks differ by up to 1.05², just within the default of `maxClockDrift`.
+const faults = { ...network, pause: 8, suspend: 4, clockDrift: 0.05, crash: 2, crashMidTurn: 1, crashAll: 0.3, wipe: 2, transfer: 4 };
+
+/** Simulates one minute times `stretch`, by which all timeouts and faults are longer too. Rejects if a property is violated. */
+export async function simulateHolders({ seed, stretch }: { seed: number; stretch: number }, variant: Variant = {}) {
+  const { state = locks.state, callerOf = ({ node }) => node } = variant;
+  const resource = new Resource((seed % 2 === 0 ? 600 : 1500) * stretch);
+  const result = await simulateApplication({
+    seed,
+    stretch,
+    faults,
+    nodes: seed % 7 === 0 ? 5 : 3,
+    durationMs: 60_000 * stretch,
+    recoveryMs: 10_000 * stretch,
+    raft: { heartbeatMs: 50 * stretch, electionTimeoutMs: [150 * stretch, 300 * stretch] },
+    snapshots: { everyEntries: 100, retainEntries: 10 },
+    state: { locks: state },
+    main: (member) => compete(member, callerOf(member), resource),
+  });
+  const { verdict } = checkHistory(resource.history, lockModel({ expires: true }));
+  if (verdict !== "linearizable") throw new Error(`seed ${seed}, stretch ${stretch}: the history is ${verdict}`);
+  return { ...result, counts: resource.counts };
+}
+
+function compete(member: Member, caller: LocksCaller, resource: Resource): Promise<unknown> {
+  const { clock, random, sleep } = member;
+  const { ttlMs } = resource;
+  const api = locks(caller, { clock });
+  const lead = async () => {
+    for await (const lock of api.lead("leader", { ttlMs })) await resource.use(member, lock, 100);
+  };
+  const work = async () => {
+    for (let round = 0; ; round += 1) {
+      await sleep(random() * 8 * ttlMs);
+      if (random() < 0.1) await api.revoke(random() < 0.5 ? "leader" : "work").catch(() => {});
+      const holder = `${member.node.id} at ${member.trueMs()}, round ${round}`;
+      const acquired = resource.invoke("acquire", holder);
+      const lock = await (random() < 0.5 ? api.acquire("work", { ttlMs }) : api.tryAcquire("work", { ttlMs }).catch(() => undefined));
+      acquired(lock?.token);
+      if (lock === undefined) continue;
+      await resource.use(member, lock, random() * 15, async () => {
+        // Also after the lock was lost, like work that was under way.
+        const checked = resource.invoke("check", holder);
+        checked(await caller.call.locks.check({ name: "work", token: lock.token }).then(() => lock.token, () => undefined));
+      });
+    }
+  };
+  return Promise.all([lead(), work()]);
+}
+
+/** Receives the actions of all holders, and checks them. */
+class Resource {
+  readonly ttlMs: number;
+  readonly history: HistoryEvent[] = [];
+  readonly counts = { grants: 0, actions: 0, lost: 0 };
+  readonly #latest = new Map<string, { readonly member: Member; readonly lock: Lock }>();
+
+  constructor(ttlMs: number) {
+    this.ttlMs = ttlMs;
+  }
+
+  async use(member: Member, lock: Lock, steps: number, beforeRelease?: () => Promise<void>): Promise<void> {
+    this.counts.grants += 1;
+    for (let step = 0; step < steps && !lock.signal.aborted; step += 1) {
+      if (member.isRunning()) this.#act(member, lock);
+      await member.sleep(this.ttlMs / 10);
+    }
+    if (lock.signal.aborted) this.counts.lost += 1;
+    await beforeRelease?.();
+    await lock.release();
+  }
+
+  /** Records a call, and returns the function that records its end. */
+  invoke(f: string, holder: string): (token: number | undefined) => void {
+    const process = this.history.length;
+    this.history.push({ process, f, type: "invoke", value: holder });
+    return (token) => void this.history.push({ process, f, type: token === undefined ? "fail" : "ok", value: token ?? null });
+  }
+
+  #act(member: Member, lock: Lock): void {
+    this.counts.actions += 1;
+    const before = this.#latest.get(lock.name);
+    this.#latest.set(lock.name, { member, lock });
+    if (before === undefined || before.lock === lock) return;
+    const facts = `${member.node.id} acts on "${lock.name}" under ${lock.token}, after ${before.member.node.id} under ${before.lock.token}`;
+    if (lock.token <= before.lock.token) member.report("growing tokens", facts);
+    if (before.member.isRunning() && !before.lock.signal.aborted) member.report("one holder", `${facts}, whose signal is not aborted`);
+  }
+}
