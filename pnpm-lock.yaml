@@ -177,6 +177,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../../packages/locks
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -315,6 +318,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../packages/contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../packages/locks
       '@quorate/memory':
         specifier: workspace:^
         version: link:../packages/memory

@@ -27,7 +27,7 @@ import {
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { StateComparison } from "./divergence.ts";
-import { busy } from "./errors.ts";
+import { busy, closed } from "./errors.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { chunksOf, type SnapshotSource } from "./new-cluster.ts";
@@ -143,6 +143,19 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
   async writeRefusals(): Promise<readonly string[] | undefined> {
     return (await this.#reports.request())?.refusals;
+  }
+
+  /**
+   * Resolves when the vote of this member counts: after a start on an empty disk, when it has caught up and was readmitted. In a
+   * rolling update, wait for it before the next member stops. Waits without limit; rejects if the node stops.
+   */
+  async voting(): Promise<void> {
+    await this.ready();
+    for await (const { configuration, configurationIndex, commitIndex, incarnation } of this.raft.status()) {
+      const isOwnDisk = configuration.records?.some((each) => each.id === this.id && each.incarnation === incarnation);
+      if (isOwnDisk === true && configuration.voters.includes(this.id) && configurationIndex <= commitIndex) return;
+    }
+    throw closed(this.id, "none");
   }
 
   /** Answers a call of another member. Does not reject: errors are answers too. */

@@ -72,7 +72,8 @@ export async function repeat<T>(
   const deadlineMs = clock.now() + timeoutMs;
   let mayHaveEffect = false;
   for (let tries = 0; ; tries += 1) {
-    const leftMs = Math.min(deadlineMs - clock.now(), FIRST_ATTEMPT_MS * 2 ** tries);
+    // The deadline may have passed while the process was stalled.
+    const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), FIRST_ATTEMPT_MS * 2 ** tries);
     try {
       return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
     } catch (error) {

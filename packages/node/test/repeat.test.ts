@@ -27,3 +27,9 @@ test("the outcome is unknown if any attempt may have taken effect", async () => 
   const error = await rejectionOf(repeat(options, attempts(failure("unknown", true), failure("none", false))));
   expect(error).toMatchObject({ outcome: "unknown" });
 });
+
+test("an attempt after a stall beyond the deadline has no negative timeout", async () => {
+  const readings = [0];
+  const clock = { ...systemClock, now: () => readings.pop() ?? 60_000 };
+  expect(await repeat({ ...options, clock }, async ({ timeoutMs }) => timeoutMs)).toBe(0);
+});

@@ -53,7 +53,7 @@ export function simulateApplication<S extends State>(options: ApplicationOptions
 }
 
 async function startInstance<S extends State, Query, Answer, Result>(
-  { state, main, wallClockErrorMs }: ApplicationOptions<S>,
+  { state, main, wallClockErrorMs, stretch = 1 }: ApplicationOptions<S>,
   ports: RaftNodeOptions<Query, Answer, Result>,
   { world, process, clock, random, watch, report }: Host,
 ): Promise<RaftNode<Query, Answer, Result>> {
@@ -68,7 +68,9 @@ async function startInstance<S extends State, Query, Answer, Result>(
     id: ports.nodeId,
     members: {},
     // The checkers take deferred work for a turn of the Raft node. That of a watch runs between two turns.
-    clock: { now: () => clock.now(), wallTime: () => clock.wallTime(), schedule: clock.schedule.bind(clock), defer: (work) => void process.post(0, work) },
+    clock: { now: () => clock.now(), wallTime: () => clock.wallTime(), 
+// Retries of calls slow down with the cluster, or they would make up most of a stretched run.
+schedule: (atMs, work) => clock.schedule(atMs + ((atMs - clock.now()) * (stretch - 1)) / 4, work), defer: (work) => void process.post(0, work) },
     state,
     wallClock: () => clock.wallTime(),
     onCommandFailed: ({ path, error }) => report("commands", `${path} threw ${String(error)}`),

@@ -10,6 +10,7 @@ import { addDiskCommands } from "./disk-commands.ts";
 import { reportFailure } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 import { addLeaderCommands } from "./leader-commands.ts";
+import { addLockCommands } from "./lock-commands.ts";
 import { addMemberCommands } from "./member-commands.ts";
 import { addOfflineCommands } from "./offline-commands.ts";
 import { addClusterOptions } from "./options.ts";
@@ -55,6 +56,7 @@ function createProgram(given: CliIo, version: string, setExitCode: (code: number
   addMemberCommands(program, io);
   addCounterCommands(program, io);
   addRegisterCommands(program, io);
+  addLockCommands(program, io, setExitCode);
   addSnapshotCommands(program, io);
   addDiskCommands(program, io, setExitCode);
   addOfflineCommands(program, io, setExitCode);

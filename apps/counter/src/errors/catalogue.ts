@@ -58,6 +58,7 @@ const entries: Readonly<Record<string, Pick<Description, "exitCode"> & Partial<D
   QUORATE_PROPOSAL_TIMEOUT: known(outcomeUnknown),
   QUORATE_ABORTED: known(outcomeUnknown),
   QUORATE_KEY_EXPIRED: known(outcomeUnknown),
+  QUORATE_LOCK_LOST: known(preconditionFailed),
   QUORATE_PRECONDITION: known(preconditionFailed),
   QUORATE_UNREACHABLE: known(unreachable),
 

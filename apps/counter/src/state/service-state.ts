@@ -1,14 +1,15 @@
 // The replicated state of the service.
 
+import { locks } from "@quorate/locks";
 import type { RefusalsOf, State } from "@quorate/state";
 import { counters } from "./counters.ts";
 import { registers } from "./registers.ts";
 
-/** Counters and registers. `connect<typeof serviceState>` gives clients their commands and queries. */
-export const serviceState = { counters, registers } satisfies State;
+/** Counters, registers and locks. `connect<typeof serviceState>` gives clients their commands and queries. */
+export const serviceState = { counters, registers, locks: locks.state } satisfies State;
 
 /** Explains a refusal of the state. */
-export function describeRefusal({ code, facts }: RefusalsOf<typeof serviceState>): string {
+export function describeRefusal({ code, facts }: RefusalsOf<typeof serviceState>): string | undefined {
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
       return `The counter is at ${facts.value}; the result would exceed ±(2^53−1). Its value is unchanged.`;
@@ -20,5 +21,8 @@ export function describeRefusal({ code, facts }: RefusalsOf<typeof serviceState>
       return `Names have ${facts.minBytes} to ${facts.maxBytes} bytes of UTF-8.`;
     case "QUORATE_REQUEST_INVALID":
       return `The member "${facts.field}" is not JSON.`;
+    default:
+      // Locks throw their refusals, which the catalogue of errors describes.
+      return undefined;
   }
 }

@@ -12,7 +12,7 @@ export type Variant = { readonly state?: typeof locks.state; readonly callerOf?:
 
 const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
 // Two clocks differ by up to 1.05², just within the default of `maxClockDrift`.
-const faults = { ...network, pause: 8, suspend: 4, clockDrift: 0.05, crash: 2, crashMidTurn: 1, crashAll: 0.3, wipe: 2, transfer: 4 };
+const faults = { ...network, pause: 8, suspend: 4, clockDrift: 0.05, crash: 2, crashMidTurn: 1, crashAll: 0.3, wipe: 2, diskError: 1, applyError: 1, transfer: 4 };
 
 /** Simulates one minute times `stretch`, by which all timeouts and faults are longer too. Rejects if a property is violated. */
 export async function simulateHolders({ seed, stretch }: { seed: number; stretch: number }, variant: Variant = {}) {

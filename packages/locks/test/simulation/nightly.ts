@@ -14,8 +14,8 @@ const { values } = parseArgs({
 const totals: Record<string, number> = {};
 let seed = Number(values.first);
 for (; (totals["hours"] ?? 0) < Number(values.hours); seed += 1) {
-  // Every fifth seed has the default timeouts. The others have heartbeats every 6 seconds, and last two hours.
-  const { simulatedMs, counts, faults } = await simulateHolders({ seed, stretch: seed % 5 === 0 ? 1 : 120 });
+  // Every fifth seed has the default timeouts. The others have heartbeats every 12 seconds, and last four hours.
+  const { simulatedMs, counts, faults } = await simulateHolders({ seed, stretch: seed % 5 === 0 ? 1 : 240 });
   for (const [name, count] of Object.entries({ seeds: 1, hours: simulatedMs / 3_600_000, ...counts, ...faults })) {
     if (count > 0) totals[name] = (totals[name] ?? 0) + count;
   }

@@ -60,6 +60,8 @@ const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Part
     "A precondition does not hold",
     "Read the current state, then decide whether to repeat the request.",
   ),
+  QUORATE_LOCK_LOST: known(412),
+  QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
   QUORATE_KEY_EXPIRED: known(422),
   // 507 and not 503: waiting does not help.

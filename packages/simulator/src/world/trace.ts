@@ -80,6 +80,7 @@ function describeDetail(detail: unknown): string {
 }
 
 function describeValue(value: unknown): string {
+  if (value instanceof Uint8Array) return `(${value.length} bytes)`;
   if (Array.isArray(value)) return `[${value.map(describeEntry).join(" ")}]`;
   return typeof value === "string" ? value : (JSON.stringify(value) ?? "undefined");
 }

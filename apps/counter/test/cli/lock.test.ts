@@ -1,0 +1,53 @@
+// quorate lock and quorate locks, with a real node and real programs.
+
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test, vi } from "vitest";
+import { eventually } from "../support/eventually.ts";
+import { MemoryCluster } from "../support/memory-cluster.ts";
+import { run } from "./run.ts";
+
+vi.setConfig({ testTimeout: 120_000 });
+const cluster = await MemoryCluster.start(1);
+const DIR = mkdtempSync(join(tmpdir(), "quorate-lock-"));
+afterAll(() => cluster[Symbol.asyncDispose]().then(() => rmSync(DIR, { recursive: true })));
+
+const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH: process.env["PATH"], DIR };
+const quorate = (words: string, ...more: string[]) => run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
+const written = (name: string) =>
+  eventually(name, () => (existsSync(join(DIR, name)) && readFileSync(join(DIR, name), "utf8").trim()) || undefined);
+
+test.each([
+  [["true", "--help", "-o", "json"], 0],
+  [["sh", "-c", "exit 42"], 42],
+  [["sh", "-c", "kill -9 $$"], 137],
+  [["/no/such/program"], 127],
+])("the program %j gives the exit code %i, and the lock is free afterwards", async (argv, exitCode) => {
+  expect(await quorate("lock codes --ttl-ms 60000 --", ...argv)).toMatchObject({ exitCode, stdout: "" });
+  expect((await quorate("locks show codes")).stdout).toBe("free\n");
+});
+
+test("a forced release stops the program and its children, and then the waiting program runs", async () => {
+  const child = `trap 'echo yes > $DIR/stopped; exit' TERM; echo $QUORATE_LOCK_TOKEN > $DIR/token; sleep 100 & wait`;
+  const holding = quorate("lock x --ttl-ms 60000 --owner one -- sh -c", `trap wait TERM; (${child}) & wait`);
+  const token = await written("token");
+  expect(await quorate("lock x --no-wait -- true")).toMatchObject({ exitCode: 5 });
+  const waiting = quorate("lock x --ttl-ms 60000 --owner two -- sh -c", `test -f $DIR/stopped -a $QUORATE_LOCK_TOKEN -gt ${token}`);
+  const shown = await eventually("two waits", async () => /.*two\n$/s.exec((await quorate("locks show x")).stdout)?.[0]);
+  expect(shown).toMatch(new RegExp(`^owner +one\ntoken +${token}\nremaining +\\d+ ms\n`));
+  expect((await quorate("locks release x")).stdout).toBe("revoked\n");
+  expect(await holding).toMatchObject({ exitCode: 5, stderr: expect.stringContaining("QUORATE_LOCK_LOST") });
+  expect(await waiting).toMatchObject({ exitCode: 0 });
+});
+
+test("a program that ignores SIGTERM is killed", async () => {
+  const holding = quorate("lock y -- sh -c", "trap '' TERM; echo yes > $DIR/deaf; sleep 200");
+  await written("deaf");
+  await quorate("locks release y");
+  expect(await holding).toMatchObject({ exitCode: 5 });
+});
+
+test("without a reachable node, the program does not run", async () => {
+  expect(await quorate("lock x --endpoints n9.test --timeout-ms 1200 -- true")).toMatchObject({ exitCode: 6 });
+});

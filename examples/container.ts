@@ -1,0 +1,31 @@
+// One of three instances of an application in containers. Its directory may be empty at every start: the others send it their data.
+// Variables: ID, MEMBERS ({"id": "host:port", …}), DATA, and for other addresses than loopback TLS, a directory of certificates.
+
+import { rmSync, writeFileSync } from "node:fs";
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { locks } from "@quorate/locks";
+import { startNode } from "@quorate/node";
+import { files } from "@quorate/storage-file";
+import { tcp } from "@quorate/transport-tcp";
+import { counters } from "./shop.ts";
+
+const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS } = process.env;
+const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
+const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
+// The DNS name of a new container may not resolve yet, so it listens on all addresses.
+const remote = TLS !== undefined && { tls, listen: { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) } };
+
+rmSync(`${DATA}/ready`, { force: true });
+const place = { id, members, ...files(`${DATA}/raft`), transport: tcp({ codec: msgpackCodec(), ...remote }) };
+const node = await startNode({ cluster: "app", state: { counters, locks: locks.state }, ...place });
+
+// The deploy must not stop the next instance before this one votes again.
+await node.voting();
+const starts = await node.call.counters.add({ name: "starts", by: 1 }, { timeoutMs: 60_000 });
+const stopping = new AbortController();
+process.once("SIGTERM", () => stopping.abort());
+writeFileSync(`${DATA}/ready`, "");
+console.log(`${id} is ready: start ${starts}`);
+
+for await (const { token } of locks(node).lead("worker", { signal: stopping.signal })) console.log(id, "works", token);
+await node.close();

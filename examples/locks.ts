@@ -1,0 +1,33 @@
+// One leader and a lock, without Redis. Here three members run in one process and in memory; container.ts has files and TCP.
+
+import { connect } from "@quorate/client";
+import { locks } from "@quorate/locks";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { startNode } from "@quorate/node";
+import { serve } from "@quorate/server";
+import { counters } from "./shop.ts";
+
+const shop = { counters, locks: locks.state };
+const members = { a: "a", b: "b", c: "c" };
+const network = memoryNetwork();
+
+const start = async (id: string) => {
+  const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
+  const node = await startNode({ cluster: "shop", state: shop, ...place });
+  // One member at a time gets here. A real one would work until `signal` aborts; leaving the loop passes the leadership on.
+  for await (const { token, signal } of locks(node).lead("nightly-report")) {
+    if (signal.aborted) continue;
+    console.log(`${id} reports under token ${token}`);
+    break;
+  }
+  return serve(node, { http: 0, client: 0 });
+};
+const services = await Promise.all(Object.keys(members).map(start));
+
+// `await using` needs Node 24 or a compiler. Without it, call `release` and `close`.
+{
+  await using client = connect<typeof shop>({ endpoints: services.map(({ clientUrl = "" }) => clientUrl) });
+  await using lock = await locks(client).acquire("import", { ttlMs: 10_000 });
+  console.log(`a client imports under token ${lock.token}`);
+}
+await Promise.all(services.map((service) => service.close()));
