@@ -26,7 +26,10 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
     /^any command: {"answer":2,"index":\d+,"term":\d+}$/,
     "a client: 3",
   ],
-  "locks.ts": [...Array.from({ length: 3 }, () => /^[abc] reports under token \d+$/), /^a client imports under token \d+$/],
+  "locks.ts": [
+    ...Array.from({ length: 3 }, () => /^[abc] reports under token \d+$/),
+    /^a client imports under token \d+$/,
+  ],
   "embed.ts": [/^committed at index \d+: the counter is 1$/, "n1 has 1", "n2 has 1", "n3 has 1"],
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
   "swap-transport.ts": ["in memory: 1", "over TCP: 1", "over NATS: 1"],
@@ -75,6 +78,14 @@ test.each([
 
 test("no example is forgotten here", () => {
   const programs = readdirSync(folder).filter((name) => name.endsWith(".ts") && name !== "vitest.config.ts");
-  const parts = ["client.ts", "container.ts", "counter.ts", "free-addresses.ts", "leader.ts", "serve-shop.ts", "shop.ts"];
+  const parts = [
+    "client.ts",
+    "container.ts",
+    "counter.ts",
+    "free-addresses.ts",
+    "leader.ts",
+    "serve-shop.ts",
+    "shop.ts",
+  ];
   expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts].toSorted());
 });

@@ -19,22 +19,33 @@ function processes() {
   const stoppers = new Map<string, (signal: NodeJS.Signals) => Promise<unknown>>();
   const stop = (id: string, signal: NodeJS.Signals) => stoppers.get(id)?.(signal);
   const start = (id: string, args: readonly string[], env: object = {}) => {
-    const child = spawn(process.execPath, ["--conditions=quorate-source", ...args], { cwd: folder, env: { ...process.env, ...env } });
+    const child = spawn(process.execPath, ["--conditions=quorate-source", ...args], {
+      cwd: folder,
+      env: { ...process.env, ...env },
+    });
     const closed = once(child, "close");
-    stoppers.set(id, (signal) => Promise.all([child.kill(signal), closed]));
+    stoppers.set(id, (signal) => {
+      child.kill(signal);
+      return closed;
+    });
     onTestFinished(async () => void (await stop(id, "SIGKILL")));
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", (line) => lines.push(line));
   };
   /** Waits for a line, and returns its words. */
   const line = (matches: (words: string[]) => boolean) =>
-    vi.waitFor(() => lines.map((each) => each.split(" ")).find(matches) ?? expect.fail(lines.join("\n")), 120_000);
+    vi.waitFor(() => {
+      const found = lines.map((each) => each.split(" ")).find(matches);
+      if (found === undefined) throw new Error(`no such line in:\n${lines.join("\n")}`);
+      return found;
+    }, 120_000);
   return { directory, start, stop, line };
 }
 
 test("the ten lines of the README let another instance work, under a higher token, when the working one is killed", async () => {
   const { directory, start, stop, line } = processes();
   const addresses = await freeAddresses(3);
-  const [, shown = ""] = /```js\n(.*?)\n```/s.exec(readFileSync(join(folder, "../packages/locks/README.md"), "utf8")) ?? [];
+  const [, shown = ""] =
+    /```js\n(.*?)\n```/s.exec(readFileSync(join(folder, "../packages/locks/README.md"), "utf8")) ?? [];
   expect(shown.split("\n")).toHaveLength(10);
   const program = shown.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "").replace("data/", `${directory}/`);
   for (const id of ids) start(id, ["--input-type=module", "--eval", program, "app.mjs", id], { FORCE_COLOR: "0" });
@@ -46,12 +57,13 @@ test("the ten lines of the README let another instance work, under a higher toke
 test("container.ts keeps its data when one instance after the other gets an empty disk", async () => {
   const { directory, start, stop, line } = processes();
   const [a, b, c] = await freeAddresses(3);
-  const deploy = (ID: string) => start(ID, ["container.ts"], { ID, MEMBERS: JSON.stringify({ a, b, c }), DATA: mkdtempSync(join(directory, ID)) });
+  const deploy = (ID: string) =>
+    start(ID, ["container.ts"], { ID, MEMBERS: JSON.stringify({ a, b, c }), DATA: mkdtempSync(join(directory, ID)) });
   ids.forEach(deploy);
   for (const id of ids) await line((words) => words.join(" ").startsWith(`${id} is ready`));
   for (const [position, id] of ids.entries()) {
     await stop(id, "SIGTERM");
     deploy(id);
-    await line((words) => words.join(" ") === `${id} is ready: start ${4 + position}`);
+    expect(await line((words) => words.join(" ").endsWith(`is ready: start ${4 + position}`))).toContain(id);
   }
 });

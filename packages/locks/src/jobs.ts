@@ -12,6 +12,7 @@ export type IncompleteRun =
   /** No instance started the due times from `after` (exclusive) to `dueAt` (inclusive). */
   | { readonly reason: "missed"; readonly dueAt: number; readonly after: number };
 
+/** A row of the table of jobs. */
 export type Job = {
   readonly latestDueAt: number;
   readonly running: readonly { readonly dueAt: number; readonly owner: string; readonly id: string }[];

@@ -16,7 +16,7 @@ import {
   type RevokeInput,
 } from "./queue.ts";
 
-export const state = defineState({
+const definition = defineState({
   tables: jobTables,
   commands: {
     acquire: checked(schema<ClaimInput & { waits: boolean }>({ ...claim, waits: shape.flag }), acquire),
@@ -65,3 +65,8 @@ export const state = defineState({
     },
   },
 });
+
+/** The type of `locks.state`. Its name keeps the declarations of states that contain it short. */
+export interface LocksState extends Readonly<typeof definition> {}
+
+export const state: LocksState = definition;

@@ -20,18 +20,24 @@ test.each([1, 2, 3])("two deploys on empty disks keep data and votes (seed %i)",
   expect(all[0].node.raft.currentStatus().configuration.voters).toHaveLength(3);
 });
 
-test.each(["a", "b"] as const)("when all disks but that of %s vanish, its lock aborts, and none is granted", async (id) => {
-  const { all, startMember, [id]: survivor } = await startCluster();
-  const lock = await settle(survivor.locks.acquire("x", { ttlMs: 2000 }));
-  const lost = all.filter((member) => member !== survivor);
-  await settle(Promise.all(lost.map(({ node }) => node.close())));
-  const empty = await settle(Promise.all(lost.map(({ node }) => startMember(node.id))));
-  const succeeded = vi.fn<() => void>();
-  void Promise.any([survivor.locks.acquire("y"), ...empty.flatMap(({ node, locks }) => [node.voting(), locks.acquire("x")])]).then(succeeded);
-  await pass(20_000);
-  expect(lock.signal.aborted).toBe(true);
-  expect(succeeded).not.toHaveBeenCalled();
-});
+test.each(["a", "b"] as const)(
+  "when all disks but that of %s vanish, its lock aborts, and none is granted",
+  async (id) => {
+    const { all, startMember, [id]: survivor } = await startCluster();
+    const lock = await settle(survivor.locks.acquire("x", { ttlMs: 2000 }));
+    const lost = all.filter((member) => member !== survivor);
+    await settle(Promise.all(lost.map(({ node }) => node.close())));
+    const empty = await settle(Promise.all(lost.map(({ node }) => startMember(node.id))));
+    const succeeded = vi.fn<() => void>();
+    void Promise.any([
+      survivor.locks.acquire("y"),
+      ...empty.flatMap(({ node, locks }) => [node.voting(), locks.acquire("x")]),
+    ]).then(succeeded);
+    await pass(20_000);
+    expect(lock.signal.aborted).toBe(true);
+    expect(succeeded).not.toHaveBeenCalled();
+  },
+);
 
 test("when all disks vanish, a new cluster forms without the data, and tokens still grow", async () => {
   const { a, all, startMember } = await startCluster();

@@ -24,9 +24,17 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
         revoke: () => false,
       }),
       callerOf: ({ node, clock }) => {
-        const stamped = <I, O, R>(call: (input: I, options?: O) => R) => (input: I, options?: O) => call({ ...input, sentAt: clock.wallTime() }, options);
+        const stamped =
+          <I, O, R>(call: (input: I, options?: O) => R) =>
+          (input: I, options?: O) =>
+            call({ ...input, sentAt: clock.wallTime() }, options);
         const { acquire, renew, release } = node.call.locks;
-        const calls = { ...node.call.locks, acquire: stamped(acquire), renew: stamped(renew), release: stamped(release) };
+        const calls = {
+          ...node.call.locks,
+          acquire: stamped(acquire),
+          renew: stamped(renew),
+          release: stamped(release),
+        };
         return { call: { locks: calls }, read: node.read, watch: node.watch, signal: node.signal };
       },
     },
@@ -34,7 +42,11 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
   [
     "a leader that grants only 70 % of the time",
     "one holder",
-    { state: withCommands({ acquire: (tables, input, context) => commands.acquire(tables, { ...input, ttlMs: 0.7 * input.ttlMs }, context) }) },
+    {
+      state: withCommands({
+        acquire: (tables, input, context) => commands.acquire(tables, { ...input, ttlMs: 0.7 * input.ttlMs }, context),
+      }),
+    },
   ],
   [
     "tokens from the time alone",

@@ -10,6 +10,8 @@ import { EPOCH_MS } from "./ports/clock.ts";
 import type { SimulationResult } from "./result.ts";
 import { simulate } from "./simulate.ts";
 
+const TIMER_STEP_MS = 40;
+
 /** One process of a simulated application. */
 export type Instance<S extends State> = {
   readonly node: StateNode<S>;
@@ -62,19 +64,32 @@ async function startInstance<S extends State, Query, Answer, Result>(
     const originMs = EPOCH_MS + random() * wallClockErrorMs;
     clock.wallTime = () => originMs + world.nowMs;
   }
+  // The fixed intervals of a node, such as those of its retries, would make up most of a stretched run. Its timers are late instead.
+  const coarse: Clock = {
+    now: () => clock.now(),
+    wallTime: () => clock.wallTime(),
+    schedule: (atMs, work) => clock.schedule(Math.max(atMs, clock.now() + TIMER_STEP_MS * (stretch - 1)), work),
+    defer: (work) => clock.defer(work),
+  };
   const node = await startNode({
     ...ports,
     cluster: ports.clusterId,
     id: ports.nodeId,
     members: {},
     // The checkers take deferred work for a turn of the Raft node. That of a watch runs between two turns.
-    clock: { now: () => clock.now(), wallTime: () => clock.wallTime(), 
-// Retries of calls slow down with the cluster, or they would make up most of a stretched run.
-schedule: (atMs, work) => clock.schedule(atMs + ((atMs - clock.now()) * (stretch - 1)) / 4, work), defer: (work) => void process.post(0, work) },
+    clock: { ...coarse, defer: (work) => void process.post(0, work) },
     state,
     wallClock: () => clock.wallTime(),
     onCommandFailed: ({ path, error }) => report("commands", `${path} threw ${String(error)}`),
-    startRaft: (own) => RaftNode.start({ ...own, ...ports, transport: own.transport, stateMachine: watch(own.stateMachine), onEvent: (event) => own.onEvent?.(event) }),
+    startRaft: (own) =>
+      RaftNode.start({
+        ...own,
+        ...ports,
+        clock: coarse,
+        transport: own.transport,
+        stateMachine: watch(own.stateMachine),
+        onEvent: (event) => own.onEvent?.(event),
+      }),
   });
   // The checkers identify a proposal by its array, and a node proposes the same array again when it repeats a call.
   const propose = node.raft.propose.bind(node.raft);

@@ -47,11 +47,23 @@ async function withLocks<T>(io: CliIo, command: Command, use: (api: Locks) => Pr
   const { connect } = await import("@quorate/client");
   const values = valuesOf(command);
   const { owner = `${hostname()}:${process.pid}` } = command.opts<{ owner?: string }>();
-  const client = connect<typeof serviceState>({ endpoints: endpointsOf(io, values), fetch: fetchOf(io), timeoutMs: values.timeoutMs ?? 10_000 });
-  return use(locks(client, { owner, maxClockDrift: GRACE + CLOCK_DRIFT })).finally(() => client.close());
+  const client = connect<typeof serviceState>({
+    endpoints: endpointsOf(io, values),
+    fetch: fetchOf(io),
+    timeoutMs: values.timeoutMs ?? 10_000,
+  });
+  try {
+    return await use(locks(client, { owner, maxClockDrift: GRACE + CLOCK_DRIFT }));
+  } finally {
+    await client.close();
+  }
 }
 
-async function lockAndRun(io: CliIo, api: Locks, values: LockValues & { readonly name: string; readonly argv: readonly string[] }): Promise<number> {
+async function lockAndRun(
+  io: CliIo,
+  api: Locks,
+  values: LockValues & { readonly name: string; readonly argv: readonly string[] },
+): Promise<number> {
   const { name, argv, ttlMs, wait } = values;
   // Unlike waiting, this fails if the endpoints are wrong.
   let lock = await api.tryAcquire(name, { ttlMs });
@@ -61,7 +73,11 @@ async function lockAndRun(io: CliIo, api: Locks, values: LockValues & { readonly
   }
   if (lock === undefined) io.stderr(`waiting for the lock "${name}"\n`);
   lock ??= await api.acquire(name, { ttlMs });
-  return runLocked(io, argv, { lock, graceMs: GRACE * ttlMs }).finally(lock.release);
+  try {
+    return await runLocked(io, argv, { lock, graceMs: GRACE * ttlMs });
+  } finally {
+    await lock.release();
+  }
 }
 
 function describeLock(lock: Awaited<ReturnType<Locks["inspect"]>>): string {

@@ -12,7 +12,11 @@ const hasGroups = process.platform !== "win32";
 const forwarded = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGTSTP"] as const;
 
 /** Resolves with the exit code as a shell reports it. If the lock is lost, stops the program and rejects with `QUORATE_LOCK_LOST`. */
-export async function runLocked(io: CliIo, [file = "", ...args]: readonly string[], { lock, graceMs }: { readonly lock: Lock; readonly graceMs: number }): Promise<number> {
+export async function runLocked(
+  io: CliIo,
+  [file = "", ...args]: readonly string[],
+  { lock, graceMs }: { readonly lock: Lock; readonly graceMs: number },
+): Promise<number> {
   lock.signal.throwIfAborted();
   const env = { ...io.env, QUORATE_LOCK_TOKEN: String(lock.token) };
   const child = spawn(file, args, { env, stdio: "inherit", detached: hasGroups });
@@ -37,7 +41,10 @@ export async function runLocked(io: CliIo, [file = "", ...args]: readonly string
   lock.signal.addEventListener("abort", stop);
   for (const signal of forwarded) process.on(signal, send);
   // Its input ends if this process is killed. Without a shell there is no such protection.
-  const watchdog = spawn("/bin/sh", ["-c", `read line; kill -9 -${pid}`], { stdio: ["pipe", "ignore", "ignore"], detached: true });
+  const watchdog = spawn("/bin/sh", ["-c", `read line; kill -9 -${pid}`], {
+    stdio: ["pipe", "ignore", "ignore"],
+    detached: true,
+  });
   watchdog.on("error", () => {});
   await once(child, "exit");
   if (lock.signal.aborted) send("SIGKILL");

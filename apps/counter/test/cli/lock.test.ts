@@ -14,7 +14,8 @@ const DIR = mkdtempSync(join(tmpdir(), "quorate-lock-"));
 afterAll(() => cluster[Symbol.asyncDispose]().then(() => rmSync(DIR, { recursive: true })));
 
 const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH: process.env["PATH"], DIR };
-const quorate = (words: string, ...more: string[]) => run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
+const quorate = (words: string, ...more: string[]) =>
+  run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
 const written = (name: string) =>
   eventually(name, () => (existsSync(join(DIR, name)) && readFileSync(join(DIR, name), "utf8").trim()) || undefined);
 
@@ -33,8 +34,14 @@ test("a forced release stops the program and its children, and then the waiting 
   const holding = quorate("lock x --ttl-ms 60000 --owner one -- sh -c", `trap wait TERM; (${child}) & wait`);
   const token = await written("token");
   expect(await quorate("lock x --no-wait -- true")).toMatchObject({ exitCode: 5 });
-  const waiting = quorate("lock x --ttl-ms 60000 --owner two -- sh -c", `test -f $DIR/stopped -a $QUORATE_LOCK_TOKEN -gt ${token}`);
-  const shown = await eventually("two waits", async () => /.*two\n$/s.exec((await quorate("locks show x")).stdout)?.[0]);
+  const waiting = quorate(
+    "lock x --ttl-ms 60000 --owner two -- sh -c",
+    `test -f $DIR/stopped -a $QUORATE_LOCK_TOKEN -gt ${token}`,
+  );
+  const shown = await eventually(
+    "two waits",
+    async () => /.*two\n$/s.exec((await quorate("locks show x")).stdout)?.[0],
+  );
   expect(shown).toMatch(new RegExp(`^owner +one\ntoken +${token}\nremaining +\\d+ ms\n`));
   expect((await quorate("locks release x")).stdout).toBe("revoked\n");
   expect(await holding).toMatchObject({ exitCode: 5, stderr: expect.stringContaining("QUORATE_LOCK_LOST") });

@@ -27,11 +27,16 @@ export function lock({ expires = false }: { readonly expires?: boolean } = {}): 
     name: expires ? "expiring-lock" : "lock",
     initial: { holder: null, token: 0 },
     step,
-    ignores: ({ f, outcome }) => (outcome.kind === "fail" ? expires || f === "release" : outcome.kind === "unknown" && (f === "check" || (expires && f === "release"))),
+    ignores: ({ f, outcome }) =>
+      outcome.kind === "fail"
+        ? expires || f === "release"
+        : outcome.kind === "unknown" && (f === "check" || (expires && f === "release")),
     isReadOnly: ({ f, outcome }) => f === "check" || outcome.kind === "fail",
     problemWithCall,
     problemWithResult: (f, _input, result) =>
-      f !== "acquire" || (Number.isSafeInteger(result) && Number(result) > 0) ? undefined : "ok of acquire must carry the token, an integer from 1",
+      f !== "acquire" || (Number.isSafeInteger(result) && Number(result) > 0)
+        ? undefined
+        : "ok of acquire must carry the token, an integer from 1",
   };
 }
 

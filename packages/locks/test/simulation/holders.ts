@@ -12,7 +12,19 @@ export type Variant = { readonly state?: typeof locks.state; readonly callerOf?:
 
 const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
 // Two clocks differ by up to 1.05², just within the default of `maxClockDrift`.
-const faults = { ...network, pause: 8, suspend: 4, clockDrift: 0.05, crash: 2, crashMidTurn: 1, crashAll: 0.3, wipe: 2, diskError: 1, applyError: 1, transfer: 4 };
+const faults = {
+  ...network,
+  pause: 8,
+  suspend: 4,
+  clockDrift: 0.05,
+  crash: 2,
+  crashMidTurn: 1,
+  crashAll: 0.3,
+  wipe: 2,
+  diskError: 1,
+  applyError: 1,
+  transfer: 4,
+};
 
 /** Simulates one minute times `stretch`, by which all timeouts and faults are longer too. Rejects if a property is violated. */
 export async function simulateHolders({ seed, stretch }: { seed: number; stretch: number }, variant: Variant = {}) {
@@ -48,13 +60,20 @@ function compete(member: Member, caller: LocksCaller, resource: Resource): Promi
       if (random() < 0.1) await api.revoke(random() < 0.5 ? "leader" : "work").catch(() => {});
       const holder = `${member.node.id} at ${member.trueMs()}, round ${round}`;
       const acquired = resource.invoke("acquire", holder);
-      const lock = await (random() < 0.5 ? api.acquire("work", { ttlMs }) : api.tryAcquire("work", { ttlMs }).catch(() => undefined));
+      const lock = await (random() < 0.5
+        ? api.acquire("work", { ttlMs })
+        : api.tryAcquire("work", { ttlMs }).catch(() => undefined));
       acquired(lock?.token);
       if (lock === undefined) continue;
       await resource.use(member, lock, random() * 15, async () => {
         // Also after the lock was lost, like work that was under way.
         const checked = resource.invoke("check", holder);
-        checked(await caller.call.locks.check({ name: "work", token: lock.token }).then(() => lock.token, () => undefined));
+        checked(
+          await caller.call.locks.check({ name: "work", token: lock.token }).then(
+            () => lock.token,
+            () => undefined,
+          ),
+        );
       });
     }
   };
@@ -87,7 +106,8 @@ class Resource {
   invoke(f: string, holder: string): (token: number | undefined) => void {
     const process = this.history.length;
     this.history.push({ process, f, type: "invoke", value: holder });
-    return (token) => void this.history.push({ process, f, type: token === undefined ? "fail" : "ok", value: token ?? null });
+    return (token) =>
+      void this.history.push({ process, f, type: token === undefined ? "fail" : "ok", value: token ?? null });
   }
 
   #act(member: Member, lock: Lock): void {
@@ -97,6 +117,7 @@ class Resource {
     if (before === undefined || before.lock === lock) return;
     const facts = `${member.node.id} acts on "${lock.name}" under ${lock.token}, after ${before.member.node.id} under ${before.lock.token}`;
     if (lock.token <= before.lock.token) member.report("growing tokens", facts);
-    if (before.member.isRunning() && !before.lock.signal.aborted) member.report("one holder", `${facts}, whose signal is not aborted`);
+    if (before.member.isRunning() && !before.lock.signal.aborted)
+      member.report("one holder", `${facts}, whose signal is not aborted`);
   }
 }

@@ -22,7 +22,13 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
   let epoch = 0;
   const main = async ({ node, clock, random, sleep, trueMs, isRunning, report }: Member) => {
     epoch = clock.wallTime() - trueMs();
-    const options = { name: "job", everyMs: MINUTE_MS, ttlMs: MINUTE_MS, onError: () => {}, onIncomplete: (run: IncompleteRun) => void reports.push(run) };
+    const options = {
+      name: "job",
+      everyMs: MINUTE_MS,
+      ttlMs: MINUTE_MS,
+      onError: () => {},
+      onIncomplete: (run: IncompleteRun) => void reports.push(run),
+    };
     const guard = oncePer(locks(node, { clock }), options, async ({ dueAt, signal }) => {
       if (runs.has(dueAt)) report("one start", `${node.id} starts ${dueAt} again`);
       const run = { owner: node.id, isComplete: false };
@@ -37,7 +43,7 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
   };
   await simulateApplication({
     seed,
-    stretch: 20,
+    stretch: 50,
     durationMs: (60 * hours + 5) * MINUTE_MS,
     faults: { duplicate: 0.01, clockDrift: 0.001 },
     script: episodes.map(({ action }) => action),
@@ -50,8 +56,12 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
   const counts = { complete: 0, interrupted: 0, missed: 0 };
   const firstDueAt = Math.ceil(epoch / MINUTE_MS) * MINUTE_MS;
   for (let dueAt = firstDueAt; dueAt < firstDueAt + 60 * hours * MINUTE_MS; dueAt += MINUTE_MS) {
-    const report = reports.find((run) => run.dueAt === dueAt || (run.reason === "missed" && run.after < dueAt && dueAt < run.dueAt));
-    const episode = episodes.find(({ action, forMs }) => action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs);
+    const report = reports.find(
+      (run) => run.dueAt === dueAt || (run.reason === "missed" && run.after < dueAt && dueAt < run.dueAt),
+    );
+    const episode = episodes.find(
+      ({ action, forMs }) => action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs,
+    );
     const facts = { run: runs.get(dueAt), report, episode };
     if (!isExplained(facts)) throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(facts)}`);
     counts[report?.reason ?? "complete"] += 1;
@@ -59,10 +69,20 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
   return counts;
 }
 
-function isExplained({ run, report, episode }: { run: Run | undefined; report: IncompleteRun | undefined; episode: Episode | undefined }): boolean {
+function isExplained({
+  run,
+  report,
+  episode,
+}: {
+  run: Run | undefined;
+  report: IncompleteRun | undefined;
+  episode: Episode | undefined;
+}): boolean {
   if (report === undefined) return run?.isComplete === true;
   const { victims = [] } = episode ?? {};
-  return report.reason === "missed" ? run === undefined && victims.length === ids.length : victims.includes(report.owner);
+  return report.reason === "missed"
+    ? run === undefined && victims.length === ids.length
+    : victims.includes(report.owner);
 }
 
 function episodeAt(position: number, seed: number): Episode {

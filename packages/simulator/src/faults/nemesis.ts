@@ -115,7 +115,8 @@ export class Nemesis {
     this.#world.after(everyMs * this.#random.between(0.1, 1.9), () => {
       if (this.#isOver) return;
       const action = this.#draw.next(fault);
-      if (action !== undefined) this.#inject("forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action);
+      if (action !== undefined)
+        this.#inject("forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action);
       this.#repeat(fault, everyMs);
     });
   }
