@@ -55,7 +55,7 @@ async function resolveCommit(commit: string, execute: Execute): Promise<string> 
   return stdout.trim();
 }
 
-/** No build is needed: benchmarks run the sources. */
+/** Benchmarks run the sources, or build what they need. */
 async function install(
   { commit, hash }: { readonly commit: string; readonly hash: string },
   workspace: string,

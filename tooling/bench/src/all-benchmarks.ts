@@ -1,9 +1,9 @@
 // Every benchmark, in the order of the report.
 import type { Benchmark } from "./benchmark.ts";
-import { clientBenchmarks } from "./benchmarks/client.ts";
 import { codecBenchmarks } from "./benchmarks/codec.ts";
 import { coreBenchmarks } from "./benchmarks/core.ts";
-import { httpBenchmarks } from "./benchmarks/http.ts";
+import { incrementBenchmarks } from "./benchmarks/increments.ts";
+import { serviceBenchmarks } from "./benchmarks/service.ts";
 import { simulatorBenchmarks } from "./benchmarks/simulator.ts";
 import { stateBenchmarks } from "./benchmarks/state.ts";
 import { storageBenchmarks } from "./benchmarks/storage.ts";
@@ -17,7 +17,7 @@ export const allBenchmarks: readonly Benchmark[] = [
   ...transportBenchmarks,
   ...storageBenchmarks,
   ...storageRecoveryBenchmarks,
-  ...httpBenchmarks,
-  ...clientBenchmarks,
+  ...incrementBenchmarks,
   ...simulatorBenchmarks,
+  ...serviceBenchmarks(),
 ];

@@ -1,6 +1,6 @@
 // Runs a program to its end, keeps its output and measures the memory of its processes.
 import { spawn } from "node:child_process";
-import { peakMemory } from "./peak-memory.ts";
+import { peakMemory } from "./process-usage.ts";
 
 export interface Command {
   readonly program: string;

@@ -1,6 +1,6 @@
 // Runs benchmarks in turns: one sample of each per round. On a machine that others use too, a slow moment then hits all
 // of them, and the ratios keep their meaning when the absolute numbers do not.
-import type { Benchmark, Result, Sampler } from "./benchmark.ts";
+import type { Benchmark, Result, Sample, Sampler } from "./benchmark.ts";
 
 export interface Effort {
   /** Samples of each benchmark that count; one more before them warms up. */
@@ -8,60 +8,56 @@ export interface Effort {
   readonly sampleMs: number;
 }
 
-export async function measure(
-  benchmarks: readonly Benchmark[],
-  { runs, sampleMs }: Effort,
-): Promise<readonly Result[]> {
-  const opened: { readonly benchmark: Benchmark; readonly sampler: Sampler; readonly series: Series[] }[] = [];
-  try {
-    for (const benchmark of benchmarks) opened.push({ benchmark, sampler: await benchmark.open(), series: [] });
-    for (let round = 0; round <= runs; round += 1) {
-      for (const { benchmark, sampler, series } of opened) {
-        const rate = await sampler.sample(sampleMs);
-        if (round === 0) continue;
-        record(series, benchmark, "", benchmark.unit, rate);
-        for (const [name, ms] of Object.entries(sampler.latenciesMs?.() ?? {})) {
-          record(series, benchmark, `-${name}`, "ms", ms);
-        }
-      }
-    }
-  } finally {
-    for (const { sampler } of opened) await sampler.close?.();
-  }
-  const all = opened.flatMap(({ series }) => series);
-  const medians = new Map(all.map(({ name, samples }) => [name, median(samples)]));
-  return all.map((series) => summarise(series, medians));
-}
-
 /** The samples of one line of the report. */
-interface Series {
+export interface Series {
   readonly name: string;
   readonly unit: string;
   readonly comparedTo: string | undefined;
   readonly samples: number[];
 }
 
-function record(series: Series[], { name, comparedTo }: Benchmark, suffix: string, unit: string, value: number): void {
-  const known = series.find((one) => one.name === `${name}${suffix}`);
-  if (known !== undefined) known.samples.push(value);
-  else {
-    const other = comparedTo === undefined ? undefined : `${comparedTo}${suffix}`;
-    series.push({ name: `${name}${suffix}`, unit, comparedTo: other, samples: [value] });
+export async function measure(
+  benchmarks: readonly Benchmark[],
+  { runs, sampleMs }: Effort,
+): Promise<readonly Series[]> {
+  const opened: { readonly benchmark: Benchmark; readonly sampler: Sampler }[] = [];
+  const all = new Map<string, Series>();
+  const record = (benchmark: Benchmark, suffix: string, [value, unit]: readonly [number, string]): void => {
+    if (Number.isNaN(value)) return;
+    const name = benchmark.name + suffix;
+    const comparedTo = benchmark.comparedTo === undefined ? undefined : benchmark.comparedTo + suffix;
+    all.set(name, { name, unit, comparedTo, samples: [...(all.get(name)?.samples ?? []), value] });
+  };
+  try {
+    for (const benchmark of benchmarks) opened.push({ benchmark, sampler: await benchmark.open() });
+    for (let round = 0; round <= runs; round += 1) {
+      for (const { benchmark, sampler } of opened) {
+        const sample = await sampler.sample(sampleMs, round === 0);
+        if (round === 0) continue;
+        const { value, details }: Sample = typeof sample === "number" ? { value: sample, details: {} } : sample;
+        record(benchmark, "", [value, benchmark.unit]);
+        for (const [name, detail] of Object.entries(details)) record(benchmark, `-${name}`, detail);
+      }
+    }
+  } finally {
+    for (const { sampler } of opened) await sampler.close?.();
   }
+  return [...all.values()];
 }
 
-function summarise({ name, unit, comparedTo, samples }: Series, medians: ReadonlyMap<string, number>): Result {
-  const own = median(samples);
-  const other = comparedTo === undefined ? undefined : medians.get(comparedTo);
-  return {
-    name,
-    unit,
-    median: rounded(own),
-    min: rounded(Math.min(...samples)),
-    max: rounded(Math.max(...samples)),
-    runs: samples.length,
-    ...(comparedTo === undefined || other === undefined ? {} : { ratio_to: comparedTo, ratio: rounded(own / other) }),
-  };
+export function summarise(all: readonly Series[]): readonly Result[] {
+  return all.map(({ name, unit, comparedTo, samples }) => {
+    const other = all.find((series) => series.name === comparedTo && median(series.samples) !== 0);
+    return {
+      name,
+      unit,
+      median: rounded(median(samples)),
+      min: rounded(Math.min(...samples)),
+      max: rounded(Math.max(...samples)),
+      runs: samples.length,
+      ...(other && { ratio_to: other.name, ratio: rounded(median(samples) / median(other.samples)) }),
+    };
+  });
 }
 
 export function median(samples: readonly number[]): number {

@@ -31,7 +31,7 @@ export function describeComparisons(comparisons: readonly Comparison[], commit: 
 }
 
 /** Aligns the columns. Those after the first are `numbers` columns of numbers, then words. */
-function table(numbers: number, rows: readonly (readonly string[])[]): string {
+export function table(numbers: number, rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   return rows
     .map((row) =>

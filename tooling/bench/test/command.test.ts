@@ -12,9 +12,11 @@ function bench(...args: string[]) {
   return spawnSync(process.execPath, ["--conditions=quorate-source", main, ...args], { encoding: "utf8" });
 }
 
-/** With CI=true all. A benchmark that breaks is noticed there. */
+/** With CI=true all but those of the service, which have their own test. A benchmark that breaks is noticed there. */
 const chosen = allBenchmarks.filter(
-  ({ name }) => process.env["CI"] === "true" || /^(core|json|codec|msgpackr|http-(echo|write)-64$)/.test(name),
+  ({ name, group }) =>
+    (process.env["CI"] === "true" && group === undefined) ||
+    /^(core|json|codec|msgpackr|http-(echo|write)-64$)/.test(name),
 );
 
 test("benchmarks run, and their results are in the file", () => {
@@ -47,6 +49,7 @@ test.each([
   "--sample-ms -1",
   "--against HEAD --pairs 0",
   "--pairs 3",
+  "--readme core",
 ])("%s is refused with the usage", (line) => {
   expect(bench(...line.split(" "))).toMatchObject({ status: 2, stderr: expect.stringContaining("usage: bench") });
 });

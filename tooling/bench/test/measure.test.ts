@@ -1,7 +1,9 @@
 // Samples are taken in turns, the first round does not count, and ratios are those of medians.
 import { expect, test } from "vitest";
 import type { Benchmark } from "../src/benchmark.ts";
-import { measure, median } from "../src/measure.ts";
+import { type Effort, measure as takeSamples, median, summarise } from "../src/measure.ts";
+
+const measure = (benchmarks: readonly Benchmark[], effort: Effort) => takeSamples(benchmarks, effort).then(summarise);
 
 function scripted(name: string, rates: readonly number[], log: string[], comparedTo?: string): Benchmark {
   return {
@@ -39,7 +41,7 @@ test("a ratio compares medians and names the other benchmark", async () => {
 test("latencies are lines of their own, compared with the same latency of the other benchmark", async () => {
   const withLatency = (name: string, ms: number, comparedTo?: string): Benchmark => {
     const benchmark = scripted(name, [1, 1], [], comparedTo);
-    return { ...benchmark, open: async () => ({ ...(await benchmark.open()), latenciesMs: () => ({ p99: ms }) }) };
+    return { ...benchmark, open: () => ({ sample: () => ({ value: 1, details: { p99: [ms, "ms"] } }) }) };
   };
   const results = await measure([withLatency("base", 2), withLatency("new", 6, "base")], { runs: 1, sampleMs: 1 });
   expect(results.map(({ name }) => name)).toEqual(["base", "base-p99", "new", "new-p99"]);

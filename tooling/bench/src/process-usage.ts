@@ -1,4 +1,4 @@
-// Reads the memory of a process and of all that it started from /proc, which only Linux has.
+// Reads the memory and the processor time of processes from /proc, which only Linux has.
 import { readdirSync, readFileSync } from "node:fs";
 
 export interface PeakMemory {
@@ -18,6 +18,23 @@ export function peakMemory(pid: number | undefined): PeakMemory {
   return own === undefined
     ? { ownBytes: 0, startedBytes: 0 }
     : { ownBytes: own.bytes, startedBytes: sumOfChildren(own.pid) };
+}
+
+/** The highest peak of resident memory among these processes, in MiB; NaN if it is unknown. */
+export function highestPeakMiB(pids: readonly number[]): number {
+  return Math.max(...pids.map((pid) => describe(pid)[0]?.bytes ?? Number.NaN)) / 2 ** 20;
+}
+
+/** The time that the present threads of these processes have run, in ms; NaN if it is unknown. */
+export function cpuMs(pids: readonly number[]): number {
+  try {
+    const files = pids.flatMap((pid) =>
+      readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}/schedstat`),
+    );
+    return files.reduce((sum, file) => sum + Number(readFileSync(file, "utf8").split(" ")[0]), 0) / 1e6;
+  } catch {
+    return Number.NaN;
+  }
 }
 
 interface Process {

@@ -1,0 +1,94 @@
+// The report on the service: a table, a picture, and the figures in the README and the documents.
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism, cpus } from "node:os";
+import { join, resolve } from "node:path";
+import { type Figure, figuresOf } from "./figures.ts";
+import type { Series } from "./measure.ts";
+import { table } from "./table.ts";
+
+const root = resolve(import.meta.dirname, "../../..");
+const between = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
+const alternative = "Throughput, latency and resource use of Quorate beside etcd and Redis";
+
+/** Prints the report and writes it to `reports/`. Does nothing if the service was not measured. */
+export function publishReport(series: readonly Series[], { toDocuments }: { readonly toDocuments: boolean }): void {
+  const figures = figuresOf(series);
+  if (figures.length === 0) return;
+  const cells = [["What", "Quorate", "Compared with", "Ratio", "Goal", "Result"], ...figures.map(cellsOf)];
+  const conditions = describeConditions(series[0]?.samples.length ?? 0);
+  const report = `![${alternative}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
+  const folder = join(root, "tooling/bench/reports");
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, "benchmarks.svg"), pictureOf(figures));
+  writeFileSync(join(folder, "benchmarks.md"), `# Benchmarks\n\n${report}\n`);
+  console.log(`\n${table(3, cells)}\n\n${conditions}\nWith a picture: ${join(folder, "benchmarks.md")}`);
+  if (!toDocuments) return;
+  writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
+  replaceFigures(join(root, "docs/scaling.md"), report);
+  const summary = `![${alternative}](docs/benchmarks.svg)\n\n${conditions} [All figures](docs/scaling.md).`;
+  replaceFigures(join(root, "README.md"), summary);
+}
+
+/** Replaces the text between the two marks of a document. */
+export function replaceFigures(file: string, figures: string): void {
+  const text = readFileSync(file, "utf8");
+  if (!between.test(text)) throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
+  writeFileSync(
+    file,
+    text.replace(between, () => `\n${figures}\n`),
+  );
+}
+
+/** Returns an SVG with two bars for each comparison: rates on the left, costs on the right. */
+export function pictureOf(figures: readonly Figure[]): string {
+  const shown = figures.filter(({ value, other, unit }) => value > 0 && (other !== undefined || unit === "ms"));
+  const { rates = [], costs = [] } = Object.groupBy(shown, ({ unit }) => (unit.endsWith("/s") ? "rates" : "costs"));
+  const height = 48 + 64 * Math.max(rates.length, costs.length);
+  const column = (x: number, heading: string, members: readonly Figure[]) => [
+    `<text x="${x}" y="26" font-size="15" font-weight="700">${heading}</text>`,
+    ...members.map((figure, at) => `<g transform="translate(${x} ${54 + 64 * at})">${barsOf(figure)}</g>`),
+  ];
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 ${height}" font-family="sans-serif" font-size="12" fill="#1f2328">`,
+    `<title>${alternative}</title><rect width="880" height="${height}" rx="8" fill="#fff"/>`,
+    ...column(16, "More is better", rates),
+    ...column(450, "Less is better", costs),
+    "</svg>\n",
+  ].join("\n");
+}
+
+function barsOf({ title, unit, value, other }: Figure): string {
+  const bar = (y: number, fill: string, shown: NonNullable<Figure["other"]>): string => {
+    // A single time has a scale of one second.
+    const width = Math.ceil((220 * shown.value) / Math.max(value, other?.value ?? 1000));
+    const text = `<text x="${width + 6}" y="${y + 11}">${shown.label}: ${short(shown.value)} ${unit}</text>`;
+    return `<rect y="${y}" width="${width}" height="14" rx="2" fill="${fill}"/>${text}`;
+  };
+  const theirs = other === undefined ? "" : bar(25, "#afb8c1", other);
+  return `<text font-weight="700">${title}</text>${bar(8, "#0969da", { label: "Quorate", value })}${theirs}`;
+}
+
+function cellsOf({ title, unit, value, other, goal, verdict }: Figure): readonly string[] {
+  const ratio = other === undefined || other.value === 0 ? "" : `${short(value / other.value)}×`;
+  return [title, `${short(value)} ${unit}`, other ? `${other.label}: ${short(other.value)}` : "", ratio, goal, verdict];
+}
+
+function markdown([head = [], ...body]: readonly (readonly string[])[]): string {
+  return [head, head.map(() => "---"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n");
+}
+
+function describeConditions(runs: number): string {
+  const versions = Object.entries({ etcd: "etcd-server", "redis-server": "redis-server" }).map(([program, debian]) => {
+    const { error, stdout } = spawnSync(program, ["--version"], { encoding: "utf8" });
+    return `${program} ${error ? `is not installed (\`apt-get install ${debian}\`)` : /\d+\.\d+\.\d+/.exec(stdout)?.[0]}`;
+  });
+  return [
+    `Medians of ${runs} runs of \`pnpm bench service\`: three servers, values of 128 bytes, fsync before every answer.`,
+    `Servers and load share ${availableParallelism()} cores (${cpus()[0]?.model}). Node ${process.versions.node}, ${versions.join(", ")}.`,
+  ].join("\n");
+}
+
+function short(value: number): string {
+  return value.toLocaleString("en", { maximumSignificantDigits: 3 });
+}

@@ -1,0 +1,34 @@
+// A Redis primary with two replicas and `appendfsync always`. A write is SET and WAIT 1: on the primary's disk and in the memory of a
+// replica. That is less than consensus guarantees. WAIT blocks its connection, so each caller has one.
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { Wire } from "../wire.ts";
+import { isOnPath, type System } from "./system.ts";
+
+export const redis: System = {
+  isInstalled: isOnPath("redis-server"),
+  command({ id, client }, [primary], directory) {
+    mkdirSync(join(directory, id));
+    const durable = "--appendonly yes --appendfsync always --repl-diskless-sync-delay 0";
+    const role = id === primary?.id ? "" : ` --replicaof 127.0.0.1 ${primary?.client}`;
+    return [...`redis-server --bind 127.0.0.1 --port ${client} --dir ${id} ${durable}${role}`.split(" "), "--save", ""];
+  },
+  async status({ client }) {
+    const wire = await Wire.open(client, (answer) => answer.endsWith("\r\n"));
+    const info = await wire.ask("INFO replication\r\n").finally(() => wire.close());
+    return { isLeader: info.match(/state=online/g)?.length === 2, term: 0 };
+  },
+  async connect({ client }, _members, callers) {
+    const wires = await Promise.all(
+      Array.from({ length: callers }, () => Wire.open(client, (answer) => /\n.*\r\n$/.test(answer))),
+    );
+    return {
+      async put(caller, key, value) {
+        const set = `*3\r\n$3\r\nSET\r\n$${key.length}\r\n${key}\r\n$${value.length}\r\n${value}\r\n`;
+        const answer = await wires[caller]?.ask(`${set}*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$5\r\n60000\r\n`);
+        if (answer !== "+OK\r\n:1\r\n" && answer !== "+OK\r\n:2\r\n") throw new Error(`Redis: ${answer}`);
+      },
+      [Symbol.dispose]: () => wires.forEach((wire) => wire.close()),
+    };
+  },
+};
