@@ -34,6 +34,8 @@ export class ClientCalls {
   #nextNumber = 0;
   #searches = 0;
   #hasNewLeader = false;
+  /** Since the last tick. A leader that answers other commands is only slow, and a search would add to the load. */
+  #hasLeaderAnswered = false;
   #cancelTick: (() => void) | undefined;
   #isClosed = false;
 
@@ -41,9 +43,10 @@ export class ClientCalls {
     this.#clock = parts.clock;
     this.#context = {
       ...parts,
-      maySearch: () => (this.#searches += 1) <= MAX_SEARCHES,
+      maySearch: () => !this.#hasLeaderAnswered && (this.#searches += 1) <= MAX_SEARCHES,
       onLeader: () => (this.#hasNewLeader = true),
-      onResult: ({ index, term }) => {
+      onResult: ({ index, term }, { effect }) => {
+ if (effect === "once") this.#hasLeaderAnswered = true;
         if (index > this.lastIndex) this.lastIndex = index;
         if (term > this.lastTerm) this.lastTerm = term;
       },
@@ -105,6 +108,7 @@ export class ClientCalls {
       if (hasNewLeader) call.onLeader();
       if (nowMs >= call.wakeAtMs) call.wake();
     }
+    this.#hasLeaderAnswered = false;
     if (this.#pending.size > 0 && this.#cancelTick === undefined) this.#scheduleTick();
   }
 }

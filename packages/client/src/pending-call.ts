@@ -20,7 +20,7 @@ export type CallContext = {
   readonly maySearch: () => boolean;
   /** Another node than before has answered as the leader. */
   readonly onLeader: () => void;
-  readonly onResult: (result: CallResult) => void;
+  readonly onResult: (result: CallResult, kind: CallKind) => void;
   /** Takes a call that begins. Returns its number, with which it is removed at its end. */
   readonly add: (call: PendingCall) => number;
   readonly remove: (number: number) => void;
@@ -48,6 +48,8 @@ const HEDGE_MS = 200;
 /** Pauses after all nodes were asked. Those beside an attempt that is still open are short: an election takes some 300 ms. */
 const PAUSE = { minMs: 25, maxMs: 500 };
 const MAX_SEARCH_PAUSE_MS = 100;
+/** The first rounds of a search follow at the next tick, because the election is about to end. Not for large entries. */
+const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
 /** The node works, but has too much to do: others cannot help. */
 const overloaded: ReadonlySet<string> = new Set([
@@ -77,6 +79,7 @@ export class PendingCall {
   #open: Attempt[] = [];
   #attempts = 0;
   #rounds = 0;
+  #quickRounds = 0;
   /** Endpoints that were asked in this round. */
   #tried: string[] = [];
   #mayHaveEffect = false;
@@ -109,6 +112,7 @@ export class PendingCall {
     const sizeBytes = "entry" in request ? request.entry.length : 0;
     if (sizeBytes > maxContentBytes) return this.end(tooLarge(this.kind.name, sizeBytes));
     this.#request = request;
+    if (this.kind.needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const { endpoints } = this.#context;
     const first = this.kind.needsLeader ? endpoints.first() : endpoints.next(this.#tried);
     if (first !== undefined) this.#ask(first);
@@ -164,7 +168,7 @@ export class PendingCall {
       return this.onFailure(attempt, error);
     }
     const { endpoints, onLeader, onResult } = this.#context;
-    onResult(result);
+    onResult(result, this.kind);
     if (this.kind.needsLeader && endpoints.first() !== attempt.endpoint) {
       endpoints.remember(attempt.endpoint);
       onLeader();
@@ -183,7 +187,10 @@ export class PendingCall {
     this.#errors ??= new Map();
     this.#errors.set(attempt.endpoint, error);
     if (this.#isFinal(error)) return this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
-    if (overloaded.has(error.code)) return this.#pause();
+    if (overloaded.has(error.code)) {
+ this.#quickRounds = 0;
+ return this.#pause();
+}
     endpoints.forget(attempt.endpoint);
     if (error.code === "QUORATE_UNREACHABLE") endpoints.putLast(attempt.endpoint);
     const leader = leaderIn(error, attempt.endpoint);
@@ -235,8 +242,10 @@ export class PendingCall {
     const isOpen = this.#open.length > 0;
     this.#tried = this.#open.map(({ endpoint }) => endpoint);
     const maxMs = isOpen ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
-    this.#wakeIn(pauseMs(this.#rounds, { minMs: PAUSE.minMs, maxMs, random }));
-    this.#rounds += 1;
+    const isQuick = this.#quickRounds > 0 && this.#context.maySearch();
+    this.#wakeIn(isQuick ? 0 : pauseMs(this.#rounds, { minMs: PAUSE.minMs, maxMs, random }));
+    if (isQuick) this.#quickRounds -= 1;
+ else this.#rounds += 1;
   }
 
   #wakeIn(ms: number): void {

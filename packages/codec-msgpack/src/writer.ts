@@ -9,7 +9,7 @@ const textHeads: Heads = { short: 0xa0, shortEnd: 0x20, sized: [0xd9, 0xda, 0xdb
 const utf8 = new TextEncoder();
 const initialBytes = 1024;
 /** A larger buffer is released after use. */
-const maxKeptBytes = 1024 * 1024;
+const maxKeptBytes = 4 * 1024 * 1024;
 
 /** Collects values in a buffer that grows and is used again after `clear`. */
 export class Writer {

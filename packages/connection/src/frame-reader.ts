@@ -4,6 +4,8 @@
 import { checkPayload, type FrameHeader, type FrameLimits, type FrameType, headerBytes, readHeader } from "./frame.ts";
 
 const smallestBufferBytes = 1024;
+/** Pieces of this size wait in their chunks, so that a large frame is copied once and not whenever the buffer grows. */
+const largePieceBytes = 32 * 1024;
 
 /** Reads the stream of one connection. */
 export class FrameReader {
@@ -11,6 +13,9 @@ export class FrameReader {
   limits: FrameLimits;
   readonly #onFrame: (type: FrameType, payload: Uint8Array) => void;
   #partial = new Uint8Array(0);
+  #copiedBytes = 0;
+  /** The rest of the received bytes of the frame. */
+  #pieces: Uint8Array[] = [];
   #filledBytes = 0;
   #header: FrameHeader | undefined;
   #isStopped = false;
@@ -34,7 +39,7 @@ export class FrameReader {
 
   /** Memory that is held for a frame that is not complete. */
   get bufferBytes(): number {
-    return this.#partial.length;
+    return this.#partial.length + this.#filledBytes - this.#copiedBytes;
   }
 
   /** Ignores everything from now on, also the rest of the chunk that is being read. */
@@ -67,9 +72,9 @@ export class FrameReader {
   #readPart(chunk: Uint8Array, offset: number): number {
     const wantedBytes = headerBytes + (this.#header?.payloadBytes ?? 0);
     const takenBytes = Math.min(wantedBytes - this.#filledBytes, chunk.length - offset);
-    this.#reserve(this.#filledBytes + takenBytes, wantedBytes);
-    this.#partial.set(chunk.subarray(offset, offset + takenBytes), this.#filledBytes);
+    this.#pieces.push(chunk.subarray(offset, offset + takenBytes));
     this.#filledBytes += takenBytes;
+    if (takenBytes < largePieceBytes || this.#filledBytes === wantedBytes) this.#copyPieces(wantedBytes);
     if (this.#filledBytes === headerBytes) this.#header ??= readHeader(this.#partial, this.limits);
     const header = this.#header;
     if (header !== undefined && this.#filledBytes === headerBytes + header.payloadBytes) {
@@ -89,15 +94,25 @@ export class FrameReader {
 
   #clear(): void {
     this.#partial = new Uint8Array(0);
+    this.#pieces = [];
+    this.#copiedBytes = 0;
     this.#filledBytes = 0;
     this.#header = undefined;
+  }
+
+  #copyPieces(wantedBytes: number): void {
+    this.#reserve(this.#filledBytes, wantedBytes);
+    for (const piece of this.#pieces.splice(0)) {
+      this.#partial.set(piece, this.#copiedBytes);
+      this.#copiedBytes += piece.length;
+    }
   }
 
   #reserve(neededBytes: number, wantedBytes: number): void {
     if (neededBytes <= this.#partial.length) return;
     const grownBytes = Math.max(neededBytes, 2 * this.#partial.length, smallestBufferBytes);
     const larger = new Uint8Array(Math.max(neededBytes, Math.min(grownBytes, wantedBytes)));
-    larger.set(this.#partial.subarray(0, this.#filledBytes));
+    larger.set(this.#partial.subarray(0, this.#copiedBytes));
     this.#partial = larger;
   }
 }

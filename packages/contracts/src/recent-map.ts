@@ -49,15 +49,14 @@ export class RecentMap<Value extends object> {
   /** Returns a copy of all numbers with their values, in no particular order. The map may be changed during the iteration. */
   entries(): (readonly [number, Value])[] {
     if (this.size === 0) return [];
-    const inPlace = this.#values.flatMap((value, place) =>
-      value === undefined ? [] : [[this.#numbers[place] ?? 0, value] as const],
-    );
-    return [...this.#displaced, ...inPlace];
+    const entries = [...this.#displaced];
+    this.#values.forEach((value, place) => value && entries.push([this.#numbers[place] ?? 0, value]));
+    return entries;
   }
 
   /** Returns a copy of all values, in no particular order. */
   values(): Value[] {
-    return this.entries().map(([, value]) => value);
+    return this.size === 0 ? [] : [...this.#displaced.values()].concat(this.#values.filter((value) => value !== undefined));
   }
 
   clear(): void {

@@ -209,7 +209,8 @@ export class DataReader {
     }
     const name = this.text();
     // As long as its bytes: ASCII. Other text could match bytes that are not UTF-8.
-    if (name.length === length) recentNames[place] = name;
+    // Engines intern the keys of objects, and an interned name needs no look-up when it is used as a key.
+    if (name.length === length) recentNames[place] = Object.keys({ __proto__: null, [name]: 0 })[0] ?? name;
     return name;
   }
 

@@ -16,7 +16,7 @@ import type { LogSegment } from "./segment-files.ts";
 export const GROUP_FULL_BYTES: number = 4 * 1024 * 1024;
 const smallestBufferBytes = 64 * 1024;
 /** Buffers up to this size are reused for the next group. */
-const largestKeptBytes = 1024 * 1024;
+const largestKeptBytes = 2 * GROUP_FULL_BYTES;
 
 /** A growing buffer for the bytes of a group. */
 export class GroupBuffer {

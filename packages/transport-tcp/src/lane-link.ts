@@ -68,7 +68,8 @@ export class LaneLink {
     if (this.#state.type === "closed" || !this.#outbox.push(frameHeader("message", payload), payload)) return false;
     if (this.#state.type === "dialled" && !this.#flushIsDue && !this.#isFull) {
       this.#flushIsDue = true;
-      this.#facts.settings.clock.defer(() => this.#flush());
+      // A node sends all messages of its turn at once. The peer can work on them while this process goes on.
+      process.nextTick(() => this.#flush());
     }
     return true;
   }

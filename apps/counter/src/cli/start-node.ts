@@ -7,6 +7,7 @@ import { exitCodes } from "../errors/catalogue.ts";
 import { isDamage, setDamageAside } from "../rebuild.ts";
 import { LogOutput } from "../log-output.ts";
 import { startServer } from "../server.ts";
+import { limitYoungGeneration } from "../young-generation.ts";
 
 const graceMs = 10_000;
 
@@ -44,6 +45,7 @@ export async function startNode(
     grace.uninstall();
     throw error;
   });
+  limitYoungGeneration();
   const { code, detail, hint } = await server.failed;
   tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
   grace.uninstall();

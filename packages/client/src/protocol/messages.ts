@@ -51,11 +51,12 @@ export class MessageWriter {
 
   /** Returns the frame with all messages, and begins the next one. */
   take(): Uint8Array {
-    const frame = this.#bytes.slice(0, this.#length);
+    // Each connection has a writer, and none must keep a large buffer: such a one is handed over instead of copied.
+    const isLarge = this.#bytes.length > 4 * fullBytes;
+    const frame = isLarge ? this.#bytes.subarray(0, this.#length) : this.#bytes.slice(0, this.#length);
     writeHeader(frame, this.#type);
     this.#length = headerBytes;
-    // Each connection has a writer: those that have sent a large message once must not keep its size.
-    if (this.#bytes.length > 4 * fullBytes) {
+    if (isLarge) {
       this.#bytes = new Uint8Array(initialBytes);
       this.#view = new DataView(this.#bytes.buffer);
     }

@@ -1,4 +1,5 @@
 // The built service beside etcd and Redis, where they are installed. Each benchmark has a new cluster of its own.
+import { setTimeout as delay } from "node:timers/promises";
 import type { Benchmark, Sampler } from "../benchmark.ts";
 import { closedLoop, type Load, openLoop, sampleOf } from "../load.ts";
 import { cpuMs, highestPeakMiB } from "../process-usage.ts";
@@ -106,8 +107,11 @@ interface Workload<S> {
 const WARM_UP_LENGTH = 10;
 
 async function loaded<S extends Store>(system: System<S>, workload: Workload<S>): Promise<Sampler> {
-  const { operation, inFlight, perSecond, callsEach = 1, servers, length = 5, fill } = workload;
+  const { inFlight, perSecond, callsEach = 1, servers, length = 5, fill } = workload;
   const cluster = await Deployment.start(system, servers);
+  let failed = 0;
+  // An election on a busy machine fails some operations. They do not count as work.
+  const operation = (store: S, caller: number) => workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
   const run = (store: S, forMs: number): Promise<Load> =>
     perSecond === undefined
       ? closedLoop((caller) => operation(store, caller), inFlight, forMs)
@@ -117,7 +121,8 @@ async function loaded<S extends Store>(system: System<S>, workload: Workload<S>)
       // New connections for each sample, because servers close idle ones.
       using store = await cluster.connect(inFlight);
       if (isWarmUp) await fill?.(store);
-      await operation(store, 0);
+      await cluster.retry(() => workload.operation(store, 0));
+ failed = 0;
       const [serversBefore, clientBefore] = [cpuMs(cluster.pids), cpuMs([process.pid])];
       const load = await run(store, sampleMs * (isWarmUp ? WARM_UP_LENGTH : length));
       const perCall = (ms: number) => [(1000 * ms) / (load.completed * callsEach), "µs/call"] as const;
@@ -126,8 +131,9 @@ async function loaded<S extends Store>(system: System<S>, workload: Workload<S>)
         "servers-cpu": perCall(cpuMs(cluster.pids) - serversBefore),
         "client-cpu": perCall(cpuMs([process.pid]) - clientBefore),
         memory: [highestPeakMiB(cluster.pids), "MiB"] as const,
+ failed: [failed, "operations"] as const,
       };
-      return { value: load.perSecond * callsEach, details };
+      return { value: load.perSecond * callsEach * (1 - failed / load.completed), details };
     },
     close: () => cluster[Symbol.asyncDispose](),
   };
