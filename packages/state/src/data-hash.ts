@@ -2,6 +2,7 @@
 // It detects servers whose states differ, but does not protect against forgery.
 
 import type { Data } from "./data.ts";
+import { writeUtf8 } from "./utf8.ts";
 
 /** A hash of 64 bits, as two numbers of 32. */
 export type HashParts = readonly [high: number, low: number];
@@ -11,10 +12,10 @@ const highFactor = 0x9e3779b1;
 const lowFactor = 0x85ebca6b;
 const scratch = new DataView(new ArrayBuffer(8));
 /** Longer text is hashed as UTF-8, four bytes at a step, in pieces. Both in UTF-16 code units. */
-const LONG_TEXT = 512;
+const LONG_TEXT = 64;
 const PIECE = 16 * 1024;
 const pieceBytes = new Uint8Array(3 * PIECE);
-const encoder = new TextEncoder();
+const pieceWords = new DataView(pieceBytes.buffer);
 /** Begins each value, so that `1`, `"1"` and `[1]` differ. */
 const kind = {
   undefined: 1,
@@ -72,8 +73,8 @@ export class DataHash {
 
   addText(text: string): void {
     if (text.length > LONG_TEXT) return this.#addLongText(text);
-    let high = this.#high;
-    let low = this.#low;
+    let high = this.#high | 0;
+    let low = this.#low | 0;
     for (let at = 1; at < text.length; at += 2) {
       const unit = text.charCodeAt(at - 1) | (text.charCodeAt(at) << 16);
       high = Math.imul(((high << 5) | (high >>> 27)) ^ unit, highFactor);
@@ -116,7 +117,7 @@ export class DataHash {
     if (value === null) return this.add(kind.null);
     if (value instanceof Uint8Array) {
       this.add(kind.bytes);
-      return this.#addBytes(value);
+      return this.#addBytes(new DataView(value.buffer, value.byteOffset, value.length), value.length);
     }
     if (Array.isArray(value)) {
       this.add(kind.array);
@@ -149,16 +150,13 @@ export class DataHash {
       const piece = text.slice(at, at + PIECE);
       // A piece may begin or end with half a surrogate pair, which UTF-8 loses.
       this.add(piece.charCodeAt(0) | (piece.charCodeAt(piece.length - 1) << 16));
-      this.#addBytes(pieceBytes.subarray(0, encoder.encodeInto(piece, pieceBytes).written));
+      this.#addBytes(pieceWords, writeUtf8(pieceBytes, piece, 0));
     }
     this.add(text.length);
   }
 
-  #addBytes(bytes: Uint8Array): void {
-    const { length } = bytes;
-    let at = 0;
-    if (length > 64) {
-      const words = new DataView(bytes.buffer, bytes.byteOffset, length);
+  #addBytes(words: DataView, length: number): void {
+ let at = 0;
       let high = this.#high | 0;
       let low = this.#low | 0;
       for (; at + 4 <= length; at += 4) {
@@ -169,8 +167,7 @@ export class DataHash {
       }
       this.#high = high;
       this.#low = low;
-    }
-    for (; at < length; at += 1) this.add(bytes[at] ?? 0);
+    for (; at < length; at += 1) this.add(words.getUint8(at));
     this.add(length);
   }
 

@@ -21,6 +21,8 @@ export const maxDataBytes: number = 16 * 1024 * 1024;
 
 const HEADER_BYTES = 24;
 const NUMBER_BYTES = 8;
+/** Faster than `isWellFormed`, which calls the runtime of V8. */
+const halfPair = /\p{Surrogate}/u;
 
 /** Copies values to frozen plain data, and measures them. */
 export class DataCopier {
@@ -55,7 +57,7 @@ export class DataCopier {
         this.sizeBytes += NUMBER_BYTES;
         return value + 0;
       case "string":
-        if (!value.isWellFormed()) throw this.#invalid("text with half a surrogate pair", depth);
+        if (halfPair.test(value)) throw this.#invalid("text with half a surrogate pair", depth);
         this.#grow(HEADER_BYTES + value.length, depth);
         return value;
       case "boolean":
@@ -91,7 +93,7 @@ export class DataCopier {
     }
     const prototype: unknown = Object.getPrototypeOf(value);
     // The prototype of plain objects has none itself, also if they come from another realm.
-    if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
+    if (prototype !== Object.prototype && prototype !== null && Object.getPrototypeOf(prototype) !== null) {
       throw this.#invalid(`an instance of ${value.constructor.name}`, depth);
     }
     const copy: Record<string, Data> = {};

@@ -3,9 +3,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Data, DataCopier, maxDataDepth, setMember } from "./data.ts";
+import { readUtf8, writeUtf8 } from "./utf8.ts";
 
-const encoder = new TextEncoder();
-const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 /** The bytes of one number: a view of each entry would cost more than the few numbers that it holds. */
 const scratch = new DataView(new ArrayBuffer(8));
 /** Short ASCII text is converted byte by byte, which costs less than a call of the platform. */
@@ -54,22 +53,13 @@ export class DataWriter {
   }
 
   value(value: Data | undefined): void {
-    switch (typeof value) {
-      case "number":
-        return this.#number(value);
-      case "string":
-        return this.#text(value);
-      case "boolean":
-        return this.byte(value ? tag.true : tag.false);
-      case "undefined":
-        return this.byte(tag.undefined);
-      case "bigint":
-        this.#head(tag.int64, 8);
-        this.#view.setBigInt64(this.#length - 8, value);
-        return;
-      default:
-        return this.#object(value);
-    }
+    if (typeof value === "number") return this.#number(value);
+    if (typeof value === "string") return this.#text(value);
+    if (typeof value === "object") return this.#object(value);
+    if (typeof value === "boolean") return this.byte(value ? tag.true : tag.false);
+    if (value === undefined) return this.byte(tag.undefined);
+    this.#head(tag.int64, 8);
+    this.#view.setBigInt64(this.#length - 8, value);
   }
 
   /** Returns a copy of what was written, and starts again. */
@@ -114,7 +104,7 @@ export class DataWriter {
     this.#reserve(5 + mostBytes);
     this.#bytes[this.#length] = isLong ? tag.text32 : tag.text16;
     const start = this.#length + (isLong ? 5 : 3);
-    const { written } = encoder.encodeInto(value, this.#bytes.subarray(start));
+    const written = writeUtf8(this.#bytes, value, start);
     if (isLong) this.#view.setUint32(this.#length + 1, written);
     else this.#view.setUint16(this.#length + 1, written);
     this.#length = start + written;
@@ -123,11 +113,12 @@ export class DataWriter {
   /** Returns false, with nothing written, if the text is not ASCII. */
   #shortText(value: string): boolean {
     this.#reserve(1 + SHORT_TEXT);
+    const bytes = this.#bytes;
     const start = this.#length + 1;
     for (let at = 0; at < value.length; at += 1) {
       const unit = value.charCodeAt(at);
       if (unit > 0x7f) return false;
-      this.#bytes[start + at] = unit;
+      bytes[start + at] = unit;
     }
     this.#bytes[this.#length] = SHORT_TEXT_TAG + value.length;
     this.#length = start + value.length;
@@ -209,8 +200,7 @@ export class DataReader {
     }
     const name = this.text();
     // As long as its bytes: ASCII. Other text could match bytes that are not UTF-8.
-    // Engines intern the keys of objects, and an interned name needs no look-up when it is used as a key.
-    if (name.length === length) recentNames[place] = Object.keys({ __proto__: null, [name]: 0 })[0] ?? name;
+    if (name.length === length) recentNames[place] = name;
     return name;
   }
 
@@ -296,7 +286,7 @@ export class DataReader {
       if (bits <= 0x7f) return String.fromCharCode(...units);
     }
     try {
-      return decoder.decode(this.#bytes.subarray(start, start + length));
+      return readUtf8(this.#bytes, start, start + length);
     } catch {
       return this.fail("text that is not UTF-8");
     }

@@ -57,7 +57,7 @@ test("the number of hashes is limited: the oldest ones are discarded", () => {
   expect(machine.hashes[0]?.index).toBe(3 * 1024);
 });
 
-test.each([0, 1, 63, 64, 65, 66, 510, 511, 512, 16_382, 16_383, 16_384])(
+test.each([0, 1, 62, 63, 64, 65, 66, 16_382, 16_383, 16_384])(
   "text and bytes that differ only behind %d equal units have different hashes",
   (length) => {
     const texts = ["", "\0", "a", "b", "ab", "ba", "\u{1f600}", "\u{1f601}", "\u{1fa00}", "a....", "b...."].map(

@@ -1,0 +1,26 @@
+// Servers agree on bytes, hashes and refusals, whether or not their runtime has `Buffer`.
+import { expect, test, vi } from "vitest";
+
+const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) => [1, 40, 9000].map((count) => `.${unit.repeat(count)}`));
+
+async function observe() {
+  vi.resetModules();
+  const { hashOf } = await import("../src/data-hash.ts");
+  const { decodeCall, encodeCall } = await import("../src/entry.ts");
+  const bytes = encodeCall({ path: "a.b", input: texts });
+  expect(decodeCall(bytes).input).toEqual(texts);
+  expect(() => decodeCall(bytes.with(-1, 0xff))).toThrow("not UTF-8");
+  return [hashOf(bytes), hashOf(texts)];
+}
+
+test("text has the same bytes and the same hash without the functions of Buffer", async () => {
+  const usual = await observe();
+  const prototype = Buffer.prototype as { utf8Write: (...args: unknown[]) => number };
+  const { utf8Write } = prototype;
+  using spy = vi.spyOn(prototype, "utf8Write").mockImplementation(function (this: unknown, ...args) {
+    if (!Buffer.isBuffer(this)) throw new TypeError("not a Buffer");
+    return utf8Write.apply(this, args);
+  });
+  expect(await observe()).toEqual(usual);
+  expect(spy.mock.results.filter(({ type }) => type === "throw")).toHaveLength(1);
+});
