@@ -6,7 +6,9 @@ import { defineConfig, type Plugin } from "rolldown";
 const licences: Plugin = {
   name: "licences",
   generateBundle() {
-    const folders = [...this.getModuleIds()].flatMap((id) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll("\\", "/"))?.[0] ?? []);
+    const folders = [...this.getModuleIds()].flatMap(
+      (id) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll("\\", "/"))?.[0] ?? [],
+    );
     const texts = [...new Set(folders)].toSorted().map((folder) => {
       const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name)) ?? "package.json";
       return `## ${folder.split("node_modules/").at(-1)}\n\n${readFileSync(`${folder}/${file}`, "utf8")}`;

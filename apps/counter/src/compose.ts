@@ -6,7 +6,6 @@ import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
 import { logStorageFiles } from "@quorate/contracts/adapter-kit";
 import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
-import { natsTransport } from "@quorate/transport-nats";
 import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
 import type { Config } from "./config/types.ts";
 
@@ -35,9 +34,12 @@ export type Adapters = {
 export type StorageNotice = FileLogEvent;
 
 /** Makes the adapters that the configuration asks for. Nothing is opened yet. */
-export function composeAdapters(config: Config, onNotice: (notice: StorageNotice) => void = () => {}): Adapters {
+export async function composeAdapters(
+  config: Config,
+  onNotice: (notice: StorageNotice) => void = () => {},
+): Promise<Adapters> {
   const { storage, data } = config;
-  return { ...composeStores(storage.type, data, onNotice), transport: composeTransport(config) };
+  return { ...composeStores(storage.type, data, onNotice), transport: await composeTransport(config) };
 }
 
 /** Log and snapshots in a directory. Nothing is opened yet. */
@@ -54,7 +56,7 @@ export function composeStores(
   }
 }
 
-function composeTransport({ transport, id, listen, members }: Config): Transport {
+async function composeTransport({ transport, id, listen, members }: Config): Promise<Transport> {
   switch (transport.type) {
     case "tcp":
       return tcpTransport({
@@ -65,7 +67,8 @@ function composeTransport({ transport, id, listen, members }: Config): Transport
         ...(transport.tls === undefined ? {} : { tls: transport.tls }),
       });
     case "nats":
-      return natsTransport({
+      // Loaded only here: the client of NATS would delay the start of every node.
+      return (await import("@quorate/transport-nats")).natsTransport({
         servers: transport.servers,
         subjectPrefix: transport.subjectPrefix,
         codec: msgpackCodec(),

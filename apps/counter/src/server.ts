@@ -54,9 +54,9 @@ export async function startServer(
   // The audit does not depend on the level of the log.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
-  const start = (): Promise<RunningService> =>
+  const start = async (): Promise<RunningService> =>
     startService({
-      ...nodeOptionsOf(config, logger, wrap),
+      ...(await nodeOptionsOf(config, logger, wrap)),
       ...portsOf(config, logger, access),
       access: config.access,
       onAudit: (record) => audit.info(record, "audit"),
@@ -95,9 +95,13 @@ export async function startServer(
 
 type NodeOptions = Omit<ServiceOptions, "http" | "client" | "onDefect" | "onEvent" | "onNotice">;
 
-function nodeOptionsOf(config: Config, logger: Logger, wrap: (transport: Transport) => Transport): NodeOptions {
+async function nodeOptionsOf(
+  config: Config,
+  logger: Logger,
+  wrap: (transport: Transport) => Transport,
+): Promise<NodeOptions> {
   const { maxStateBytes, ...limits } = config.limits;
-  const adapters = composeAdapters(config, ({ type, ...facts }) => logger.warn(facts, type));
+  const adapters = await composeAdapters(config, ({ type, ...facts }) => logger.warn(facts, type));
   return {
     cluster: config.cluster,
     id: config.id,

@@ -10,7 +10,8 @@ const MAX_BYTES = 16 * 1024 * 1024;
 /** Applies to the whole process. Does nothing in other runtimes, or if Node was started with `--max-semi-space-size`. */
 export function limitYoungGeneration(): void {
   const { execArgv, env, versions } = process;
-  if ("bun" in versions || "deno" in versions || /semi.space/.test([...execArgv, env["NODE_OPTIONS"]].join(" "))) return;
+  if ("bun" in versions || "deno" in versions || /semi.space/.test([...execArgv, env["NODE_OPTIONS"]].join(" ")))
+    return;
   let factor = 2;
   new PerformanceObserver(() => {
     const sizeBytes = getHeapSpaceStatistics().find((space) => space.space_name === "new_space")?.space_size ?? 0;

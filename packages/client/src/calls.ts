@@ -46,7 +46,7 @@ export class ClientCalls {
       maySearch: () => !this.#hasLeaderAnswered && (this.#searches += 1) <= MAX_SEARCHES,
       onLeader: () => (this.#hasNewLeader = true),
       onResult: ({ index, term }, { effect }) => {
- if (effect === "once") this.#hasLeaderAnswered = true;
+        if (effect === "once") this.#hasLeaderAnswered = true;
         if (index > this.lastIndex) this.lastIndex = index;
         if (term > this.lastTerm) this.lastTerm = term;
       },

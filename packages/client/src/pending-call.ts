@@ -188,9 +188,9 @@ export class PendingCall {
     this.#errors.set(attempt.endpoint, error);
     if (this.#isFinal(error)) return this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
     if (overloaded.has(error.code)) {
- this.#quickRounds = 0;
- return this.#pause();
-}
+      this.#quickRounds = 0;
+      return this.#pause();
+    }
     endpoints.forget(attempt.endpoint);
     if (error.code === "QUORATE_UNREACHABLE") endpoints.putLast(attempt.endpoint);
     const leader = leaderIn(error, attempt.endpoint);
@@ -245,7 +245,7 @@ export class PendingCall {
     const isQuick = this.#quickRounds > 0 && this.#context.maySearch();
     this.#wakeIn(isQuick ? 0 : pauseMs(this.#rounds, { minMs: PAUSE.minMs, maxMs, random }));
     if (isQuick) this.#quickRounds -= 1;
- else this.#rounds += 1;
+    else this.#rounds += 1;
   }
 
   #wakeIn(ms: number): void {

@@ -56,7 +56,9 @@ export class RecentMap<Value extends object> {
 
   /** Returns a copy of all values, in no particular order. */
   values(): Value[] {
-    return this.size === 0 ? [] : [...this.#displaced.values()].concat(this.#values.filter((value) => value !== undefined));
+    return this.size === 0
+      ? []
+      : [...this.#displaced.values()].concat(this.#values.filter((value) => value !== undefined));
   }
 
   clear(): void {

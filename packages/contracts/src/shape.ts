@@ -103,8 +103,8 @@ export function object<T>(properties: { readonly [Key in keyof Required<T>]: Sha
   return (value, path) => {
     if (!isObject(value) || Array.isArray(value)) return { path, expected: "an object", value };
     for (const [key, shape] of entries) {
-      const mismatch = shape(Reflect.get(value, key), path === "" ? key : `${path}.${key}`);
-      if (mismatch !== undefined) return mismatch;
+      const mismatch = shape(Reflect.get(value, key), key);
+      if (mismatch !== undefined) return path === "" ? mismatch : { ...mismatch, path: `${path}.${mismatch.path}` };
     }
     return undefined;
   };

@@ -112,12 +112,25 @@ export class Proposals<Result> {
   }
 }
 
+/** Copies of small commands share buffers of this size: a new buffer costs ten times as much as the copy. */
+const POOL_BYTES = 8192;
+let pool = new ArrayBuffer(POOL_BYTES);
+let pooledBytes = 0;
+
 /**
- * The command as a plain array with a buffer of its own, as it arrives at the other servers. A `Buffer` would have other methods
+ * The command as a plain array that does not change, as it arrives at the other servers. A `Buffer` would have other methods
  * there, and a part of a larger or shared buffer is likely to be written to again: such bytes are copied.
  */
 export function ownBytes(data: Uint8Array): Uint8Array {
-  const { buffer, byteLength } = data;
+  const { byteLength } = data;
+  if (byteLength <= POOL_BYTES / 8) {
+    if (pooledBytes + byteLength > pool.byteLength) [pool, pooledBytes] = [new ArrayBuffer(POOL_BYTES), 0];
+    const copy = new Uint8Array(pool, pooledBytes, byteLength);
+    pooledBytes += byteLength;
+    copy.set(data);
+    return copy;
+  }
+  const { buffer } = data;
   const isPlain = Object.getPrototypeOf(data) === Uint8Array.prototype;
   return isPlain && buffer instanceof ArrayBuffer && buffer.byteLength === byteLength ? data : new Uint8Array(data);
 }

@@ -177,7 +177,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * Rejects like `RaftNode.propose`, on other members than the leader with `QUORATE_NOT_LEADER`, and with the errors of
    * `ReplicatedState.admit`. `answerOf` reads the result.
    */
-  async propose(data: Uint8Array, options: CallOptions = {}): Promise<Proposed<CallResult>> {
+  async propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
     const { machine, wallClock, termMs } = this.#parts;
     const admitted = this.#admit(data);
     const due = machine.due(wallClock(), this.#isUpgraded, termMs());
@@ -187,7 +187,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       this.#isUpgraded = false;
       if (machine.isUpgradeDue) void this.#comparePrograms();
     }
-    return this.raft.propose(admitted, options);
+    return await this.raft.propose(admitted, options);
   }
 
   /**

@@ -85,10 +85,10 @@ export class NodeAnswers {
       case "entry":
         return (await this.#node.propose(request.entry)).result;
       case "query": {
-        const { timeoutMs, ...conditions } = request.conditions;
-        const options = { ...conditions, timeoutMs: Math.min(timeoutMs, MAX_WAIT_MS) };
-        const { answer, ...place } = await raft.query(decodeCall(request.call), options);
-        return answered(place, answer);
+        const { conditions } = request;
+        const options = { ...conditions, timeoutMs: Math.min(conditions.timeoutMs, MAX_WAIT_MS) };
+        const queried = await raft.query(decodeCall(request.call), options);
+        return answered(queried, queried.answer);
       }
       case "status":
         return answered(noPlace, serverStatus(this.#node));

@@ -156,17 +156,17 @@ export class DataHash {
   }
 
   #addBytes(words: DataView, length: number): void {
- let at = 0;
-      let high = this.#high | 0;
-      let low = this.#low | 0;
-      for (; at + 4 <= length; at += 4) {
-        const word = words.getInt32(at, true);
-        high = Math.imul(((high << 5) | (high >>> 27)) ^ word, highFactor);
-        low = Math.imul(low ^ word, lowFactor);
-        low ^= low >>> 15;
-      }
-      this.#high = high;
-      this.#low = low;
+    let at = 0;
+    let high = this.#high | 0;
+    let low = this.#low | 0;
+    for (; at + 4 <= length; at += 4) {
+      const word = words.getInt32(at, true);
+      high = Math.imul(((high << 5) | (high >>> 27)) ^ word, highFactor);
+      low = Math.imul(low ^ word, lowFactor);
+      low ^= low >>> 15;
+    }
+    this.#high = high;
+    this.#low = low;
     for (; at < length; at += 1) this.add(words.getUint8(at));
     this.add(length);
   }

@@ -225,20 +225,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     const { queries, journal } = this.#contents;
     const query = queries.get(path);
     if (query === undefined) throw unknownFunction("query", path, queries);
-    const { now, term, termMs, index, version } = this.#contents.contextOf(query.definition);
-    const context: Context = {
-      get now() {
-        observer?.onTime();
-        return now;
-      },
-      get termMs() {
-        observer?.onTime();
-        return termMs;
-      },
-      term,
-      index,
-      version,
-    };
+    const facts = this.#contents.contextOf(query.definition);
+    const context = observer === undefined ? facts : observed(facts, observer);
     journal.observer = observer;
     try {
       return plainData(query.run(query.tables, plainData(input), context));
@@ -246,6 +234,21 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
       journal.observer = undefined;
     }
   }
+}
+
+/** Returns a context that reports when its time is read. Only for watches: getters cost more than most queries. */
+function observed(context: Context, { onTime }: ReadObserver): Context {
+  return {
+    ...context,
+    get now() {
+      onTime();
+      return context.now;
+    },
+    get termMs() {
+      onTime();
+      return context.termMs;
+    },
+  };
 }
 
 function unknownFunction(kind: "command" | "query", path: string, known: ReadonlyMap<string, unknown>): QuorateError {

@@ -12,7 +12,10 @@ const native = workingFunctions();
 
 /** Writes text at `start`, behind which there must be three bytes for each of its code units. Returns the number of bytes. */
 export function writeUtf8(bytes: Uint8Array, text: string, start: number): number {
-  return native?.utf8Write.call(bytes, text, start, 3 * text.length) ?? encoder.encodeInto(text, bytes.subarray(start)).written;
+  return (
+    native?.utf8Write.call(bytes, text, start, 3 * text.length) ??
+    encoder.encodeInto(text, bytes.subarray(start)).written
+  );
 }
 
 /** Throws a `TypeError` if the bytes are not UTF-8. `end` is exclusive. */

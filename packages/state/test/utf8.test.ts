@@ -1,7 +1,9 @@
 // Servers agree on bytes, hashes and refusals, whether or not their runtime has `Buffer`.
 import { expect, test, vi } from "vitest";
 
-const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) => [1, 40, 9000].map((count) => `.${unit.repeat(count)}`));
+const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) =>
+  [1, 40, 9000].map((count) => `.${unit.repeat(count)}`),
+);
 
 async function observe() {
   vi.resetModules();

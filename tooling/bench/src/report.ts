@@ -1,6 +1,6 @@
 // The report on the service: a table, a picture, and the figures in the README and the documents.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join, resolve } from "node:path";
 import { type Figure, figuresOf } from "./figures.ts";
@@ -27,7 +27,7 @@ export function publishReport(series: readonly Series[], { toDocuments }: { read
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
   replaceFigures(join(root, "docs/scaling.md"), report);
   const summary = `![${alternative}](docs/benchmarks.svg)\n\n${conditions} [All figures](docs/scaling.md).`;
-  replaceFigures(join(root, "README.md"), summary);
+  for (const name of readdirSync(root)) if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
 }
 
 /** Replaces the text between the two marks of a document. */

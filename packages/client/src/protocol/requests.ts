@@ -49,6 +49,9 @@ const consistencies: readonly Consistency[] = ["linearizable", "lease", "stale"]
 /** One byte for consistency and `forward`, then three numbers. */
 const conditionBytes = 1 + 3 * 8;
 const forwardFlag = 0x80;
+/** A view of each request would cost more than the rest of its encoding. */
+const scratch = new Uint8Array(conditionBytes);
+const view = new DataView(scratch.buffer);
 const nothing = new Uint8Array(0);
 
 /** The kind of a message that answers a request. */
@@ -115,18 +118,18 @@ const anyState: ReadConditions = {
 function withConditions(conditions: ReadConditions, call: Uint8Array): Uint8Array {
   const { consistency, forward, minIndex, maxAgeMs, timeoutMs } = conditions;
   const content = new Uint8Array(conditionBytes + call.length);
-  const view = new DataView(content.buffer);
-  content[0] = consistencies.indexOf(consistency) + (forward ? forwardFlag : 0);
+  scratch[0] = consistencies.indexOf(consistency) + (forward ? forwardFlag : 0);
   view.setFloat64(1, minIndex);
   view.setFloat64(9, maxAgeMs);
   view.setFloat64(17, timeoutMs);
+  content.set(scratch);
   content.set(call, conditionBytes);
   return content;
 }
 
 function readConditions(content: Uint8Array): ReadConditions {
   if (content.length < conditionBytes) throw notUnderstood("a query without conditions");
-  const view = new DataView(content.buffer, content.byteOffset, conditionBytes);
+  scratch.set(content.subarray(0, conditionBytes));
   const first = view.getUint8(0);
   const consistency = consistencies[first & ~forwardFlag];
   const [minIndex, maxAgeMs, timeoutMs] = [view.getFloat64(1), view.getFloat64(9), view.getFloat64(17)];

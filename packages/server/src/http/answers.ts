@@ -37,7 +37,7 @@ export function jsonAnswer(
     headers = {},
   }: { readonly status?: number; readonly headers?: Readonly<Record<string, string>> } = {},
 ): Response {
-  const all = { ...headersOf(facts), "content-type": "application/json", ...headers };
+  const all = Object.assign(headersOf(facts), { "content-type": "application/json" }, headers);
   return new Response(JSON.stringify(body), { status, headers: all });
 }
 

@@ -145,11 +145,14 @@ function createApp(service: Service, routes: readonly ServedRoute[]): Hono<{ Bin
       return answerCaller(caller, raw, { role, respond: (request) => respond(request, caller), fail });
     });
   }
+  // A router of its own: Hono is faster if only one handler matches a request.
+  const others = new Hono();
   for (const [path, known] of methods) {
     const allow = [...known, ...(known.includes("GET") ? ["HEAD"] : [])].toSorted().join(", ");
-    app.all(path, (context) => methodNotAllowed(service, context.req.raw, allow));
+    others.all(path, (context) => methodNotAllowed(service, context.req.raw, allow));
   }
-  app.notFound((context) => routeNotFound(service, context.req.raw));
+  app.notFound((context) => others.fetch(context.req.raw));
+  others.notFound((context) => routeNotFound(service, context.req.raw));
   app.onError((error, context) => failureResponse(service, context.req.raw, error));
   return app;
 }

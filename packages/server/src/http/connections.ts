@@ -123,6 +123,8 @@ export class Connections {
     if (busy === undefined) return;
     busy.waiting -= 1;
     if (busy.waiting > 0) return;
+    // The discarded tables of a Map keep their values until a full garbage collection: see `RecentMap`.
+    Object.assign(busy, { latest: undefined, current: undefined });
     this.#busy.delete(socket);
     if (!socket.destroyed) this.#idle.add(socket);
   }

@@ -91,7 +91,10 @@ export class Exchange {
   /** Returns the response with these members, and with index and term of the latest call or query. */
   answer(body: object, status = 200): Response {
     const facts = this.#latestFacts();
-    return jsonAnswer({ ...body, ...facts.position }, facts, { status, headers: this.headers });
+    return jsonAnswer({ ...body, index: facts.position.index, term: facts.position.term }, facts, {
+      status,
+      headers: this.headers,
+    });
   }
 
   /** Returns the response without a body. */

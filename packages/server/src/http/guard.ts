@@ -13,6 +13,8 @@ export type HostRules = {
   readonly refusesOtherHosts: boolean;
 };
 
+/** The most frequent names, recognised without parsing the URL. */
+const loopback = /^https?:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\//;
 const safeMethods = ["GET", "HEAD", "OPTIONS"];
 
 /**
@@ -20,9 +22,9 @@ const safeMethods = ["GET", "HEAD", "OPTIONS"];
  * if a page of another site would change the state. Addresses and `localhost` cannot be rebound, so they are always accepted.
  */
 export function refuseOtherSites(service: Service, request: Request, rules: HostRules): void {
-  const target = URL.parse(request.url);
-  if (rules.refusesOtherHosts && !isOwnName(service, target, rules)) {
-    const message = `${service.nodeId} does not accept the host name "${target?.hostname.slice(0, 256)}".`;
+  const { url } = request;
+  if (rules.refusesOtherHosts && !loopback.test(url) && !isOwnName(service, URL.parse(url), rules)) {
+    const message = `${service.nodeId} does not accept the host name "${URL.parse(url)?.hostname.slice(0, 256)}".`;
     throw requestError("QUORATE_HOST_REFUSED", message);
   }
   if (safeMethods.includes(request.method)) return;
@@ -30,7 +32,7 @@ export function refuseOtherSites(service: Service, request: Request, rules: Host
   // Browsers name the origin of every page that changes something; programs do not.
   if (origin === null && !/^(?:cross|same)-site$/.test(request.headers.get("sec-fetch-site") ?? "")) return;
   const page = URL.parse(origin ?? "");
-  if (page !== null && isOwnPage(service, { page, target }, rules)) return;
+  if (page !== null && isOwnPage(service, { page, target: URL.parse(url) }, rules)) return;
   const message = `Pages of ${(origin ?? "other sites").slice(0, 256)} cannot change data of this cluster.`;
   throw requestError("QUORATE_ORIGIN_REFUSED", message);
 }

@@ -10,12 +10,13 @@ import { Deployment, type ReadableStore, type Store, type System } from "../syst
 import { coldStart, failover, idle, latencyFloor, smallValue, starved } from "./situations.ts";
 
 const KEYS = 1000;
+const MANY_KEYS = 1_000_000;
 const BATCH = 100;
 const largeValue = "v".repeat(512 * 1024);
 const anyKey = (keys: number): string => `key-${Math.floor(Math.random() * keys)}`;
 
-/** `program` returns the command `quorate`. Only tests change the options. */
-export function serviceBenchmarks({ program = builtCommand, manyKeys = 1_000_000 } = {}): readonly Benchmark[] {
+/** `program` returns the command `quorate`. */
+export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours = quorate(program);
   const put = (store: Store, caller: number) => store.put(caller, anyKey(KEYS), smallValue);
   const writes = (system: System, servers = 3) => loaded(system, { servers, inFlight: 256, operation: put });
@@ -34,9 +35,9 @@ export function serviceBenchmarks({ program = builtCommand, manyKeys = 1_000_000
       inFlight: 256,
       // Long enough that five samples include a snapshot.
       length: 20,
-      operation: (store, caller) => store.put(caller, anyKey(manyKeys), smallValue),
+      operation: (store, caller) => store.put(caller, anyKey(MANY_KEYS), smallValue),
       async fill(store) {
-        for (let from = 0; from < manyKeys; from += 1000) await store.putAll(keysFrom(from), smallValue);
+        for (let from = 0; from < MANY_KEYS; from += 1000) await store.putAll(keysFrom(from), smallValue);
       },
     });
   const large = (system: System) =>
@@ -111,7 +112,8 @@ async function loaded<S extends Store>(system: System<S>, workload: Workload<S>)
   const cluster = await Deployment.start(system, servers);
   let failed = 0;
   // An election on a busy machine fails some operations. They do not count as work.
-  const operation = (store: S, caller: number) => workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
+  const operation = (store: S, caller: number) =>
+    workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
   const run = (store: S, forMs: number): Promise<Load> =>
     perSecond === undefined
       ? closedLoop((caller) => operation(store, caller), inFlight, forMs)
@@ -122,7 +124,7 @@ async function loaded<S extends Store>(system: System<S>, workload: Workload<S>)
       using store = await cluster.connect(inFlight);
       if (isWarmUp) await fill?.(store);
       await cluster.retry(() => workload.operation(store, 0));
- failed = 0;
+      failed = 0;
       const [serversBefore, clientBefore] = [cpuMs(cluster.pids), cpuMs([process.pid])];
       const load = await run(store, sampleMs * (isWarmUp ? WARM_UP_LENGTH : length));
       const perCall = (ms: number) => [(1000 * ms) / (load.completed * callsEach), "µs/call"] as const;
@@ -131,7 +133,7 @@ async function loaded<S extends Store>(system: System<S>, workload: Workload<S>)
         "servers-cpu": perCall(cpuMs(cluster.pids) - serversBefore),
         "client-cpu": perCall(cpuMs([process.pid]) - clientBefore),
         memory: [highestPeakMiB(cluster.pids), "MiB"] as const,
- failed: [failed, "operations"] as const,
+        failed: [failed, "operations"] as const,
       };
       return { value: load.perSecond * callsEach * (1 - failed / load.completed), details };
     },
