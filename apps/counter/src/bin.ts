@@ -1,6 +1,14 @@
 #!/usr/bin/env node
 // The entry point of the command `quorate`.
 
+import modules from "node:module";
+import { isAbsolute, join } from "node:path";
 import { runProcess } from "./cli/process.ts";
+
+// Keeps the compiled code of the server for the next start. Not in Node's default folder, which all users of the machine share.
+const caches = process.env["XDG_CACHE_HOME"] ?? join(process.env["HOME"] ?? "", ".cache");
+if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache" in modules) {
+  modules.enableCompileCache(join(caches, "quorate"));
+}
 
 await runProcess((transport) => transport);

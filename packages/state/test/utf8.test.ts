@@ -11,7 +11,7 @@ async function observe() {
   const { decodeCall, encodeCall } = await import("../src/entry.ts");
   const bytes = encodeCall({ path: "a.b", input: texts });
   expect(decodeCall(bytes).input).toEqual(texts);
-  expect(() => decodeCall(bytes.with(-1, 0xff))).toThrow("not UTF-8");
+  expect(() => decodeCall(bytes.slice().fill(0xff, -1))).toThrow("not UTF-8");
   return [hashOf(bytes), hashOf(texts)];
 }
 

@@ -162,7 +162,7 @@ test("a turn ends with one flush per lane, whatever the number of messages", asy
   const clock = new ManualClock();
   const n1 = await stage.start("n1", { peers: { n2: peer.address }, clock });
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
-  const defer = vi.spyOn(clock, "defer");
+  using defer = vi.spyOn(process, "nextTick");
   for (let round = 0; round < 50; round += 1) {
     n1.transport.send(beat("n1", "n2", round));
     n1.transport.send(append("n1", "n2", 10));

@@ -3,6 +3,7 @@ import type { Benchmark } from "./benchmark.ts";
 import { codecBenchmarks } from "./benchmarks/codec.ts";
 import { coreBenchmarks } from "./benchmarks/core.ts";
 import { incrementBenchmarks } from "./benchmarks/increments.ts";
+import { machineBenchmarks } from "./benchmarks/machines.ts";
 import { serviceBenchmarks } from "./benchmarks/service.ts";
 import { simulatorBenchmarks } from "./benchmarks/simulator.ts";
 import { stateBenchmarks } from "./benchmarks/state.ts";
@@ -19,5 +20,6 @@ export const allBenchmarks: readonly Benchmark[] = [
   ...storageRecoveryBenchmarks,
   ...incrementBenchmarks,
   ...simulatorBenchmarks,
+  ...machineBenchmarks,
   ...serviceBenchmarks(),
 ];

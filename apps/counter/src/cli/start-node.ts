@@ -1,5 +1,6 @@
 // quorate start: a node in this process until a signal ends it.
 
+import modules from "node:module";
 import type { Transport } from "@quorate/contracts";
 import closeWithGrace from "close-with-grace";
 import { loadConfig } from "../config/load.ts";
@@ -45,6 +46,8 @@ export async function startNode(
     grace.uninstall();
     throw error;
   });
+  // Node would write the cache at the exit, which a killed process does not reach.
+  if ("flushCompileCache" in modules) modules.flushCompileCache();
   limitYoungGeneration();
   const { code, detail, hint } = await server.failed;
   tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
