@@ -14,13 +14,19 @@ import {
 import { type ClientCalls, tooManyCalls } from "./calls.ts";
 import type { CallBounds, CallKind, PendingCall } from "./pending-call.ts";
 
-/** A call that waits for its name. */
-type UnnamedCall = {
+/** A call that waits for its name. A class for the same reason as `Open` of a connection. */
+class UnnamedCall {
   readonly call: Call | readonly Call[];
   readonly pending: PendingCall;
   readonly deadlineMs: number;
   name: NumberedCall | undefined;
-};
+
+  constructor(call: Call | readonly Call[], pending: PendingCall, deadlineMs: number) {
+    this.call = call;
+    this.pending = pending;
+    this.deadlineMs = deadlineMs;
+  }
+}
 
 type Session = {
   readonly number: number;
@@ -57,7 +63,7 @@ export class NumberedCalls {
   async submit(kind: CallKind, call: Call | readonly Call[], bounds: CallBounds): Promise<CallResult> {
     for (let lost = 0; ; lost += 1) {
       const pending = this.#calls.begin(kind, bounds);
-      const unnamed: UnnamedCall = { call, pending, deadlineMs: bounds.deadlineMs, name: undefined };
+      const unnamed = new UnnamedCall(call, pending, bounds.deadlineMs);
       this.#name(unnamed);
       try {
         return await pending.result;

@@ -43,7 +43,7 @@ export type CallBounds = {
   readonly signal?: AbortSignal | undefined;
 };
 
-/** When a node has not answered for this long, another one is asked as well. */
+/** When a node has not answered for this long, another one is asked as well. Entries get 1 ms more for each KiB. */
 const HEDGE_MS = 200;
 /** Pauses after all nodes were asked. Those beside an attempt that is still open are short: an election takes some 300 ms. */
 const PAUSE = { minMs: 25, maxMs: 500 };
@@ -78,6 +78,7 @@ export class PendingCall {
   /** Attempts without an answer. */
   #open: Attempt[] = [];
   #attempts = 0;
+  #sizeBytes = 0;
   #rounds = 0;
   #quickRounds = 0;
   /** Endpoints that were asked in this round. */
@@ -112,6 +113,7 @@ export class PendingCall {
     const sizeBytes = "entry" in request ? request.entry.length : 0;
     if (sizeBytes > maxContentBytes) return this.end(tooLarge(this.kind.name, sizeBytes));
     this.#request = request;
+    this.#sizeBytes = sizeBytes;
     if (this.kind.needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const { endpoints } = this.#context;
     const first = this.kind.needsLeader ? endpoints.first() : endpoints.next(this.#tried);
@@ -216,7 +218,7 @@ export class PendingCall {
     // Most calls have one attempt, and `push` would reserve room for 17.
     this.#tried = this.#tried.length === 0 ? [endpoint] : [...this.#tried, endpoint];
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
-    this.#wakeIn(HEDGE_MS);
+    this.#wakeIn(HEDGE_MS + Math.floor(this.#sizeBytes / 1024));
     try {
       attempt.discard = this.#context.link.send(endpoint, this.#request, attempt);
     } catch (error) {
@@ -254,8 +256,8 @@ export class PendingCall {
 
   #release(): void {
     this.isOver = true;
-    for (const { discard } of this.#open) discard();
-    this.#open = [];
+    // Emptied in place: V8 may have allocated the list in its old generation, where it would keep this call alive.
+    while (this.#open.length > 0) this.#open.pop()?.discard();
     if (this.#onAbort !== undefined) this.#bounds.signal?.removeEventListener("abort", this.#onAbort);
     this.#context.remove(this.#number);
   }

@@ -8,7 +8,7 @@ import { exitCodes } from "../errors/catalogue.ts";
 import { isDamage, setDamageAside } from "../rebuild.ts";
 import { LogOutput } from "../log-output.ts";
 import { startServer } from "../server.ts";
-import { limitYoungGeneration } from "../young-generation.ts";
+import { tuneHeap } from "../heap.ts";
 
 const graceMs = 10_000;
 
@@ -48,7 +48,7 @@ export async function startNode(
   });
   // Node would write the cache at the exit, which a killed process does not reach.
   if ("flushCompileCache" in modules) modules.flushCompileCache();
-  limitYoungGeneration();
+  tuneHeap();
   const { code, detail, hint } = await server.failed;
   tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
   grace.uninstall();

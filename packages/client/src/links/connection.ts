@@ -29,13 +29,21 @@ export type ConnectionParts = {
   readonly onEnd: () => void;
 };
 
-type Open = {
+/** A class, because V8 moves the allocation of literals that often wait to its old generation, where they keep their calls alive. */
+class Open {
   readonly id: number;
   /** Undefined when it was discarded before it was sent. */
   request: EncodedRequest | undefined;
   readonly receiver: Receiver;
   readonly isWatch: boolean;
-};
+
+  constructor(id: number, request: ClientRequest, receiver: Receiver) {
+    this.id = id;
+    this.request = encodeRequest(request);
+    this.receiver = receiver;
+    this.isWatch = request.type === "watch";
+  }
+}
 
 /** Pings detect a node that hangs, or a path that has vanished, well before a call gives up. */
 const timeouts = { handshakeMs: 5000, keepAliveMs: 2000, frameMs: 30_000, idleMs: 6000 };
@@ -89,12 +97,7 @@ export class Connection {
 
   /** Sends a request at the end of this turn, or when there is room. Returns the function that discards it. */
   send(request: ClientRequest, receiver: Receiver): () => void {
-    const open: Open = {
-      id: this.#nextId,
-      request: encodeRequest(request),
-      receiver,
-      isWatch: request.type === "watch",
-    };
+    const open = new Open(this.#nextId, request, receiver);
     this.#nextId += 1;
     this.#queue.push(open);
     this.#scheduleFlush();
