@@ -245,40 +245,6 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
 
-  apps/dashboard:
-    dependencies:
-      '@preact/signals':
-        specifier: 'catalog:'
-        version: 2.11.4(preact@11.2.0)
-      '@quorate/contracts':
-        specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../demo
-      '@quorate/simulator':
-        specifier: workspace:^
-        version: link:../../packages/simulator
-      preact:
-        specifier: 'catalog:'
-        version: 11.2.0
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      axe-core:
-        specifier: 'catalog:'
-        version: 4.14.1
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.65.1
-      vite:
-        specifier: 'catalog:'
-        version: 8.3.8(@types/node@26.6.6)(yaml@2.9.1)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
-
   apps/demo:
     dependencies:
       '@quorate/client':
@@ -290,6 +256,9 @@ importers:
       '@quorate/counter':
         specifier: workspace:^
         version: link:../counter
+      '@quorate/dashboard':
+        specifier: workspace:^
+        version: link:../../packages/dashboard
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
@@ -303,9 +272,43 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../../tooling/programs
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
+  apps/playground:
+    dependencies:
+      '@preact/signals':
+        specifier: 'catalog:'
+        version: 2.11.4(preact@11.2.0)
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../../packages/contracts
+      '@quorate/dashboard':
+        specifier: workspace:^
+        version: link:../../packages/dashboard
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      preact:
+        specifier: 'catalog:'
+        version: 11.2.0
+    devDependencies:
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../../tooling/programs
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@26.6.6)(yaml@2.9.1)
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
@@ -456,6 +459,24 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
 
+  packages/dashboard:
+    devDependencies:
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../../tooling/programs
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      preact:
+        specifier: 'catalog:'
+        version: 11.2.0
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
   packages/linearizability:
     devDependencies:
       '@types/node':
@@ -557,6 +578,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../contracts
+      '@quorate/dashboard':
+        specifier: workspace:^
+        version: link:../dashboard
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
@@ -802,6 +826,12 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      axe-core:
+        specifier: 'catalog:'
+        version: 4.14.1
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))

@@ -4,5 +4,5 @@ import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
 // One file at a time: clusters of real processes have election timeouts, which a busy machine breaks.
 export default packageTests({
   fileParallelism: false,
-  globalSetup: ["../../tooling/programs/src/provide-nats-server.ts"],
+  globalSetup: ["../../tooling/programs/src/provide-nats-server.ts", "../../tooling/programs/src/provide-chromium.ts"],
 });

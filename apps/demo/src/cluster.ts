@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { initTls } from "@quorate/counter/tls";
 import type { FaultCounts } from "@quorate/memory";
-import { type NetworkOrder, type NetworkRequest, sumOf } from "./network.ts";
+import { type NetworkOrder, sumOf } from "./network.ts";
 import { describeExit, NodeProcess, type ServerCommand } from "./node-process.ts";
 import { findFreePorts } from "./ports.ts";
 
@@ -186,14 +186,7 @@ export class Cluster {
     return sumOf([...this.#faultCounts.values()]);
   }
 
-  /** Asks the running processes for their faults; the answers turn up in `faultCounts`. */
-  askForFaults(): void {
-    for (const node of this.#processes.values()) {
-      if (node.running && !node.paused && !node.isAsked) void this.#tell(node, { type: "count" });
-    }
-  }
-
-  async #tell(node: NodeProcess, request: NetworkRequest): Promise<void> {
+  async #tell(node: NodeProcess, request: NetworkOrder): Promise<void> {
     const counts = await node.tell(request);
     if (counts !== undefined) this.#faultCounts.set(node, counts);
   }

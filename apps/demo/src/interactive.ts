@@ -1,14 +1,11 @@
 // The interactive demo: press keys to inject faults, and watch the cluster recover.
 
-import { Controls, keysHelp } from "./controls.ts";
+import { actionsOf, keysHelp } from "./actions.ts";
 import { listenForKeys } from "./keys.ts";
-import type { Statuses } from "./observer.ts";
 import type { DemoOptions } from "./options.ts";
-import { type OpenPage, pageIsNotBuilt } from "./page/open-page.ts";
 import type { Verdict } from "./proof.ts";
 import { Screen } from "./screen.ts";
 import type { Session } from "./session.ts";
-import type { EventList } from "./story.ts";
 import { delay } from "./wait.ts";
 
 const redrawEveryMs = 200;
@@ -17,64 +14,38 @@ const redrawEveryMs = 200;
 export async function runInteractive(options: {
   readonly session: Session;
   readonly demo: DemoOptions;
-  readonly events: EventList;
-  readonly page: OpenPage | undefined;
-  /** Aborted when the page ends the run. */
-  readonly ended: AbortSignal;
+  /** The latest lines of the story. */
+  readonly events: readonly string[];
+  /** The address of the page. */
+  readonly page: string;
   readonly signal: AbortSignal;
-  readonly onInterrupt: () => void;
 }): Promise<Verdict> {
-  const { session, events, ended, signal, onInterrupt } = options;
-  const quit = Promise.withResolvers<void>();
-  for (const end of [ended, signal]) end.addEventListener("abort", () => quit.resolve(), { once: true });
-  const controls = new Controls(session, events);
+  const { session, demo, events, page, signal } = options;
+  const { cluster, ledger, recorder, story } = session;
   const stopListening = listenForKeys(process.stdin, (key) => {
-    if (key === "q") quit.resolve();
-    else if (key === "\u0003") onInterrupt();
-    else controls.press(key);
+    const action = actionsOf(session).find((each) => each.key === key);
+    if (key === "\u0003") process.emit("SIGINT");
+    else if (action !== undefined) void action.run();
+    else if ("kphsr".includes(key)) story.tell(`the key ${key} has no effect now`);
   });
   session.startLoad();
-  const state = { drawing: true };
-  const drawn = drawUntil(state, options);
-  await quit.promise;
-  stopListening();
-  await controls.idle();
-  state.drawing = false;
-  await drawn;
-  signal.throwIfAborted();
-  console.log("\nproving: ending the load and reading every acknowledged write from each replica …");
-  return session.prove();
-}
-
-type Shown = {
-  readonly session: Session;
-  readonly demo: DemoOptions;
-  readonly events: EventList;
-  readonly page: OpenPage | undefined;
-};
-
-async function drawUntil(state: { readonly drawing: boolean }, { session, demo, events, page }: Shown): Promise<void> {
-  const { cluster, ledger, observer } = session;
   const screen = new Screen(process.stdout);
-  const title = `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory, ${demo.network} network`;
-  while (state.drawing) {
-    const statuses: Statuses = await observer.statuses();
-    const nowMs = performance.now();
+  while (!signal.aborted && !session.ending.signal.aborted) {
     screen.draw({
-      title,
-      rows: cluster.members.map(({ id, url }) => ({
-        id,
-        url,
-        condition: session.conditionOf(id),
-      })),
-      statuses,
+      title: `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory, ${demo.network} network`,
+      rows: cluster.members.map(({ id, url }) => ({ id, url, condition: session.conditionOf(id) })),
+      statuses: recorder.statuses,
       acknowledged: ledger.acknowledged,
-      perSecond: ledger.acknowledgedSince(nowMs - 1000),
+      perSecond: ledger.acknowledgedSince(performance.now() - 1000),
       underWay: ledger.open.length,
-      events: events.events.map(({ time, text }) => `${time}  ${text}`),
+      events,
       keys: keysHelp,
-      page: page?.url ?? pageIsNotBuilt,
+      page,
     });
     await delay(redrawEveryMs);
   }
+  stopListening();
+  signal.throwIfAborted();
+  console.log("\nproving: ending the load and reading every acknowledged write from each replica …\n");
+  return session.prove();
 }

@@ -1,6 +1,7 @@
 // The record of the load: every acknowledged write with its answer, and every write with an unknown outcome.
 
 import type { JsonValue } from "@quorate/counter";
+import { largestGap, type Period } from "./write-gap.ts";
 
 /** A position in the replicated log. */
 export type LogPosition = { readonly index: number; readonly term: number };
@@ -21,6 +22,9 @@ export type LedgerFacts = {
   readonly refusals: readonly string[];
 };
 
+/** A time without acknowledgements, in milliseconds since 1970. */
+type Pause = { readonly fromMs: number; readonly untilMs: number };
+
 /** Collects what the workers report. */
 export class Ledger implements LedgerFacts {
   readonly additions: { readonly counter: string; readonly value: number }[] = [];
@@ -29,6 +33,12 @@ export class Ledger implements LedgerFacts {
   /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
   readonly acknowledgedAtMs: number[] = [];
   readonly #open = new Set<OpenWrite>();
+  /** For each counter: its highest answer, the lower values that no answer had, and the time of its latest answer. */
+  readonly #counters = new Map<string, { highest: number; missing: Set<number>; atMs: number }>();
+  /** Additions whose answer was given a second time, so the counter must have gone back. See `proof.ts`. */
+  lost = 0;
+  /** In milliseconds since 1970. */
+  lastWriteAtMs: number | undefined;
   #lastIndex = 0;
   #lastTerm = 0;
 
@@ -50,6 +60,31 @@ export class Ledger implements LedgerFacts {
     return this.#lastTerm;
   }
 
+  /** Values of counters that neither an acknowledged nor an open addition explains. */
+  get duplicated(): number {
+    const openOf = (name: string) => this.open.filter((write) => write.kind === "addition" && write.counter === name);
+    return [...this.#counters].reduce(
+      (sum, [name, { missing }]) => sum + Math.max(0, missing.size - openOf(name).length),
+      0,
+    );
+  }
+
+  /**
+   * Returns the longest pause around an election, whose period is in milliseconds since 1970; null if the load began later.
+   * Undefined until every counter was written again: only then does `lost` cover the change of the leader.
+   */
+  pauseAround({ fromMs, toMs }: Period): Pause | null | undefined {
+    const offsetMs = Date.now() - performance.now();
+    const [firstMs = Infinity] = this.acknowledgedAtMs;
+    if (firstMs + offsetMs >= toMs) return null;
+    if ([...this.#counters.values()].some(({ atMs }) => atMs <= toMs)) return undefined;
+    const gap = largestGap(this.acknowledgedAtMs, {
+      fromMs: Math.max(firstMs, fromMs - offsetMs),
+      toMs: toMs - offsetMs,
+    });
+    return { fromMs: gap.fromMs + offsetMs, untilMs: gap.toMs + offsetMs };
+  }
+
   /** Acknowledgements since a moment. */
   acknowledgedSince(sinceMs: number): number {
     return this.acknowledgedAtMs.length - 1 - this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs);
@@ -61,6 +96,11 @@ export class Ledger implements LedgerFacts {
 
   added(write: OpenWrite, addition: LedgerFacts["additions"][number], position: LogPosition): void {
     this.additions.push(addition);
+    const { counter, value } = addition;
+    const { highest = 0, missing = new Set<number>() } = this.#counters.get(counter) ?? {};
+    if (value <= highest && !missing.delete(value)) this.lost += 1;
+    for (let skipped = highest + 1; skipped < value; skipped += 1) missing.add(skipped);
+    this.#counters.set(counter, { highest: Math.max(highest, value), missing, atMs: Date.now() });
     this.#acknowledge(write, position);
   }
 
@@ -77,6 +117,7 @@ export class Ledger implements LedgerFacts {
   #acknowledge(write: OpenWrite, { index, term }: LogPosition): void {
     this.#open.delete(write);
     this.acknowledgedAtMs.push(performance.now());
+    this.lastWriteAtMs = Date.now();
     this.#lastIndex = Math.max(this.#lastIndex, index);
     this.#lastTerm = Math.max(this.#lastTerm, term);
   }

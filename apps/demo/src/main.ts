@@ -5,10 +5,11 @@ import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { runInteractive } from "./interactive.ts";
 import { type DemoOptions, parseOptions, usage } from "./options.ts";
-import { type OpenPage, openPage, pageIsNotBuilt } from "./page/open-page.ts";
+import { type OpenPage, openPage } from "./page.ts";
 import { describeVerdict, reportOf } from "./report.ts";
+import { shownEvents } from "./screen.ts";
 import { Session } from "./session.ts";
-import { EventList, type Story, timeOfDay } from "./story.ts";
+import { timedStory } from "./story.ts";
 import { runUnattended } from "./unattended.ts";
 
 const usageExitCode = 2;
@@ -34,7 +35,7 @@ async function main(): Promise<number> {
       console.log(usage);
       return 0;
     }
-    return await (demo.once ? unattended(demo) : interactive(demo));
+    return await run(demo);
   } catch (error) {
     console.error(`demo: ${describeError(error)}`);
     return codeOf(error) === "QUORATE_USAGE" ? usageExitCode : 1;
@@ -46,59 +47,35 @@ function describeError(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Talk goes to stderr; stdout carries the report alone. */
-async function unattended(demo: DemoOptions): Promise<number> {
-  const talk: Story = { tell: (line) => console.error(`${timeOfDay()}  ${line}`) };
-  const events = new EventList(talk);
-  events.tell(`starting ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory`);
-  return withSession(demo, events, async ({ session, page, ended }) => {
-    if (demo.page) console.error(`Dashboard  ${page?.url ?? pageIsNotBuilt}`);
-    const verdict = await orStopped(runUnattended({ session, demo, story: talk, ended }));
-    page?.conclude(verdict);
-    for (const line of describeVerdict(verdict, demo.nodes)) console.error(line);
-    console.log(JSON.stringify(reportOf(demo, verdict, session.failoversMs)));
-    return verdict.holds ? 0 : 1;
-  });
-}
-
-async function interactive(demo: DemoOptions): Promise<number> {
-  console.log(`starting ${demo.nodes} nodes …`);
-  const events = new EventList();
-  return withSession(demo, events, async ({ session, page, ended }) => {
-    const onInterrupt = (): void => void process.emit("SIGINT");
-    const { signal } = stopped;
-    const verdict = await orStopped(runInteractive({ session, demo, events, page, ended, signal, onInterrupt }));
-    page?.conclude(verdict);
-    console.log("");
-    for (const line of describeVerdict(verdict, demo.nodes)) console.log(line);
-    return verdict.holds ? 0 : 1;
-  });
-}
-
-/** A run with its page, if it is to have one. */
-type Run = {
-  readonly session: Session;
-  readonly page: OpenPage | undefined;
-  /** Aborted when the page ends the run. */
-  readonly ended: AbortSignal;
-};
-
-async function withSession(demo: DemoOptions, events: EventList, use: (run: Run) => Promise<number>): Promise<number> {
-  const session = await start(demo, events);
-  const ended = new AbortController();
+/** An unattended run prints its story to stderr, and only the report to stdout. */
+async function run(demo: DemoOptions): Promise<number> {
+  const { signal } = stopped;
+  const print = demo.once ? console.error : console.log;
+  const events: string[] = [];
+  const keep = (line: string): void => {
+    if (events.push(line) > shownEvents) events.shift();
+  };
+  const story = timedStory(demo.once ? print : keep);
+  const title = `${demo.nodes} ${demo.nodes === 1 ? "node" : "nodes"}, ${demo.transport}, ${demo.storage} storage`;
+  timedStory(print).tell(`starting ${title} in a temporary directory`);
+  const onFailure = (message: string): void => stopped.abort(new Error(message));
+  const session = await orStopped(Session.start({ demo, story, signal, onFailure }));
   let page: OpenPage | undefined;
   try {
-    if (demo.page) page = await openPage({ session, demo, events, end: () => ended.abort() });
-    return await use({ session, page, ended: ended.signal });
+    if (demo.page) page = await openPage(session, title);
+    if (demo.once && page !== undefined) print(`Dashboard  ${page.url}`);
+    const verdict = await orStopped(
+      demo.once
+        ? runUnattended(session, demo)
+        : runInteractive({ session, demo, events, page: page?.url ?? "", signal }),
+    );
+    for (const line of describeVerdict(verdict, demo.nodes)) print(line);
+    if (demo.once) console.log(JSON.stringify(reportOf(demo, verdict, session.failoversMs)));
+    return verdict.holds ? 0 : 1;
   } finally {
     await page?.close();
     await session.close();
   }
-}
-
-function start(demo: DemoOptions, story: Story): Promise<Session> {
-  const onFailure = (message: string): void => stopped.abort(new Error(message));
-  return orStopped(Session.start({ demo, story, signal: stopped.signal, onFailure }));
 }
 
 /** Rejects as soon as the demo is stopped, whatever `work` waits for. */

@@ -29,6 +29,21 @@ const whole: LinkSettings = { cut: false, lossPercent: 0, duplicatePercent: 0, r
 /** Bad enough that every kind of fault happens many times a second, good enough that a leader can stay one. */
 const bad: LinkSettings = { cut: false, lossPercent: 10, duplicatePercent: 10, reorderPercent: 10, delayMs: [0, 10] };
 
+/** The settings that the page offers for a link. */
+export const linkSettings: Readonly<Record<"whole" | "bad" | "slow" | "cut", LinkSettings>> = {
+  whole,
+  bad,
+  slow: { ...whole, delayMs: [40, 60] },
+  cut: { ...whole, cut: true },
+};
+
+/** Returns the fault of a direction in one word; undefined if it has none. */
+export function faultOf({ cut, lossPercent, delayMs }: LinkSettings): string | undefined {
+  if (cut) return "cut";
+  if (lossPercent > 0) return "lossy";
+  return delayMs[1] > 0 ? "slow" : undefined;
+}
+
 /** Which links are whole, spoiled or cut. */
 export class NetworkPlan {
   readonly #nodes: readonly string[];
@@ -61,6 +76,11 @@ export class NetworkPlan {
   /** Cuts a group off from the others; within the group and among the others nothing is cut. */
   partition(group: readonly string[]): void {
     this.#change((link) => ({ ...link, cut: group.includes(link.from) !== group.includes(link.to) }));
+  }
+
+  /** Cuts all links of a node; other cuts remain. */
+  isolate(id: string): void {
+    this.#change((link) => ({ ...link, cut: link.cut || link.from === id || link.to === id }));
   }
 
   /** Ends all cuts. */

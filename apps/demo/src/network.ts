@@ -15,9 +15,6 @@ export type NetworkOrder = {
   }[];
 };
 
-/** A request to a node: apply these faults, or only report the fault counts. */
-export type NetworkRequest = NetworkOrder | { readonly type: "count" };
-
 const chance = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 const milliseconds = v.pipe(v.number(), v.minValue(0));
 const linkSchema = v.strictObject({
@@ -31,10 +28,7 @@ const linkSchema = v.strictObject({
     delayMs: v.tuple([milliseconds, milliseconds]),
   }),
 });
-const requestSchema: v.GenericSchema<unknown, NetworkRequest> = v.variant("type", [
-  v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) }),
-  v.strictObject({ type: v.literal("count") }),
-]);
+const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
 const count = v.pipe(v.number(), v.integer());
 const answerSchema = v.strictObject({
@@ -48,13 +42,11 @@ const answerSchema = v.strictObject({
 
 /** In a node: makes the network what the demo wants. Throws if `message` is no request. */
 export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
-  const request = v.parse(requestSchema, message);
-  if (request.type === "network") {
-    network.heal();
-    for (const { from, to, cut, faults } of request.links) {
-      network.set({ from, to }, faults);
-      if (cut) network.cut({ from, to });
-    }
+  const request = v.parse(orderSchema, message);
+  network.heal();
+  for (const { from, to, cut, faults } of request.links) {
+    network.set({ from, to }, faults);
+    if (cut) network.cut({ from, to });
   }
   return network.counts;
 }

@@ -5,7 +5,7 @@ import { createInterface } from "node:readline";
 import { QuorateError } from "@quorate/contracts";
 import type { FaultCounts } from "@quorate/memory";
 import { killWithParent } from "@quorate/transport-nats/test-server";
-import { type NetworkRequest, parseAnswer } from "./network.ts";
+import { type NetworkOrder, parseAnswer } from "./network.ts";
 
 /** How to start a server: program and arguments before `start --config FILE`. */
 export type ServerCommand = readonly [program: string, ...args: readonly string[]];
@@ -37,7 +37,7 @@ export class NodeProcess {
     this.#child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       // Variables for a real node, such as QUORATE_DATA, would override the file of the demo.
-      env: Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("QUORATE_"))),
+      env: Object.fromEntries(Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_"))),
     });
     killWithParent(this.#child);
     // Without a caller that awaits it, the rejection must not end this process.
@@ -90,13 +90,8 @@ export class NodeProcess {
     this.#paused = false;
   }
 
-  /** Whether an answer is still to come. */
-  get isAsked(): boolean {
-    return this.#awaiting.length > 0;
-  }
-
   /** Sends a request to a node of the demo. Resolves with its fault counts, or undefined if it ended. */
-  tell(request: NetworkRequest): Promise<FaultCounts | undefined> {
+  tell(request: NetworkOrder): Promise<FaultCounts | undefined> {
     const { promise, resolve } = Promise.withResolvers<FaultCounts | undefined>();
     this.#awaiting.push(resolve);
     // An ending process has no channel; its exit is reported soon.

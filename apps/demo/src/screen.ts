@@ -1,8 +1,10 @@
 // The interactive display: nodes, load, latest events and keys. Each update overwrites the previous one.
 
 import { styleText } from "node:util";
-import type { Statuses } from "./observer.ts";
-import type { Condition } from "./session.ts";
+import type { NodeStatus } from "@quorate/counter";
+import type { Condition } from "./recorder.ts";
+
+type Statuses = ReadonlyMap<string, Pick<NodeStatus, "role" | "term" | "commitIndex" | "lastApplied">>;
 
 /** One node as the picture shows it. */
 export type NodeRow = {
@@ -21,7 +23,7 @@ export type Picture = {
   readonly underWay: number;
   readonly events: readonly string[];
   readonly keys: string;
-  /** The address of the page, or the reason why it is missing. */
+  /** The address of the page. */
   readonly page: string;
 };
 
@@ -29,8 +31,8 @@ export type Picture = {
 export const shownEvents = 8;
 
 /** The lines of a picture; equally many each time, so that it can be drawn over the last one. */
-export function linesOf(picture: Picture): readonly string[] {
-  const events = picture.events.slice(-shownEvents);
+export function linesOf(picture: Picture, width: number = Infinity): readonly string[] {
+  const events = picture.events.flatMap((line) => wrap(line, width)).slice(-shownEvents);
   return [
     picture.title,
     "",
@@ -56,8 +58,8 @@ export class Screen {
   }
 
   draw(picture: Picture): void {
-    const lines = linesOf(picture);
     const width = this.#output.columns;
+    const lines = linesOf(picture, width);
     const up = this.#drawnLines === 0 ? "" : `\u001b[${this.#drawnLines}A`;
     // Each line is cut to the terminal's width: a wrapped line would break the count of lines to go up.
     this.#output.write(`${up}\r${lines.map((line) => `${cut(line, width)}\u001b[K\n`).join("")}`);
@@ -86,6 +88,12 @@ function nodeLine({ id, url, condition }: NodeRow, statuses: Statuses): string {
 function columns(...cells: readonly [string, string, string, string, string, string]): string {
   const [id, role, term, commit, applied, address] = cells;
   return `  ${id.padEnd(5)} ${role.padEnd(12)} ${term.padStart(5)} ${commit.padStart(8)} ${applied.padStart(8)}   ${address}`;
+}
+
+/** Breaks a long event after its semicolons, and aligns the rest behind the time. */
+function wrap(line: string, width: number): readonly string[] {
+  const end = line.length < width ? 0 : line.lastIndexOf("; ", width - 2) + 1;
+  return end === 0 ? [line] : [line.slice(0, end), ...wrap(" ".repeat(18) + line.slice(end), width)];
 }
 
 /** Cuts plain text; styled lines are made of short cells and left alone. */

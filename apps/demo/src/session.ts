@@ -4,13 +4,14 @@ import { NatsServer } from "@quorate/transport-nats/test-server";
 import { Cluster } from "./cluster.ts";
 import { Ledger } from "./ledger.ts";
 import { NetworkPlan, type NetworkQuality } from "./network-plan.ts";
-import { leaderOf, Observer, type Statuses } from "./observer.ts";
+import { Observer } from "./observer.ts";
 import type { DemoOptions } from "./options.ts";
 import { prove, type Verdict } from "./proof.ts";
+import { type Condition, Recorder } from "./recorder.ts";
 import { readReplicas } from "./replicas.ts";
 import { demoNodeCommand } from "./server-command.ts";
 import type { Story } from "./story.ts";
-import { until } from "./wait.ts";
+import { delay, until } from "./wait.ts";
 import { Workload } from "./workload.ts";
 import { largestGapMs } from "./write-gap.ts";
 
@@ -21,35 +22,27 @@ const writesPerSecond = 400;
 /** Time for writes that are under way to be settled when the load ends. */
 const settleWithinMs = 30_000;
 
-/** The condition of a node's process and of its connections. */
-export type Condition = "running" | "cut off" | "paused" | "down";
-
-/** How often the leader has changed, and how long writes paused at the last time and at the worst, in ms. */
-export type WritePauses = { readonly count: number; readonly lastMs: number; readonly longestMs: number };
-
-/** Where the run is on its way. */
-export type Phase = "running" | "proving" | "ended";
+/** The interval between requests for the status of each node. */
+const sampleEveryMs = 100;
 
 /** A cluster under load. */
 export class Session {
   readonly cluster: Cluster;
-  /** The network as it should be; `applyNetwork` makes it so. */
+  /** The network as it should be; `changeNetwork` makes it so. */
   readonly network: NetworkPlan;
   readonly observer: Observer;
   readonly ledger: Ledger = new Ledger();
   /** Write gaps around the kills so far, in ms. */
   readonly failoversMs: number[] = [];
-  readonly #story: Story;
+  readonly story: Story;
+  readonly recorder: Recorder;
+  /** Aborted when the run is to end with its proof. */
+  readonly ending: AbortController = new AbortController();
+  verdict: Verdict | undefined;
   readonly #signal: AbortSignal;
   readonly #broker: NatsServer | undefined;
   #workload: Workload | undefined;
-  #phase: Phase = "running";
-  #pauses: WritePauses = { count: 0, lastMs: 0, longestMs: 0 };
-  /** Time of the latest fault or report of a leader, and the latest term whose leader was reported. */
-  #lastNewsMs = performance.now();
-  #toldTerm = 0;
-  /** Number of callers that wait for a new leader and report it. */
-  #awaiting = 0;
+  #isClosed = false;
 
   private constructor(parts: {
     readonly cluster: Cluster;
@@ -63,7 +56,8 @@ export class Session {
     this.#broker = parts.broker;
     const nodes = parts.cluster.members.map(({ id }) => id);
     this.network = new NetworkPlan(nodes, parts.quality);
-    this.#story = parts.story;
+    this.story = parts.story;
+    this.recorder = new Recorder(this.ledger, parts.story);
     this.#signal = parts.signal;
   }
 
@@ -87,21 +81,15 @@ export class Session {
     });
     const session = new Session({ cluster, broker, quality: demo.network, story, signal });
     try {
-      if (demo.network === "bad") {
-        await session.applyNetwork();
-        story.tell("network is bad: messages between the nodes are lost, doubled, late and out of order", "fault");
-      }
+      if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
-      const { id, term } = await session.observer.leader(0, signal);
+      await session.observer.leader(0, signal);
       // All initial members form the cluster together, so wait until each has the first entry before any fault.
       const ids = cluster.members.map((member) => member.id);
       await session.observer.applied(1, ids, signal);
-      for (const member of cluster.members) {
-        const isLeader = member.id === id;
-        const role = isLeader ? `LEADER term ${term}` : "follower     ";
-        story.tell(`${member.id}  ${role}  ${member.url}`, isLeader ? "leader" : "note");
-      }
-      session.#toldTerm = term;
+      for (const { id, url } of cluster.members) story.tell(`${id}  ${url}`);
+      await session.#sample();
+      void session.#keepSampling();
       return session;
     } catch (error) {
       await session.close();
@@ -113,15 +101,6 @@ export class Session {
     this.#workload ??= new Workload({ endpoints: this.cluster.urls, ledger: this.ledger, workers, writesPerSecond });
   }
 
-  /** How writes paused so far. */
-  get pauses(): WritePauses {
-    return this.#pauses;
-  }
-
-  get phase(): Phase {
-    return this.#phase;
-  }
-
   /** Returns the condition of a node, independent of its own status. */
   conditionOf(id: string): Condition {
     if (!this.cluster.isRunning(id)) return "down";
@@ -129,97 +108,96 @@ export class Session {
     return this.network.isCutOff(id) ? "cut off" : "running";
   }
 
-  /** Reports a fault. */
-  tellOfBlow(text: string): void {
-    this.#lastNewsMs = performance.now();
-    this.#story.tell(text, "fault");
+  kill(id: string): Promise<void> {
+    this.recorder.incident(`${id} killed`, true, " (SIGKILL)");
+    return this.cluster.kill(id);
   }
 
-  /** Applies the network plan to the nodes. */
-  applyNetwork(): Promise<void> {
-    return this.cluster.setNetwork(this.network.order());
+  pause(id: string): void {
+    this.recorder.incident(`${id} paused`, true, " (SIGSTOP)");
+    this.cluster.pause(id);
+  }
+
+  resume(id: string): void {
+    this.recorder.incident(`${id} resumed`, false, " (SIGCONT)");
+    this.cluster.resume(id);
+  }
+
+  cutOff(id: string): Promise<void> {
+    this.network.isolate(id);
+    return this.changeNetwork(`${id} cut off`, true, " from the others");
+  }
+
+  heal(): Promise<void> {
+    this.network.heal();
+    return this.changeNetwork("all cuts healed", false);
+  }
+
+  setQuality(quality: NetworkQuality): Promise<void> {
+    this.network.setQuality(quality);
+    const detail = quality === "bad" ? ": messages between the nodes are lost, doubled, late and out of order" : "";
+    return this.changeNetwork(`network is ${quality}`, quality === "bad", detail);
+  }
+
+  /** Reports a change of the network plan, and applies it to the nodes. */
+  changeNetwork(...incident: Parameters<Recorder["incident"]>): Promise<void> {
+    this.recorder.incident(...incident);
+    return this.#applyNetwork();
   }
 
   /** Kills the leader, waits until another one acknowledges writes, and returns the dead node's id. */
   async killLeader(): Promise<string> {
-    const leader = await this.observer.leader(0, this.#signal);
+    const { id, term } = await this.observer.leader(0, this.#signal);
     const fromMs = performance.now();
-    await this.cluster.kill(leader.id);
-    this.tellOfBlow(`${leader.id} killed (SIGKILL), it led term ${leader.term}`);
-    if (!this.#majorityRuns()) {
-      this.#story.tell(`no majority is left: ${leader.id} is started again at once`, "repair");
-      await this.cluster.start(leader.id);
+    await this.kill(id);
+    if (this.spareNodes < 0) {
+      this.recorder.incident(`${id} restarted`, false, " at once: no majority is left");
+      await this.cluster.start(id);
     }
-    this.failoversMs.push(await this.#successor(leader.term, fromMs));
-    return leader.id;
+    await this.#successor(term);
+    this.failoversMs.push(largestGapMs(this.ledger.acknowledgedAtMs, { fromMs, toMs: performance.now() }));
+    return id;
   }
 
-  /** Stops the leader in its tracks and waits until another one acknowledges writes. */
-  async pauseLeader(): Promise<void> {
-    const leader = await this.observer.leader(0, this.#signal);
-    const fromMs = performance.now();
-    this.cluster.pause(leader.id);
-    this.tellOfBlow(`${leader.id} paused (SIGSTOP), it led term ${leader.term}`);
-    await this.#successorIfAny(leader.term, fromMs);
-  }
-
-  resume(id: string): void {
-    this.cluster.resume(id);
-    this.#story.tell(`${id} resumed (SIGCONT)`, "repair");
-  }
-
-  /** Cuts the leader off from the others, waits until another one acknowledges writes, and returns the lonely node's id. */
+  /** Cuts the leader off from the others, waits until another one acknowledges writes, and returns the old leader's id. */
   async cutOffLeader(): Promise<string> {
-    const leader = await this.observer.leader(0, this.#signal);
-    const fromMs = performance.now();
-    this.network.partition([leader.id]);
-    await this.applyNetwork();
-    this.tellOfBlow(`${leader.id} cut off from the others, it led term ${leader.term}`);
-    await this.#successorIfAny(leader.term, fromMs);
-    return leader.id;
-  }
-
-  /** Ends all network faults. */
-  async heal(): Promise<void> {
-    this.network.heal();
-    await this.applyNetwork();
-    this.#story.tell("all nodes are connected again", "repair");
+    const { id, term } = await this.observer.leader(0, this.#signal);
+    await this.cutOff(id);
+    if (this.spareNodes < 0) this.story.tell("no majority is left: writes wait");
+    else await this.#successor(term);
+    return id;
   }
 
   /** Starts a dead node and waits until it has applied everything that was acknowledged when it came back. */
   async restart(id: string): Promise<void> {
     const startedMs = performance.now();
+    this.recorder.incident(`${id} restarted`, false);
     if (!this.cluster.isRunning(id)) await this.cluster.start(id);
-    if (this.network.isCutOff(id)) {
-      this.#story.tell(`${id} is back, and still cut off`, "repair");
-      return;
-    }
-    await this.catchUp(id, startedMs);
+    if (this.network.isCutOff(id)) this.story.tell(`${id} is back, and still cut off`);
+    else if (this.spareNodes >= 0) await this.catchUp(id, startedMs);
   }
 
   /** Waits until a node has applied everything that is acknowledged by now. */
   async catchUp(id: string, sinceMs: number = performance.now()): Promise<void> {
     const { lastIndex } = this.ledger;
     await this.observer.applied(lastIndex, [id], this.#signal);
-    this.#story.tell(
+    this.story.tell(
       `${id} is back and has applied index ${lastIndex}, after ${Math.round(performance.now() - sinceMs)} ms`,
-      "repair",
     );
   }
 
   /** Ends the load, starts missing nodes, reads all replicas and compares them. */
   async prove(): Promise<Verdict> {
-    this.#phase = "proving";
+    this.ending.abort();
     if (this.network.hasCuts) await this.heal();
     this.network.reset();
-    await this.applyNetwork();
-    for (const { id } of this.cluster.members) {
-      if (this.cluster.isPaused(id)) this.cluster.resume(id);
-      if (!this.cluster.isRunning(id)) await this.restart(id);
-    }
+    await this.#applyNetwork();
+    const ids = this.cluster.members.map(({ id }) => id);
+    for (const id of ids) if (this.cluster.isPaused(id)) this.resume(id);
+    await Promise.all(ids.filter((id) => !this.cluster.isRunning(id)).map((id) => this.restart(id)));
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
-    this.#story.tell(`load ended, reading ${this.ledger.acknowledged} acknowledged writes from each replica`);
+    this.story.tell(`load ended, reading ${this.ledger.acknowledged} acknowledged writes from each replica`);
     const replicas = await readReplicas({
       cluster: this.cluster,
       observer: this.observer,
@@ -227,22 +205,17 @@ export class Session {
       index: this.ledger.lastIndex,
       signal: this.#signal,
     });
-    this.#phase = "ended";
-    return prove(this.ledger, replicas);
+    await this.#sample();
+    this.verdict = prove(this.ledger, replicas);
+    return this.verdict;
   }
 
   /** Ends the load and every process, and removes the data. Idempotent. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#workload?.abandon();
     await this.cluster.close();
     await this.#broker?.close();
-  }
-
-  /** Reports a leader that no caller waits for: elections may follow a timeout or a cut link. */
-  noticeLeader(statuses: Statuses): void {
-    const leader = leaderOf(statuses, this.#toldTerm);
-    if (leader === undefined || this.#awaiting > 0 || this.ledger.lastTerm < leader.term) return;
-    this.#tellOfLeader(leader, this.#lastNewsMs);
   }
 
   /**
@@ -259,48 +232,32 @@ export class Session {
     return Math.max(-1, Math.max(0, ...groups) - majority);
   }
 
-  async #successorIfAny(term: number, fromMs: number): Promise<void> {
-    if (this.#majorityRuns()) await this.#successor(term, fromMs);
-    else this.#story.tell("no majority is left: writes wait");
+  async #keepSampling(): Promise<void> {
+    while (!this.#isClosed) await delay(sampleEveryMs).then(() => this.#sample());
   }
 
-  /** Waits for the leader after `term` and for its first acknowledged write; the longest silence since `fromMs`, in ms. */
-  async #successor(term: number, fromMs: number): Promise<number> {
-    this.#awaiting += 1;
-    try {
-      const next = await this.observer.leader(term, this.#signal);
-      await until(
-        { what: "a write acknowledged by the new leader", withinMs: settleWithinMs, everyMs: 5, signal: this.#signal },
-        () => (this.ledger.lastTerm > term ? true : undefined),
-      );
-      return this.#tellOfLeader(next, fromMs);
-    } finally {
-      this.#awaiting -= 1;
-    }
+  async #sample(): Promise<void> {
+    const statuses = await this.observer.statuses();
+    this.recorder.sample(statuses, new Map(this.cluster.members.map(({ id }) => [id, this.conditionOf(id)])));
   }
 
-  /** The longest silence between acknowledged writes since `fromMs`, in ms. */
-  #tellOfLeader({ id, term }: { readonly id: string; readonly term: number }, fromMs: number): number {
-    const gapMs = largestGapMs(this.ledger.acknowledgedAtMs, { fromMs, toMs: performance.now() });
-    this.#toldTerm = Math.max(this.#toldTerm, term);
-    this.#lastNewsMs = performance.now();
-    const { count, longestMs } = this.#pauses;
-    this.#pauses = { count: count + 1, lastMs: gapMs, longestMs: Math.max(longestMs, gapMs) };
-    this.#story.tell(`${id} LEADER term ${term}, writes paused for ${Math.round(gapMs)} ms`, "leader");
-    return gapMs;
+  /** Waits until a leader of a later term has acknowledged a write, and the story has reported it. */
+  async #successor(term: number): Promise<void> {
+    const wait = { what: "a write acknowledged by a new leader", withinMs: 2 * settleWithinMs, signal: this.#signal };
+    await until(wait, () => Math.min(this.ledger.lastTerm, this.recorder.toldTerm) > term || undefined);
+  }
+
+  #applyNetwork(): Promise<void> {
+    return this.cluster.setNetwork(this.network.order());
   }
 
   /** Ends the network faults before the proof, and reports their counts. */
   async #endFaults(): Promise<void> {
     this.network.setQuality("good");
-    await this.applyNetwork();
+    await this.#applyNetwork();
     const { dropped, duplicated, delayed, reordered, cut, overflowed } = this.cluster.faultCounts;
     if (dropped + duplicated + delayed + reordered + cut + overflowed === 0) return;
     const lost = `${dropped + overflowed} messages lost, ${duplicated} doubled, ${delayed} delayed, ${reordered} overtaken`;
-    this.#story.tell(`network: ${lost}, ${cut} kept away by cuts`);
-  }
-
-  #majorityRuns(): boolean {
-    return this.spareNodes >= 0;
+    this.story.tell(`network: ${lost}, ${cut} kept away by cuts`);
   }
 }

@@ -3,35 +3,27 @@
 import type { DemoOptions } from "./options.ts";
 import type { Verdict } from "./proof.ts";
 import type { Session } from "./session.ts";
-import type { Story } from "./story.ts";
 import { delay, delayUnless } from "./wait.ts";
 
 /** How long a node stays down or cut off after the others have recovered, so that it has something to catch up. */
 const downMs = 500;
 
-/** Runs the load for the asked time with the asked number of blows, or until the page ends it, then proves. */
-export async function runUnattended(options: {
-  readonly session: Session;
-  readonly demo: DemoOptions;
-  /** Receives the progress of the load. */
-  readonly story: Story;
-  /** Aborted when the page ends the run. */
-  readonly ended: AbortSignal;
-}): Promise<Verdict> {
-  const { session, demo, story, ended } = options;
+/** Runs the load for the asked time with the asked number of faults, or until the page ends it, then proves. */
+export async function runUnattended(session: Session, demo: DemoOptions): Promise<Verdict> {
+  const ended = session.ending.signal;
   const startedMs = performance.now();
   const elapsedMs = (): number => performance.now() - startedMs;
   session.startLoad();
   const progress = setInterval(() => {
     const { acknowledged, open } = session.ledger;
-    story.tell(`${acknowledged} writes acknowledged, ${open.length} under way`);
+    session.story.tell(`${acknowledged} writes acknowledged, ${open.length} under way`);
   }, 1000);
   try {
-    const blows = demo.partitions + demo.kills;
-    for (let blow = 1; blow <= blows; blow += 1) {
-      await delayUnless(ended, (demo.seconds * 1000 * blow) / (blows + 1) - elapsedMs());
+    const faults = demo.partitions + demo.kills;
+    for (let fault = 1; fault <= faults; fault += 1) {
+      await delayUnless(ended, (demo.seconds * 1000 * fault) / (faults + 1) - elapsedMs());
       if (ended.aborted) break;
-      await (blow <= demo.partitions ? cutOffAndHeal(session) : killAndRestart(session));
+      await (fault <= demo.partitions ? cutOffAndHeal(session) : killAndRestart(session));
     }
     await delayUnless(ended, demo.seconds * 1000 - elapsedMs());
   } finally {

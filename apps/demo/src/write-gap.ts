@@ -1,18 +1,20 @@
 // The longest pause between two acknowledged writes.
 
-/**
- * The largest gap between consecutive acknowledgements that touches the window, in ms. A window that the last
- * acknowledgement does not reach ends the silence itself.
- */
-export function largestGapMs(
-  acknowledgedAtMs: readonly number[],
-  window: { readonly fromMs: number; readonly toMs: number },
-): number {
+export type Period = { readonly fromMs: number; readonly toMs: number };
+
+/** The length of `largestGap`, in ms. */
+export function largestGapMs(acknowledgedAtMs: readonly number[], window: Period): number {
+  const { fromMs, toMs } = largestGap(acknowledgedAtMs, window);
+  return toMs - fromMs;
+}
+
+/** The largest gap between consecutive acknowledgements that touches the window. Without a later one, it ends with the window. */
+export function largestGap(acknowledgedAtMs: readonly number[], window: Period): Period {
   const before = acknowledgedAtMs.findLast((atMs) => atMs <= window.fromMs) ?? window.fromMs;
   const after = acknowledgedAtMs.find((atMs) => atMs >= window.toMs) ?? window.toMs;
   const inside = acknowledgedAtMs.filter((atMs) => atMs > window.fromMs && atMs < window.toMs);
-  const moments = [before, ...inside, after];
-  return Math.max(...moments.slice(1).map((atMs, each) => atMs - (moments[each] ?? atMs)));
+  const gaps = [...inside, after].map((toMs, each) => ({ fromMs: inside[each - 1] ?? before, toMs }));
+  return gaps.reduce((largest, gap) => (gap.toMs - gap.fromMs > largest.toMs - largest.fromMs ? gap : largest));
 }
 
 /** The middle value; of an even count the mean of the two in the middle. Undefined for none. */

@@ -103,16 +103,16 @@ describe("a node that is told", () => {
     expect(calls).toEqual(["heal", "set n1>n2", "cut n1>n2", "set n2>n1"]);
   });
 
-  test("answers with what its faults have done, and changes nothing when only asked for that", () => {
+  test("answers with what its faults have done", () => {
     const network = makeNetwork();
     const none = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };
-    expect(obey({ ...network, heal: () => expect.fail("it healed") }, { type: "count" })).toEqual(none);
+    expect(obey(network, { type: "network", links: [] })).toEqual(none);
   });
 
   test.each([
     ["nothing", undefined],
     ["another type", { type: "flood" }],
-    ["an unknown member", { type: "count", more: true }],
+    ["an unknown member", { type: "network", links: [], more: true }],
     ["a chance above 1", { type: "network", links: [linkWith({ drop: 1.5 })] }],
     ["a negative delay", { type: "network", links: [linkWith({ delayMs: [-1, 2] })] }],
     ["a link without an end", { type: "network", links: [{ ...linkWith({}), to: undefined }] }],

@@ -1,7 +1,7 @@
 // The demo's network, between real processes: keys cut the leader off and heal, and only the demo's nodes can be told to.
 import { describe, expect, onTestFinished, test } from "vitest";
+import { actionsOf } from "../src/actions.ts";
 import { Cluster } from "../src/cluster.ts";
-import { Controls } from "../src/controls.ts";
 import { parseOptions } from "../src/options.ts";
 import { serverCommand } from "../src/server-command.ts";
 import { Session } from "../src/session.ts";
@@ -16,33 +16,33 @@ async function startSession(...args: readonly string[]) {
   const { signal } = new AbortController();
   const session = await Session.start({ demo, story, signal, onFailure: (message) => told.push(message) });
   onTestFinished(() => session.close());
-  return { session, told, controls: new Controls(session, story) };
+  /** Runs the action of a key as soon as it is possible, and returns its target. */
+  const press = async (key: string): Promise<string> => {
+    const action = await until({ what: `the key ${key}`, withinMs: 60_000 }, () =>
+      actionsOf(session).find((each) => each.key === key),
+    );
+    await action.run();
+    return action.target ?? "";
+  };
+  return { session, told, press };
 }
 
 describe("the keys", () => {
   test("p cuts the leader off, so that another one leads, and h lets it come back", async () => {
-    const { session, told, controls } = await startSession();
-    const first = await session.observer.leader();
+    const { session, told, press } = await startSession();
     session.startLoad();
-    controls.press("p");
-    await controls.idle();
-    expect(session.network.isCutOff(first.id)).toBe(true);
-    const next = await session.observer.leader(first.term);
-    expect(next.id).not.toBe(first.id);
+    const first = await press("p");
+    expect(session.network.isCutOff(first)).toBe(true);
+    await expect.poll(() => told.findLast((line) => line.includes("LEADER")) ?? first).not.toContain(first);
     await until({ what: "a lonely leader that steps down", withinMs: 20_000 }, async () => {
-      const lonely = (await session.observer.statuses()).get(first.id);
+      const lonely = (await session.observer.statuses()).get(first);
       return lonely?.role !== "leader" && lonely?.leader === null ? true : undefined;
     });
-    controls.press("h");
-    await controls.idle();
+    await press("h");
     expect(session.network.hasCuts).toBe(false);
-    await session.catchUp(first.id);
+    await session.catchUp(first);
     expect((await session.prove()).problems).toEqual([]);
-    expect(told.join("\n")).toMatch(
-      new RegExp(
-        `${first.id} cut off from the others[^]*n\\d LEADER term[^]*all nodes are connected again[^]*kept away`,
-      ),
-    );
+    expect(told.join("\n")).toMatch(new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*kept away`));
   });
 
   test("a session begins when every node knows that the cluster is formed, so that any of them can be taken away", async () => {
@@ -52,13 +52,12 @@ describe("the keys", () => {
   });
 
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {
-    const { session, told, controls } = await startSession("--network", "bad");
+    const { session, told, press } = await startSession("--network", "bad");
     session.startLoad();
     const lonely = await session.cutOffLeader();
     await session.cluster.kill(lonely);
-    controls.press("r");
-    await controls.idle();
-    expect(told.at(-1)).toBe(`${lonely} is back, and still cut off`);
+    await press("r");
+    await expect.poll(() => told).toContain(`${lonely} is back, and still cut off`);
     const { term } = await session.observer.leader();
     const statuses = await session.observer.statuses();
     expect(statuses.get(lonely)).toMatchObject({ leader: null });
@@ -72,7 +71,7 @@ test("a node of `quorate start` does not listen to the demo", async () => {
   const cluster = await Cluster.create(options);
   onTestFinished(() => cluster.close());
   const node = await cluster.start("n1");
-  const answer = node.tell({ type: "count" });
+  const answer = node.tell({ type: "network", links: [] });
   await cluster.kill("n1", "SIGTERM");
   expect(await answer).toBeUndefined();
   expect(await node.exited).toEqual({ code: 0, signal: null });

@@ -3,20 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import { linesOf, type Picture } from "../src/screen.ts";
 
-const status = {
-  cluster: "demo",
-  id: "n1",
-  role: "leader",
-  term: 3,
-  leader: null,
-  commitIndex: 41,
-  lastApplied: 40,
-  lastIndex: 42,
-  firstIndex: 1,
-  stateHash: "abc",
-  members: [],
-  version: "0",
-};
+const status = { role: "leader", term: 3, commitIndex: 41, lastApplied: 40 };
 
 const picture: Picture = {
   title: "quorate demo",
@@ -41,6 +28,14 @@ test("shows each node with its role, term and indexes, and a dead one as down", 
 
 test("says where the page is", () => {
   expect(linesOf(picture)).toContain("Dashboard  http://127.0.0.1:4711/?token=abc");
+});
+
+test("breaks the explanation of an election on a narrow terminal", () => {
+  const lines = linesOf({ ...picture, events: ["why: n3 asked n1 and n2; n1 voted for n3; none was lost"] }, 45);
+  expect(lines.slice(-8, -6).map((line) => line.trim())).toEqual([
+    "why: n3 asked n1 and n2; n1 voted for n3;",
+    "none was lost",
+  ]);
 });
 
 test("has the same height with few and with many events, and shows the latest", () => {

@@ -187,6 +187,17 @@ test("routes of the application get no request without a token, and no command w
   expect(await (await ask(undefined, "/", { headers: { accept: "text/html" } })).text()).not.toContain("a secret of");
 });
 
+test("a browser without a token gets status 401 and the page, which asks for one", async () => {
+  const { ask } = await start();
+  const [refused, allowed] = [
+    await ask(undefined, "/", { headers: { accept: "text/html" } }),
+    await ask("viewer-token", "/"),
+  ];
+  expect([refused.status, allowed.status]).toEqual([401, 200]);
+  expect(refused.headers.get("content-security-policy")).toContain("default-src 'none'");
+  expect(await refused.text()).toContain("Enter a token");
+});
+
 test("the audit has client, address, request and result, and no ordinary requests", async () => {
   const { ask, audit } = await start();
   const input = '{"priority":3}';

@@ -80,7 +80,7 @@ type FailureFacts = {
 
 /** Printed with links to the default address, which is on the local machine. */
 const whereToServe =
-  "(served by `pnpm --filter @quorate/dashboard dev` in Quorate's repository; the option playgroundUrl names another place)";
+  "(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; the option playgroundUrl names another place)";
 
 function describeShrunk({ shrunk, builds }: FailureFacts): readonly string[] {
   if (shrunk === undefined) return [];

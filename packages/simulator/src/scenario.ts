@@ -2,7 +2,7 @@
 
 import type { Settings } from "./options.ts";
 
-/** The default address of the playground, where `apps/dashboard` of Quorate's repository serves it. */
+/** The default address of the playground, where `apps/playground` of Quorate's repository serves it. */
 export const PLAYGROUND_URL = "http://localhost:7420/";
 
 const VERSION = 1;

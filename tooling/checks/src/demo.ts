@@ -9,9 +9,6 @@ process.on("SIGTERM", () => {});
 const demoArgs = process.argv.slice(2);
 const buildCode = await build("@quorate/demo");
 if (buildCode === 0) {
-  const needsPage = demoArgs.includes("--page") || !demoArgs.includes("--once");
-  // The demo also runs without its page, with a message.
-  if (needsPage) await build("@quorate/dashboard");
   if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
   process.exitCode = await run({ program: process.execPath, args: ["apps/demo/dist/main.js", ...demoArgs] });
 } else {

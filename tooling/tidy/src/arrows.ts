@@ -9,6 +9,8 @@ export interface Arrows {
   readonly typesOnly?: readonly string[];
   /** Entry points of those packages from which values may be imported too. */
   readonly valuesFrom?: readonly string[];
+  /** Development dependencies that the sources may import, because the build leaves no import of them. */
+  readonly bundles?: readonly string[];
   /** How many libraries from outside the sources may depend on. */
   readonly outsideLibraries: number;
   /** Source files in which Node's own modules may be imported. */
@@ -61,7 +63,7 @@ const table: Readonly<Record<string, Arrows>> = {
     nodeModulesIn: "none",
   },
   "packages/server": {
-    mayImport: ["contracts", "connection", "state", "node", "client"],
+    mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
     testsMayImport: ["certificates", "memory"],
     outsideLibraries: 4,
     nodeModulesIn: "all",
@@ -73,14 +75,22 @@ const table: Readonly<Record<string, Arrows>> = {
     nodeModulesIn: /^src\/cli/,
   },
   "apps/demo": {
-    mayImport: ["contracts", "client", "counter", "memory", "transport-nats"],
+    mayImport: ["contracts", "client", "counter", "dashboard", "memory", "transport-nats"],
+    testsMayImport: ["programs"],
     outsideLibraries: Infinity,
     nodeModulesIn: "all",
   },
-  // The cluster page imports only types of the demo; its tests run a real cluster.
-  "apps/dashboard": {
-    mayImport: ["contracts", "simulator", "demo"],
-    typesOnly: ["demo"],
+  // Its libraries are bundled into the page.
+  "packages/dashboard": {
+    mayImport: [],
+    testsMayImport: ["programs"],
+    bundles: ["preact", "rolldown"],
+    outsideLibraries: 0,
+    nodeModulesIn: /^src\/(bundle|document)/,
+  },
+  "apps/playground": {
+    mayImport: ["contracts", "simulator", "dashboard"],
+    testsMayImport: ["programs"],
     outsideLibraries: Infinity,
     nodeModulesIn: "none",
   },

@@ -10,7 +10,7 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-test.each(["/", "/v1", "/v1/counter", "/v1/counters/", "/v2/counters/a", "/v1/counters/a/", "/v1/counters/a/b/c"])(
+test.each(["/v1", "/v1/counter", "/v1/counters/", "/v2/counters/a", "/v1/counters/a/", "/v1/counters/a/b/c"])(
   "%s is 404 as a problem",
   async (path) => {
     const reply = await service.request("GET", path);

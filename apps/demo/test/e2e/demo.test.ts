@@ -55,6 +55,7 @@ describe("the demo", () => {
       state_hash: expect.stringMatching(/^[0-9a-f]{16,}$/),
     });
     expect(said.stderr).toMatch(/n\d killed \(SIGKILL\)[^]*n\d LEADER term \d+/);
+    expect(said.stderr).toMatch(/killed[^]*why: .+; n\d asked n\d and n\d; .+ voted for n\d/);
     expect(said.stderr).toContain("PROOF HELD");
   });
 
@@ -100,7 +101,7 @@ describe("the demo", () => {
     );
   });
 
-  test("proves the same on SQLite, and says where its page is or how to get one", async () => {
+  test("proves the same on SQLite, and says where its page is", async () => {
     const { said, ended } = startDemo("--once", "--page", "--storage", "sqlite", "--seconds", "2", "--kills", "1");
     expect({ code: await ended, said }).toMatchObject({ code: 0 });
     expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
@@ -109,8 +110,7 @@ describe("the demo", () => {
       lost: 0,
       duplicated: 0,
     });
-    // Whether the page is built does not depend on this test.
-    expect(said.stderr).toMatch(/^Dashboard {2}(http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}|not built: in a clone .+)$/m);
+    expect(said.stderr).toMatch(/^Dashboard {2}http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}$/m);
   });
 
   test("says how to get a broker where none is found", async () => {

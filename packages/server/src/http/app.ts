@@ -1,5 +1,6 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
+import { pageResponse } from "@quorate/dashboard";
 import { Hono } from "hono";
 import * as v from "valibot";
 import {
@@ -93,6 +94,7 @@ const described = {
     query: { writes: optional(v.picklist(["required", "optional"]), "With optional, refused writes are no failure.") },
     responses: { 200: responses.probe },
   },
+  page: { summary: "The cluster page", responses: { 200: "text/html" } },
   openApi: { summary: "This document", responses: { 200: "application/json" } },
 } as const;
 
@@ -126,6 +128,8 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
   route("GET", "/v1/status", builtIn(described.status, statusResponse), "member");
   route("GET", "/livez", builtIn(described.live, livenessResponse), "member");
   route("GET", "/readyz", builtIn(described.ready, readiness.get.bind(readiness)), "member");
+  const page = (): Promise<Response> => pageResponse();
+  route("GET", "/", builtIn(described.page, page));
   let document: Promise<object> | undefined;
   const describe = async (): Promise<Response> => {
     document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));

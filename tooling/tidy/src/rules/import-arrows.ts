@@ -32,7 +32,8 @@ function checkBare(repository: Repository, owner: Package, path: string, each: I
   if (isNodeModule(each.specifier)) return undefined;
   const { folder, manifest } = owner;
   const name = packageName(each.specifier);
-  const inSources = path.startsWith(`${folder}/src/`) && !folder.startsWith("tooling/");
+  const isBundled = arrowsOf(folder, [])?.bundles?.includes(name) === true;
+  const inSources = !isBundled && path.startsWith(`${folder}/src/`) && !folder.startsWith("tooling/");
   const declared = {
     ...manifest.dependencies,
     ...manifest.peerDependencies,

@@ -51,7 +51,10 @@ function checkPackage(each: Package, arrows: Arrows): readonly Finding[] {
       finding(name, `${folder} may depend on ${arrows.outsideLibraries} outside libraries, not also on ${name}`),
     ),
     ...(isPureAdapter ? usedByTests : [])
-      .filter((name) => !name.startsWith(scope) && !testTools.test(name) && !outside.includes(name))
+      .filter(
+        (name) =>
+          !name.startsWith(scope) && !testTools.test(name) && ![...outside, ...(arrows.bundles ?? [])].includes(name),
+      )
       .map((name) => finding(name, `the tests of ${folder} need only the test tools: remove ${name}`)),
   ];
 }

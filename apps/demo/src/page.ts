@@ -1,0 +1,70 @@
+// Serves the cluster page with faults allowed, on loopback. The page itself has no data; picture and actions require the token
+// of this run, in a header that pages of other sites cannot send.
+
+import { randomBytes } from "node:crypto";
+import { listenHttp } from "@quorate/counter/http";
+import { pageResponse, type Picture } from "@quorate/dashboard";
+import { Hono } from "hono";
+import { bearerAuth } from "hono/bearer-auth";
+import { actionsOf } from "./actions.ts";
+import type { Session } from "./session.ts";
+import { delay } from "./wait.ts";
+
+/** Time for open pages to fetch the verdict. Browsers run the timers of hidden tabs once a second. */
+const graceMs = 1500;
+
+export type OpenPage = {
+  /** The address, with the token. */
+  readonly url: string;
+  close(): Promise<void>;
+};
+
+export async function openPage(session: Session, title: string): Promise<OpenPage> {
+  const token = randomBytes(16).toString("base64url");
+  let wasRead = false;
+  const app = new Hono();
+  app.use(async (context, next) => {
+    // Another name is a sign of DNS rebinding.
+    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? "")) return next();
+    return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
+  });
+  app.get("/", () => pageResponse("demo"));
+  app.use("/api/*", bearerAuth({ token }));
+  app.get("/api/picture", (context) => {
+    wasRead = true;
+    return context.json(pictureOf(session, title), 200, { "cache-control": "no-store" });
+  });
+  app.post("/api/actions/:id", async (context) => {
+    const action = actionsOf(session).find(({ id }) => id === context.req.param("id"));
+    if (action === undefined) return context.json({ detail: "This action is not possible now." }, 409);
+    await action.run();
+    return context.body(null, 204);
+  });
+  // A malformed token gets the same answer as a wrong one, so that the page asks again.
+  app.onError((error, context) =>
+    "status" in error
+      ? context.json({ detail: "Use the address that the demo printed." }, 401)
+      : context.json({ detail: String(error) }, 500),
+  );
+  const listener = await listenHttp({
+    listen: { host: "127.0.0.1", port: 0 },
+    handler: (request) => app.fetch(request),
+    onDefect: (error) => session.story.tell(`the page failed: ${String(error)}`),
+    limits: { maxConnections: 64, probeConnections: 0 },
+  });
+  return {
+    url: `http://127.0.0.1:${listener.address.port}/?token=${token}`,
+    async close() {
+      if (wasRead && session.verdict !== undefined) await delay(graceMs);
+      await listener.close(0);
+    },
+  };
+}
+
+function pictureOf(session: Session, title: string): Picture {
+  const { recorder, ledger, network, verdict, spareNodes } = session;
+  const { lost, duplicated: doubled } = verdict ?? ledger;
+  const { lastWriteAtMs } = ledger;
+  const demo = { lost, doubled, lastWriteAtMs, actions: actionsOf(session), verdict };
+  return { ...recorder.picture(network), title, tolerates: spareNodes, demo };
+}

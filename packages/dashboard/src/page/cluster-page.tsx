@@ -1,0 +1,149 @@
+// The page from top to bottom: whose view it is, the headline, the ring beside the reasons, and the last minute.
+
+import type { JSX } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { type Headline, headlineOf, leaderOf } from "../explain.ts";
+import type { Action, Picture } from "../picture.ts";
+import { Ring } from "../views/ring.tsx";
+import { countOf, numberOf } from "../words.ts";
+import { LastMinute } from "./last-minute.tsx";
+import { linksOf, nodesOf } from "./ring-content.ts";
+import { timeOfDay, Why } from "./why.tsx";
+
+type Props = {
+  readonly picture: Picture;
+  /** The reason why the picture is outdated. */
+  readonly failure: string | undefined;
+  readonly act: (id: string) => Promise<void>;
+};
+
+export function ClusterPage({ picture, failure, act }: Props): JSX.Element {
+  const [selected, select] = useState<string>();
+  const [refusal, setRefusal] = useState("");
+  const actions = failure === undefined ? (picture.demo?.actions ?? []) : [];
+  const target = selected ?? leaderOf(picture)?.id;
+  const run = ({ id }: Action): void => {
+    setRefusal("");
+    select(undefined);
+    act(id).catch((error: Error) => setRefusal(error.message));
+  };
+  useKeys(actions, run);
+  const buttons = (isShown: (action: Action) => unknown) =>
+    actions.filter(isShown).map((action) => (
+      <button
+        key={action.id}
+        class={action.isRepair ? "good" : ""}
+        aria-keyshortcuts={action.key}
+        onClick={() => run(action)}
+      >
+        {action.label} {action.key && <kbd aria-hidden="true">{action.key}</kbd>}
+      </button>
+    ));
+  const state = failure === undefined ? (picture.demo?.verdict === undefined ? "Live" : "Ended") : "Outdated";
+  return (
+    <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
+      <header class="row">
+        <b>Quorate</b>
+        <span class="soft push">{picture.title}</span>
+        <span class={failure === undefined ? "good" : "bad"}>
+          ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
+        </span>
+        {buttons((action) => action.target === undefined && !action.isRepair)}
+      </header>
+      <Summary picture={picture} failure={failure} />
+      <section class="cluster" aria-label="Nodes">
+        <Ring
+          nodes={nodesOf(picture)}
+          links={linksOf(picture)}
+          selected={selected}
+          onSelect={actions.length > 0 ? select : undefined}
+        />
+        <div class="row">
+          {actions.length === 0 ? (
+            <OtherViews picture={picture} />
+          ) : (
+            <>
+              {target && <b>{target}</b>}
+              {buttons((action) => target !== undefined && action.target === target)}
+              <span class="soft push">
+                {actions.some(({ isRepair }) => isRepair) ? "" : "or click a node or a link"}
+              </span>
+              {buttons((action) => action.isRepair)}
+            </>
+          )}
+          {refusal && (
+            <span role="alert" class="bad">
+              {refusal}
+            </span>
+          )}
+        </div>
+      </section>
+      <Why picture={picture} />
+      <LastMinute picture={picture} />
+    </main>
+  );
+}
+
+function useKeys(actions: readonly Action[], run: (action: Action) => void): void {
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const action = actions.find(({ key }) => key === event.key);
+      if (action !== undefined && !(event.ctrlKey || event.metaKey || event.altKey || event.repeat)) run(action);
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  });
+}
+
+function Summary({ picture, failure }: Omit<Props, "act">) {
+  const { total, demo, viewer = "the demo", timeMs } = picture;
+  const outdated = `${failure} This picture is from ${timeOfDay(timeMs)}. Trying again …`;
+  const { title, rest, detail, tone }: Headline =
+    failure === undefined
+      ? headlineOf(picture)
+      : { title: `No contact with ${viewer}`, rest: "", detail: outdated, tone: "bad" };
+  useLayoutEffect(() => {
+    document.title = `${title} · Quorate`;
+  }, [title]);
+  return (
+    <div class="headline">
+      <div role="status">
+        <h1>
+          {title} <span class="soft">{rest}</span>
+        </h1>
+        <p class={tone}>{detail}</p>
+      </div>
+      {demo === undefined ? (
+        <p class="soft">
+          <strong>{countOf(total, "entry", "entries")}</strong> committed to the log
+        </p>
+      ) : (
+        <p class="soft">
+          <strong>{countOf(total, "write")}</strong> acknowledged ·{" "}
+          <b class={demo.lost + demo.doubled === 0 ? "good" : "bad"}>
+            {numberOf(demo.lost)} lost · {numberOf(demo.doubled)} doubled
+          </b>
+          {demo.verdict === undefined && " so far"}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function OtherViews({ picture: { viewer, members } }: Pick<Props, "picture">) {
+  if (viewer === undefined) return null;
+  const others = members.filter(({ url = "", role }) => /^https?:/.test(url) && role !== "away");
+  return (
+    <>
+      <span class="soft push">
+        This is the view of {viewer}.{" "}
+        {members.some(({ role }) => role === "unknown") && "Only a leader tracks every node."}
+      </span>
+      {others.map(({ id, url = "" }) => (
+        <a key={id} href={url}>
+          View of {id}
+        </a>
+      ))}
+    </>
+  );
+}

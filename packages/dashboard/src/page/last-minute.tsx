@@ -1,0 +1,76 @@
+// The last minute: the role of each node, writes per second as bars, and each pause of the writes as a labelled gap.
+
+import { Fragment, type JSX } from "preact";
+import { leaderOf, pauseOf } from "../explain.ts";
+import { WINDOW_MS } from "../history.ts";
+import type { Picture } from "../picture.ts";
+import { Lanes } from "../views/lanes.tsx";
+import { durationOf, numberOf } from "../words.ts";
+
+type Gap = { readonly fromMs: number; readonly untilMs: number; readonly cause?: string | undefined };
+
+export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Element {
+  const { timeMs, lanes, bars, demo } = picture;
+  const fromMs = timeMs - WINDOW_MS;
+  const highest = Math.max(1, ...bars.map(({ count }) => count));
+  const gaps = gapsOf(picture).filter(({ untilMs }) => untilMs > fromMs);
+  const shares = gaps.map((gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS);
+  return (
+    <section class="minute" aria-label="The last minute">
+      <h2>The last minute</h2>
+      <Lanes lanes={lanes} fromMs={fromMs} untilMs={timeMs}>
+        {(place) => (
+          <>
+            <div class="bars">
+              {bars.map(({ atMs, count }) => (
+                <span
+                  key={atMs}
+                  style={{ ...place({ fromMs: atMs, untilMs: atMs + 850 }), height: `${(100 * count) / highest}%` }}
+                />
+              ))}
+            </div>
+            {gaps.map((gap, at) => {
+              const share = shares[at] ?? 0;
+              const pixelsTo = (other = Infinity): number => Math.abs(other - share) * innerWidth;
+              // Labels of close gaps are shortened; if they would still overlap, the later one stays.
+              const hasRoom = Math.min(pixelsTo(shares[at - 1]), pixelsTo(shares[at + 1])) > 450;
+              const duration = durationOf(gap.untilMs - gap.fromMs);
+              return (
+                <Fragment key={at}>
+                  <div class="gap" style={place(gap)} title={`${duration} without writes`} />
+                  <b
+                    class="gap-label bad"
+                    hidden={pixelsTo(shares[at + 1]) < 80}
+                    style={{ left: `${100 * share}%`, translate: `${-100 * share}%` }}
+                  >
+                    <span>{hasRoom && gap.cause && `${gap.cause} · `}</span>
+                    {duration} {hasRoom && "without writes"}
+                  </b>
+                </Fragment>
+              );
+            })}
+          </>
+        )}
+      </Lanes>
+      <p class="row soft">
+        <span class="push">
+          60 s ago{demo === undefined && bars.length < 55 && " · recorded while this page is open"}
+        </span>
+        now · {numberOf(bars.at(-1)?.count ?? 0)} {demo === undefined ? "entries" : "writes"}/s
+      </p>
+    </section>
+  );
+}
+
+function gapsOf(picture: Picture): readonly Gap[] {
+  const { elections, lanes, demo, timeMs } = picture;
+  const gaps = elections.flatMap((election) => {
+    const pause = pauseOf(election);
+    return pause === undefined ? [] : [{ ...pause, cause: election.incidents?.[0]?.text }];
+  });
+  const isWaiting = demo !== undefined && demo.actions.length > 0 && timeMs - (demo.lastWriteAtMs ?? timeMs) > 500;
+  if (leaderOf(picture) !== undefined && !isWaiting) return gaps;
+  const leadershipEnds = lanes.flatMap(({ changes }) => changes.filter((_, at) => changes[at - 1]?.role === "leader"));
+  const fromMs = demo?.lastWriteAtMs ?? Math.max(...leadershipEnds.map(({ atMs }) => atMs));
+  return Number.isFinite(fromMs) ? [...gaps, { fromMs, untilMs: timeMs }] : gaps;
+}

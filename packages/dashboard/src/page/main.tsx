@@ -1,0 +1,60 @@
+// The entry of the page: polls its server, asks for a token if the server requires one, and renders each picture.
+
+import { render } from "preact";
+import type { Picture } from "../picture.ts";
+import { ClusterPage } from "./cluster-page.tsx";
+import { act, readDemo, readNode, Refusal, token } from "./requests.ts";
+
+const isDemo = document.body.dataset["source"] === "demo";
+const POLL_MS = isDemo ? 100 : 250;
+const RETRY_MS = 1000;
+
+let picture: Picture | undefined;
+
+async function poll(): Promise<void> {
+  let failure: string | undefined;
+  try {
+    picture = await (isDemo ? readDemo() : readNode());
+  } catch (error) {
+    if (error instanceof Refusal && error.status === 401) return render(<TokenForm />, document.body);
+    failure = error instanceof Refusal ? error.message : "The server does not respond.";
+  }
+  if (picture === undefined) render(<main class="entrance">{failure} Trying again …</main>, document.body);
+  else render(<ClusterPage picture={picture} failure={failure} act={act} />, document.body);
+  if (picture?.demo?.verdict === undefined) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
+}
+
+function TokenForm() {
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    token.set(document.querySelector("input")?.value.trim() ?? "");
+    render(null, document.body);
+    void poll();
+  };
+  return (
+    <main class="entrance">
+      <form onSubmit={submit}>
+        <b class="good">Quorate</b>
+        <h1>Enter a token</h1>
+        <p class="soft">
+          {isDemo
+            ? "It is part of the address that the demo printed."
+            : "This cluster requires one. The role read is enough."}{" "}
+          The token is stored until you close this tab.
+        </p>
+        <input type="password" aria-label="Token" pattern="[ -~]+" required ref={(input) => input?.focus()} />
+        {token.get() !== null && (
+          <p role="alert" class="bad">
+            The token was not accepted. It may be incomplete or revoked.
+          </p>
+        )}
+        <button class="primary">Show the cluster</button>
+      </form>
+    </main>
+  );
+}
+
+// The demo prints an address with the token of its run. Tokens of real clusters do not belong in addresses.
+const printed = isDemo ? new URLSearchParams(location.search).get("token") : null;
+if (printed !== null) token.set(encodeURIComponent(printed));
+void poll();

@@ -1,0 +1,115 @@
+// Everything that the page shows, as plain data. All moments are milliseconds since 1970.
+
+/** The cluster at one moment. */
+export type Picture = {
+  readonly timeMs: number;
+  readonly title: string;
+  /** The node whose view this is. Absent in the demo, which reads all nodes. */
+  readonly viewer?: string;
+  readonly members: readonly Member[];
+  /** The directions between members that have a fault. */
+  readonly links: readonly Link[];
+  /** How many more voters may fail; negative without a majority. A follower cannot count them. */
+  readonly tolerates: number | undefined;
+  readonly problems: NodeStatus["problems"];
+  /** Oldest first. */
+  readonly elections: readonly Election[];
+  readonly lanes: readonly Lane[];
+  /** Acknowledged writes in the demo, committed entries on a node. */
+  readonly total: number;
+  /** The growth of `total` in each completed second. */
+  readonly bars: readonly { readonly atMs: number; readonly count: number }[];
+  readonly demo?: {
+    readonly lost: number;
+    readonly doubled: number;
+    readonly lastWriteAtMs: number | undefined;
+    /** Empty once the run has ended. */
+    readonly actions: readonly Action[];
+    readonly verdict: { readonly holds: boolean; readonly problems: readonly string[] } | undefined;
+  };
+};
+
+/** One node of the picture. */
+export type Member = {
+  readonly id: string;
+  readonly role: Role;
+  readonly term: number;
+  readonly isLearner?: boolean;
+  /** Completes "n1 is …", such as "down". */
+  readonly trouble?: string | undefined;
+  readonly follows?: string | undefined;
+  /** Committed entries that it has not stored. */
+  readonly lacks?: number | undefined;
+  /** The time since the last message of the leader, and the longest election timeout. */
+  readonly timer?: { readonly elapsedMs: number; readonly timeoutMs: number } | undefined;
+  /** The address of its own page. */
+  readonly url?: string | undefined;
+};
+
+export type Role = "leader" | "candidate" | "follower" | "away" | "unknown";
+
+/** One direction between two members, and its fault in a few words. */
+export type Link = { readonly from: string; readonly to: string; readonly isCut: boolean; readonly label: string };
+
+/** The roles of a member, oldest first. Each lasts until the next one. */
+export type Lane = {
+  readonly id: string;
+  readonly changes: readonly { readonly atMs: number; readonly role: Role; readonly term: number }[];
+};
+
+/** A fault that the demo injected, or its repair. */
+export type Incident = { readonly atMs: number; readonly text: string; readonly isFault: boolean };
+
+/** A button. It belongs to the cluster, or to its `target`: a member ("n1") or a link ("n1–n2"). */
+export type Action = {
+  readonly id: string;
+  readonly label: string;
+  readonly target?: string;
+  readonly key?: string | undefined;
+  /** Repairs are shown whichever target is selected. */
+  readonly isRepair?: boolean;
+};
+
+/** The event `electionCompleted` of a node. The demo adds the last two fields. */
+export type Election = {
+  readonly term: number;
+  readonly leaderId: string;
+  readonly previousLeaderId?: string | undefined;
+  readonly reason: "start" | "leaderSilent" | "leaderDisconnected" | "steppedDown" | "transfer";
+  readonly silentMs: number;
+  readonly rounds: number;
+  readonly asked: readonly string[];
+  readonly votes: readonly string[];
+  readonly refusals: readonly { readonly from: string; readonly reason?: string | undefined }[];
+  readonly startedAtMs: number;
+  readonly wonAtMs: number;
+  readonly committedAtMs: number;
+  readonly pauseMs: number;
+  readonly incidents?: readonly Incident[];
+  /** The pause as the clients measured it; null if they had not begun to write. */
+  readonly writes?: { readonly fromMs: number; readonly untilMs: number; readonly lost: number } | null;
+};
+
+/** The fields of `GET /v1/status` that the page reads. */
+export type NodeStatus = {
+  readonly cluster: string;
+  readonly id: string;
+  readonly timeMs: number;
+  readonly role: string;
+  readonly term: number;
+  readonly leader: { readonly id: string } | null;
+  readonly commitIndex: number;
+  readonly leaderContactMs?: number | undefined;
+  readonly electionTimeoutMs: readonly [min: number, max: number];
+  readonly tolerates?: number | undefined;
+  readonly diagnosis?: string | undefined;
+  readonly problems: readonly { readonly detail: string; readonly refusesWrites?: boolean }[];
+  readonly lastElection?: Election | undefined;
+  readonly members: readonly {
+    readonly id: string;
+    readonly voter: boolean;
+    readonly http: string | null;
+    readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
+    readonly matchIndex?: number | undefined;
+  }[];
+};

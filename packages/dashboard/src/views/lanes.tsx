@@ -1,0 +1,41 @@
+// One lane for each node: a bar while it leads, a line while it follows, strokes while it campaigns, dots while it is away.
+
+import type { ComponentChildren, JSX } from "preact";
+import type { Lane } from "../picture.ts";
+
+type Period = { readonly fromMs: number; readonly untilMs: number };
+type Props = Period & {
+  readonly lanes: readonly Lane[];
+  /** Draws more on the same time axis; `place` returns the style of a period. */
+  readonly children: (place: (period: Period) => { left: string; width: string }) => ComponentChildren;
+};
+
+/** Draws the roles of nodes over time. */
+export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element {
+  const percent = (atMs: number) => Math.min(100, Math.max(0, (100 * (atMs - fromMs)) / (untilMs - fromMs || 1)));
+  const place = (period: Period) => ({
+    left: `${percent(period.fromMs)}%`,
+    width: `${percent(period.untilMs) - percent(period.fromMs)}%`,
+  });
+  return (
+    <div class="lanes">
+      <div aria-hidden="true">
+        {lanes.map(({ id }) => (
+          <code key={id}>{id}</code>
+        ))}
+      </div>
+      <div class="axis">
+        {lanes.map(({ id, changes }) => (
+          <div key={id} class="lane" aria-hidden="true">
+            {changes.map(({ atMs, role, term }, at) => (
+              <span key={at} class={role} style={place({ fromMs: atMs, untilMs: changes[at + 1]?.atMs ?? untilMs })}>
+                {role === "leader" && <small>leads term {term}</small>}
+              </span>
+            ))}
+          </div>
+        ))}
+        {children(place)}
+      </div>
+    </div>
+  );
+}

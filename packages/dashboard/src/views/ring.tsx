@@ -1,0 +1,171 @@
+// Nodes on a ring: roles as shapes, election timers as arcs, messages as dots that move along arrows.
+// It is drawn in pixels of its container, so that texts keep their size on every screen.
+
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Role } from "../picture.ts";
+
+/** A node and the words beside it. */
+export type RingNode = {
+  readonly id: string;
+  readonly role: Role;
+  readonly title: string;
+  readonly notes: readonly string[];
+  /** The remaining share of its election timer, 0 to 1. */
+  readonly timer?: number | undefined;
+};
+
+/** A line between two nodes. `messages` and `votes` are arrows. */
+export type RingLink = {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: "idle" | "messages" | "votes" | "cut";
+  readonly label?: string | undefined;
+  /** The name by which it is selected. */
+  readonly id?: string;
+};
+
+type Selection = { readonly selected?: string | undefined; readonly onSelect?: ((id: string) => void) | undefined };
+type Props = Selection & { readonly nodes: readonly RingNode[]; readonly links: readonly RingLink[] };
+type Place = {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  readonly side: "left" | "right" | "above" | "below";
+};
+
+const LINE_HEIGHT = 19;
+
+/** Draws a cluster. With `onSelect`, nodes and links are buttons. */
+export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
+  const box = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState({ width: 320, height: 320 });
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => entry && setSize(entry.contentRect));
+    if (box.current !== null) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, []);
+  const places = placesOf(nodes.length, size);
+  const placeOf = (id: string) => places[nodes.findIndex((node) => node.id === id)];
+  const label = nodes.map(({ id, title, notes }) => [`${id} ${title}`, ...notes].join(", ")).join("; ");
+  return (
+    <div class={nodes.length > 4 ? "ring crowded" : "ring"} ref={box}>
+      <svg role={selection.onSelect === undefined ? "img" : "group"} aria-label={label}>
+        {links.map((link, at) => (
+          <Line key={at} link={link} from={placeOf(link.from)} to={placeOf(link.to)} {...selection} />
+        ))}
+        {nodes.map((node) => (
+          <Mark key={node.id} node={node} place={placeOf(node.id)} {...selection} />
+        ))}
+      </svg>
+    </div>
+  );
+}
+
+/** The first node is at the top, the others follow clockwise. Words stand outside the ring. */
+function placesOf(count: number, { width, height }: { width: number; height: number }): readonly Place[] {
+  const isWide = width > 740;
+  const radius = Math.min(52, Math.min(width, height) / (count + 7));
+  const points = cornersOf(count, 1);
+  const bottom = Math.max(...points.map(([, y]) => y));
+  const right = Math.max(0.1, ...points.map(([x]) => x));
+  const spanY = Math.min(height - 2 * (radius + (isWide ? 22 : 70)), width);
+  const reachX = Math.min(width / 2 - (isWide ? radius + 185 : 66), spanY * 0.9);
+  return points.map(([x, y]) => ({
+    x: width / 2 + (x / right) * reachX,
+    y: height / 2 + (count === 1 ? 0 : ((y + 1) / (bottom + 1) - 0.5) * spanY),
+    radius,
+    side: isWide ? (x < -0.01 ? "left" : "right") : y < -0.01 ? "above" : "below",
+  }));
+}
+
+function cornersOf(count: number, radius: number): readonly (readonly [x: number, y: number])[] {
+  const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
+  return angles.map((angle) => [radius * Math.sin(angle), -radius * Math.cos(angle)]);
+}
+
+function buttonFor(id: string | undefined, { selected, onSelect }: Selection): object {
+  if (id === undefined || onSelect === undefined) return {};
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    onSelect(id);
+  };
+  return {
+    role: "button",
+    tabindex: 0,
+    "aria-label": id,
+    "aria-pressed": id === selected,
+    onClick: () => onSelect(id),
+    onKeyDown,
+  };
+}
+
+function Mark({ node, place, ...selection }: Selection & { node: RingNode; place: Place | undefined }) {
+  if (place === undefined) return null;
+  const { id, role, title, notes, timer } = node;
+  const { radius, side } = place;
+  const [x, y] = {
+    left: [-radius - 24, -4],
+    right: [radius + 24, -4],
+    above: [0, -radius - 18 - notes.length * LINE_HEIGHT],
+    below: [0, radius + 30],
+  }[side];
+  const corners = role === "leader" ? 6 : role === "candidate" ? 4 : undefined;
+  const name = id.length > 12 ? `…${id.slice(-11)}` : id;
+  return (
+    <g class={`node ${role}`} transform={`translate(${place.x} ${place.y})`}>
+      <g {...buttonFor(id, selection)}>
+        <circle class="halo" r={radius + 14} />
+        {corners === undefined ? (
+          <circle class="shape" r={radius - 3} />
+        ) : (
+          <polygon class="shape" points={cornersOf(corners, radius + 6).join(" ")} />
+        )}
+        {timer !== undefined && <circle class="timer" r={radius + 6} pathLength={1} stroke-dasharray={`${timer} 1`} />}
+        <text class="id" font-size={radius * Math.min(0.52, 2.7 / name.length)}>
+          {name}
+        </text>
+      </g>
+      <text class={`words ${side}`} y={y}>
+        <tspan x={x}>{title}</tspan>
+        {notes.map((note, at) => (
+          <tspan key={at} x={x} dy={LINE_HEIGHT}>
+            {note}
+          </tspan>
+        ))}
+      </text>
+    </g>
+  );
+}
+
+function Line({
+  link,
+  from,
+  to,
+  ...selection
+}: Selection & { link: RingLink; from: Place | undefined; to: Place | undefined }) {
+  if (from === undefined || to === undefined || from === to) return null;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const margin = from.radius + 16;
+  const length = Math.max(1, Math.hypot(dx, dy) - 2 * margin);
+  const transform = `translate(${from.x} ${from.y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI}) translate(${margin})`;
+  return (
+    <g class={`link ${link.kind}`} style={{ "--length": `${length - 10}px` }}>
+      <g transform={transform} {...buttonFor(link.id, selection)}>
+        <rect class="halo" y={-13} width={length} height={26} rx={13} />
+        <line x2={length - 4} />
+        {(link.kind === "messages" || link.kind === "votes") && (
+          <>
+            <path class="head" d={`M${length} 0l-12 -6v12z`} />
+            <circle r={5} />
+            <circle r={5} />
+          </>
+        )}
+      </g>
+      <text x={from.x + dx / 2} y={from.y + dy / 2 - (Math.abs(dy) < 1 ? 14 : -4)}>
+        {link.label}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,63 @@
+// The words of the page, and its record of the last minute.
+import { expect, test } from "vitest";
+import { headlineOf, stepsOf, whyLine } from "../src/explain.ts";
+import { History } from "../src/history.ts";
+import { pictureOf } from "../src/node-picture.ts";
+import { alone, calm, degraded, electing, election, following, membersOf } from "./statuses.ts";
+
+test.each([
+  ["n3 leads: Writes continue if 1 node fails.", calm],
+  ["n3 leads: n2 is unreachable. If one more node fails, writes wait.", degraded],
+  ["n3 leads: n2 is unreachable. If one more node fails, writes may wait.", following],
+  ["n3 leads: n1 follows it.", { ...following, members: membersOf("ok", "unknown", "ok") }],
+  [
+    "n3 leads: n3 refuses writes: its disk is full.",
+    { ...calm, problems: [{ detail: "its disk is full", refusesWrites: true }] },
+  ],
+  ["Electing a leader: n3 is unreachable. Writes wait until a node wins an election.", electing],
+  ["n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes that reach each other.", alone],
+])("the headline reads %s", (text, status) => {
+  const { title, detail } = headlineOf(pictureOf(status, new History()));
+  expect(`${title}: ${detail}`).toBe(text);
+});
+
+test("an election is a chain from the last message of the old leader to the first commit", () => {
+  expect(stepsOf(election).map(({ atMs, text }) => `${atMs} ${text}`)).toEqual([
+    "80000 Last message from the leader n2",
+    "80214 n3 missed n2's heartbeats for 214 ms",
+    "80214 n3 asked n1 and n2 for votes",
+    "80238 n1 voted for n3",
+    "80238 n3 became leader of term 5",
+    "80900 First entry committed",
+  ]);
+});
+
+test("a refused vote has its reason", () => {
+  const steps = stepsOf({ ...election, refusals: [{ from: "n2", reason: "logBehind" }] });
+  expect(steps[3]?.note).toMatch(/2 of 3: a majority.*n2 refused: its own log was newer/);
+});
+
+test("a node reports no pause before its first leader, and makes no claim about lost writes", () => {
+  expect(whyLine({ ...election, reason: "start", asked: [], votes: ["n3"] })).toBe(
+    "n3 started and found no leader; n3 is the only voter",
+  );
+  expect(whyLine(election)).toMatch(/; writes paused for 900 ms$/);
+});
+
+test("the history keeps one minute and 20 elections", () => {
+  const history = new History();
+  for (let term = 1; term <= 1000; term += 1) {
+    history.sample(term * 500, [{ id: "n1", role: "leader", term }], term * 7);
+    history.addElection({ ...election, term });
+  }
+  expect(history.bars.map(({ count }) => count)).toEqual(Array.from({ length: 59 }, () => 14));
+  expect(history.lanes[0]?.changes[0]?.atMs).toBe(440_000);
+  expect(history.elections).toHaveLength(20);
+});
+
+test("a time without samples stays empty", () => {
+  const history = new History();
+  for (const atMs of [1000, 30_000]) history.sample(atMs, [{ id: "n1", role: "leader", term: 1 }], atMs);
+  expect(history.lanes[0]?.changes.map(({ role }) => role)).toEqual(["leader", "unknown", "leader"]);
+  expect(history.bars).toEqual([]);
+});

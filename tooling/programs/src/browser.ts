@@ -1,0 +1,44 @@
+// Opens pages in the Chromium that `provide-chromium.ts` has found.
+import axe from "axe-core";
+import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import { afterAll, onTestFinished, test } from "vitest";
+
+export type { BrowserContextOptions as PageOptions, Page };
+
+const missing = process.env["QUORATE_CHROMIUM_MISSING"];
+let browser: Promise<Browser> | undefined;
+afterAll(async () => (await browser)?.close());
+
+/** A test that needs a browser: skipped where there is none, with the reason in its title. */
+export function browserTest(title: string, expectations: () => Promise<void>): void {
+  const reason = missing === undefined ? "" : ` (skipped: ${missing})`;
+  test.skipIf(missing !== undefined)(`${title}${reason}`, () => expectations());
+}
+
+/** Opens an address until the end of the test. `complaints` collects the errors of the page. */
+export async function visit(
+  address: string,
+  options: BrowserContextOptions = {},
+): Promise<{ page: Page; complaints: string[] }> {
+  browser ??= chromium.launch({
+    executablePath: process.env["QUORATE_CHROMIUM"] ?? "chromium",
+    env: { ...process.env, ...JSON.parse(process.env["QUORATE_CHROMIUM_ENV"] ?? "{}") },
+  });
+  const page = await (await browser).newPage(options);
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(90_000);
+  const complaints: string[] = [];
+  page.on("pageerror", (error) => complaints.push(String(error)));
+  page.on("console", (message) => {
+    if (message.type() === "error") complaints.push(message.text());
+  });
+  await page.goto(address);
+  return { page, complaints };
+}
+
+/** Returns the violations of the rules for accessible pages. */
+export async function violationsIn(page: Page): Promise<readonly string[]> {
+  await page.evaluate(axe.source);
+  const { violations } = await page.evaluate<axe.AxeResults>("axe.run({ resultTypes: ['violations'] })");
+  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
+}
