@@ -1,6 +1,7 @@
 // Writes the log to standard output without waiting for its reader, so that a blocked log collector cannot stop the node.
 
 import { constants, fstatSync, openSync, writeSync } from "node:fs";
+import type { MetricTable } from "@quorate/node";
 
 /** Writes bytes and returns how many were taken; throws if none were, `EAGAIN` for a full pipe. */
 type Write = (bytes: Uint8Array) => number;
@@ -9,11 +10,15 @@ const retryAfterMs = 1000;
 
 /** Takes lines as pino writes them. Lines that cannot be written at once are dropped and counted. */
 export class LogOutput {
+  readonly metrics: MetricTable = {
+    quorate_log_lines_dropped_total: ["Lines that the reader of the log did not take", () => this.#droppedTotal],
+  };
   readonly #write: Write;
   readonly #describeDropped: (lines: number) => string;
   /** The end of a line that was written in part. */
   #rest = new Uint8Array();
   #droppedLines = 0;
+  #droppedTotal = 0;
   #retry: NodeJS.Timeout | undefined;
 
   /** `describeDropped` returns the line that is written, before any other, once the reader is back. */
@@ -25,6 +30,7 @@ export class LogOutput {
   write(line: string): void {
     if (this.#reportDropped() && this.#put(line)) return;
     this.#droppedLines += 1;
+    this.#droppedTotal += 1;
     this.#retry ??= setInterval(() => this.#reportDropped(), retryAfterMs).unref();
   }
 

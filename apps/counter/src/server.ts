@@ -1,13 +1,13 @@
 // A node as a process: configuration, log lines, and sockets until it is closed.
 
 import type { Transport } from "@quorate/contracts";
-import type { MemberAddress } from "@quorate/node";
+import { type MemberAddress, type MetricTable, NodeMonitor } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/http";
-import { type DestinationStream, type Logger, pino } from "pino";
+import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";
 import { composeAdapters } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
-import { logEvent } from "./event-log.ts";
+import { createLogger, logEvent } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { startOrRebuild } from "./rebuild.ts";
 import { type RunningService, type ServiceOptions, startService } from "./service.ts";
@@ -27,31 +27,24 @@ export type RunningServer = AsyncDisposable & {
 /** Why a node stopped by itself. */
 type Failure = { readonly code: string; readonly detail: string; readonly hint: string };
 
-const noticeLevels = {
-  joining: "info",
-  joined: "info",
-  addressDiffers: "warn",
-  membersDiscovered: "info",
-  noLeader: "warn",
-  removed: "error",
-} as const;
-
 /**
  * Starts a node. Its log goes to `destination`, one JSON object per line; `ready` is logged once it answers requests.
  * `wrap` may put something around the transport.
  */
 export async function startServer(
   checked: CheckedConfig,
-  destination: DestinationStream,
+  destination: DestinationStream & { readonly metrics?: MetricTable },
   wrap: (transport: Transport) => Transport = (transport) => transport,
 ): Promise<RunningServer> {
   const { config, warnings } = checked;
   const logger = createLogger(config, destination);
+  const monitor = new NodeMonitor({ id: config.id });
+  monitor.history.subscribe((event) => logEvent(logger, event));
   for (const warning of warnings) logger.warn(warning);
   const files = await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
   const failed = Promise.withResolvers<Failure>();
-  // The audit does not depend on the level of the log.
+  // The audit and `ready` do not depend on the level of the log.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService> =>
@@ -60,12 +53,12 @@ export async function startServer(
       ...portsOf(config, logger, access),
       access: config.access,
       onAudit: (record) => audit.info(record, "audit"),
+      monitor,
+      metrics: destination.metrics ?? {},
       onDefect: (err) => logger.error({ err }, "defect"),
       onEvent: (event) => {
-        logEvent(logger, event);
         if (event.type === "failed") failed.resolve({ code: event.code, detail: event.detail, hint: event.hint });
       },
-      onNotice: ({ type, detail }) => logger[noticeLevels[type]]({ detail }, type),
     });
   let service: RunningService;
   try {
@@ -77,7 +70,7 @@ export async function startServer(
   }
   access.follow(service);
   const { url = "", clientUrl } = service;
-  logger.info(factsOf(config, { url, clientUrl }), "ready");
+  audit.info(factsOf(config, { url, clientUrl }), "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
@@ -152,16 +145,4 @@ function addressOf({ peer, http, client }: Member): MemberAddress {
     http: urlOf(http),
     ...(client !== undefined && { client: formatHostPort(client) }),
   };
-}
-
-function createLogger({ cluster, id }: Config, destination: DestinationStream): Logger {
-  return pino(
-    {
-      base: { cluster, node: id },
-      timestamp: pino.stdTimeFunctions.isoTime,
-      formatters: { level: (level) => ({ level }) },
-      level: "info",
-    },
-    destination,
-  );
 }

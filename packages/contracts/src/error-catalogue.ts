@@ -211,6 +211,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The remaining voters that respond would not be a majority",
     "Start the other nodes first, or force the change if they are lost for good.",
   ),
+  QUORATE_COMMIT_STALLED: retryable("No majority stores new entries", "Check the disks and the network of the voters."),
   QUORATE_MEMBER_BEHIND: retryable("A member has not caught up", "Wait. If it lasts, check its disk and its network."),
   QUORATE_MEMBER_REPLACED: retryable("A member has another disk", "Wait, or readmit it if readmission is manual."),
   QUORATE_CLUSTER_EXISTS: permanent(

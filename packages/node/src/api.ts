@@ -21,6 +21,7 @@ import type {
   ReadOptions,
   TimingOptions,
 } from "@quorate/core";
+import type { NodeMonitor } from "./monitor/monitor.ts";
 
 /** Timing and behaviour of the protocol. Each option has the default of the core. */
 export type RaftTuning = Partial<
@@ -62,6 +63,8 @@ export type RaftNodeOptions<Query, Answer, Result> = {
    * throw, and slows the node if it is slow. Default: prints `failed` and `nodeWarning` with `console`.
    */
   readonly onEvent?: (event: NodeEvent) => void;
+  /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
+  readonly monitor?: NodeMonitor;
   readonly raft?: RaftTuning;
   readonly limits?: NodeLimits;
   /** Default: the system's monotonic clock. */

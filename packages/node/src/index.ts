@@ -42,5 +42,7 @@ export { describeElection } from "./monitor/event-kinds.ts";
 export type { Notice } from "./monitor/event-kinds.ts";
 export { healthOf } from "./monitor/health.ts";
 export type { Health, MemberHealth, MonitoredNode, Problem } from "./monitor/health.ts";
+export { metricsOf, registerMetrics } from "./monitor/metrics.ts";
+export type { MetricTable, MetricValues } from "./monitor/metrics.ts";
 export { NodeMonitor } from "./monitor/monitor.ts";
 export type { BrokerStatus, LinkError, MonitorOptions } from "./monitor/monitor.ts";

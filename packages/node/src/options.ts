@@ -78,6 +78,7 @@ const nodeOptions = object<RaftNodeOptions<unknown, unknown, unknown>>({
   snapshots: optional(snapshots),
   peerAddress: optional(callback),
   onEvent: optional(callback),
+  monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
   raft: optional(raft),
   limits: optional(limits),
   clock: optional(port("a clock", "now", "schedule", "defer")),

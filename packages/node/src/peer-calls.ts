@@ -6,14 +6,12 @@ import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
 import { busy, closed, outcomeUnknown } from "./errors.ts";
-import type { NodeMonitor } from "./monitor/monitor.ts";
 import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;
-  readonly monitor: NodeMonitor;
   /** Answers the call of another member. Must not reject: errors are answers too. */
   readonly onCall: (data: Uint8Array) => Promise<Uint8Array>;
 };
@@ -62,7 +60,6 @@ export class PeerCalls implements Transport {
     return this.#parts.transport.start({
       identity: receiver.identity,
       onMessage: (message, incarnation) => {
-        this.#parts.monitor.onReceived(message, this.#parts.clock.now());
         if (message.type === "callRequest") void this.#serve(message);
         else if (message.type === "callResponse") this.#waiting.get(message.requestId)?.resolve(message.data);
         else receiver.onMessage(message, incarnation);
@@ -72,7 +69,6 @@ export class PeerCalls implements Transport {
   }
 
   send(message: Parameters<Transport["send"]>[0]): void {
-    this.#parts.monitor.onSent(message);
     this.#parts.transport.send(message);
   }
 

@@ -34,6 +34,7 @@ import {
 import { Broadcast, endlessLog, failedEvent, printProblem } from "./events.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
+import { measure, type Measurements } from "./monitor/measurements.ts";
 import { checkArguments, checkNodeOptions, coreOptions } from "./options.ts";
 import { onTransportEvent, PeerBook } from "./peer-book.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
@@ -59,6 +60,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #log: LogWork;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #storeCheck: StoreCheck;
+  readonly #operations: Measurements["operations"] | undefined;
   /** Committed entries that are applied before the next input. */
   #committed: readonly Entry[] = [];
   /** The last applied index in a published status. */
@@ -69,7 +71,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Use {@link RaftNode.start}. */
   constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
-    const { storage, transport, snapshots, clock = systemClock } = options;
+    const { storage, transport, snapshots, monitor, onEvent = printProblem, clock = systemClock } = options;
     const { identity, restored, lastApplied, snapshotBytes } = recovered;
     const replica = new Replica(options.stateMachine, lastApplied);
     const loop: Loop = {
@@ -81,7 +83,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     };
     this.#options = options;
     this.#identity = identity;
-    this.#events = new Broadcast(options.onEvent ?? printProblem);
+    this.#events = new Broadcast((event) => {
+      monitor?.onEvent(event);
+      onEvent(event);
+    });
     this.#raft = loop.raft;
     this.#loop = loop;
     this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
@@ -91,6 +96,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#log = new LogWork(loop, storage);
     this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica, transport, snapshotBytes });
     this.#storeCheck = new StoreCheck({ ...loop, recovered, storage, transport, peers: this.#peers });
+    this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
   }
 
   /**
@@ -130,9 +136,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#admit(options);
       if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
+      this.#operations?.write.failed(error);
       return Promise.reject(error);
     }
     const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
+    caller.operation = this.#operations?.write;
     const proposal = { type: "proposal", data: ownBytes(data), caller } as const;
     if (this.#log.isWriting && this.#raft.isLeader) this.#calls.proposals.enqueue(proposal);
     else this.#input(proposal);
@@ -150,7 +158,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   async query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
     checkArguments("query", query, options);
     this.#admit(options);
-    return this.#calls.reads.run(query, options);
+    const { consistency = "linearizable" } = options;
+    return measure(this.#operations?.[consistency], () => this.#calls.reads.run(query, options));
   }
 
   /**
@@ -173,7 +182,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   async changeMembership(changes: readonly MembershipChange[], options: ChangeOptions = {}): Promise<Changed> {
     checkArguments("changeMembership", changes, options);
     this.#admit(options);
-    return this.#calls.changeMembership(changes, options);
+    return measure(this.#operations?.membership, () => this.#calls.changeMembership(changes, options));
   }
 
   /**
@@ -186,7 +195,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
     checkArguments("transferLeadership", to, options);
     this.#admit(options);
-    return this.#calls.transferLeadership(to, options);
+    return measure(this.#operations?.transfer, () => this.#calls.transferLeadership(to, options));
   }
 
   /**
@@ -273,6 +282,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   #handle(input: Input | Proposal<Result>): void {
+    if (input.type !== "proposal") this.#options.monitor?.onInput(input);
     switch (input.type) {
       case "proposal":
         return this.#calls.proposals.submit(input);
@@ -316,6 +326,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   #perform(ready: Ready, now: number): void {
+    this.#options.monitor?.onReady(ready, now);
     this.#log.perform(ready);
     for (const message of ready.messages) this.#storeCheck.send(message);
     for (const event of ready.events) this.#events.publish(event);

@@ -85,7 +85,6 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   const { joins = false, addressesFrom = "log" } = options;
   const { onEvent = printProblem, clock = systemClock, random = Math.random, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
-  monitor.timing = { ...monitor.timing, ...raft };
   const machine = new ReplicatedState(state, {
     ...(stateLimits !== undefined && { limits: stateLimits }),
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
@@ -97,7 +96,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   const trustsLog = addressesFrom === "log";
   const transport =
     typeof options.transport === "function" ? options.transport(known.get(id)?.peer ?? "") : options.transport;
-  const peers = new PeerCalls({ transport, clock, random, onCall, monitor });
+  const peers = new PeerCalls({ transport, clock, random, onCall });
   const ending = new AbortController();
   const leadership = trackLeadership(machine, clock);
   const node = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
@@ -110,6 +109,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     storage,
     transport: peers,
     stateMachine: machine,
+    monitor,
     clock,
     random,
     ...(snapshots !== undefined && { snapshots }),
@@ -117,7 +117,6 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     ...(raft !== undefined && { raft }),
     onEvent: (event) => {
       if (event.type === "failed") ending.abort(new QuorateError({ ...event, message: event.detail }));
-      monitor.onEvent(event);
       leadership.onEvent(event);
       onEvent(event);
     },

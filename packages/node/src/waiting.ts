@@ -3,6 +3,7 @@
 import { type Clock, isQuorateError } from "@quorate/contracts";
 import type { CallOptions } from "./api.ts";
 import { aborted, outcomeUnknown } from "./errors.ts";
+import type { Operation } from "./monitor/measurements.ts";
 
 /** Default timeout of calls. */
 export const DEFAULT_TIMEOUT_MS = 5_000;
@@ -14,6 +15,9 @@ export class Waiting<T> {
   /** Milliseconds of the node's clock. */
   deadlineMs: number;
   isSettled = false;
+  /** Records how the call ends. */
+  operation: Operation | undefined;
+  readonly #startMs: number;
   readonly #resolve: (value: T) => void;
   readonly #reject: (error: unknown) => void;
   readonly #signal: AbortSignal | undefined;
@@ -22,6 +26,7 @@ export class Waiting<T> {
   constructor(nowMs: number, options: CallOptions | undefined, outcomeIfAborted: "none" | "unknown") {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     this.promise = promise;
+    this.#startMs = nowMs;
     this.#resolve = resolve;
     this.#reject = reject;
     this.timeoutMs = options?.timeoutMs ?? DEFAULT_TIMEOUT_MS;
@@ -34,11 +39,15 @@ export class Waiting<T> {
   }
 
   resolve(value: T): void {
-    if (this.#settle()) this.#resolve(value);
+    if (!this.#settle()) return;
+    this.operation?.succeeded(this.#startMs);
+    this.#resolve(value);
   }
 
   reject(error: unknown): void {
-    if (this.#settle()) this.#reject(error);
+    if (!this.#settle()) return;
+    this.operation?.failed(error);
+    this.#reject(error);
   }
 
   #settle(): boolean {

@@ -1,7 +1,7 @@
 // Puts together the parts that answer requests to a node over HTTP: its routes, its watches and its place in the cluster.
 
 import { systemClock } from "@quorate/contracts";
-import type { Notice, StateNode } from "@quorate/node";
+import type { MetricTable, Notice, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { callerRequests } from "./client-requests.ts";
 import { createHttpHandler, type HttpInterface, type HttpOptions } from "./http/app.ts";
@@ -9,6 +9,7 @@ import { callRoutes } from "./http/call-routes.ts";
 import { EventFeed } from "./http/event-feed.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
+import { metricsRoute } from "./http/metrics.ts";
 import { checkedRoute, type DeclareRoutes, type Route, routesOf } from "./http/routes.ts";
 import type { DiscoveryParts } from "./members/member-discovery.ts";
 import { MembershipMonitor } from "./members/membership-monitor.ts";
@@ -18,6 +19,8 @@ import type { Service } from "./service-node.ts";
 export type AnswerOptions<S extends State> = {
   /** The routes of the application. */
   readonly routes?: DeclareRoutes<S>;
+  /** Metrics of the application for `GET /metrics`, such as `{ shop_carts: ["Open carts", () => carts.size] }`. */
+  readonly metrics?: MetricTable;
   /** The version of the program, for `GET /v1/status`. */
   readonly version?: string;
   /** True for a node that waits to be added to a running cluster. */
@@ -67,11 +70,16 @@ export class NodeService<S extends State> {
     this.#feed = new EventFeed({ id: node.id, monitor: node.monitor, clock: systemClock });
     // Clients find the leader by the address of its HTTP interface.
     const clients = callerRequests(node, { addressOf: (member) => URL.parse(addresses.of(member)?.http ?? "")?.host });
+    const metrics = metricsRoute(node, {
+      quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => this.#feed.dropped],
+      ...options.metrics,
+    });
     const routes: readonly Route[] = [
       ...routesOf(node.state, declare),
       ...callRoutes,
       checkedRoute(["POST", "/v1/client"], clientOperation, ({ request, caller }) => clients(request, caller)),
       this.#feed.route,
+      metrics,
     ];
     this.handle = createHttpHandler(this.#parts(options), { ...http, routes });
   }

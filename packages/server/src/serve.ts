@@ -8,6 +8,7 @@ import { AccessControl, type AccessOptions } from "./access/access-control.ts";
 import { memberFetch } from "./access/member-fetch.ts";
 import { tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
+import { credentialsOf } from "./access/port-tls.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
 import type { ListedRoute } from "./http/app.ts";
 import { type HttpLimits, httpLimits } from "./http/limits.ts";
@@ -132,6 +133,7 @@ export async function serve<S extends State>(
     service.close();
     throw error;
   }
+  recordExpiries(node, { http: http?.tls, client: client?.tls });
   let closing: Promise<void> | undefined;
   const end = async (): Promise<void> => {
     await service.drain();
@@ -140,10 +142,7 @@ export async function serve<S extends State>(
     service.close();
     await node.close();
   };
-  const close = (): Promise<void> => {
-    closing ??= end();
-    return closing;
-  };
+  const close = (): Promise<void> => (closing ??= end());
   const scheme = client?.tls === undefined ? "tcp" : "tls";
   return {
     url: requests && urlOf({ ...requests.address, ...(httpTls && { isTls: true }) }),
@@ -154,12 +153,25 @@ export async function serve<S extends State>(
     setHttpTls(tls) {
       requests?.setTls(tls);
       httpTls = tls;
+      recordExpiries(node, { http: requests && tls });
     },
-    setClientTls: (tls) => clients?.setTls(tls),
+    setClientTls(tls) {
+      clients?.setTls(tls);
+      recordExpiries(node, { client: clients && tls });
+    },
     drain: () => service.drain(),
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+function recordExpiries(
+  { monitor }: Pick<StateNode<State>, "monitor">,
+  ports: Readonly<Record<string, CertificateSet | undefined>>,
+): void {
+  for (const [use, tls] of Object.entries(ports)) {
+    if (tls !== undefined) monitor.certificates.set(use, credentialsOf(tls).firstToExpire.validUntilMs);
+  }
 }
 
 function portOr(options: shape.Shape): shape.Shape {

@@ -258,6 +258,12 @@ describe("with TLS", () => {
     await expect(certified.read.counters.all()).rejects.toMatchObject(rejected);
   });
 
+  test("the metrics have the remaining time of the certificates of both ports", async () => {
+    const { service } = await start(options);
+    const text = await (await fetchWith({ tls: billing })(`${service.url}/metrics`, {})).text();
+    expect(text).toMatch(/remaining_seconds.*use="http"\} \d.*\n.*use="client"\} \d/);
+  });
+
   test("a node without tokens is identified by its certificate", async () => {
     const { service } = await start(options);
     const send = memberFetch({ access: { certificates: access.certificates }, tls });

@@ -13,6 +13,7 @@ export type Program = { readonly path: string; readonly env: NodeJS.ProcessEnv }
 export const programs = {
   strace: { program: "strace", path: "usr/bin/strace", packages: ["strace"] },
   "mkfs.ext4": { program: "mkfs.ext4", path: "sbin/mkfs.ext4", packages: ["e2fsprogs"] },
+  promtool: { program: "promtool", path: "usr/bin/promtool", packages: ["prometheus"] },
   "nats-server": { program: "nats-server", path: "usr/sbin/nats-server", packages: ["nats-server"] },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 

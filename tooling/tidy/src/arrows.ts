@@ -65,7 +65,7 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
     testsMayImport: ["certificates", "memory"],
-    outsideLibraries: 4,
+    outsideLibraries: 5,
     nodeModulesIn: "all",
   },
   "packages/simulator": {

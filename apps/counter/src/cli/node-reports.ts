@@ -8,6 +8,7 @@ import type { CliIo } from "./io.ts";
 
 /** A node that takes longer counts as unreachable. In ms. */
 const answerWithinMs = 2000;
+const confirmPath = "/v1/cluster/members?forward=true&max_wait_ms=1000";
 
 /** The status of a node, or the error of the request. */
 export type NodeReport = {
@@ -15,22 +16,38 @@ export type NodeReport = {
   readonly id: string | undefined;
   readonly status: NodeStatus | undefined;
   readonly error: { readonly code: string; readonly message: string } | undefined;
+  readonly cause?: Error;
+  /** With `confirm`: the node completed a linearizable read, so its leader has a majority now. */
+  readonly confirmsLeader: boolean;
 };
 
 /** Requests the status of the endpoints, then of the other members that they list. */
-export async function collectReports(io: CliIo, endpoints: readonly string[]): Promise<readonly NodeReport[]> {
-  const rejections: Error[] = [];
-  const asked = await Promise.all(endpoints.map((endpoint) => ask(io, { endpoint, id: undefined }, rejections)));
+export async function collectReports(
+  io: CliIo,
+  endpoints: readonly string[],
+  { confirm = false }: { readonly confirm?: boolean } = {},
+): Promise<readonly NodeReport[]> {
+  const asked = await Promise.all(
+    endpoints.map((endpoint) => ask(io, { endpoint: withoutLogin(endpoint), id: undefined }, confirm)),
+  );
+  const rejection = asked.find(({ error }) =>
+    /UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/.test(error?.code ?? ""),
+  );
   // Credentials that no node accepts are a mistake of the caller, and the error has its remedy.
-  if (rejections[0] !== undefined && asked.every(({ status }) => status === undefined)) throw rejections[0];
+  if (rejection?.cause !== undefined && asked.every(({ status }) => status === undefined)) throw rejection.cause;
   const seen = new Set(asked.map(({ id, endpoint }) => id ?? endpoint));
   const members = asked.flatMap(({ status }) => status?.members ?? []);
   const others = new Map(
     members.flatMap(({ id, http }) => (http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]])),
   );
-  const answers = await Promise.all([...others].map(([id, http]) => ask(io, { endpoint: http, id }, [])));
+  const answers = await Promise.all([...others].map(([id, http]) => ask(io, { endpoint: http, id }, confirm)));
   const reports = [...asked.map((report) => withMemberId(report, members)), ...answers];
-  const byNode = new Map(reports.map((report) => [report.id ?? report.endpoint, report]));
+  // Of two reports of one node, the answer counts.
+  const byNode = new Map(
+    reports
+      .toSorted((a, b) => Number(a.error === undefined) - Number(b.error === undefined))
+      .map((report) => [report.id ?? report.endpoint, report]),
+  );
   return [...byNode.values()].toSorted((a, b) => ((a.id ?? a.endpoint) < (b.id ?? b.endpoint) ? -1 : 1));
 }
 
@@ -42,20 +59,38 @@ export function leaderOf(statuses: readonly NodeStatus[]): NodeStatus | undefine
 async function ask(
   io: CliIo,
   { endpoint, id }: Pick<NodeReport, "endpoint" | "id">,
-  rejections: Error[],
+  confirm: boolean,
 ): Promise<NodeReport> {
+  const get = (path: string) => askNode({ io, request: { method: "GET", path }, endpoint, timeoutMs: answerWithinMs });
   try {
-    const request = { method: "GET", path: "/v1/status" } as const;
-    const { body } = await askNode({ io, request, endpoint, timeoutMs: answerWithinMs });
+    const confirmsLeader = confirm && (await get(confirmPath).then(() => true, isUnconfirmed));
+    const { body } = await get("/v1/status");
     const status = body as NodeStatus; // the body of every node's status
-    return { endpoint, id: status.id, status, error: undefined };
+    return { endpoint, id: status.id, status, error: undefined, confirmsLeader };
   } catch (error) {
     const code = codeOf(error);
     // Wrong addresses are mistakes of the caller, not news about a node.
     if (code === undefined || error instanceof UsageError || !(error instanceof Error)) throw error;
-    if (/UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/.test(code)) rejections.push(error);
-    return { endpoint, id, status: undefined, error: { code, message: error.message } };
+    return {
+      endpoint,
+      id,
+      status: undefined,
+      error: { code, message: error.message },
+      cause: error,
+      confirmsLeader: false,
+    };
   }
+}
+
+function isUnconfirmed(error: unknown): false {
+  // Also the status would not arrive.
+  if (codeOf(error) === "QUORATE_UNREACHABLE") throw error;
+  return false;
+}
+
+/** Endpoints are printed and saved, so they must contain no password. */
+function withoutLogin(endpoint: string): string {
+  return (/^https?:/.test(endpoint) ? URL.parse(endpoint)?.origin : undefined) ?? endpoint;
 }
 
 /** A node that does not answer still has a name if another one knows its address. */

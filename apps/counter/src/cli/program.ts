@@ -7,6 +7,7 @@ import { addConfigCommands, addStartCommand } from "./config-commands.ts";
 import { addCounterCommands } from "./counter-commands.ts";
 import { withCredentials } from "./credentials.ts";
 import { addDiskCommands } from "./disk-commands.ts";
+import { addDoctorCommand } from "./doctor-command.ts";
 import { reportFailure } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 import { addLeaderCommands } from "./leader-commands.ts";
@@ -52,6 +53,7 @@ function createProgram(given: CliIo, version: string, setExitCode: (code: number
     .showHelpAfterError("(--help lists commands and options)");
   addStartCommand(program, io, setExitCode);
   addStatusCommand(program, io, setExitCode);
+  addDoctorCommand(program, io, setExitCode);
   addLeaderCommands(program, io);
   addMemberCommands(program, io);
   addCounterCommands(program, io);

@@ -1,11 +1,13 @@
 // quorate start: a node in this process until a signal ends it.
 
 import modules from "node:module";
+import { isatty } from "node:tty";
 import type { Transport } from "@quorate/contracts";
 import closeWithGrace from "close-with-grace";
 import { loadConfig } from "../config/load.ts";
 import { exitCodes } from "../errors/catalogue.ts";
 import { isDamage, setDamageAside } from "../rebuild.ts";
+import { prettyLine } from "../log.ts";
 import { LogOutput } from "../log-output.ts";
 import { startServer } from "../server.ts";
 import { tuneHeap } from "../heap.ts";
@@ -30,12 +32,15 @@ export async function startNode(
 ): Promise<number> {
   const checked = loadConfig(file, flags);
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
-  const { cluster, id } = checked.config;
+  const { cluster, id, log } = checked.config;
+  const isPretty = log.format === "auto" ? isatty(1) : log.format === "pretty";
+  const usesColor = isatty(1) && (process.env["NO_COLOR"] ?? "") === "";
+  const format = (line: string): string => (isPretty ? prettyLine(line, usesColor) : line);
   const output = new LogOutput((lines) => {
     const facts = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
-    return `${JSON.stringify({ ...facts, msg: "logLinesDropped" })}\n`;
+    return format(`${JSON.stringify({ ...facts, msg: "logLinesDropped" })}\n`);
   });
-  const starting = startServer(checked, output, wrap);
+  const starting = startServer(checked, { write: (line) => output.write(format(line)), metrics: output.metrics }, wrap);
   // Installed before the node is up: a signal during the start ends in the same orderly way.
   const grace = closeWithGrace({ delay: graceMs, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);

@@ -1,40 +1,62 @@
-// quorate status: prints the status of every node in one table.
+// quorate status: prints the status of every node in one table, once or continuously.
 
+import { setTimeout as pause } from "node:timers/promises";
 import type { Command } from "commander";
-import { exitCodes } from "../errors/catalogue.ts";
-import type { NodeStatus } from "@quorate/server/http";
+import { type ClusterHealth, clusterHealth, stateOf, summaryOf } from "./cluster-health.ts";
 import { type CliIo, usesColor } from "./io.ts";
-import { collectReports, leaderOf, type NodeReport } from "./node-reports.ts";
-import { addClusterOptions, endpointsOf, valuesOf } from "./options.ts";
+import { collectReports, type NodeReport } from "./node-reports.ts";
+import { addClusterOptions, endpointsOf, valuesOf, wholeNumber } from "./options.ts";
 import { durationText, tableText } from "./table.ts";
 
-/** Adds `quorate status`. `setExitCode` is called when the cluster is not healthy. */
+type StatusValues = { readonly watch?: boolean; readonly intervalMs: number; readonly count?: number };
+
+/** Short names of problems for the table. Others appear with their code. */
+const problemNames: Readonly<Record<string, string>> = {
+  QUORATE_UNREACHABLE: "unreachable",
+  QUORATE_NO_LEADER: "no leader",
+  QUORATE_STORAGE_FULL: "disk full",
+  QUORATE_STATE_FULL: "state full",
+  QUORATE_NATS_UNAVAILABLE: "broker unreachable",
+};
+
+/** Adds `quorate status`. */
 export function addStatusCommand(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
   addClusterOptions(program.command("status"))
     .description("print the status of every node")
-    .action(async (_options: unknown, command: Command) => {
+    .option("--watch", "refresh the table until interrupted; without a terminal, print only changes")
+    .option("--interval-ms <ms>", "time between refreshes of --watch", wholeNumber(1), 1000)
+    .option("--count <number>", "end --watch after so many refreshes", wholeNumber(1))
+    .action(async ({ watch = false, intervalMs, count = Infinity }: StatusValues, command: Command) => {
       const values = valuesOf(command);
-      const reports = await collectReports(io, endpointsOf(io, values));
-      setExitCode(exitCodeFor(reports));
-      io.stdout(values.output === "json" ? `${JSON.stringify(jsonOf(reports))}\n` : textOf(io, reports));
-      for (const { endpoint, error, status } of reports) {
-        if (status?.diagnosis !== undefined) io.stderr(`${status.id}: ${status.diagnosis}\n`);
-        if (error !== undefined) io.stderr(`${endpoint}: ${error.code}: ${error.message}\n`);
+      const isJson = values.output === "json";
+      const redraws = watch && io.isTerminal && !isJson;
+      let health: ClusterHealth | undefined;
+      for (let round = 0; round < (watch ? count : 1); round += 1) {
+        if (round > 0) await pause(intervalMs);
+        const previous = health;
+        // The members that were found stay visible when the given endpoints fail.
+        const members =
+          previous?.reports.filter(
+            ({ id }) => previous.view === undefined || stateOf(previous.view, id) !== undefined,
+          ) ?? [];
+        const endpoints = new Set([...members.map(({ endpoint }) => endpoint), ...endpointsOf(io, values)]);
+        health = clusterHealth(await collectReports(io, [...endpoints], { confirm: true }));
+        setExitCode(health.exitCode);
+        if (!redraws && previous !== undefined && conditionOf(previous) === conditionOf(health)) continue;
+        if (watch && !isJson) io.stdout(`${redraws ? "\u001b[H\u001b[J" : ""}${new Date().toISOString()}\n`);
+        io.stdout(isJson ? `${JSON.stringify(jsonOf(health))}\n` : textOf(io, health));
+        for (const line of health.reports.flatMap(detailsOf)) io.stderr(`${line}\n`);
       }
     });
 }
 
-function exitCodeFor(reports: readonly NodeReport[]): number {
-  if (reports.every(({ status }) => status === undefined)) return exitCodes.unreachable;
-  return reports.some(({ status }) => status?.leader != null) ? exitCodes.ok : exitCodes.noLeader;
-}
-
-function jsonOf(reports: readonly NodeReport[]): object {
-  const statuses = reports.flatMap(({ status }) => status ?? []);
+/** Returns the output of `-o json`. */
+export function jsonOf({ view, leaderId, tolerates, reports }: ClusterHealth): object {
   return {
     schemaVersion: 1,
-    cluster: statuses[0]?.cluster ?? null,
-    leader: leaderOf(statuses)?.id ?? null,
+    cluster: view?.cluster ?? null,
+    leader: leaderId ?? null,
+    tolerates: tolerates ?? null,
     nodes: reports.map(({ endpoint, id, status, error }) => ({
       id: id ?? null,
       endpoint,
@@ -45,64 +67,65 @@ function jsonOf(reports: readonly NodeReport[]): object {
   };
 }
 
-function textOf(io: CliIo, reports: readonly NodeReport[]): string {
-  const statuses = reports.flatMap(({ status }) => status ?? []);
-  const leader = leaderOf(statuses);
+/** Returns the table without indexes and times, which change in a healthy cluster too. */
+function conditionOf(health: ClusterHealth): string {
+  const nodes = health.reports.map((report) => [
+    report.id,
+    report.status?.role,
+    report.status?.term,
+    errorsOf(report, health),
+  ]);
+  return JSON.stringify([summaryOf(health), nodes]);
+}
+
+function textOf(io: CliIo, health: ClusterHealth): string {
   const head = ["NODE", "ADDRESS", "ROLE", "TERM", "COMMIT", "APPLIED", "LAG", "LAST CONTACT", "ERRORS"];
-  const rows = reports.map((report) => rowOf(report, leader, usesColor(io)));
-  return `${tableText(head, rows)}${summaryOf(reports, statuses)}\n`;
+  const rows = health.reports.map((report) => rowOf(report, health, usesColor(io)));
+  return `${tableText(head, rows)}${summaryOf(health)}\n`;
 }
 
-function rowOf(report: NodeReport, leader: NodeStatus | undefined, color: boolean): string[] {
-  const { endpoint, id, status, error } = report;
-  const contact = leader?.members.find((member) => member.id === id)?.lastContactMs;
-  const contactText = id === leader?.id || contact === undefined ? "-" : durationText(contact);
-  const address = endpoint.replace(/^https?:\/\//, "");
-  if (status === undefined) {
-    return [
-      id ?? "?",
-      address,
-      "-",
-      "-",
-      "-",
-      "-",
-      "-",
-      contactText,
-      error?.code === "QUORATE_UNREACHABLE" ? "unreachable" : (error?.code ?? ""),
-    ];
-  }
-  const leads = status.role === "leader";
-  const isLearner = status.members.some((member) => member.id === status.id && !member.voter);
-  const isMember = status.members.some((member) => member.id === status.id);
-  const role = leads ? "LEADER" : isLearner ? "learner" : isMember ? status.role : "no member";
-  const lag = leader === undefined || leads ? "-" : String(Math.max(0, leader.commitIndex - status.lastApplied));
-  const { term, commitIndex, lastApplied } = status;
+function rowOf(report: NodeReport, health: ClusterHealth, color: boolean): readonly string[] {
+  const { endpoint, id, status } = report;
+  const leads = id === health.leaderId && status?.role === "leader";
+  const leader = health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
+  const contactMs = leader?.members.find((member) => member.id === id)?.lastContactMs;
+  const self = status?.members.find((member) => member.id === id);
+  const role =
+    self === undefined ? "no member" : self.voter ? status?.role.replace("leader", "unconfirmed") : "learner";
   return [
-    status.id,
-    address,
-    leads && color ? `\u001b[1m${role}\u001b[22m` : role,
-    String(term),
-    String(commitIndex),
-    String(lastApplied),
-    lag,
-    contactText,
-    "",
-  ];
+    id ?? "?",
+    endpoint.replace(/^https?:\/\//, ""),
+    status && (leads ? (color ? "\u001b[1mLEADER\u001b[22m" : "LEADER") : role),
+    status?.term,
+    status?.commitIndex,
+    status?.lastApplied,
+    leader && status && Math.max(0, leader.commitIndex - status.lastApplied),
+    contactMs === undefined ? undefined : durationText(contactMs),
+    errorsOf(report, health),
+  ].map((cell) => String(cell ?? "-"));
 }
 
-function summaryOf(reports: readonly NodeReport[], statuses: readonly NodeStatus[]): string {
-  const first = leaderOf(statuses) ?? statuses[0];
-  if (first === undefined) return "no node answers";
-  const voters = first.members.filter(({ voter }) => voter);
-  const quorum = Math.floor(voters.length / 2) + 1;
-  const up = voters.filter(({ id }) =>
-    reports.some((report) => report.id === id && report.status !== undefined),
-  ).length;
-  const more = Math.max(0, up - quorum);
-  const down = voters.length - up;
-  const tolerance = up < quorum ? "no quorum" : `tolerates ${more} more failure${more === 1 ? "" : "s"}`;
-  const plural = voters.length === 1 ? "voter" : "voters";
-  const learners = first.members.length - voters.length;
-  const listening = learners === 0 ? "" : ` and ${learners} learner${learners === 1 ? "" : "s"}`;
-  return `cluster ${first.cluster}  ${voters.length} ${plural}${listening}  quorum ${quorum}  ${tolerance}${down === 0 ? "" : ` (${down} down)`}`;
+function errorsOf({ id, status, error }: NodeReport, { view }: ClusterHealth): string {
+  const state = view?.role === "leader" ? stateOf(view, id) : undefined;
+  const own = error === undefined ? (status?.problems.filter(({ peer }) => peer === undefined) ?? []) : [error];
+  const links = status?.members.flatMap(({ id: peer, lastError }) =>
+    lastError?.current === true
+      ? `${peer}: ${lastError.code
+          .replace(/^QUORATE_(PEER_)?/, "")
+          .replaceAll("_", " ")
+          .toLowerCase()}`
+      : [],
+  );
+  return [...own.map(({ code }) => problemNames[code] ?? code), state !== "ok" && state, ...(links ?? [])]
+    .filter(Boolean)
+    .join(", ");
+}
+
+function detailsOf({ endpoint, error, status }: NodeReport): readonly string[] {
+  if (status === undefined) return [`${endpoint}: ${error?.code}: ${error?.message}`];
+  const lines = [
+    ...status.problems.map(({ code, detail }) => `${code}: ${detail}`),
+    ...(status.diagnosis?.split("\n") ?? []),
+  ];
+  return lines.map((line) => `${status.id}: ${line}`);
 }

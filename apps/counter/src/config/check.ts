@@ -76,6 +76,7 @@ function checkMeaning(check: Check): CheckedConfig {
     client: { tls, limits: clientLimits },
     http: { hosts: hosts.map((host) => host.toLowerCase()), tls: httpTls, limits: httpLimits },
     storage: { ...defaultsOf(options.storage), ...raw.storage },
+    log: { ...defaultsOf(options.log), ...raw.log },
     raft,
   };
   const { access, warnings } = checkAccess(config, problems);

@@ -170,6 +170,10 @@ export const options = {
   raft,
   snapshots,
   limits: nodeLimits,
+  log: {
+    level: withDefault("info", choice("debug", "info", "warn", "error"), "lowest level that is logged"),
+    format: withDefault("auto", choice("auto", "json", "pretty"), "auto: pretty in a terminal, otherwise JSON lines"),
+  },
   join: withDefault(false, enabled, "wait to be added to the running cluster of the other members"),
   addresses: withDefault(
     "log",

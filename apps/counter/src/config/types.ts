@@ -45,6 +45,7 @@ export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "
   };
   readonly access?: Given["access"] | undefined;
   readonly storage: Required<Group<"storage">>;
+  readonly log: Required<Group<"log">>;
   readonly raft: Required<Group<"raft">>;
   readonly snapshots: Group<"snapshots">;
   readonly limits: Group<"limits">;

@@ -13,8 +13,8 @@ test("the table shows what the reachable nodes say, and who is unreachable", asy
       "NODE  ADDRESS         ROLE    TERM  COMMIT  APPLIED  LAG  LAST CONTACT  ERRORS",
       "n1    127.0.0.1:8101  LEADER  2     1       1        -    -",
       "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         unreachable",
-      "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        unreachable",
-      "cluster demo  3 voters  quorum 2  no quorum (2 down)",
+      "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        unreachable, silent",
+      "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)",
       "",
     ].join("\n"),
   );
@@ -31,7 +31,7 @@ test("members are found through one endpoint, and a follower shows how far it is
   expect(shown.stdout.split("\n").slice(1)).toEqual([
     "n1    127.0.0.1:8101  LEADER    2     2       2        -    -",
     "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms",
-    "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        unreachable",
+    "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        unreachable, silent",
     "cluster demo  3 voters  quorum 2  tolerates 0 more failures (1 down)",
     "",
   ]);

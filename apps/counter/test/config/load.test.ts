@@ -58,6 +58,7 @@ test("every key can be a flag, and no file is needed", () => {
   ].join(" ");
   const given = flags(...line.split(" "));
   expect(loadConfig(undefined, given).config).toEqual({
+    log: { level: "info", format: "auto" },
     cluster: "demo",
     id: "n2",
     data: "./d",

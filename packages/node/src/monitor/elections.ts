@@ -19,7 +19,7 @@ export type ElectionCompleted = {
   /** The winner's attempts. A pre-vote and the vote that follows it are one. */
   readonly rounds: number;
   readonly asked: readonly NodeId[];
-  /** Includes the winner. */
+  /** The first majority. It includes the winner unless its disk was slower than the others. */
   readonly votes: readonly NodeId[];
   /** The latest refusal of each voter, also of those that granted a vote later. */
   readonly refusals: readonly { readonly from: NodeId; readonly reason: string }[];
@@ -58,6 +58,11 @@ export class Elections {
   constructor(id: NodeId, nowMs: number) {
     this.#id = id;
     this.#contactMs = nowMs;
+  }
+
+  /** The time of the last contact with a leader, or of the start. */
+  get contactMs(): number {
+    return this.#contactMs;
   }
 
   onSent(message: Message): void {

@@ -41,7 +41,7 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
     "once",
     (e) => (e.leaderId === undefined ? "has no leader" : `${e.leaderId} leads term ${e.term}`),
   ],
-  electionStarted: ["info", "once", (e) => `started a ${vote(e)} after waiting ${Math.round(e.waitedMs)} ms`],
+  electionStarted: ["info", "once", (e) => `started a ${vote(e)}`],
   voteGranted: ["debug", "once", (e) => `granted ${e.to} its ${vote(e)}`],
   voteRefused: ["debug", "once", (e) => `refused ${e.to} its ${vote(e)}: ${refusals[e.reason]}`],
   voteReceived: [
@@ -73,8 +73,8 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
   spaceChanged: ["warn", "always", (e) => (e.isShort ? "the disk is full" : "the disk has space again")],
   loopStalled: ["warn", "minutely", (e) => `the process did not run for ${e.stalledMs} ms`],
   peerConnected: ["info", "always", (e) => `connected to ${e.peer}`],
-  peerDisconnected: ["warn", "once", (e) => `lost the connection to ${e.peer}: ${coded(e)}`],
-  peerUnreachable: ["warn", "once", (e) => `cannot reach ${e.peer}: ${coded(e)}`],
+  peerDisconnected: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
+  peerUnreachable: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
   peerRefused: ["warn", "once", (e) => `refused ${e.peer} from ${e.from}: ${coded(e)}`],
   brokerConnected: ["info", "always", (e) => `connected to the broker ${e.broker}`],
   brokerDisconnected: ["warn", "once", (e) => `lost the connection to the broker ${e.broker}: ${coded(e)}`],
@@ -95,6 +95,11 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
 export function kindOf({ type }: MonitoredEvent): Kind<MonitoredEvent> {
   // The table gives each type the function for its own events. Transports of other authors may add types.
   return (kinds[type] as Kind<MonitoredEvent> | undefined) ?? ["debug", "minutely", () => type];
+}
+
+/** Returns the error of a connection as a sentence that names the peer once. */
+export function aboutPeer(peer: string, error: string): string {
+  return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
 }
 
 /** Explains an election in one line. */

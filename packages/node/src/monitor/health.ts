@@ -3,6 +3,7 @@
 import type { NodeId } from "@quorate/core";
 import type { ReplicatedState } from "@quorate/state";
 import type { NodeStatus } from "../api.ts";
+import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
 
 /** A node of `startNode`, or a `RaftNode` with the monitor that it was started with. */
@@ -31,6 +32,8 @@ export type MemberHealth = {
   readonly matchIndex?: number;
   /** Only from the leader: the time since the member last responded. */
   readonly lastContactMs?: number;
+  /** Only from the leader: the latest round trip of a heartbeat. */
+  readonly roundTripMs?: number | undefined;
 };
 
 /** One node's view of the cluster. */
@@ -41,6 +44,8 @@ export type Health = {
   readonly tolerates?: number | undefined;
 };
 
+/** A leader that commits nothing for so long refuses writes in effect: they time out. */
+const MAX_COMMIT_WAIT_MS = 3000;
 const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
@@ -71,7 +76,8 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   const peer = status.peers.find((each) => each.id === id);
   if (peer === undefined) return { ...member, state: isBroken ? "silent" : id === status.leaderId ? "ok" : "unknown" };
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
-  const known = { ...member, matchIndex, lastContactMs: Math.round(lastContactMs) };
+  const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
+  const known = { ...member, roundTripMs, matchIndex, lastContactMs: Math.round(lastContactMs) };
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   if (!isBroken && mismatchedIncarnation !== undefined && lastContactMs > minTimeoutMs)
     return { ...known, state: "replaced" };
@@ -81,8 +87,7 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
 }
 
 function memberProblems({ id: peer, state, lastError, lastContactMs, matchIndex }: MemberHealth): readonly Problem[] {
-  if (lastError?.current === true)
-    return [{ code: lastError.code, peer, detail: `cannot reach ${peer}: ${lastError.detail}` }];
+  if (lastError?.current === true) return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
   if (state === "ok" || state === "unknown") return [];
   const progress = matchIndex === undefined ? "it installs a snapshot" : `it has acknowledged index ${matchIndex}`;
   const problems = {
@@ -99,6 +104,9 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
   else if (status.leaderId === undefined)
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   if (status.isShortOfSpace) yield refusing("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
+  if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
+    yield refusing("QUORATE_COMMIT_STALLED", `no entry was committed for ${monitor.commitWaitMs} ms`);
+  }
   const limit = machine?.reachedLimit(monitor.wallClock());
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";

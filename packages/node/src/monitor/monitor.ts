@@ -1,11 +1,13 @@
 // Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
 
-import { type Clock, type Message, systemClock } from "@quorate/contracts";
-import type { NodeId } from "@quorate/core";
+import { type Clock, systemClock } from "@quorate/contracts";
+import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
+import type { Input } from "../loop.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";
+import { Measurements } from "./measurements.ts";
 
 /** The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection works again. */
 export type LinkError = {
@@ -25,6 +27,8 @@ export type BrokerStatus = {
 /** The node's id and clocks. Defaults: the system's monotonic clock and `Date.now`. */
 export type MonitorOptions = { readonly id: NodeId; readonly clock?: Clock; readonly wallClock?: () => number };
 
+type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
+type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
 type Peer = { lastError?: LinkError };
 
 /** Bounds the table of peers: remote hosts choose the ids of refused ones. */
@@ -35,16 +39,18 @@ const SETTLE_MS = 1000;
 export class NodeMonitor {
   readonly history: EventHistory = new EventHistory();
   readonly elections: Elections;
+  readonly measurements: Measurements;
   readonly peers: Map<NodeId, Peer> = new Map();
   /** When each certificate expires, in milliseconds since 1970. The transport's is `peer`; programs may add theirs. */
   readonly certificates: Map<string, number> = new Map();
   readonly wallClock: () => number;
   broker: BrokerStatus | undefined;
   lastElection: ElectionCompleted | undefined;
-  timing: { readonly electionTimeoutMs: readonly [number, number]; readonly heartbeatMs: number } = {
-    electionTimeoutMs: [150, 300],
-    heartbeatMs: 50,
-  };
+  /** Replaced by the node's own when it starts. */
+  timing: Timing = { electionTimeoutMs: [150, 300], heartbeatMs: 50 };
+  #calls: Calls | undefined;
+  /** The last written entry, and since when the commit index has stayed below it. */
+  readonly #written: { index: number; waitsSinceMs: number | undefined } = { index: 0, waitsSinceMs: undefined };
   readonly #clock: Clock;
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
@@ -56,6 +62,7 @@ export class NodeMonitor {
     this.#clock = clock;
     this.wallClock = wallClock;
     this.#leaderlessSinceMs = clock.now();
+    this.measurements = new Measurements(clock);
     this.elections = new Elections(id, clock.now());
   }
 
@@ -64,12 +71,28 @@ export class NodeMonitor {
     return this.#leaderlessSinceMs === undefined ? 0 : Math.round(this.#clock.now() - this.#leaderlessSinceMs);
   }
 
+  /** The time since the last message of a leader, or since the start. */
+  get leaderContactMs(): number {
+    return Math.round(this.#clock.now() - this.elections.contactMs);
+  }
+
   /** An index that was committed at least a second ago. A member that lacks it is behind. */
   get settledIndex(): number {
     const beforeMs = this.#clock.now() - SETTLE_MS;
     return (
       [this.#commit, this.#checkpoint].find(({ atMs }) => atMs <= beforeMs)?.index ?? this.#checkpoint.previousIndex
     );
+  }
+
+  /** How long entries have waited without any commit. */
+  get commitWaitMs(): number {
+    const { waitsSinceMs } = this.#written;
+    return waitsSinceMs === undefined ? 0 : Math.round(this.#clock.now() - waitsSinceMs);
+  }
+
+  /** Returns the numbers of waiting calls. */
+  queues(): Readonly<Record<keyof Calls, number | undefined>> {
+    return { proposals: this.#calls?.proposals.size, reads: this.#calls?.reads.size };
   }
 
   /** Records an event that does not come from the node itself. */
@@ -81,6 +104,13 @@ export class NodeMonitor {
     this.history.add(event, this.wallClock());
   }
 
+  /** Called by the node when it starts. Returns the places where it records its calls. */
+  attach(timing: Timing, calls: Calls): Measurements["operations"] {
+    this.timing = timing;
+    this.#calls = calls;
+    return this.measurements.operations;
+  }
+
   /** Called by the node. */
   onEvent(event: NodeEvent): void {
     const nowMs = this.#clock.now();
@@ -90,22 +120,35 @@ export class NodeMonitor {
     }
     if (event.type === "leaderChanged") {
       this.#isFirstCommit = true;
+      if (this.#written.waitsSinceMs !== undefined) this.#written.waitsSinceMs = nowMs;
       this.#leaderlessSinceMs = event.leaderId === undefined ? nowMs : undefined;
     }
     if (event.type === "certificateLoaded") this.certificates.set("peer", event.validUntilMs);
     this.elections.onEvent(event, nowMs);
+    this.measurements.onEvent(event);
     this.#updateLinks(event);
     this.history.add(event, this.wallClock());
   }
 
   /** Called by the node. */
-  onSent(message: Message): void {
-    this.elections.onSent(message);
+  onReady({ messages, write }: Ready, nowMs: number): void {
+    for (const message of messages) {
+      this.elections.onSent(message);
+      this.measurements.onSent(message, nowMs);
+    }
+    if (write === undefined) return;
+    this.measurements.onWrite(write, nowMs);
+    this.#written.index = write.entries.at(-1)?.index ?? this.#written.index;
+    if (this.#written.index > this.#commit.index) this.#written.waitsSinceMs ??= nowMs;
   }
 
   /** Called by the node. */
-  onReceived(message: Message, nowMs: number): void {
-    this.elections.onReceived(message, nowMs);
+  onInput(input: Input): void {
+    if (input.type === "persisted") this.measurements.onPersisted(input.sequence, this.#clock.now());
+    if (input.type !== "message") return;
+    const { message, now } = input;
+    this.elections.onReceived(message, now);
+    this.measurements.onReceived(message, now);
     // A broker reports no connections to peers.
     if (this.broker !== undefined) resolveError(this.peers.get(message.from));
   }
@@ -113,6 +156,7 @@ export class NodeMonitor {
   #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
     this.#commit.index = event.commitIndex;
     this.#commit.atMs = nowMs;
+    this.#written.waitsSinceMs = event.commitIndex < this.#written.index ? nowMs : undefined;
     const { index, atMs } = this.#checkpoint;
     if (nowMs - atMs >= SETTLE_MS) this.#checkpoint = { ...this.#commit, previousIndex: index };
     if (!this.#isFirstCommit) return;
@@ -159,7 +203,9 @@ export class NodeMonitor {
       case "configurationChanged": {
         const { voters, learners, outgoing = [] } = event.configuration;
         const members = new Set([...voters, ...learners, ...outgoing]);
-        for (const id of this.peers.keys()) if (!members.has(id)) this.peers.delete(id);
+        for (const table of [this.peers, this.measurements.roundTrips]) {
+          for (const id of table.keys()) if (!members.has(id)) table.delete(id);
+        }
         break;
       }
       default:

@@ -103,6 +103,6 @@ export function addressOf(socket: Socket): string {
   return `${socket.remoteAddress}:${socket.remotePort}`;
 }
 
-function credentialsOf(tls: CertificateSet): Credentials {
+export function credentialsOf(tls: CertificateSet): Credentials {
   return makeCredentials(tls, { sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" }, uses: ["serverAuth"] });
 }

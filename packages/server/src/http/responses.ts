@@ -69,7 +69,17 @@ export const status: v.GenericSchema = v.object({
   electionTimeoutMs: v.array(v.number()),
   votedFor: v.nullable(text),
   leader: v.nullable(leader),
-  members: v.array(v.object({ id: text, voter: v.boolean(), state: text, http: address, lastError, ...progress })),
+  members: v.array(
+    v.object({
+      id: text,
+      voter: v.boolean(),
+      state: text,
+      http: address,
+      lastError,
+      roundTripMs: v.optional(v.number()),
+      ...progress,
+    }),
+  ),
   problems: v.array(
     v.object({ code: text, detail: text, peer: v.optional(text), refusesWrites: v.optional(v.boolean()) }),
   ),

@@ -16,7 +16,7 @@ export type NodeStatus = Omit<Health, "members"> & {
   readonly term: number;
   readonly votedFor: string | null;
   readonly leader: { readonly id: string; readonly http: string } | null;
-  /** Only from a follower: the time since the last message of its leader. */
+  /** Not from the leader: the time since the last message of a leader, or since the start. */
   readonly leaderContactMs?: number | undefined;
   readonly commitIndex: number;
   readonly lastApplied: number;
@@ -39,7 +39,7 @@ export type NodeStatus = Omit<Health, "members"> & {
 export function statusResponse(service: Service): Response {
   const { monitor } = service.monitored;
   const status = service.node.currentStatus();
-  const { commitIndex, lastApplied, lastIndex, firstIndex, term, role, leaderHeardMsAgo } = status;
+  const { commitIndex, lastApplied, lastIndex, firstIndex, term, role } = status;
   const { members, ...health } = healthOf(service.monitored);
   const body: NodeStatus = {
     cluster: service.clusterId,
@@ -48,7 +48,7 @@ export function statusResponse(service: Service): Response {
     term,
     votedFor: status.votedFor ?? null,
     leader: leaderOf(service, status.leaderId),
-    leaderContactMs: leaderHeardMsAgo === undefined ? undefined : Math.round(leaderHeardMsAgo),
+    leaderContactMs: role === "leader" ? undefined : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
     commitIndex,
     lastApplied,
     lastIndex,

@@ -1,0 +1,104 @@
+// `GET /v1/events`: the summary of an election, sampling, and readers that are slow or come back.
+
+import { expect, test } from "vitest";
+import { dropped, epochMs, eventsIn, unreachable, VirtualCluster } from "./virtual-cluster.ts";
+
+const connected = { type: "peerConnected", peer: "n2" } as const;
+
+test("after a failover every node has the same summary of the election, also one that starts later", async () => {
+  await using cluster = await VirtualCluster.start();
+  await cluster.write();
+  await cluster.kill("n1");
+  const killedAtMs = epochMs + cluster.clock.now();
+  await cluster.clock.run(1000);
+  await cluster.startEmpty("n1");
+  await cluster.clock.run(1000);
+  const { lastElection, leader, term } = await cluster.status("n2");
+  expect(lastElection).toMatchObject({ term, leaderId: leader?.id, reason: "leaderSilent", previousLeaderId: "n1" });
+  expect(lastElection).toMatchObject({ rounds: 1, asked: ["n1", expect.any(String)], votes: ["n2", "n3"] });
+  const { silentMs = 0, pauseMs = 0, startedAtMs = 0, committedAtMs = 0 } = lastElection ?? {};
+  expect(Math.abs(startedAtMs - silentMs - killedAtMs)).toBeLessThan(10);
+  expect(pauseMs).toBe(silentMs + committedAtMs - startedAtMs);
+  for (const id of ["n1", "n2", "n3"]) {
+    const summary = (await cluster.events(id)).findLast(({ type }) => type === "electionCompleted");
+    expect(summary).toMatchObject({
+      ...lastElection,
+      node: id,
+      text: expect.stringContaining(`paused for ${pauseMs} ms`),
+    });
+  }
+});
+
+test("a transfer and the first election have their own reasons", async () => {
+  await using cluster = await VirtualCluster.start();
+  await cluster.lead("n2");
+  const elections = (await cluster.events("n3")).filter(({ type }) => type === "electionCompleted");
+  expect([elections[0], elections.at(-1)]).toMatchObject([
+    { reason: "start" },
+    { reason: "transfer", previousLeaderId: "n1" },
+  ]);
+});
+
+test.each([true, false])(
+  "a node without a quorum records nothing while nothing changes (preVote %s)",
+  async (preVote) => {
+    await using cluster = await VirtualCluster.start({ raft: { preVote } });
+    cluster.loses = () => true;
+    cluster.report("n2", unreachable("n1"));
+    await cluster.clock.run(5000);
+    // The notice `noLeader` follows real time.
+    const recorded = async () => (await cluster.events("n2")).filter(({ type }) => type !== "noLeader");
+    const before = await recorded();
+    await cluster.clock.run(5000);
+    cluster.report("n2", unreachable("n1"));
+    expect(await recorded()).toEqual(before);
+  },
+);
+
+test("a recurring event is recorded once a minute with its repeats, and a flood of variants is bounded", async () => {
+  await using cluster = await VirtualCluster.start();
+  for (let i = 0; i < 1000; i += 1) {
+    cluster.report("n1", dropped);
+    cluster.report("n1", { type: "peerRefused", peer: `x${i}`, from: `h:${i}`, code: "X", detail: "a\nb" });
+  }
+  cluster.clock.leap(60_000);
+  cluster.report("n1", dropped);
+  const events = await cluster.events("n1");
+  expect(events.filter(({ type }) => type === "messagesDropped")).toMatchObject([{ count: 7 }, { repeats: 999 }]);
+  expect(events.filter(({ text }) => text.endsWith("a b (X)"))).toHaveLength(65);
+  expect(cluster.service("n1").node.monitor.peers.size).toBe(256);
+});
+
+test("Last-Event-ID continues a stream, and an id of another process replays everything", async () => {
+  await using cluster = await VirtualCluster.start();
+  const all = await cluster.events("n1");
+  expect(await cluster.events("n1", { "last-event-id": all.at(-2)?.id ?? "" })).toEqual(all.slice(-1));
+  expect(await cluster.events("n1", { "last-event-id": "17" })).toEqual(all);
+  expect((await cluster.get("n1", "/v1/events?follow=maybe")).status).toBe(400);
+});
+
+test("a slow reader receives the number of events that it missed, and its stream ends with the node", async () => {
+  await using cluster = await VirtualCluster.start();
+  const reader = (await cluster.fetch("http://n1.test/v1/events")).body?.getReader();
+  const next = async () => eventsIn(new TextDecoder().decode((await reader?.read())?.value));
+  expect((await next())[0]).toMatchObject({ type: "started", timeMs: epochMs });
+  for (let i = 0; i < 600; i += 1) cluster.report("n1", connected);
+  const received = [];
+  while (received.length < 500) received.push(...(await next()));
+  const missed = 600 - received.filter(({ type }) => type === "peerConnected").length;
+  expect(received.filter(({ type }) => type === "eventsDropped")).toMatchObject([{ count: missed }]);
+  expect((await cluster.get("n1", "/metrics")).text).toMatch(
+    new RegExp(`^quorate_events_dropped_total.* ${missed}$`, "m"),
+  );
+  await cluster.kill("n1");
+  expect(await reader?.read()).toMatchObject({ done: true });
+});
+
+test("the number of readers is limited, and one that leaves makes room", async () => {
+  await using cluster = await VirtualCluster.start();
+  const open = () => cluster.fetch("http://n1.test/v1/events");
+  const [first] = await Promise.all(Array.from({ length: 64 }, open));
+  expect(await (await open()).json()).toMatchObject({ code: "QUORATE_BUSY" });
+  await first?.body?.cancel();
+  expect((await open()).status).toBe(200);
+});

@@ -1,0 +1,123 @@
+# Alert rules for Prometheus. docs/monitoring.md describes the metrics.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNodeDown
+        expr: up{job="quorate"} == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} does not answer scrapes"
+          description: Check that the process runs and that the token of Prometheus is valid.
+
+      - alert: QuorateNoLeader
+        expr: max by (raft_cluster) (quorate_has_leader) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.raft_cluster }} has no leader"
+          description: Writes fail. Run quorate doctor.
+
+      - alert: QuorateWritesRefused
+        expr: quorate_writes_refused == 1 and on (raft_cluster, member) quorate_role{role="leader"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The leader {{ $labels.member }} refuses writes"
+          description: A disk or a quota is full, or commits have stalled. Run quorate doctor.
+
+      - alert: QuorateNoFailureTolerated
+        expr: max by (raft_cluster) (quorate_tolerated_failures) == 0 and max by (raft_cluster) (quorate_voters) > 2
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "One more failure stops {{ $labels.raft_cluster }}"
+          description: Repair the missing member before you restart another.
+
+      - alert: QuorateMemberUnhealthy
+        expr: max by (raft_cluster, peer) (quorate_peer_state{state=~"silent|behind|replaced"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.peer }} is silent, behind or not readmitted"
+          description: quorate status shows its last error.
+
+      - alert: QuorateFrequentElections
+        expr: max by (raft_cluster) (increase(quorate_leader_changes_total[15m])) > 5
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.raft_cluster }} changes its leader often"
+          description: Compare round trips, fsync times and stalls with raft.electionTimeoutMs.
+
+      - alert: QuorateDiskFull
+        expr: quorate_disk_full == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.member }} is full"
+          description: Free some space.
+
+      - alert: QuorateSlowDisk
+        expr: histogram_quantile(0.99, rate(quorate_fsync_duration_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.member }} needs more than 100 ms for an fsync"
+          description: Give the data directory a faster disk, or a disk of its own.
+
+      - alert: QuorateSlowWrites
+        expr: histogram_quantile(0.99, rate(quorate_operation_duration_seconds_bucket{operation="write"}[5m])) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Writes at {{ $labels.member }} take more than 500 ms"
+          description: Check fsync times, round trips and queue lengths.
+
+      - alert: QuorateStateNearQuota
+        expr: max by (raft_cluster) (quorate_state_bytes / quorate_state_limit_bytes) > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The state of {{ $labels.raft_cluster }} uses more than 80 % of its quota"
+          description: Delete keys, or raise limits.maxStateBytes.
+
+      - alert: QuorateSessionsNearQuota
+        expr: max by (raft_cluster) (quorate_sessions / quorate_sessions_limit > 0.8 or quorate_answers_bytes / quorate_answers_limit_bytes > 0.8)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Sessions or kept answers of {{ $labels.raft_cluster }} use more than 80 % of their quota"
+          description: Reuse clients and close them.
+
+      - alert: QuorateCertificateExpiring
+        expr: quorate_certificate_remaining_seconds / 86400 < 14
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The {{ $labels.use }} certificate of {{ $labels.member }} expires in {{ $value | humanize }} days"
+          description: Replace its files. The node loads them without a restart.
+
+      - alert: QuorateBrokerUnreachable
+        expr: quorate_broker_connected == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.member }} cannot reach its broker"
+          description: quorate status shows the last error.
+
+      - alert: QuorateMessagesDropped
+        expr: rate(quorate_messages_dropped_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.member }} drops messages ({{ $labels.reason }})"
+          description: Its log names the peer. Check the network to it.
+
+      - alert: QuorateLogLinesDropped
+        expr: rate(quorate_log_lines_dropped_total[5m]) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.member }} drops log lines"
+          description: Check the program that reads its standard output.

@@ -1,0 +1,144 @@
+// Counters and histograms of a node. Recording a write adds to two numbers and allocates nothing; labels and text exist only
+// while metrics are collected.
+
+import { type Clock, codeOf, type Message } from "@quorate/contracts";
+import type { NodeId, Ready } from "@quorate/core";
+import type { Consistency, NodeEvent } from "../api.ts";
+
+const DURATIONS_MS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
+const ENTRY_COUNTS = [1, 4, 16, 64, 256, 1024, 4096];
+const SIZES_BYTES = [256, 1024, 4096, 16_384, 65_536, 262_144, 1_048_576, 4_194_304];
+/** Applications choose the codes of their errors. Further ones count as `other`. */
+const MAX_CODES = 32;
+/** A heartbeat without a response for this long counts as lost. */
+const MAX_ROUND_TRIP_MS = 5000;
+
+/** Counts values by their inclusive upper bounds. The last count is that of larger values. */
+export class Histogram {
+  readonly bounds: readonly number[];
+  readonly counts: Float64Array;
+  sum = 0;
+
+  constructor(bounds: readonly number[] = DURATIONS_MS) {
+    this.bounds = bounds;
+    this.counts = new Float64Array(bounds.length + 1);
+  }
+
+  add(value: number): void {
+    let bucket = 0;
+    while (value > (this.bounds[bucket] ?? Infinity)) bucket += 1;
+    this.counts[bucket] = (this.counts[bucket] ?? 0) + 1;
+    this.sum += value;
+  }
+}
+
+/** The durations of the successful calls of one operation, and the errors of the others. */
+export class Operation {
+  readonly durationsMs: Histogram = new Histogram();
+  readonly errors: Map<string, number> = new Map();
+  readonly #clock: Clock;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  async run<T>(call: () => T | Promise<T>): Promise<T> {
+    const startMs = this.#clock.now();
+    try {
+      const result = await call();
+      this.succeeded(startMs);
+      return result;
+    } catch (error) {
+      this.failed(error);
+      throw error;
+    }
+  }
+
+  succeeded(startMs: number): void {
+    this.durationsMs.add(this.#clock.now() - startMs);
+  }
+
+  failed(error: unknown): void {
+    const code = codeOf(error) ?? "other";
+    const key = this.errors.has(code) || this.errors.size < MAX_CODES ? code : "other";
+    this.errors.set(key, (this.errors.get(key) ?? 0) + 1);
+  }
+}
+
+/** Runs a call, and records how it ends if there is an operation. */
+export function measure<T>(operation: Operation | undefined, call: () => T | Promise<T>): T | Promise<T> {
+  return operation === undefined ? call() : operation.run(call);
+}
+
+/** The round trips to one peer. One heartbeat is timed at a time. */
+type RoundTrips = { readonly durationsMs: Histogram; lastMs?: number; round: number | undefined; sentMs: number };
+
+/** Everything that a node has counted since its start. */
+export class Measurements {
+  readonly operations: Readonly<Record<"write" | Consistency | "membership" | "transfer", Operation>>;
+  readonly roundTrips: Map<NodeId, RoundTrips> = new Map();
+  readonly syncsMs: Histogram = new Histogram();
+  readonly batchEntries: Histogram = new Histogram(ENTRY_COUNTS);
+  readonly batchBytes: Histogram = new Histogram(SIZES_BYTES);
+  readonly stepDowns: Record<string, number> = { higherTerm: 0, quorumLost: 0, diskStalled: 0 };
+  readonly droppedMessages: Record<string, number> = { queueFull: 0, tooLarge: 0, notEncodable: 0 };
+  /** The start times of the disk writes in progress, by their sequence numbers. */
+  readonly writes: Map<number, number> = new Map();
+  leaderChanges = 0;
+  stalledMs = 0;
+
+  constructor(clock: Clock) {
+    const next = () => new Operation(clock);
+    this.operations = {
+      write: next(),
+      linearizable: next(),
+      lease: next(),
+      stale: next(),
+      membership: next(),
+      transfer: next(),
+    };
+  }
+
+  onEvent(event: NodeEvent): void {
+    const { stepDowns, droppedMessages } = this;
+    if (event.type === "steppedDown") stepDowns[event.reason] = (stepDowns[event.reason] ?? 0) + 1;
+    if (event.type === "messagesDropped")
+      droppedMessages[event.reason] = (droppedMessages[event.reason] ?? 0) + event.count;
+    if (event.type === "loopStalled") this.stalledMs += event.stalledMs;
+    if (event.type === "leaderChanged" && event.leaderId !== undefined) this.leaderChanges += 1;
+    // Each term numbers its heartbeats anew.
+    if (event.type === "steppedDown") for (const trips of this.roundTrips.values()) trips.round = undefined;
+  }
+
+  onWrite({ sequence, entries }: NonNullable<Ready["write"]>, nowMs: number): void {
+    this.writes.set(sequence, nowMs);
+    if (entries.length === 0) return;
+    this.batchEntries.add(entries.length);
+    this.batchBytes.add(entries.reduce((sum, { data }) => sum + data.byteLength, 0));
+  }
+
+  onPersisted(sequence: number, nowMs: number): void {
+    this.syncsMs.add(nowMs - (this.writes.get(sequence) ?? nowMs));
+    this.writes.delete(sequence);
+  }
+
+  onSent(message: Message, nowMs: number): void {
+    if (message.type !== "heartbeatRequest" || message.round === 0) return;
+    const trips = this.roundTrips.get(message.to) ?? { durationsMs: new Histogram(), round: undefined, sentMs: 0 };
+    if (trips.round !== undefined && nowMs - trips.sentMs < MAX_ROUND_TRIP_MS) return;
+    trips.round = message.round;
+    trips.sentMs = nowMs;
+    this.roundTrips.set(message.to, trips);
+  }
+
+  onReceived(message: Message, nowMs: number): void {
+    if (message.type !== "heartbeatResponse") return;
+    const trips = this.roundTrips.get(message.from);
+    if (trips?.round === undefined || message.round < trips.round) return;
+    if (message.round === trips.round) {
+      trips.lastMs = Math.round(1000 * (nowMs - trips.sentMs)) / 1000;
+      trips.durationsMs.add(trips.lastMs);
+    }
+    trips.round = undefined;
+  }
+}

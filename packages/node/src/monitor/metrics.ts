@@ -1,0 +1,169 @@
+// The metrics of a node: their names, their meaning, and how they are read when a registry collects them.
+
+import type { NodeStatus } from "../api.ts";
+import { healthOf, type MonitoredNode } from "./health.ts";
+import { Histogram } from "./measurements.ts";
+
+/** Undefined omits the series. */
+type Value = number | boolean | Histogram | undefined;
+type Labels = Readonly<Record<string, string>>;
+type Series = readonly [Labels, Value];
+
+/** Metrics by name, each with its help text and a function that reads it. Names that end in `_total` are counters. */
+export type MetricTable = Readonly<
+  Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
+>;
+
+/** The present values of one metric. `metricName` is the name of the series, such as `…_bucket` of a histogram. */
+export type MetricValues = {
+  readonly name: string;
+  readonly help: string;
+  readonly type: "counter" | "gauge" | "histogram";
+  readonly values: readonly { readonly metricName?: string; readonly labels: Labels; readonly value: number }[];
+};
+
+/** Returns all metrics of this moment as plain data, for any monitoring system. */
+export function metricsOf(node: MonitoredNode): readonly MetricValues[] {
+  return collectors(node, {}).map((collector) => collector.get());
+}
+
+/**
+ * Adds the metrics of a node, and `more` of your own, to a registry of `@prometheus-io/client` or `prom-client`. They are read at
+ * each scrape and have the labels `raft_cluster` and `member`. A registry takes one node: it throws if a name exists.
+ */
+export function registerMetrics(
+  node: MonitoredNode,
+  registry: { registerMetric(metric: never): void },
+  more: MetricTable = {},
+): void {
+  // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
+  for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
+}
+
+function collectors(node: MonitoredNode, more: MetricTable) {
+  const { clusterId, id } = node.raft.currentStatus();
+  const table: MetricTable = {
+    ...raftMetrics(node),
+    ...healthMetrics(node),
+    ...measuredMetrics(node),
+    ...stateMetrics(node),
+    ...more,
+  };
+  return Object.entries(table).map(([name, [help, read, declared]]) => ({
+    name,
+    type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
+    reset: () => {},
+    get(): MetricValues {
+      const found = read();
+      const series: readonly Series[] =
+        typeof found === "object" && !(found instanceof Histogram) ? found : [[{}, found]];
+      const values = series.flatMap(([labels, value]) =>
+        samples(name, { raft_cluster: clusterId, member: id, ...labels }, value),
+      );
+      // A registry for OpenMetrics changes `name`.
+      return { name: this.name, help, type: this.type, values };
+    },
+  }));
+}
+
+function samples(name: string, labels: Labels, value: Value): MetricValues["values"] {
+  if (!(value instanceof Histogram)) return value === undefined ? [] : [{ labels, value: Number(value) }];
+  const unit = name.endsWith("_seconds") ? 1000 : 1;
+  let count = 0;
+  const buckets = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"].map((le, i) => {
+    count += value.counts[i] ?? 0;
+    return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: count };
+  });
+  return [
+    ...buckets,
+    { metricName: `${name}_sum`, labels, value: value.sum / unit },
+    { metricName: `${name}_count`, labels, value: count },
+  ];
+}
+
+function by(label: string, values: Iterable<readonly [string, Value]>): readonly Series[] {
+  return Array.from(values, ([key, value]) => [{ [label]: key }, value]);
+}
+
+function raftMetrics({ raft }: MonitoredNode): MetricTable {
+  const now = () => raft.currentStatus();
+  const byPeer = (read: (peer: NodeStatus["peers"][number]) => Value) => () =>
+    now().peers.map((peer): Series => [{ peer: peer.id }, read(peer)]);
+  const roles = ["leader", "follower", "learner", "preCandidate", "candidate"];
+  const roleOf = ({ id, configuration, role }: NodeStatus) => (configuration.learners.includes(id) ? "learner" : role);
+  return {
+    quorate_role: ["1 for the role of this node", () => roles.map((name) => [{ role: name }, name === roleOf(now())])],
+    quorate_has_leader: ["1 while this node has a leader", () => now().leaderId !== undefined],
+    quorate_term: ["The current term", () => now().term],
+    quorate_voters: ["Members with a vote", () => now().configuration.voters.length],
+    quorate_commit_index: ["The last committed entry", () => now().commitIndex],
+    quorate_applied_index: ["The last applied entry", () => now().lastApplied],
+    quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
+    quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
+    quorate_peer_lag_entries: ["Leader: entries that a peer lacks", byPeer((p) => now().lastIndex - p.matchIndex)],
+    quorate_peer_silence_seconds: ["Leader: time since a peer responded", byPeer((p) => p.lastContactMs / 1000)],
+    quorate_peer_inflight_bytes: ["Leader: sent bytes without acknowledgement", byPeer((p) => p.inflightBytes)],
+  };
+}
+
+function healthMetrics(node: MonitoredNode): MetricTable {
+  const { monitor, raft } = node;
+  const peerStates = (): readonly Series[] => {
+    const peers = healthOf(node).members.filter(({ id }) => id !== raft.currentStatus().id);
+    return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
+  };
+  const expiries = (): readonly Series[] =>
+    Array.from(monitor.certificates, ([use, endMs]) => [{ use }, (endMs - monitor.wallClock()) / 1000]);
+  const queues = (): readonly Series[] => {
+    const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
+    const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
+    return by("queue", Object.entries({ ...monitor.queues(), ...entries, disk: monitor.measurements.writes.size }));
+  };
+  const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
+  return {
+    quorate_tolerated_failures: ["Leader: voters that may still fail", () => healthOf(node).tolerates],
+    quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
+    quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
+    quorate_broker_connected: ["1 while the broker is connected", () => monitor.broker?.connected],
+    quorate_certificate_remaining_seconds: ["Time until a certificate expires", expiries],
+    quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
+  };
+}
+
+function measuredMetrics({ monitor: { measurements: all, elections, history } }: MonitoredNode): MetricTable {
+  const operations = Object.entries(all.operations);
+  const durations = (): readonly Series[] => operations.map(([operation, each]) => [{ operation }, each.durationsMs]);
+  const errors = () =>
+    operations.flatMap(([operation, each]) =>
+      Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
+    );
+  const trips = (): readonly Series[] => Array.from(all.roundTrips, ([peer, each]) => [{ peer }, each.durationsMs]);
+  const byReason = (counts: Readonly<Record<string, number>>) => () => by("reason", Object.entries(counts));
+  return {
+    quorate_operation_duration_seconds: ["Duration of successful operations", durations, "histogram"],
+    quorate_operation_errors_total: ["Operations that ended with an error", errors],
+    quorate_peer_round_trip_seconds: ["Time from a heartbeat to its response", trips, "histogram"],
+    quorate_fsync_duration_seconds: ["Time until a write to the log is durable", () => all.syncsMs, "histogram"],
+    quorate_batch_entries: ["Entries in one write to the log", () => all.batchEntries, "histogram"],
+    quorate_batch_bytes: ["Bytes of entries in one write to the log", () => all.batchBytes, "histogram"],
+    quorate_elections_total: ["Election rounds that this node started", byReason(elections.rounds)],
+    quorate_step_downs_total: ["Leaderships that this node gave up", byReason(all.stepDowns)],
+    quorate_leader_changes_total: ["Times that this node found a leader", () => all.leaderChanges],
+    quorate_stalled_seconds_total: ["Time in which the process did not run", () => all.stalledMs / 1000],
+    quorate_messages_dropped_total: ["Messages that the transport dropped", byReason(all.droppedMessages)],
+    quorate_events_skipped_total: ["Repeated events that were not recorded", () => history.skipped],
+  };
+}
+
+function stateMetrics({ machine }: MonitoredNode): MetricTable {
+  if (machine === undefined) return {};
+  return {
+    quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
+    quorate_state_bytes: ["Size of all keys and values", () => machine.size().bytes],
+    quorate_state_limit_bytes: ["The quota of the state", () => machine.limitsInForce.maxStateBytes],
+    quorate_sessions: ["Open sessions", () => machine.size().sessions],
+    quorate_sessions_limit: ["The quota of sessions", () => machine.limitsInForce.maxSessions],
+    quorate_answers_bytes: ["Size of the answers that are kept for repeated calls", () => machine.size().answerBytes],
+    quorate_answers_limit_bytes: ["The quota of those answers", () => machine.limitsInForce.maxAnswerBytes],
+  };
+}
