@@ -465,6 +465,40 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
 
+  packages/create-quorate:
+    dependencies:
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+    devDependencies:
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../codec-msgpack
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../node
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../server
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      typescript:
+        specifier: 'catalog:'
+        version: 7.0.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
   packages/dashboard:
     devDependencies:
       '@quorate/programs':
@@ -845,20 +879,50 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
 
+  tooling/release:
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
   tooling/release-check:
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 'catalog:'
         version: 0.18.5
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../../packages/client
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../../packages/memory
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../../packages/node
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../../packages/state
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
       publint:
         specifier: 'catalog:'
         version: 0.3.25
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))

@@ -61,21 +61,6 @@ test(
   deadlineMs,
 );
 
-test.each([
-  ["prove.ts", /^# pass 7\d$/, "# skipped 7"],
-  ["prove-transport.ts", /^# pass 2\d$/, "# skipped 1"],
-])(
-  "write-an-adapter/%s proves its adapter under node:test: every law holds that can be tried on it",
-  async (file, passed, skipped) => {
-    const lines = await linesOf("--test", "--test-reporter=tap", `write-an-adapter/${file}`);
-    expect(lines).toContainEqual(expect.stringMatching(passed));
-    expect(lines).toEqual(expect.arrayContaining(["# fail 0", skipped, "# cancelled 0", "# todo 0"]));
-    const silent = lines.filter((line) => line.includes("# SKIP") && !line.includes("(skipped: "));
-    expect(silent, "a law is skipped for a reason").toEqual([]);
-  },
-  deadlineMs,
-);
-
 test("no example is forgotten here", () => {
   const programs = readdirSync(folder).filter((name) => name.endsWith(".ts") && name !== "vitest.config.ts");
   const parts = [

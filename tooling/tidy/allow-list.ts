@@ -7,13 +7,19 @@ export const allowList: readonly Allowance[] = [
     rule: "used-dependencies",
     path: "tooling/release-check/package.json",
     subject: "@arethetypeswrong/cli",
-    reason: "Run as a program, never imported: src/published-shape.ts starts its command attw.",
+    reason: "Run as a program, never imported: src/contents.ts starts its command attw.",
   },
   {
     rule: "used-dependencies",
     path: "packages/core/package.json",
     subject: "@vitest/coverage-v8",
     reason: "Never imported: vitest loads it for the script test:coverage.",
+  },
+  {
+    rule: "used-dependencies",
+    path: "packages/create-quorate/package.json",
+    subject: "typescript",
+    reason: "Never imported: new packages get this version of the compiler.",
   },
   {
     rule: "manifests",

@@ -37,7 +37,7 @@ export async function setup(): Promise<void> {
 }
 
 /** The one that the user names, an installed one, or Debian's. Rejects if none of them starts. */
-async function findChromium(): Promise<Chromium> {
+export async function findChromium(): Promise<Chromium> {
   const named = process.env["CHROMIUM"];
   if (named !== undefined && named !== "") return started({ path: named, env: {} });
   for (const program of browsers) {

@@ -1,12 +1,69 @@
-// Rules for the files and the manifest of a packed package.
-import type { Packed } from "./pack.ts";
+// Downloads each package from the local registry and checks its files, manifest, links, imports and types.
+import assert from "node:assert/strict";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { publint } from "publint";
+import { formatMessage } from "publint/utils";
+import { type Manifest, publishedPackages } from "../../checks/src/workspace.ts";
+import { assertNone, check, forAll } from "./checks.ts";
+import { undeclaredImports } from "./imports.ts";
+import { brokenLinks } from "./links.ts";
+import { run } from "./processes.ts";
+import { lookUp, readText, type Rehearsal, testRepository } from "./rehearsal.ts";
 
-/** The code, and documents that a README links to, with names in capitals. */
-const allowed = /^(dist\/.+|src\/.+|[A-Z]+\.md|LICENSE|package\.json)$/;
+/** `files` are relative to the folder `unpacked`. */
+type Packed = { readonly tarball: string; readonly unpacked: string; readonly files: readonly string[] };
+
+/** The code, and documents with names in capitals. */
+const allowed = /^((dist|src|templates)\/.+|[A-Z]+\.md|LICENSE|package\.json)$/;
 const unwanted = /\.tsbuildinfo$|\.test\.[cm]?[jt]s$|(^|\/)\.[^/]+$/;
-const required = ["README.md", "LICENSE", "package.json"];
+const required = ["README.md", "CHANGELOG.md", "LICENSE", "package.json"];
 const requiredOfLibraries = ["dist/index.js", "dist/index.d.ts"];
 const installScripts = ["preinstall", "install", "postinstall", "prepare"];
+const attw = join(import.meta.dirname, "../node_modules/.bin/attw");
+
+export async function checkContents(rehearsal: Rehearsal): Promise<void> {
+  const { checkout } = rehearsal;
+  const host = { checkout, commits: (await run(["git", "rev-list", "HEAD"], { cwd: checkout })).trim().split("\n") };
+  await forAll(publishedPackages(checkout), (each) =>
+    check(`${each.manifest.name}: files, manifest, links, imports and types`, async () => {
+      const { tarball, unpacked, files } = await download(rehearsal, each.manifest);
+      const manifest = JSON.parse(readText(unpacked, "package.json"));
+      const isLibrary = "." in manifest.exports;
+      const declared = [manifest.name, ...Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies })];
+      const inFiles = (pattern: RegExp, find: (file: string, text: string) => readonly string[]) =>
+        files.filter((file) => pattern.test(file)).flatMap((file) => find(file, readText(unpacked, file)));
+      assertNone([
+        ...fileProblems(files, isLibrary),
+        ...manifestProblems(manifest),
+        ...inFiles(/\.md$/, (file, text) => brokenLinks(text, host).map((link) => `${file}: ${link} does not resolve`)),
+        ...inFiles(/^dist\/.*\.([cm]?js|d\.[cm]?ts)$/, (file, text) => undeclaredImports(file, text, declared)),
+      ]);
+      assert.deepEqual(manifest.repository, { type: "git", url: `git+${testRepository}.git`, directory: each.folder });
+      assert.deepEqual(manifest.bugs, { url: `${testRepository}/issues` });
+      assert.deepEqual(brokenLinks(`[homepage](${manifest.homepage})`, host), []);
+      await assertPublint({ unpacked });
+      if (isLibrary)
+        await run([attw, "--profile=esm-only", "--format=ascii", "--no-definitely-typed", tarball], { cwd: unpacked });
+    }),
+  );
+}
+
+export async function download(rehearsal: Rehearsal, { name, version }: Manifest): Promise<Packed> {
+  const published = (await lookUp(rehearsal, name)).versions[version];
+  assert(published !== undefined, `${name}@${version} is not in the registry`);
+  const cwd = mkdtempSync(join(rehearsal.projects, "packed-"));
+  const tarball = join(cwd, "packed.tgz");
+  writeFileSync(tarball, await (await fetch(published.dist.tarball, { headers: { connection: "close" } })).bytes());
+  const listing = await run(["tar", "-xvzf", tarball], { cwd });
+  return { tarball, unpacked: join(cwd, "package"), files: listing.match(/(?<=package\/).+/g) ?? [] };
+}
+
+/** Suggestions and warnings of publint count as errors. */
+export async function assertPublint({ unpacked }: Pick<Packed, "unpacked">): Promise<void> {
+  const { messages, pkg } = await publint({ pkgDir: unpacked, strict: true, pack: false });
+  assertNone(messages.map((message) => formatMessage(message, pkg, { color: false }) ?? message.code));
+}
 
 export function fileProblems(files: readonly string[], isLibrary: boolean): readonly string[] {
   return [
@@ -17,15 +74,7 @@ export function fileProblems(files: readonly string[], isLibrary: boolean): read
   ];
 }
 
-/** A document that the README names has to travel with it. `files` are relative to the package, as links are. */
-export function linkProblems(readme: string, files: readonly string[]): readonly string[] {
-  const linked = [...readme.matchAll(/\]\(([^):#]+\.md)(?:#[^)]*)?\)/g)].map(([, path = ""]) => path);
-  return [...new Set(linked)]
-    .filter((path) => !path.startsWith("..") && !files.includes(path))
-    .map((path) => `README.md links to ${path}, which is not packed`);
-}
-
-export function manifestProblems(manifest: Packed["manifest"]): readonly string[] {
+export function manifestProblems(manifest: Manifest): readonly string[] {
   // Scripts that do not run at install concern only contributors.
   const text = JSON.stringify({ ...manifest, scripts: {} });
   return [
@@ -35,5 +84,8 @@ export function manifestProblems(manifest: Packed["manifest"]): readonly string[
     ...["workspace:", "catalog:", "quorate-source"]
       .filter((part) => text.includes(part))
       .map((part) => `"${part}" means nothing outside of this workspace`),
+    ...(/"(provenance|registry)":/.test(text)
+      ? ["provenance and registry belong in the environment of the release"]
+      : []),
   ];
 }

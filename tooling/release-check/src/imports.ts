@@ -1,19 +1,6 @@
 // Built files import nothing that their package does not declare: a test run inside the workspace would not notice.
-import { readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
-import { join } from "node:path";
 import { parseSource } from "../../tidy/src/source.ts";
-import type { Packed } from "./pack.ts";
-
-export function importProblems({ unpacked, files, manifest }: Packed): readonly string[] {
-  const declared = [
-    manifest.name,
-    ...Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies, ...manifest.optionalDependencies }),
-  ];
-  return files
-    .filter((file) => /^dist\/.*\.([cm]?js|d\.[cm]?ts)$/.test(file))
-    .flatMap((file) => undeclaredImports(file, readFileSync(join(unpacked, file), "utf8"), declared));
-}
 
 export function undeclaredImports(file: string, text: string, declared: readonly string[]): readonly string[] {
   return parseSource(file, text)

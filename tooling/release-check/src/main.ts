@@ -1,64 +1,50 @@
-// The program behind `pnpm release-check`: packs every published package and tries the packed files as a user would.
-// Prints a table, what is wrong, and the counts as its last line.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+// The program behind `pnpm release-check`: releases a copy of the working tree to a local registry, and uses the packages as
+// users would. Prints one line for each check, and the counts as its last line.
+import { mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { describeCounts } from "../../checks/src/report.ts";
-import { run } from "../../checks/src/run.ts";
-import { publishedPackages } from "../../checks/src/workspace.ts";
-import { checkAsConsumer } from "./consumer.ts";
-import { fileProblems, linkProblems, manifestProblems } from "./contents.ts";
-import { importProblems } from "./imports.ts";
-import { describeOutcomes, type Outcome } from "./outcome.ts";
-import { isLibrary, pack, type Packed } from "./pack.ts";
-import { checkThirdParty } from "./third-party.ts";
-import { publintProblems, typesProblems } from "./published-shape.ts";
+import { check, counts } from "./checks.ts";
+import { checkContents } from "./contents.ts";
+import { checkInstalls } from "./install.ts";
+import { checkPatch, publish } from "./publish.ts";
+import { type Rehearsal, startRehearsal } from "./rehearsal.ts";
+import { checkClient, checkRuntimes } from "./runtimes.ts";
+import { checkTemplates } from "./templates.ts";
 
-const buildArgs = ["run", "build", "--output-logs=errors-only"];
-const buildCode = await run({ program: "turbo", args: buildArgs, quiet: true });
-const outcomes = buildCode === 0 ? await inTemporaryFolder(checkAll) : [buildFailure(buildCode)];
+/** The stages after `publish`, which always runs. */
+const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> = {
+  contents: checkContents,
+  install: checkInstalls,
+  runtimes: checkRuntimes,
+  client: checkClient,
+  templates: checkTemplates,
+  patch: checkPatch,
+};
+const names = ["publish", ...Object.keys(stages)];
 
-const failed = outcomes.filter(({ problems }) => problems.length > 0).length;
-console.log(describeOutcomes(outcomes));
-console.log(`\n${describeCounts({ passed: outcomes.length - failed, failed })}`);
-process.exitCode = failed === 0 && outcomes.length > 0 ? 0 : 1;
+const { values, positionals } = parseArgs({ strict: false, options: { keep: { type: "string" } } });
+const { keep, ...unknown } = values;
+if (typeof keep === "boolean" || Object.keys(unknown).length > 0 || positionals.some((name) => !names.includes(name))) {
+  console.error(`Usage: release-check [STAGE…] [--keep FOLDER]\nStages: ${names.join(", ")}. See RELEASING.md.`);
+  process.exit(2);
+}
 
-async function inTemporaryFolder<T>(work: (folder: string) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-release-"));
-  try {
-    return await work(folder);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+const folder = keep ?? mkdtempSync(join(tmpdir(), "quorate-release-"));
+mkdirSync(folder, { recursive: true });
+if (keep === undefined) process.on("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
+
+await check("all selected stages ran", async () => {
+  await using rehearsal = await startRehearsal(realpathSync(folder));
+  console.log("\n── publish");
+  await publish(rehearsal);
+  for (const [name, stage] of Object.entries(stages)) {
+    if (positionals.length > 0 && !positionals.includes(name)) continue;
+    console.log(`\n── ${name}`);
+    await stage(rehearsal);
   }
-}
-
-function buildFailure(exitCode: number): Outcome {
-  return { packageName: "workspace", check: "build", problems: [`turbo ended with exit code ${exitCode}`] };
-}
-
-async function checkAll(folder: string): Promise<readonly Outcome[]> {
-  const found: Outcome[] = [];
-  const packed: Packed[] = [];
-  for (const each of publishedPackages()) packed.push(await pack(each, folder));
-  for (const each of packed) found.push(...(await checkPacked(each)));
-  const consumer = join(folder, "consumer");
-  mkdirSync(consumer);
-  const asConsumer = await checkAsConsumer(packed, consumer);
-  return [...found, ...asConsumer, ...(await checkThirdParty(packed, join(folder, "third-party")))];
-}
-
-async function checkPacked(each: Packed): Promise<readonly Outcome[]> {
-  const outcome = (check: string, problems: readonly string[]): Outcome => ({
-    packageName: each.name,
-    check,
-    problems,
-  });
-  return [
-    outcome("files", fileProblems(each.files, isLibrary(each))),
-    outcome("links", linkProblems(readFileSync(join(each.unpacked, "README.md"), "utf8"), each.files)),
-    outcome("manifest", manifestProblems(each.manifest)),
-    outcome("imports", importProblems(each)),
-    outcome("publint", await publintProblems(each)),
-    outcome("types", isLibrary(each) ? await typesProblems(each) : []),
-  ];
-}
+});
+console.log(`\n${describeCounts(counts)}`);
+process.exitCode = counts.failed === 0 ? 0 : 1;

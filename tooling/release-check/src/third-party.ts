@@ -1,15 +1,8 @@
-// Proves that third parties can write and test an adapter: an empty project installs the packed contracts and nothing else,
-// and runs the suite on a storage of its own under Node's test runner: a correct one must pass, and each mistake must be
-// named.
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+// The published storage suite passes a correct storage of a third party, and names each deliberate mistake in it.
+import { cpSync } from "node:fs";
 import { join } from "node:path";
-import type { Outcome } from "./outcome.ts";
-import type { Packed } from "./pack.ts";
-import { type Ended, problemsOf, runCaptured } from "./run-captured.ts";
-
-const sources: string = join(import.meta.dirname, "../third-party");
-const needed = ["@quorate/contracts", "@quorate/core"];
-const suiteDeadlineMs = 180_000;
+import { assertNone, check, forAll } from "./checks.ts";
+import { type Command, type Ended, run, start } from "./processes.ts";
 
 /** A mistake of the example, and the expected report: the law that it breaks, and how. */
 export interface ExpectedFailure {
@@ -31,41 +24,19 @@ const expectedFailures: readonly ExpectedFailure[] = [
   },
 ];
 
-export async function checkThirdParty(packed: readonly Packed[], folder: string): Promise<readonly Outcome[]> {
-  const outcome = (check: string, problems: readonly string[]): Outcome => ({
-    packageName: "third-party adapter",
-    check,
-    problems,
-  });
-  writeProject(packed, folder);
-  const args = ["install", "--no-frozen-lockfile", "--prefer-offline"];
-  const install = await runCaptured({ program: "pnpm", args, cwd: folder, deadlineMs: 120_000 });
-  if (install.exitCode !== 0) return [outcome("install", problemsOf(install))];
-  const outcomes = [outcome("install", []), outcome("correct", problemsOf(await runSuite(folder, "none")))];
-  for (const expected of expectedFailures) {
-    const ended = await runSuite(folder, expected.mistake);
-    outcomes.push(outcome(expected.mistake, failureProblems(expected, ended)));
-  }
-  return outcomes;
-}
-
-function writeProject(packed: readonly Packed[], folder: string): void {
-  const tarballs = packed
-    .filter(({ name }) => needed.includes(name))
-    .map(({ name, tarball }) => [name, `file:${tarball}`] as const);
-  const overrides = tarballs.map(([name, from]) => `  "${name}": "${from}"`);
-  const dependencies = Object.fromEntries(tarballs.filter(([name]) => name === "@quorate/contracts"));
-  const manifest = { name: "third-party", private: true, type: "module", dependencies };
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "package.json"), JSON.stringify(manifest, undefined, 2));
-  writeFileSync(join(folder, "pnpm-workspace.yaml"), ["overrides:", ...overrides, ""].join("\n"));
-  cpSync(sources, folder, { recursive: true });
-}
-
-function runSuite(folder: string, mistake: string): Promise<Ended> {
-  const settings = [`DIARY_MISTAKE=${mistake}`, `DIARY_FOLDER=${folder}`, "NODE_NO_WARNINGS=1"];
-  const args = [...settings, process.execPath, "--test", "--test-reporter=tap", "diary-suite.ts"];
-  return runCaptured({ program: "env", args, cwd: folder, deadlineMs: suiteDeadlineMs });
+/** `cwd` is a project that has installed only the contracts. */
+export async function checkThirdParty(cwd: string): Promise<void> {
+  cpSync(join(import.meta.dirname, "../programs"), join(cwd, "programs"), { recursive: true });
+  const suite: Command = [process.execPath, "--test-reporter=tap", "programs/diary-suite.ts"];
+  const placeOf = (mistake: string) => ({ cwd, env: { DIARY_MISTAKE: mistake, DIARY_FOLDER: cwd } });
+  await Promise.all([
+    check("a correct storage passes the tests of crashes and damaged files", () => run(suite, placeOf("none"))),
+    forAll(expectedFailures, (expected) =>
+      check(`the suite explains the failure of a storage that ${expected.mistake}`, async () =>
+        assertNone(failureProblems(expected, await start(suite, placeOf(expected.mistake)).ended)),
+      ),
+    ),
+  ]);
 }
 
 /** Returns the problems of a run that had to fail: it passed, or its report does not explain the mistake. */

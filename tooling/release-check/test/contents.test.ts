@@ -1,11 +1,19 @@
 // What must not reach a user is found in the list of files and in the manifest.
 import { expect, test } from "vitest";
-import { fileProblems, linkProblems, manifestProblems } from "../src/contents.ts";
+import { fileProblems, manifestProblems } from "../src/contents.ts";
 
-const files = ["LICENSE", "README.md", "dist/index.d.ts", "dist/index.js", "package.json", "src/index.ts"];
+const files = [
+  "CHANGELOG.md",
+  "LICENSE",
+  "README.md",
+  "dist/index.d.ts",
+  "dist/index.js",
+  "package.json",
+  "src/index.ts",
+];
 
 test("a package of sources, built files and texts is complete", () => {
-  expect(fileProblems([...files, "CHANGELOG.md", "MEMBERSHIP.md"], true)).toEqual([]);
+  expect(fileProblems([...files, "MEMBERSHIP.md"], true)).toEqual([]);
 });
 
 test.each(["test/a.test.ts", "src/a.test.ts", "dist/.tsbuildinfo", "tsconfig.json", "notes.md", ".env", "src/.hidden"])(
@@ -25,15 +33,7 @@ test.each(files.filter((file) => !file.startsWith("src/")))("a package without %
 });
 
 test("a package that has only commands needs no entry to import", () => {
-  expect(fileProblems(["LICENSE", "README.md", "dist/main.js", "package.json"], false)).toEqual([]);
-});
-
-test("documents of the package that its README links to must be packed", () => {
-  const readme =
-    "[a](ERRORS.md#code), [b](src/FORMAT.md), [c](../core/README.md), [d](https://example.org/X.md), [e](GONE.md)";
-  expect(linkProblems(readme, [...files, "ERRORS.md", "src/FORMAT.md"])).toEqual([
-    "README.md links to GONE.md, which is not packed",
-  ]);
+  expect(fileProblems(["CHANGELOG.md", "LICENSE", "README.md", "dist/main.js", "package.json"], false)).toEqual([]);
 });
 
 test("a plain manifest is accepted", () => {
@@ -48,6 +48,7 @@ test("a plain manifest is accepted", () => {
 test.each([
   { scripts: { postinstall: "node x.js" } },
   { dependencies: { "@quorate/core": "workspace:^" } },
+  { publishConfig: { provenance: true } },
   { dependencies: { pino: "catalog:" } },
   { exports: { ".": { "quorate-source": "./src/index.ts" } } },
 ])("a manifest with %j is refused", (fields) => {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { publintProblems } from "../src/published-shape.ts";
+import { assertPublint } from "../src/contents.ts";
 
 const manifest = { name: "x", version: "1.0.0", type: "module", license: "MIT", files: ["dist"], sideEffects: false };
 
@@ -19,12 +19,12 @@ function unpack(fields: object): string {
 
 test("a sound package has no problems", async () => {
   const exports = { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } };
-  expect(await publintProblems({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) })).toEqual([]);
+  await expect(assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) })).resolves.toBeUndefined();
 });
 
 test.each([
   { exports: { ".": { types: "./dist/index.d.ts", default: "./dist/missing.js" } } },
   { exports: { ".": { default: "./dist/index.js", types: "./dist/index.d.ts" } } },
 ])("a package with %j has a problem", async (fields) => {
-  expect(await publintProblems({ unpacked: unpack(fields) })).not.toEqual([]);
+  await expect(assertPublint({ unpacked: unpack(fields) })).rejects.toThrow("pkg.exports");
 });

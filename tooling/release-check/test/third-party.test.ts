@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { failureProblems } from "../src/third-party.ts";
 
 const expected = { mistake: "forgets", law: "a law (with signs)", says: /got 1, expected 2/ };
-const ended = (exitCode: number | undefined, output: string) => ({ exitCode, output, stdout: output });
+const ended = (exitCode: number | undefined, output: string) => ({ exitCode, output });
 const failure = "    not ok 7 - a law (with signs)\n      error: 'term: got 1, expected 2'\n";
 
 test("a failure that names the law and what was expected is what was wanted", () => {

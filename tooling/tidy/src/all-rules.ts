@@ -17,6 +17,8 @@ import { platformNeutral } from "./rules/platform-neutral.ts";
 import { projectReferences } from "./rules/project-references.ts";
 import { syntax } from "./rules/syntax.ts";
 import { usedDependencies } from "./rules/used-dependencies.ts";
+import { firstScreen } from "./rules/first-screen.ts";
+import { translations } from "./rules/translations.ts";
 import { wording } from "./rules/wording.ts";
 
 export const allRules: readonly Rule[] = [
@@ -33,6 +35,8 @@ export const allRules: readonly Rule[] = [
   places,
   documented,
   links,
+  firstScreen,
+  translations,
   manifests,
   usedDependencies,
   wording,

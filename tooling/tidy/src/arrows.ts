@@ -68,6 +68,13 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: 5,
     nodeModulesIn: "all",
   },
+  // Its templates are compiled and run with its tests.
+  "packages/create-quorate": {
+    mayImport: ["contracts"],
+    testsMayImport: ["codec-msgpack", "node", "server", "state", "storage-file", "transport-tcp"],
+    outsideLibraries: 0,
+    nodeModulesIn: "all",
+  },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "memory", "state"],
     testsMayImport: ["linearizability"],

@@ -5,7 +5,6 @@ import type { Build } from "@quorate/simulator";
 import * as today from "./today.ts";
 
 const folder = new URL("../builds/", import.meta.url);
-// Empty before the first release.
 const names = readdirSync(folder)
   .filter((file) => file.endsWith(".js"))
   .map((file) => file.slice(0, -".js".length))

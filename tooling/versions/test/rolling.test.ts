@@ -4,15 +4,13 @@ import { registers, simulate, type SimulationResult } from "@quorate/simulator";
 import { describe, expect, test } from "vitest";
 import { frozenBuilds, presentBuild } from "../src/builds.ts";
 
-/** Before the first release, a second copy of this version stands for an earlier one. */
-const earlierBuilds = frozenBuilds.length > 0 ? frozenBuilds : [{ ...presentBuild, name: "copy" }];
 const seeds = process.env["CI"] === "true" ? 200 : 30;
 
 function sumOf(results: readonly SimulationResult[], pick: (result: SimulationResult) => number): number {
   return results.reduce((sum, result) => sum + pick(result), 0);
 }
 
-describe.each(earlierBuilds)("from $name to the present and back", (frozen) => {
+describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
   test("every property holds, and both versions together elect leaders and commit", async () => {
     const results: SimulationResult[] = [];
     for (let seed = 1; seed <= seeds; seed++) {

@@ -18,8 +18,10 @@ export const manifests: Rule = {
 };
 
 function complaints(repository: Repository, { folder, manifest }: Package): readonly string[] {
+  // `npm create quorate` requires a name without a scope.
+  const packageName = folder === "packages/create-quorate" ? "create-quorate" : `@quorate/${folder.split("/")[1]}`;
   const expectations: readonly (readonly [boolean, string])[] = [
-    [manifest.name === `@quorate/${folder.split("/")[1]}`, "the name is @quorate/ and the folder's name"],
+    [manifest.name === packageName, `the name is ${packageName}`],
     [manifest["type"] === "module", '"type" is "module"'],
     [manifest["license"] === "MIT", '"license" is "MIT"'],
     [sameLicense(repository, folder), "LICENSE is a copy of the root's"],

@@ -1,0 +1,62 @@
+name: CI
+on:
+  pull_request:
+  workflow_dispatch:
+  # release.yml calls this workflow for every push to main.
+  workflow_call:
+permissions:
+  contents: read
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # All tests, the demo, and the rehearsal of a release, which runs the packages in Bun, Deno and Chromium too.
+  everything:
+    name: Debian, Node 26, Bun, Deno
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: node:24-bookworm
+      # The tests of power loss need loop devices.
+      options: --init --privileged --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+
+  # The tests of the libraries, with the Node of the matrix instead of the workspace's own.
+  libraries:
+    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: [22, 24, 26]
+        # These packages are tested with the signals, files and tools of Linux.
+        include:
+          - os: ubuntu-latest
+            more: connection server storage-file storage-sqlite transport-tcp
+    env:
+      PACKAGES: client codec-json codec-msgpack contracts core locks memory node state ${{ matrix.more }}
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          package-manager-cache: false
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - name: Test
+        run: |
+          failed=0
+          for package in $PACKAGES; do
+            (cd "packages/$package" && node node_modules/vitest/vitest.mjs run) || failed=1
+          done
+          exit "$failed"

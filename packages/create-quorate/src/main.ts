@@ -1,0 +1,52 @@
+#!/usr/bin/env node
+// The command behind `npm create quorate`.
+
+import { createInterface } from "node:readline/promises";
+import { parseArgs } from "node:util";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { createPackage, templates } from "./create-package.ts";
+
+const templateList = Object.entries(templates)
+  .map(([name, description]) => `  ${name.padEnd(11)}${description}`)
+  .join("\n");
+const help = `Usage: npm create quorate [FOLDER] -- [--template TEMPLATE] [--name PACKAGE]
+
+Creates a package in FOLDER, which must be new or empty. The default name is that of the folder.
+
+Templates (default: app):
+${templateList}`;
+
+try {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { template: { type: "string" }, name: { type: "string" }, help: { type: "boolean", short: "h" } },
+  });
+  if (positionals.length > 1) {
+    const message = `Expected one folder, but got ${positionals.join(" and ")}.`;
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message,
+      hint: 'With npm, write "--" before the options.',
+    });
+  }
+  if (values.help === true) console.log(help);
+  else {
+    const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
+    const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
+    createPackage({ folder, template, name: values.name });
+    console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
+  }
+} catch (error) {
+  const code = codeOf(error);
+  if (code === undefined || !(error instanceof Error)) throw error;
+  console.error(`${error.message} (${code})\n${error instanceof QuorateError ? error.hint : "See --help."}`);
+  process.exitCode = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code) ? 2 : 1;
+}
+
+/** Without a terminal, returns the default. */
+async function ask(question: string, byDefault: string): Promise<string> {
+  if (!process.stdin.isTTY) return byDefault;
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const answer = await terminal.question(`${question} (${byDefault}): `).finally(() => terminal.close());
+  return answer.trim() === "" ? byDefault : answer.trim();
+}

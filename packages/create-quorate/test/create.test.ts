@@ -1,0 +1,57 @@
+// The command writes a package or explains why not, and every template passes its suite.
+// The release check also installs, builds and publishes each of them.
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+
+let cwd = "";
+beforeEach(() => {
+  cwd = mkdtempSync(join(tmpdir(), "create-quorate-"));
+  return () => rmSync(cwd, { recursive: true });
+});
+
+const node = (...args: string[]) =>
+  spawnSync(process.execPath, ["--conditions=quorate-source", ...args], { cwd, encoding: "utf8" });
+const create = (...args: string[]) => node(join(import.meta.dirname, "../src/main.ts"), ...args);
+const read = (path: string) => readFileSync(join(cwd, path), "utf8");
+
+test("without arguments it creates an application", () => {
+  expect(create().stdout).toContain("cd my-quorate-app");
+  expect(Object.keys(JSON.parse(read("my-quorate-app/package.json")).dependencies)).toContain("@quorate/node");
+  expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
+});
+
+test("an adapter gets its name, and the contracts as its only peer", () => {
+  create(".", "--template", "transport", "--name", "@you/udp");
+  expect(Object.keys(JSON.parse(read("package.json")).peerDependencies)).toEqual(["@quorate/contracts"]);
+  expect(read("README.md")).toContain('from "@you/udp"');
+});
+
+test.each([
+  [["x", "--template", "common"], "Choose one of app, storage"],
+  [["My App"], "not a valid package name"],
+  [[".", "--name", "x"], "not an empty folder"],
+  [["notes"], "not an empty folder"],
+  [["x", "storage"], 'write "--" before'],
+  [["--colour"], "--colour"],
+])("%j is refused, and nothing is written", (args, reason) => {
+  writeFileSync(join(cwd, "notes"), "");
+  expect(create(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(reason) });
+  expect(readdirSync(cwd)).toEqual(["notes"]);
+});
+
+test.each([
+  ["app", /^# pass ([5-9]|\d\d)$/, 0],
+  ["codec", /^# pass \d\d+$/, 0],
+  ["storage", /^# pass 7\d$/, 7],
+  ["transport", /^# pass 2\d$/, 1],
+])("the template %s passes every test of its suite that applies to it", (template, passed, skipped) => {
+  const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");
+  const { stdout } = node("--test-reporter=tap", suite);
+  const lines = stdout.split("\n");
+  expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped ${skipped}\n# todo 0`);
+  expect(lines).toContainEqual(expect.stringMatching(passed));
+  expect(lines.filter((line) => line.includes("# SKIP") && !line.includes("(skipped: "))).toEqual([]);
+});

@@ -1,0 +1,43 @@
+// Serves a counter with the members in its argument, for client.ts. The leader stops when the counter reaches 10.
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { startNode } from "@quorate/node";
+import { serve } from "@quorate/server";
+import { defineState, refusal, table } from "@quorate/state";
+
+const counter = defineState({
+  tables: { values: table<number>("values") },
+  commands: {
+    add({ values }, by: number) {
+      if (by < 0) return refusal("NEGATIVE", { by });
+      values.set("sum", (values.get("sum") ?? 0) + by);
+      return values.get("sum");
+    },
+  },
+  queries: { get: ({ values }, key: string) => values.get(key) ?? 0 },
+});
+export const state = { counter };
+
+const members: Record<string, { http: string; client: string }> = JSON.parse(process.argv[2] ?? "");
+const network = memoryNetwork();
+const portOf = (address: string): number => Number(address.split(":").at(-1));
+const running = await Promise.all(
+  Object.entries(members).map(async ([id, { http, client }]) => {
+    const node = await startNode({
+      cluster: "trial",
+      id,
+      members,
+      state,
+      storage: memoryLogStorage(),
+      transport: network.transport(id),
+    });
+    await node.ready();
+    return { node, service: await serve(node, { http: portOf(http), client: portOf(client) }) };
+  }),
+);
+console.log("ready");
+
+for await (const sum of running[0]?.node.watch.counter.get("sum") ?? []) if (sum >= 10) break;
+const leader = running.find(({ node }) => node.raft.currentStatus().role === "leader") ?? running[0];
+await leader?.service.close();
+// The client waits for this write.
+await running.find((each) => each !== leader)?.node.call.counter.add(100);

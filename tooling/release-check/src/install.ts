@@ -1,0 +1,170 @@
+// New projects install all packages from the local registry, one project for each package manager, and run the first example of
+// every README and every command.
+import assert from "node:assert/strict";
+import { cpSync, mkdtempSync, readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import { publishedPackages, root } from "../../checks/src/workspace.ts";
+import { firstExample } from "../../tidy/src/rules/first-screen.ts";
+import { assertNone, check, forAll } from "./checks.ts";
+import { type Command, type Ended, type Place, run, start } from "./processes.ts";
+import { readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+
+export interface Manager {
+  readonly name: string;
+  readonly add: Command;
+  /** Updates one package within its range, also for the packages that depend on it. */
+  readonly update: Command;
+  /** Runs a command of an installed package. */
+  readonly exec: Command;
+  /** Starts Node so that it finds the installed packages. */
+  readonly node: Command;
+}
+
+const node: Command = [process.execPath];
+const { yarn, bun } = tools;
+export const npm: Manager = {
+  name: "npm",
+  add: ["npm", "install"],
+  update: ["npm", "update"],
+  exec: ["npm", "exec", "--no", "--"],
+  node,
+};
+export const managers: readonly Manager[] = [
+  npm,
+  { name: "pnpm", add: ["pnpm", "add"], update: ["pnpm", "update"], exec: ["pnpm", "exec"], node },
+  // With its default, Plug'n'Play: no node_modules, and an undeclared import fails.
+  {
+    name: "yarn",
+    add: [...yarn, "add"],
+    update: [...yarn, "up", "--recursive"],
+    exec: [...yarn, "run"],
+    node: [...yarn, "node"],
+  },
+  { name: "bun", add: [...bun, "add"], update: [...bun, "update", "--no-cache"], exec: [...bun, "run"], node },
+];
+
+const compilerOptions = {
+  target: "es2024",
+  lib: ["es2024"],
+  module: "nodenext",
+  types: ["node"],
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  noUncheckedIndexedAccess: true,
+  skipLibCheck: false,
+  rewriteRelativeImportExtensions: true,
+  rootDir: "src",
+  outDir: "out",
+};
+const projects = new Map<Manager, Promise<Place>>();
+
+export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
+  const commands = publishedPackages(rehearsal.checkout).flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
+  await forAll(managers, (manager) =>
+    check(`${manager.name} installs all packages, each once`, () => assertVersions(rehearsal, manager)),
+  );
+  for (const manager of managers) {
+    const project = await install(rehearsal, manager);
+    await check(`${manager.name}: the first example of every README runs`, () => runExamples(manager.node, project));
+    await check(`${manager.name}: ${commands.join(", ")} print their help`, () =>
+      forAll(commands, async (command) =>
+        assert.match(await run([...manager.exec, command, "--help"], project), /usage/i),
+      ),
+    );
+    await check(`${manager.name}: the demo serves its page, kills the leader and loses nothing`, async () => {
+      const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
+      assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
+    });
+  }
+}
+
+/** Returns the project of a package manager, with the compiled examples and programs in `out`. Installs it at the first call. */
+export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
+  const project = projects.get(manager) ?? createProject(rehearsal, manager);
+  projects.set(manager, project);
+  return project;
+}
+
+export function runExamples(runtime: Command, project: Place): Promise<void> {
+  const folder = join(project.cwd, "out/examples");
+  return forAll(readdirSync(folder), (file) =>
+    run([...runtime, join(folder, file)], {
+      ...project,
+      cwd: mkdtempSync(join(project.cwd, "run-")),
+      deadlineMs: 120_000,
+    }),
+  );
+}
+
+/** Fails unless the project and all its packages use one copy of each package, in the latest version. */
+export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Promise<void> {
+  const output = await run([...manager.node, "--no-warnings", "out/installed.js"], await install(rehearsal, manager));
+  const expected = publishedPackages(rehearsal.checkout).map(({ manifest }) => `${manifest.name}@${manifest.version}`);
+  assert.deepEqual(output.trim().split("\n").toSorted(), expected.toSorted());
+}
+
+/** Takes Quorate from the local registry, and everything else from the usual one. */
+export function npmSettings({ registry, upstream, projects: folder }: Rehearsal): string {
+  return `registry=${upstream}\n@quorate:registry=${registry}\ncache=${folder}/npm-cache\naudit=false\nfund=false\n`;
+}
+
+async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
+  const { registry, upstream, checkout } = rehearsal;
+  const cwd = join(rehearsal.projects, manager.name);
+  // Every rehearsal publishes other files under the same versions, so caches must not outlive it.
+  const cache = join(rehearsal.projects, `${manager.name}-cache`);
+  const project = {
+    cwd,
+    env: { BUN_INSTALL_CACHE_DIR: cache, DENO_DIR: cache, DENO_NO_UPDATE_CHECK: "1", DO_NOT_TRACK: "1" },
+  };
+  writeFiles(cwd, {
+    "package.json": { name: "consumer", private: true, type: "module" },
+    ".npmrc": npmSettings(rehearsal),
+    "pnpm-workspace.yaml": `minimumReleaseAge: 0\ncacheDir: ${cache}\n`,
+    ...(manager.name === "yarn" && { "yarn.lock": "" }),
+    ".yarnrc.yml": {
+      npmRegistryServer: upstream,
+      npmScopes: { quorate: { npmRegistryServer: registry } },
+      unsafeHttpWhitelist: [registry, upstream].map((url) => new URL(url).hostname),
+      npmPreapprovedPackages: ["@quorate/*"],
+      globalFolder: cache,
+      enableTelemetry: false,
+    },
+  });
+  // Only a scope can have a registry of its own. A package without one is named by its address there.
+  const wanted = publishedPackages(checkout).map(({ manifest: { name, version } }) =>
+    name.startsWith("@") ? name : `${name}@${registry}${name}/-/${name}-${version}.tgz`,
+  );
+  await run([...manager.add, ...wanted], project);
+  if (manager === npm) await compile(checkout, cwd);
+  else cpSync(join((await install(rehearsal, npm)).cwd, "out"), join(cwd, "out"), { recursive: true });
+  return project;
+}
+
+/** Compiles the examples of the installed READMEs and of the repository's introductions against the installed types. */
+async function compile(checkout: string, cwd: string): Promise<void> {
+  const documents = [
+    ...publishedPackages(checkout).map(({ manifest: { name } }) => ({
+      name,
+      path: join(cwd, "node_modules", name, "README.md"),
+    })),
+    ...["README.md", "docs/raft.md"].map((name) => ({ name, path: join(checkout, name) })),
+  ];
+  for (const { name, path } of documents) {
+    // A house rule requires an example of every package that has something to import.
+    const example = firstExample(readText(path));
+    if (example !== undefined) writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
+  }
+  cpSync(join(import.meta.dirname, "../programs"), join(cwd, "src"), { recursive: true });
+  const typeRoots = [join(root, "node_modules/@types")];
+  writeFiles(cwd, { "compile.json": { compilerOptions: { ...compilerOptions, typeRoots }, include: ["src"] } });
+  const compiler = start([join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"], { cwd });
+  assertNone(compileProblems(await compiler.ended));
+}
+
+/** Ignores errors inside the declarations of other libraries, which are not written for these strict options. */
+export function compileProblems({ exitCode, output }: Ended): readonly string[] {
+  const errors = output.split(/\n(?! )/).filter((text) => text.includes("error TS"));
+  if (exitCode !== 0 && errors.length === 0) return [`the compiler did not run: ${output}`];
+  return errors.filter((text) => !/^node_modules\/(?!@quorate)/.test(text));
+}

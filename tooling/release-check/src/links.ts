@@ -1,0 +1,37 @@
+// Follows the links of a published document as the host of the repository would: to a file of a commit, and to a heading in it.
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { isPicture, linkTargets } from "../../release/src/repository.ts";
+import { readText, testRepository } from "./rehearsal.ts";
+
+/** The folder of the repository, and the hashes of its commits. */
+export type Host = { readonly checkout: string; readonly commits: readonly string[] };
+
+/** Links to other sites must use HTTPS. They are not fetched, so that the check does not depend on those sites. */
+export function brokenLinks(markdown: string, host: Host): readonly string[] {
+  return linkTargets(markdown).filter((target) => !resolves(target, markdown, host));
+}
+
+function resolves(target: string, markdown: string, { checkout, commits }: Host): boolean {
+  const [address = "", anchor] = target.split("#");
+  if (address === "") return anchorsOf(markdown).includes(anchor ?? "");
+  if (!address.startsWith(`${testRepository}/`)) return URL.parse(address)?.protocol === "https:";
+  const [view, commit = "", ...parts] = address.slice(testRepository.length + 1).split("/");
+  const path = join(checkout, ...parts);
+  const isCommitted = commits.includes(commit) && !parts.some((part) => ["..", "dist", "node_modules"].includes(part));
+  if (!isCommitted || !existsSync(path) || isPicture(path) !== (view === "raw")) return false;
+  const document = statSync(path).isDirectory() ? join(path, "README.md") : path;
+  return (
+    anchor === undefined || (existsSync(document) && ["readme", ...anchorsOf(readText(document))].includes(anchor))
+  );
+}
+
+function anchorsOf(markdown: string): readonly string[] {
+  const headings = markdown.replaceAll(/^```[^]*?^```/gm, "").match(/(?<=^#+ ).+/gm) ?? [];
+  return headings.map((heading) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\d _-]/gu, "")
+      .replaceAll(" ", "-"),
+  );
+}

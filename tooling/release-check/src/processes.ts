@@ -1,0 +1,86 @@
+// Starts programs, keeps their output, and ends them at a deadline or when this process ends.
+import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:net";
+
+/** A program and its arguments. */
+export type Command = readonly [string, ...string[]];
+export type Place = { readonly cwd: string; readonly env?: NodeJS.ProcessEnv; readonly deadlineMs?: number };
+/** `exitCode` is `undefined` if the program was killed or could not start. `output` includes standard error. */
+export type Ended = { readonly exitCode: number | undefined; readonly output: string };
+
+export interface Started extends AsyncDisposable {
+  readonly ended: Promise<Ended>;
+  /** Resolves when the output contains `text`. Rejects if the program ends before. */
+  printed(text: string): Promise<void>;
+}
+
+/** Resolves with the output. Rejects with its last lines unless the exit code is 0. */
+export async function run(command: Command, place: Place): Promise<string> {
+  const ended = await start(command, place).ended;
+  if (ended.exitCode !== 0) throw failure(command, ended);
+  return ended.output;
+}
+
+export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Place): Started {
+  let output = "";
+  // A process group of its own, so that its children end with it.
+  const child = spawn(command[0], command.slice(1), {
+    cwd,
+    env: { ...process.env, NO_COLOR: "1", ...env },
+    stdio: ["ignore", "pipe", "pipe"],
+    detached: true,
+  });
+  const kill = (): void => {
+    try {
+      if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
+    } catch {
+      // The group has ended already.
+    }
+  };
+  const timer = setTimeout(() => {
+    output += `\nstill running after ${deadlineMs} ms: killed`;
+    kill();
+  }, deadlineMs);
+  process.prependListener("exit", kill);
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding("utf8").on("data", (text: string) => (output += text));
+  const ended = once(child, "close")
+    .then(([code]): Ended => ({ exitCode: code ?? undefined, output }))
+    .catch((error: unknown): Ended => ({ exitCode: undefined, output: String(error) }))
+    .finally(() => {
+      clearTimeout(timer);
+      process.off("exit", kill);
+    });
+  return {
+    ended,
+    async printed(text) {
+      while (!output.includes(text)) {
+        const next = await Promise.race([once(child.stdout, "data"), ended]);
+        if ("exitCode" in next) throw failure(command, next);
+      }
+    },
+    async [Symbol.asyncDispose]() {
+      kill();
+      await ended;
+    },
+  };
+}
+
+/** Ports are handed out once, and below the range that the system uses for outgoing connections. */
+let nextPort = randomInt(10_000, 30_000);
+
+/** Returns `host:port` of a loopback port that nothing listens on. */
+export async function freeAddress(): Promise<string> {
+  const port = nextPort++;
+  const server = createServer().listen(port, "127.0.0.1");
+  if (!(await once(server, "listening").catch(() => false))) return freeAddress();
+  await once(server.close(), "close");
+  return `127.0.0.1:${port}`;
+}
+
+function failure(command: Command, { exitCode, output }: Ended): Error {
+  const tail = output.trimEnd().split("\n").slice(-40).join("\n");
+  return new Error(`${command.join(" ")}: exit code ${exitCode ?? "none"}\n${tail}`);
+}

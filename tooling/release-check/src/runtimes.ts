@@ -1,0 +1,70 @@
+// The installed packages on other platforms: the oldest supported Node, Bun, Deno and a browser.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { chromium } from "playwright-core";
+import { build } from "rolldown";
+import { findChromium } from "../../programs/src/provide-chromium.ts";
+import { check } from "./checks.ts";
+import { install, npm, runExamples } from "./install.ts";
+import { type Command, freeAddress, type Place, run, start } from "./processes.ts";
+import { type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+
+const runtimes = Object.entries<Command>({
+  "the oldest supported Node": tools.oldestNode,
+  Bun: [...tools.bun, "run", "--no-install"],
+  Deno: [...tools.deno, "run", "--allow-all", "--no-config", "--node-modules-dir=manual"],
+});
+
+export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
+  const project = await install(rehearsal, npm);
+  for (const [name, runtime] of runtimes) {
+    await check(`the first example of every README runs in ${name}`, () => runExamples(runtime, project));
+  }
+}
+
+export async function checkClient(rehearsal: Rehearsal): Promise<void> {
+  const project = await install(rehearsal, npm);
+  const title = "the client calls, reads and watches across the loss of the leader";
+  writeFiles(project.cwd, {
+    "use-client.js":
+      'import { useClient } from "./out/client.js";\nconsole.log(await useClient(process.argv.slice(2)));',
+  });
+  for (const [name, runtime] of runtimes) {
+    const use = (endpoints: readonly string[]) =>
+      run([...runtime, "use-client.js", ...endpoints], { ...project, deadlineMs: 120_000 });
+    for (const protocol of ["TCP", "HTTP"] as const) {
+      await check(`${title}: ${name}, ${protocol}`, () => tryClient(project, protocol, use));
+    }
+  }
+  await check(`${title}: Chromium, HTTP`, () =>
+    tryClient(project, "HTTP", (endpoints) => useInBrowser(project, endpoints)),
+  );
+}
+
+async function tryClient(
+  project: Place,
+  protocol: "TCP" | "HTTP",
+  use: (endpoints: readonly string[]) => Promise<string>,
+): Promise<void> {
+  const member = async () => ({ http: `http://${await freeAddress()}`, client: await freeAddress() });
+  const members = { a: await member(), b: await member(), c: await member() };
+  await using cluster = start([process.execPath, "out/cluster.js", JSON.stringify(members)], project);
+  await cluster.printed("ready");
+  const endpoints = Object.values(members).map(({ http, client }) => (protocol === "HTTP" ? http : `tcp://${client}`));
+  assert.match(await use(endpoints), /^NEGATIVE aborted 125 125 125$/m);
+}
+
+/** Bundles the client as an application would, and runs it in a page of the first member. */
+async function useInBrowser({ cwd }: Place, endpoints: readonly string[]): Promise<string> {
+  const { output } = await build({
+    input: join(cwd, "out/client.js"),
+    platform: "browser",
+    output: { format: "iife", name: "trial" },
+    write: false,
+  });
+  const { path, env } = await findChromium();
+  await using browser = await chromium.launch({ executablePath: path, env: { ...process.env, ...env } });
+  const page = await browser.newPage({ bypassCSP: true });
+  await page.goto(`${endpoints[0]}/livez`, { timeout: 120_000 });
+  return await page.evaluate<string>(`${output[0].code}; trial.useClient(${JSON.stringify(endpoints)})`);
+}

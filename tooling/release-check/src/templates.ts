@@ -1,0 +1,58 @@
+// Every template of `npm create quorate` installs, builds, passes its suite and can be published without a change.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { check, forAll } from "./checks.ts";
+import { npmSettings } from "./install.ts";
+import { freeAddress, run, start } from "./processes.ts";
+import { assertPublint, download } from "./contents.ts";
+import { type Rehearsal, writeFiles } from "./rehearsal.ts";
+import { checkThirdParty } from "./third-party.ts";
+
+export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
+  const { checkout, projects, publisher, registry } = rehearsal;
+  const templates = readdirSync(join(checkout, "packages/create-quorate/templates")).filter(
+    (name) => name !== "common",
+  );
+  const prefix = `rehearsal-${randomUUID()}-`;
+  // One at a time: they share npm's copy of the command.
+  for (const template of templates) {
+    await run(
+      ["npm", "create", "--yes", "quorate", template, "--", "--template", template, "--name", prefix + template],
+      { cwd: projects, env: publisher },
+    );
+  }
+  await forAll(templates, (template) =>
+    check(`the template ${template} installs, builds, passes its suite and is published`, async () => {
+      const cwd = join(projects, template);
+      writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
+      await run(["npm", "install"], { cwd });
+      writeFiles(cwd, { ".npmrc": "" });
+      // Publishing runs the build and the tests.
+      assert.match(
+        await run(["npm", "publish", `--registry=${registry}`], { cwd, env: publisher }),
+        /pass [1-9]\d*\n. fail 0/,
+      );
+      await assertPublint(await download(rehearsal, { name: prefix + template, version: "0.1.0" }));
+    }),
+  );
+  await check("the application starts, and answers the call in its README", () =>
+    tryApplication(join(projects, "app")),
+  );
+  await checkThirdParty(join(projects, "storage"));
+}
+
+async function tryApplication(cwd: string): Promise<void> {
+  const http = `http://${await freeAddress()}`;
+  writeFiles(cwd, { "members.json": { a: { peer: await freeAddress(), http } } });
+  await using member = start(["npm", "start", "a"], { cwd });
+  await member.printed("a is ready");
+  const body = JSON.stringify({ seat: "12", guest: "Ada" });
+  const response = await fetch(`${http}/v1/call/seats/book`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body,
+  });
+  assert.match(await response.text(), /"answer":"12"/);
+}

@@ -1,0 +1,94 @@
+// The program behind `pnpm release`: publishes every version that is not in the registry yet, dependencies first.
+// The registry, the credentials and provenance come from npm's configuration. After a failure, run it again: it continues.
+import { execFileSync } from "node:child_process";
+import { existsSync, globSync, mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Manifest, publishedPackages, root, type WorkspacePackage } from "../../checks/src/workspace.ts";
+import { dependenciesFirst, waitingChangesets } from "./plan.ts";
+import { absoluteLinks, manifestLinks, repositoryOf, type Source } from "./repository.ts";
+
+try {
+  if (process.argv.length > 2)
+    throw new Error("This command publishes and has no options. To rehearse, run release-check.");
+  await release();
+} catch (error) {
+  console.error(`The release stopped: ${error instanceof Error ? error.message : String(error)}`);
+  process.exitCode = 1;
+}
+
+async function release(): Promise<void> {
+  const repository = repositoryOf(JSON.parse(readFileSync(join(root, "package.json"), "utf8")));
+  const packages = dependenciesFirst(publishedPackages());
+  checkReady(packages);
+  const source = { repository, commit: outputOf("git", ["rev-parse", "HEAD"]) };
+  const registry = outputOf("npm", ["config", "get", "registry"]).replace(/\/?$/, "/");
+  const due: WorkspacePackage[] = [];
+  for (const each of packages) if (!(await isPublished(registry, each.manifest))) due.push(each);
+  console.log(`${due.length} of ${packages.length} packages have a version that is not in ${registry}`);
+
+  if (due.length > 0) {
+    // The compiler does not delete the output of deleted sources.
+    for (const { folder } of packages) rmSync(join(root, folder, "dist"), { recursive: true, force: true });
+    run("pnpm", ["run", "build", "--output-logs=errors-only"]);
+  }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
+  // Packs everything first, so that a package that cannot be packed causes no partial release.
+  for (const folder of due.map((each) => prepare(each, source, join(temporary.path, each.folder)))) {
+    run(
+      "npm",
+      ["publish", "--ignore-scripts", "--loglevel=warn", `--registry=${registry}`, `--@quorate:registry=${registry}`],
+      folder,
+    );
+  }
+  const tags = outputOf("git", ["tag"]).split("\n");
+  for (const tag of packages.map(({ manifest }) => `${manifest.name}@${manifest.version}`)) {
+    if (!tags.includes(tag)) run("git", ["tag", "--no-sign", tag]);
+  }
+}
+
+function checkReady(packages: readonly WorkspacePackage[]): void {
+  const changed = outputOf("git", ["status", "--porcelain"]);
+  if (changed !== "") throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
+  if (waitingChangesets(root).length > 0)
+    throw new Error("Changesets are waiting. Run `changeset version` and commit the result.");
+  for (const { folder, manifest } of packages) {
+    const path = join(root, folder, "CHANGELOG.md");
+    if (existsSync(path) && readFileSync(path, "utf8").includes(`\n## ${manifest.version}\n`)) continue;
+    throw new Error(`${folder}/CHANGELOG.md does not describe ${manifest.version}. Add a changeset for this package.`);
+  }
+}
+
+async function isPublished(registry: string, { name, version }: Manifest): Promise<boolean> {
+  const url = `${registry}${name.replace("/", "%2f")}/${version}`;
+  const response = await fetch(url, { signal: AbortSignal.timeout(60_000) }).catch(() => undefined);
+  await response?.body?.cancel();
+  if (response?.status === 200 || response?.status === 404) return response.ok;
+  throw new Error(
+    `${url} returned ${response?.status ?? "no response"}. Check \`npm config get registry\` and try again.`,
+  );
+}
+
+/** Returns a folder with the files to publish. pnpm resolves the ranges of the workspace; the links are added here. */
+function prepare({ folder }: WorkspacePackage, source: Source, into: string): string {
+  mkdirSync(into, { recursive: true });
+  outputOf("pnpm", ["--dir", folder, "pack", "--out", join(into, "packed.tgz")]);
+  run("tar", ["-xzf", "packed.tgz"], into);
+  const cwd = join(into, "package");
+  const edit = (file: string, change: (text: string) => string): void =>
+    writeFileSync(join(cwd, file), change(readFileSync(join(cwd, file), "utf8")));
+  edit("package.json", (text) =>
+    JSON.stringify({ ...JSON.parse(text), ...manifestLinks(source, folder) }, undefined, 2),
+  );
+  for (const file of globSync("{*,src/**/*}.md", { cwd }))
+    edit(file, (text) => absoluteLinks(text, source, `${folder}/${file}`));
+  return cwd;
+}
+
+function run(program: string, args: readonly string[], cwd: string = root): void {
+  execFileSync(program, args, { cwd, stdio: "inherit" });
+}
+
+function outputOf(program: string, args: readonly string[]): string {
+  return execFileSync(program, args, { cwd: root, encoding: "utf8" }).trim();
+}

@@ -1,0 +1,18 @@
+// The changes that wait for a release, and the order in which packages are published.
+import { globSync } from "node:fs";
+import type { WorkspacePackage } from "../../checks/src/workspace.ts";
+
+export function waitingChangesets(workspace: string): readonly string[] {
+  return globSync(".changeset/*.md", { cwd: workspace, exclude: [".changeset/README.md"] });
+}
+
+/** In this order, each package can be installed as soon as it is published. Development dependencies count: templates use them. */
+export function dependenciesFirst(packages: readonly WorkspacePackage[]): readonly WorkspacePackage[] {
+  if (packages.length === 0) return [];
+  const ready = packages.filter(({ manifest }) => {
+    const needed = { ...manifest.dependencies, ...manifest.peerDependencies, ...manifest.devDependencies };
+    return !packages.some((other) => other.manifest.name in needed);
+  });
+  if (ready.length === 0) throw new Error(`There is a cycle among ${packages.map(({ folder }) => folder).join(", ")}.`);
+  return [...ready, ...dependenciesFirst(packages.filter((each) => !ready.includes(each)))];
+}
