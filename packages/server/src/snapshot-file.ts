@@ -1,7 +1,7 @@
 // The format of saved snapshots, in files and over HTTP: one line of JSON with the metadata, then the bytes.
 
 import { createReadStream } from "node:fs";
-import { open } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError, type StoredSnapshot } from "@quorate/contracts";
 import type { SnapshotSource } from "@quorate/node";
@@ -52,10 +52,9 @@ function hex(checksum: number): string {
 
 async function readHeader(file: string): Promise<{ readonly header: Uint8Array; readonly sizeBytes: number }> {
   try {
-    await using handle = await open(file, "r");
-    const { size } = await handle.stat();
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(Math.min(size, maxHeaderBytes)), { position: 0 });
-    const end = buffer.subarray(0, bytesRead).indexOf(newline);
+    const { size } = await stat(file);
+    const buffer = Buffer.concat(await createReadStream(file, { end: maxHeaderBytes - 1 }).toArray());
+    const end = buffer.indexOf(newline);
     if (end === -1) throw corrupt(file, "it does not begin with a header line");
     return { header: buffer.subarray(0, end), sizeBytes: size };
   } catch (cause) {

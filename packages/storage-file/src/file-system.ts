@@ -1,8 +1,9 @@
 // The file operations that the store needs, as a port. Tests implement it with faults and crashes.
 
-import { constants } from "node:fs";
-import { mkdir, open, readdir, rename, unlink } from "node:fs/promises";
+import { constants, fdatasync, fsync } from "node:fs";
+import { type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
+import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
 import { type DirectoryLock, findHolder, lockDirectory, type LockName } from "./lock.ts";
 
@@ -55,6 +56,11 @@ const flags: Readonly<Record<OpenMode, string | number>> = {
   writeThrough: writesThrough ? constants.O_RDWR | constants.O_DSYNC : "r+",
   create: "w+",
 };
+
+// Yarn's Plug'n'Play replaces Node's file handles with its own, which cannot sync.
+const isYarn = process.versions["pnp"] !== undefined;
+const syncAll = (handle: FileHandle) => (isYarn ? promisify(fsync)(handle.fd) : handle.sync());
+const syncData = (handle: FileHandle) => (isYarn ? promisify(fdatasync)(handle.fd) : handle.datasync());
 
 /** Other users of the machine must not read the data of a cluster. */
 const privateFile = 0o600;
@@ -119,7 +125,7 @@ export async function overwrite(
 
 async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   const handle = await open(path, flags[mode], privateFile);
-  if (mode === "writeThrough") await handle.datasync();
+  if (mode === "writeThrough") await syncData(handle);
   return {
     async read(target, position) {
       let done = 0;
@@ -138,9 +144,9 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
       }
     },
     datasync: async () => {
-      if (mode !== "writeThrough" || !writesThrough) await handle.datasync();
+      if (mode !== "writeThrough" || !writesThrough) await syncData(handle);
     },
-    sync: async () => handle.sync(),
+    sync: async () => syncAll(handle),
     sizeBytes: async () => (await handle.stat()).size,
     close: async () => handle.close(),
   };
@@ -160,7 +166,7 @@ async function makeDirectory(path: string): Promise<void> {
 async function syncDirectory(path: string): Promise<void> {
   const handle = await open(path, "r");
   try {
-    await handle.sync();
+    await syncAll(handle);
   } finally {
     await handle.close();
   }

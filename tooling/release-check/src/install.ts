@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
 import { firstExample } from "../../tidy/src/rules/first-screen.ts";
 import { assertNone, check, forAll } from "./checks.ts";
-import { type Command, type Ended, type Place, run, start } from "./processes.ts";
+import { type Command, type Ended, freeAddress, type Place, run, start } from "./processes.ts";
 import { readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 export interface Manager {
@@ -71,6 +71,7 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
         assert.match(await run([...manager.exec, command, "--help"], project), /usage/i),
       ),
     );
+    await check(`${manager.name}: three processes of the locks' README elect one`, () => runLocksExample(rehearsal, manager));
     await check(`${manager.name}: the demo serves its page, kills the leader and loses nothing`, async () => {
       const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
       assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
@@ -94,6 +95,21 @@ export function runExamples(runtime: Command, project: Place): Promise<void> {
       deadlineMs: 120_000,
     }),
   );
+}
+
+/** This README begins with a program for three terminals, which does not end by itself. Only its ports are replaced. */
+async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<void> {
+  const project = await install(rehearsal, manager);
+  const readme = readText((await install(rehearsal, npm)).cwd, "node_modules/@quorate/locks/README.md");
+  const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const program = /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "";
+  writeFiles(project.cwd, { "app.mjs": program.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "") });
+  const instances = ["a", "b", "c"].map((id) => start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 }));
+  try {
+    await Promise.race(instances.map((instance) => instance.printed(" works ")));
+  } finally {
+    for (const instance of instances) await instance[Symbol.asyncDispose]();
+  }
 }
 
 /** Fails unless the project and all its packages use one copy of each package, in the latest version. */
@@ -158,7 +174,9 @@ async function compile(checkout: string, cwd: string): Promise<void> {
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "src"), { recursive: true });
   const typeRoots = [join(root, "node_modules/@types")];
   writeFiles(cwd, { "compile.json": { compilerOptions: { ...compilerOptions, typeRoots }, include: ["src"] } });
-  const compiler = start([join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"], { cwd });
+  const compiler = start([join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"], {
+    cwd,
+  });
   assertNone(compileProblems(await compiler.ended));
 }
 

@@ -51,7 +51,8 @@ async function tryClient(
   await using cluster = start([process.execPath, "out/cluster.js", JSON.stringify(members)], project);
   await cluster.printed("ready");
   const endpoints = Object.values(members).map(({ http, client }) => (protocol === "HTTP" ? http : `tcp://${client}`));
-  assert.match(await use(endpoints), /^NEGATIVE aborted 125 125 125$/m);
+  const crash = cluster.ended.then(({ output }) => `The cluster ended: ${output}`);
+  assert.match(await Promise.race([use(endpoints), crash]), /^NEGATIVE aborted 125 125 125$/m);
 }
 
 /** Bundles the client as an application would, and runs it in a page of the first member. */

@@ -61,3 +61,20 @@ test.each([
   const response = await send({ url: "http://localhost:9000", headers, hosts: ["quorate.example"] });
   expect(response.status).toBe(200);
 });
+
+test.each([
+  { origin: "http://127.0.0.1:8102", path: "/v1/client", isAllowed: true },
+  { origin: "https://quorate.example", path: "/v1/client", isAllowed: true },
+  { origin: "https://quorate.example", path: "/v1/cluster/snapshot", isAllowed: false },
+  { origin: "https://evil.example", path: "/v1/client", isAllowed: false },
+  { origin: "null", path: "/v1/client", isAllowed: false },
+])("a page of $origin may read responses of $path: $isAllowed", async ({ origin, path, isAllowed }) => {
+  const service = new FakeService({ hostRules: { hosts: ["quorate.example"], refusesOtherHosts: true } });
+  for (const method of ["OPTIONS", "POST"]) {
+    const { headers } = await service.handle(
+      new Request(`http://localhost:9000${path}`, { method, headers: { origin } }),
+    );
+    expect(headers.get("access-control-allow-origin")).toBe(isAllowed ? origin : null);
+    expect(headers.has("access-control-allow-credentials")).toBe(false);
+  }
+});

@@ -16,7 +16,7 @@ import { failureResponse } from "./calls.ts";
 import { Exchange } from "./exchange.ts";
 import { transferLeadership } from "./leadership.ts";
 import { addMember, changeMember, changeMembers, getMembers, readmitMember, removeMember } from "./members.ts";
-import { type HostRules, refuseOtherSites } from "./guard.ts";
+import { corsHeaders, type HostRules, refuseOtherSites } from "./guard.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
 import { builtIn, type BuiltInAnswer, optional } from "./operation.ts";
@@ -72,14 +72,19 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     return app.fetch(request, caller);
   };
   const handle: HttpHandler = async (request, remote) => {
+    const cors = corsHeaders(service, request, hostRules);
+    // A browser sends its preflight without credentials.
+    if (cors !== undefined && request.method === "OPTIONS") return new Response(null, { status: 204, headers: cors });
+    let response: Response;
     try {
-      const response = await answer(request, remote);
-      // A connection that is kept alive would hold up the shutdown until it is cut.
-      if (service.isDraining()) response.headers.set("connection", "close");
-      return response;
+      response = await answer(request, remote);
     } catch (error) {
-      return problemResponse(service, request.url, error);
+      response = problemResponse(service, request.url, error);
     }
+    // A connection that is kept alive would hold up the shutdown until it is cut.
+    if (service.isDraining()) response.headers.set("connection", "close");
+    if (cors !== undefined) for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
+    return response;
   };
   return Object.assign(handle, { routes });
 }

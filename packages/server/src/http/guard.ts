@@ -2,6 +2,7 @@
 // can give its own host name the address of a node (DNS rebinding): then the browser takes the node for a part of the site.
 
 import { isIP } from "node:net";
+import { clientPath } from "@quorate/client/protocol";
 import type { Service } from "../service-node.ts";
 import { requestError } from "./problem.ts";
 
@@ -35,6 +36,23 @@ export function refuseOtherSites(service: Service, request: Request, rules: Host
   if (page !== null && isOwnPage(service, { page, target: URL.parse(url) }, rules)) return;
   const message = `Pages of ${(origin ?? "other sites").slice(0, 256)} cannot change data of this cluster.`;
   throw requestError("QUORATE_ORIGIN_REFUSED", message);
+}
+
+/**
+ * Returns the CORS headers with which `@quorate/client` can follow the leader in a browser. Only pages that may change the state get
+ * them, and only for the client's route. They permit tokens, but no cookies or stored passwords.
+ */
+export function corsHeaders(service: Service, request: Request, rules: HostRules): Record<string, string> | undefined {
+  const origin = request.headers.get("origin");
+  if (origin === null) return undefined;
+  const [page, target] = [URL.parse(origin), URL.parse(request.url)];
+  if (page === null || target?.pathname !== clientPath || !isOwnPage(service, { page, target }, rules))
+    return undefined;
+  return {
+    "access-control-allow-origin": origin,
+    "access-control-allow-headers": "authorization, content-type",
+    "access-control-max-age": "600",
+  };
 }
 
 function isOwnPage(

@@ -1,8 +1,10 @@
 // A log storage that is one text file, a line for each call. Simple, durable, and not fast. The adapter kit
 // keeps the log in memory, and adds the order of calls, validation and errors; this file adds the disk.
 
+import { fdatasync } from "node:fs";
 import { type FileHandle, open, readFile, rename } from "node:fs/promises";
 import { dirname } from "node:path";
+import { promisify } from "node:util";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
 import {
   changeLog,
@@ -12,6 +14,9 @@ import {
   type LogChange,
   type LogContent,
 } from "@quorate/contracts/adapter-kit";
+
+// Unlike `FileHandle.datasync`, this also works with Yarn's Plug'n'Play.
+const sync = promisify(fdatasync);
 
 /** Keeps one server's log in the file at `path`. */
 export function journalLogStorage(path: string): LogStorage {
@@ -27,7 +32,7 @@ export function journalLogStorage(path: string): LogStorage {
     async store(changes) {
       // One line for all of them: a line that a crash cut off does not count.
       await file?.appendFile(lineOf(changes));
-      await file?.datasync();
+      if (file !== undefined) await sync(file.fd);
     },
     async close() {
       await file?.close();
@@ -42,11 +47,11 @@ async function rewrite(path: string, { identity, base, hardState, entries, notes
   if (notes !== undefined) changes.push({ writeNotes: notes });
   const file = await open(`${path}.new`, "w");
   await file.writeFile(lineOf(changes));
-  await file.datasync();
+  await sync(file.fd);
   await file.close();
   await rename(`${path}.new`, path);
   const directory = await open(dirname(path));
-  await directory.datasync();
+  await sync(directory.fd);
   await directory.close();
 }
 
