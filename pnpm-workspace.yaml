@@ -43,7 +43,7 @@ catalog:
   vite: 8.3.8
   vitest: 5.1.1
   ajv: 8.20.0
-  '@prometheus-io/client': 0.16.1
+  "@prometheus-io/client": 0.16.1
 
 # `pnpm add` writes "catalog:", and an entry that nobody uses disappears.
 catalogMode: strict

@@ -71,7 +71,9 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
         assert.match(await run([...manager.exec, command, "--help"], project), /usage/i),
       ),
     );
-    await check(`${manager.name}: three processes of the locks' README elect one`, () => runLocksExample(rehearsal, manager));
+    await check(`${manager.name}: three processes of the locks' README elect one`, () =>
+      runLocksExample(rehearsal, manager),
+    );
     await check(`${manager.name}: the demo serves its page, kills the leader and loses nothing`, async () => {
       const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
       assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
@@ -104,7 +106,9 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
   const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
   const program = /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "";
   writeFiles(project.cwd, { "app.mjs": program.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "") });
-  const instances = ["a", "b", "c"].map((id) => start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 }));
+  const instances = ["a", "b", "c"].map((id) =>
+    start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 }),
+  );
   try {
     await Promise.race(instances.map((instance) => instance.printed(" works ")));
   } finally {
