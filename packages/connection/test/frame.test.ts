@@ -114,3 +114,15 @@ describe("a stream", () => {
     );
   });
 });
+
+test("large frames arrive intact from any mixture of large and small chunks", () => {
+  const payload = Uint8Array.from({ length: 200_000 }, (_, at) => at % 251);
+  const stream = Buffer.concat([frameOf("message", payload), frameOf("message", payload)]);
+  const differences: number[] = [];
+  const reader = new FrameReader({ message: payload.length }, (_type, got) =>
+    differences.push(Buffer.compare(got, payload)),
+  );
+  const ends = [7, 65_000, 65_001, 110_000, 150_000, 260_000, 330_000, 330_100, stream.length];
+  ends.forEach((end, at) => reader.push(stream.subarray(ends[at - 1], end)));
+  expect(differences).toEqual([0, 0]);
+});

@@ -172,6 +172,18 @@ test("200 ms after a member was suspended, the next one is asked", async () => {
   expect(await cluster.settle(call)).toBe(2);
 });
 
+test("a large call waits longer before it is sent to another member too", async () => {
+  cluster = await Cluster.start();
+  const { leader, followers } = cluster;
+  const client = cluster.connect("tcp", [leader, ...followers]);
+  await cluster.settle(client.call.counters.add(hit));
+  cluster.suspend(leader);
+  const call = client.call.counters.add({ name: "x".repeat(200 * 1024), by: 1 });
+  await cluster.clock.run(390);
+  expect(cluster.connections.map(({ member }) => member)).toEqual([leader]);
+  expect(await cluster.settle(call)).toBe(1);
+});
+
 test("of many calls to a suspended leader, only a few search for the next one", async () => {
   cluster = await Cluster.start();
   const { leader } = cluster;

@@ -1,4 +1,5 @@
 // Measures a cluster that starts, idles, loses its leader or lacks processor time, and the lowest latency that the machine permits.
+import assert from "node:assert";
 import { spawn } from "node:child_process";
 import { closeSync, fdatasyncSync, openSync, writeSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -22,7 +23,7 @@ export async function coldStart(system: System): Promise<Sampler> {
       const { members } = cluster;
       // Waits for open ports first, so that the backoff of a client is not measured.
       for (const { client } of members) (await cluster.retry(() => Wire.open(client, () => true))).close();
-      using store = await cluster.connect(1);
+      using store = await system.connect(members[0] ?? assert.fail(), members, 1);
       await cluster.retry(() => store.put(0, "key", smallValue));
       return performance.now() - cluster.startedAtMs;
     },
