@@ -122,15 +122,13 @@ let pooledBytes = 0;
  * there, and a part of a larger or shared buffer is likely to be written to again: such bytes are copied.
  */
 export function ownBytes(data: Uint8Array): Uint8Array {
-  const { byteLength } = data;
-  if (byteLength <= POOL_BYTES / 8) {
-    if (pooledBytes + byteLength > pool.byteLength) [pool, pooledBytes] = [new ArrayBuffer(POOL_BYTES), 0];
-    const copy = new Uint8Array(pool, pooledBytes, byteLength);
-    pooledBytes += byteLength;
-    copy.set(data);
-    return copy;
-  }
-  const { buffer } = data;
-  const isPlain = Object.getPrototypeOf(data) === Uint8Array.prototype;
-  return isPlain && buffer instanceof ArrayBuffer && buffer.byteLength === byteLength ? data : new Uint8Array(data);
+  const { buffer, byteLength } = data;
+  const isWhole = buffer instanceof ArrayBuffer && buffer.byteLength === byteLength;
+  if (isWhole && Object.getPrototypeOf(data) === Uint8Array.prototype) return data;
+  if (byteLength > POOL_BYTES / 8) return new Uint8Array(data);
+  if (pooledBytes + byteLength > pool.byteLength) [pool, pooledBytes] = [new ArrayBuffer(POOL_BYTES), 0];
+  const copy = new Uint8Array(pool, pooledBytes, byteLength);
+  pooledBytes += byteLength;
+  copy.set(data);
+  return copy;
 }
