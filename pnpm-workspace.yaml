@@ -26,6 +26,7 @@ catalog:
   croner: 11.2.0
   fast-check: ^4.10.2
   hono: ^4.13.19
+  ioredis: 6.2.0
   msgpackr: ^2.1.3
   node-cron: 4.6.0
   node-forge: ^1.4.3
@@ -36,6 +37,7 @@ catalog:
   playwright-core: 1.65.1
   preact: 11.2.0
   publint: 0.3.25
+  redlock: 5.0.0-beta.2
   rolldown: 1.2.19
   turbo: 2.11.11
   typescript: 7.0.2

@@ -5,11 +5,13 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { findFreePorts } from "@quorate/demo/ports";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { freeAddresses } from "../free-addresses.ts";
 
 vi.setConfig({ testTimeout: 240_000 });
 const folder = join(import.meta.dirname, "..");
+/** The system does not assign these ports to other programs while an instance restarts. */
+const freeAddresses = async (count: number) => (await findFreePorts(count)).map((port) => `127.0.0.1:${port}`);
 const ids = ["a", "b", "c"];
 
 function processes() {

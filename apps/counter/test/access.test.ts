@@ -93,6 +93,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   await quorate("tls init --config ~/n1.json --directory ~ --clients billing");
   await quorate("token create operator --role admin --config ~/n1.json --save ~/first");
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
+  await quorate("token create app --role write --config ~/n1.json --save ~/app");
   let log = "";
   await using server = await startServer(loadConfig(file, {}, {}), { write: (line) => void (log += line) });
   const env = { QUORATE_ENDPOINTS: server.url, QUORATE_CA_FILE: tls.ca };
@@ -102,7 +103,10 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     await quorate("counter get hits --cert-file ~/client-billing.pem --key-file ~/client-billing-key.pem", env),
   ).toBe("1\nexit 0");
   expect(await quorate("members prioritize n1 3 --token-file ~/first", env)).toContain("exit 0");
-  for (const command of ["counter add hits", "status", "members wait", "snapshot save ~/backup"]) {
+  expect(await quorate("lock x --token-file ~/app -- /bin/sh -c :", env)).toBe("exit 0");
+  expect(await quorate("locks release x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
+  expect(await quorate("locks release x --token-file ~/first", env)).toBe("free\nexit 0");
+  for (const command of ["locks show x", "counter add hits", "status", "members wait", "snapshot save ~/backup"]) {
     expect(await quorate(command, env)).toMatch(/QUORATE_UNAUTHENTICATED.*QUORATE_TOKEN.*exit 1$/s);
     expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(/token file cannot be read.*exit 2$/s);
     expect(await quorate(command, { QUORATE_ENDPOINTS: server.url })).toContain("--ca-file");

@@ -4,6 +4,7 @@ import { codecBenchmarks } from "./benchmarks/codec.ts";
 import { coreBenchmarks } from "./benchmarks/core.ts";
 import { incrementBenchmarks } from "./benchmarks/increments.ts";
 import { machineBenchmarks } from "./benchmarks/machines.ts";
+import { lockBenchmarks } from "./benchmarks/locks.ts";
 import { serviceBenchmarks } from "./benchmarks/service.ts";
 import { simulatorBenchmarks } from "./benchmarks/simulator.ts";
 import { stateBenchmarks } from "./benchmarks/state.ts";
@@ -22,4 +23,5 @@ export const allBenchmarks: readonly Benchmark[] = [
   ...simulatorBenchmarks,
   ...machineBenchmarks,
   ...serviceBenchmarks(),
+  ...lockBenchmarks,
 ];

@@ -5,6 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { type Locks, locks } from "@quorate/locks";
 import type { Command } from "commander";
 import type { serviceState } from "../state/service-state.ts";
+import { askCluster } from "./cluster-calls.ts";
 import { type CliIo, fetchOf } from "./io.ts";
 import { runLocked } from "./locked-program.ts";
 import { addClusterOptions, endpointsOf, reportOf, valuesOf, wholeNumber } from "./options.ts";
@@ -47,6 +48,8 @@ async function withLocks<T>(io: CliIo, command: Command, use: (api: Locks) => Pr
   const { connect } = await import("@quorate/client");
   const values = valuesOf(command);
   const { owner = `${hostname()}:${process.pid}` } = command.opts<{ owner?: string }>();
+  // Reports wrong endpoints and certificates like every other command.
+  await askCluster(io, values, { method: "GET", path: "/v1/status" });
   const client = connect<typeof serviceState>({
     endpoints: endpointsOf(io, values),
     fetch: fetchOf(io),
@@ -65,7 +68,7 @@ async function lockAndRun(
   values: LockValues & { readonly name: string; readonly argv: readonly string[] },
 ): Promise<number> {
   const { name, argv, ttlMs, wait } = values;
-  // Unlike waiting, this fails if the endpoints are wrong.
+  // Unlike waiting, this fails if the cluster has no leader.
   let lock = await api.tryAcquire(name, { ttlMs });
   if (lock === undefined && !wait) {
     const hint = "Wait for it without --no-wait. `quorate locks show` prints its owner.";
