@@ -27,9 +27,10 @@ export function clusterHealth(reports: readonly NodeReport[]): ClusterHealth {
   const view = leaderOf(confirming) ?? statuses.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
   const voters = view?.members.filter(({ voter }) => voter).map(({ id }) => id) ?? [];
   const quorum = Math.floor(voters.length / 2) + 1;
-  const isHealthy = ({ id, cluster, problems }: NodeStatus): boolean =>
+  const isHealthy = ({ id, cluster, broker, problems }: NodeStatus): boolean =>
     voters.includes(id) &&
     cluster === view?.cluster &&
+    broker?.connected !== false &&
     (view.id !== leaderId || stateOf(view, id) === "ok") &&
     !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const connected = largestGroup((leaderId === undefined ? statuses : confirming).filter(isHealthy)).map(
@@ -61,8 +62,7 @@ export function stateOf(observer: NodeStatus | undefined, id: string | undefined
 
 function largestGroup([first, ...others]: readonly NodeStatus[]): readonly NodeStatus[] {
   if (first === undefined) return [];
-  const reaches = (from: NodeStatus, { id }: NodeStatus) =>
-    from.broker?.connected !== false && stateOf(from, id) !== "silent";
+  const reaches = (from: NodeStatus, { id }: NodeStatus) => stateOf(from, id) !== "silent";
   const linked = others.filter((other) => reaches(first, other) && reaches(other, first));
   const including = [first, ...largestGroup(linked)];
   const excluding = linked.length === others.length ? [] : largestGroup(others);
