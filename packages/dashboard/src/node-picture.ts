@@ -37,7 +37,7 @@ export function nodeOf({ id, role, term, leader, leaderContactMs, electionTimeou
 }
 
 function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Member {
-  const { id, voter, http, state, matchIndex } = member;
+  const { id, voter, http, state, matchIndex, roundTripMs, lastContactMs = 0 } = member;
   if (id === status.id) return { ...nodeOf(status), isLearner: !voter };
   const lacks = state === "ok" ? 0 : matchIndex ? status.commitIndex - matchIndex : undefined;
   const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
@@ -45,5 +45,6 @@ function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Me
   if (id === status.leader?.id) return { ...known, role: "leader" };
   if (status.role !== "leader" || state === "unknown") return { ...known, role: "unknown" };
   const trouble = { ok: undefined, behind: "catching up", replaced: "being rebuilt" }[state];
-  return { ...known, role: "follower", follows: status.id, lacks, trouble };
+  const timer = { elapsedMs: lastContactMs, timeoutMs: status.electionTimeoutMs[1] };
+  return { ...known, role: "follower", follows: status.id, lacks, timer, roundTripMs, trouble };
 }

@@ -40,7 +40,8 @@ export type Member = {
   readonly follows?: string | undefined;
   /** Committed entries that it has not stored. */
   readonly lacks?: number | undefined;
-  /** The time since the last message of the leader, and the longest election timeout. */
+  readonly roundTripMs?: number | undefined;
+  /** The time since its last contact with the leader, and the longest election timeout. */
   readonly timer?: { readonly elapsedMs: number; readonly timeoutMs: number } | undefined;
   /** The address of its own page. */
   readonly url?: string | undefined;
@@ -110,6 +111,8 @@ export type NodeStatus = {
     readonly voter: boolean;
     readonly http: string | null;
     readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
+    readonly lastContactMs?: number | undefined;
+    readonly roundTripMs?: number | undefined;
     readonly matchIndex?: number | undefined;
   }[];
 };

@@ -63,6 +63,7 @@ for (const [width, colorScheme] of [
 browserTest("timers are arcs, pauses are labelled, and messages move unless motion is reduced", async () => {
   const { page, node } = await open();
   node.status = following;
+  await page.getByText("This is the view of n1").waitFor();
   expect(await page.locator(".timer").getAttribute("stroke-dasharray")).toBe("0.75 1");
   expect(await page.getByLabel("The last minute").innerText()).toContain("900 ms without writes");
   const animations = () => page.evaluate(() => document.getAnimations().length);

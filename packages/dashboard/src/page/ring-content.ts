@@ -45,5 +45,6 @@ function linkOf([one, other]: readonly [Member, Member], { links, members, viewe
     return { ...ends, kind: "cut", label: labelOr("no response") };
   if (sender.role === "candidate") return { ...ends, kind: "votes", label: labelOr("vote for me?") };
   if (sender.role !== "leader" || receiver.follows !== sender.id) return { ...ends, kind: "idle", label: fault?.label };
-  return { ...ends, kind: "messages", label: labelOr("replicates") };
+  const label = receiver.roundTripMs === undefined ? "replicates" : `ping ${receiver.roundTripMs.toFixed(1)} ms`;
+  return { ...ends, kind: "messages", label: labelOr(label) };
 }

@@ -106,8 +106,8 @@ function Mark({ node, place, ...selection }: Selection & { node: RingNode; place
   const { id, role, title, notes, timer } = node;
   const { radius, side } = place;
   const [x, y] = {
-    left: [-radius - 24, -4],
-    right: [radius + 24, -4],
+    left: [-radius - 24, -8],
+    right: [radius + 24, -8],
     above: [0, -radius - 18 - notes.length * LINE_HEIGHT],
     below: [0, radius + 30],
   }[side];
