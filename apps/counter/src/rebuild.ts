@@ -99,7 +99,7 @@ function impossible({ message }: Damage, { id, members, data }: Config): Quorate
       `Nothing was changed. If other nodes are stopped, start them, then this one. If the files of ${voters - quorum + 1} ` +
       `or more nodes are damaged, acknowledged writes may be lost: keep ${data} and the directories of the other nodes. ` +
       "Then create a new cluster, either from a backup (quorate snapshot restore) or from the intact node with the " +
-      "highest index (quorate recover).",
+      "newest data (quorate recover).",
   });
 }
 

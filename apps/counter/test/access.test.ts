@@ -8,6 +8,7 @@ import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { runCli } from "../src/cli/program.ts";
 import { checkConfig } from "../src/config/check.ts";
 import { loadConfig } from "../src/config/load.ts";
+import { setDamageAside } from "../src/rebuild.ts";
 import { startServer } from "../src/server.ts";
 import { run } from "./cli/run.ts";
 
@@ -111,6 +112,11 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(/token file cannot be read.*exit 2$/s);
     expect(await quorate(command, { QUORATE_ENDPOINTS: server.url })).toContain("--ca-file");
   }
+
+  // A node with damaged files looks for a leader before it sets them aside.
+  const members = { ...at(server.url).members, n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" } };
+  const damaged = loadConfig(file, { id: "n2", members, data: directory }, {});
+  expect(await setDamageAside(damaged, { code: "", message: "" })).toMatchObject({ leader: "n1" });
 
   const [second = ""] = (await quorate("token create operator --role admin --config ~/n1.json")).split("\n");
   await quorate("token revoke operator --config ~/n1.json --keep-latest");

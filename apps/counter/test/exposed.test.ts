@@ -181,14 +181,16 @@ function usedMiB(): number {
   return (heapUsed + external) / 2 ** 20;
 }
 
-test("10,000 hostile requests get errors with codes, change nothing, and leave the memory flat", {
+const requests = process.env["CI"] === "true" ? 10_000 : 2500;
+
+test(`${requests} hostile requests get errors with codes, change nothing, and leave the memory flat`, {
   timeout: 300_000,
 }, async () => {
   const stateHash = service.node.machine.stateHash();
-  expect(await attack(0, 2000)).toEqual([]);
+  expect(await attack(0, 1500)).toEqual([]);
   const warmMiB = usedMiB();
-  expect(await attack(2000, 8000)).toEqual([]);
-  // Closed connections are released after a moment. 2 MiB are 260 bytes for each request.
+  expect(await attack(1500, requests - 1500)).toEqual([]);
+  // Closed connections are released after a moment. 2 MiB are 250 bytes for each of 8,500 requests.
   await expect.poll(() => usedMiB() - warmMiB, { timeout: 30_000, interval: 300 }).toBeLessThan(2);
   expect(service.node.machine.stateHash()).toBe(stateHash);
   expect(defects).toEqual([]);

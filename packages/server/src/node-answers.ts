@@ -42,7 +42,8 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
     case "watch":
     case "cancel":
     case "status":
-      return void caller.require("read");
+      caller.require("read");
+      return undefined;
   }
 }
 

@@ -5,6 +5,8 @@ import { connect as connectSocket } from "node:net";
 import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/protocol";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { startNode } from "@quorate/node";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { AccessControl, type Caller, memberToken } from "../src/access/access-control.ts";
 import {
@@ -17,7 +19,7 @@ import {
   serveClients,
   type ServeOptions,
 } from "../src/index.ts";
-import { hit, type Shop } from "./support/cluster.ts";
+import { hit, shop, type Shop } from "./support/cluster.ts";
 import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -270,6 +272,25 @@ describe("with TLS", () => {
     expect((await send(`${service.url}/v1/cluster/members`, {})).status).toBe(200);
     expect((await send(`${service.url}/v1/read/counters/all`, {})).status).toBe(403);
   });
+
+  test("a node without a leader gets the members from another node", async () => {
+    const { service, node } = await start(options);
+    await node.raft.changeMembership([{ type: "addLearner", id: "c" }]);
+    const members = { a: { peer: "a", http: service.url ?? "" }, b: "b" };
+    const adapters = { storage: memoryLogStorage(), transport: memoryNetwork().transport("b") };
+    const isolated = await startNode({
+      cluster: "counting",
+      id: "b",
+      members,
+      state: shop,
+      ...adapters,
+      onEvent: () => {},
+    });
+    let notices = "";
+    const asking = await serve(isolated, { ...options, onNotice: ({ detail }) => void (notices += detail) });
+    onTestFinished(() => asking.close());
+    await expect.poll(() => notices, { timeout: 100_000 }).toContain(`according to ${service.url}`);
+  }, 120_000);
 
   test("new connections get the new certificate, and open ones lose a removed authority", async () => {
     const { service } = await start(options);

@@ -101,7 +101,7 @@ function warning(from: NewCluster["from"], { newCluster, id }: FounderValues): s
     "  Writes that the old cluster acknowledged and this node never received ARE LOST. They cannot be identified.",
     "  Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
     `  If a majority of ${from.members.join(", ")} can still be started, start it instead: no data is lost then.`,
-    `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
+    `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest term, then the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
     ...(others.length === 0 ? [] : [`  they belong to cluster ${from.cluster}, and the new cluster refuses them.`]),
     "",
   ].join("\n");

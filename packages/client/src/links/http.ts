@@ -79,7 +79,7 @@ class Exchange {
       } else if (request.type === "watch") await this.#readStream(response);
       else this.#answer(new Uint8Array(await response.arrayBuffer()));
     } catch (error) {
-      if (isQuorateError(error) && /^QUORATE_(?:TLS_REQUIRED|OPTIONS_INVALID)$/.test(error.code))
+      if (isQuorateError(error) && /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REFUSED|OPTIONS_INVALID)$/.test(error.code))
         return this.#lose(error);
       this.#lose(lost(this.#endpoint, describe(error), wasRefused(error) ? "none" : "unknown"));
     }

@@ -33,7 +33,7 @@ export type AuditRecord = {
 export type AccessOptions = {
   /** The clients that may use the node. Default: `"open"` on loopback addresses; other addresses require this option. */
   readonly access?: Access | undefined;
-  /** Called after each request that needs the role `admin`, unless it was redirected. Must not throw. */
+  /** Called after each request that needs the role `admin`, unless it has to be repeated at a leader. Must not throw. */
   readonly onAudit?: (record: AuditRecord) => void;
 };
 
@@ -211,7 +211,10 @@ export class Caller {
   /** Requires the role `write` for these commands, or acts like `requireAdmin` if one of them is administrative. */
   requireCommands(calls: readonly Call[]): Audit | undefined {
     const found = calls.filter(({ path }) => this.control.adminCommands.has(path));
-    if (found.length === 0) return void this.require("write");
+    if (found.length === 0) {
+      this.require("write");
+      return undefined;
+    }
     const input = found.map((call) => JSON.stringify(plainJson(call.input))).join(", ");
     return this.requireAdmin({ action: found.map(({ path }) => path).join(", "), input });
   }
@@ -244,7 +247,7 @@ export class Caller {
 
   audit({ action, input, result }: Pick<AuditRecord, "action" | "input" | "result">): void {
     // The leader records the request when it arrives there.
-    if (result === "QUORATE_NOT_LEADER") return;
+    if (result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER") return;
     const { address } = this.#parts.remote;
     this.control.onAudit?.({
       client: this.#account.name,

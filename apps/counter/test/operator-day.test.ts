@@ -1,0 +1,238 @@
+// A day of an operator, with the commands of the guides, while clients write all the time. Each writer increments a counter of its
+// own, so every answer must be the number of its calls so far: a smaller one is a lost write, a larger one a doubled write.
+
+import { appendFileSync, copyFileSync, readFileSync, rmSync } from "node:fs";
+import { connect } from "@quorate/client";
+import { NatsServer } from "@quorate/transport-nats/test-server";
+import { expect, onTestFailed, onTestFinished, test, vi } from "vitest";
+import type { ServiceState } from "../src/index.ts";
+import { Site, until } from "./support/site.ts";
+
+const config = "~/cluster.json";
+const all = ["n1", "n2", "n3", "n4", "n5"];
+let site: Site;
+
+test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }, async () => {
+  const broker = await NatsServer.start();
+  onTestFinished(() => broker.close());
+  site = await Site.create();
+  onTestFailed(() => console.error(site.commands, ...Object.values(site.logs).map((log) => `\n${log.slice(-3000)}`)));
+  await formCluster();
+  const load = startLoad();
+  await load.during(() => addNodes(["n4", "n5"]));
+  const ids = await load.during(removeLeader);
+  await load.during(() => replaceDisks(ids.slice(0, 1), "SIGKILL"));
+  await load.during(() => exchangeAuthority(ids));
+  await load.during(() => changeStorage(ids));
+  await load.during(() => changeTransport(ids, broker.url));
+  await load.during(() => restoreElsewhere(load.acknowledged));
+  await load.during(() => recoverWithoutMajority(ids));
+  await load.stop();
+
+  expect(load.mistakes).toEqual([]);
+  for (const [name, count] of load.acknowledged) expect(await site.quorate(`counter get ${name}`)).toBe(`${count}\n`);
+  const logs = Object.values(site.logs).join("");
+  expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
+  expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
+  const guides = ["README", "ACCESS", "MEMBERSHIP", "TRANSPORT"]
+    .map((name) => readFileSync(new URL(`../${name}.md`, import.meta.url), "utf8"))
+    .join("");
+  const used = site.commands.flatMap((line) => line.match(/^[a-z]+(?: [a-z]+)?|--[a-z-]+/g) ?? []);
+  expect(used.filter((words) => !guides.includes(words))).toEqual([]);
+});
+
+async function formCluster(): Promise<void> {
+  const ids = all.slice(0, 3);
+  const tls = {
+    ca: site.path("~/tls/ca.pem"),
+    cert: site.path("~/tls/{id}.pem"),
+    key: site.path("~/tls/{id}-key.pem"),
+  };
+  site.configure(config, {
+    cluster: "shop",
+    data: site.path("~/data/{id}"),
+    members: membersOf(ids),
+    transport: { type: "tcp", tls },
+    http: { tls },
+    client: { tls },
+    raft: { electionTimeoutMs: [400, 800], heartbeatMs: 50, diskStallMs: 30_000 },
+    snapshots: { everyEntries: 500, retainEntries: 100 },
+  });
+  await site.quorate(`tls init --config ${config} --directory ~/tls`);
+  // Clients trust the next authority from the start.
+  await site.quorate(`tls init --config ${config} --directory ~/tls-next`);
+  await site.quorate(`token create operator --role admin --config ${config} --save ~/operator.token`);
+  await site.quorate(`token create shop --role write --config ${config} --save ~/shop.token`);
+  const endpoints = all.map((id) => site.addressOf(id).http).join();
+  Object.assign(site.env, {
+    QUORATE_ENDPOINTS: endpoints,
+    QUORATE_CA_FILE: tls.ca,
+    QUORATE_TOKEN_FILE: site.path("~/operator.token"),
+  });
+  await site.start(ids, config);
+  await site.quorate("members wait");
+}
+
+async function addNodes(ids: readonly string[]): Promise<void> {
+  site.configure(config, { members: membersOf(all), join: true }, config);
+  await site.quorate(`tls init --config ${config} --directory ~/tls`);
+  await site.start(ids, config);
+  for (const id of ids) await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
+  await site.quorate("members wait");
+}
+
+/** Returns the remaining members. */
+async function removeLeader(): Promise<readonly string[]> {
+  const leader: string = await vi.waitUntil(
+    async () => JSON.parse(await site.quorate("members list -o json")).leader?.id,
+    120_000,
+  );
+  await changeMembers(`members remove ${leader}`, /not a member/);
+  await site.stop([leader]);
+  return all.filter((id) => id !== leader);
+}
+
+async function replaceDisks(ids: readonly string[], signal: NodeJS.Signals): Promise<void> {
+  for (const id of ids) {
+    await site.stop([id], signal);
+    rmSync(site.path(`~/data/${id}`), { recursive: true });
+    await site.start([id], config);
+    await site.quorate(`members wait ${id}`);
+  }
+}
+
+/** Without a restart. */
+async function exchangeAuthority(ids: readonly string[]): Promise<void> {
+  const copy = (name: string): void =>
+    copyFileSync(site.path(`~/tls-next/${name}.pem`), site.path(`~/tls/${name}.pem`));
+  const reloaded = async (change: () => void): Promise<void> => {
+    const before = { ...site.logs };
+    change();
+    const lines = ["certificateLoaded", "httpCertificateLoaded", "clientCertificateLoaded"];
+    await until(() =>
+      ids.every((id) => lines.every((line) => site.logs[id]?.includes(line, before[id]?.length) === true)),
+    );
+  };
+  await site.quorate(`tls init --config ${config} --directory ~/tls-next`);
+  await reloaded(() => appendFileSync(site.path("~/tls/ca.pem"), site.read("~/tls-next/ca.pem")));
+  await reloaded(() => all.flatMap((id) => [`${id}-key`, id]).forEach(copy));
+  for (const name of ["ca", "ca-key"]) copy(name);
+  await site.quorate("members wait");
+}
+
+async function changeStorage(ids: readonly string[]): Promise<void> {
+  site.configure(config, { storage: { type: "sqlite" } }, config);
+  await replaceDisks(ids, "SIGTERM");
+}
+
+async function changeTransport(ids: readonly string[], broker: string): Promise<void> {
+  site.configure(config, { transport: { type: "nats", servers: [broker] } }, config);
+  for (const id of ids) {
+    await site.stop([id]);
+    await site.start([id], config);
+  }
+  await site.quorate("members wait");
+}
+
+async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Promise<void> {
+  const before = new Map(acknowledged);
+  await vi.waitFor(() => site.quorate("snapshot save ~/backup"), 120_000);
+  const after = new Map(acknowledged);
+  site.configure(
+    "~/copy.json",
+    { cluster: "copy", members: membersOf(["n6"]), join: false, storage: { type: "file" } },
+    config,
+  );
+  await site.quorate("tls init --config ~/copy.json --directory ~/tls");
+  await site.quorate("snapshot restore ~/backup --data ~/data/n6 --cluster copy --id n6");
+  await site.start(["n6"], "~/copy.json");
+  for (const [name, count] of before) {
+    const restored = Number(await site.quorate(`counter get ${name} --endpoints ${site.addressOf("n6").http}`));
+    expect(restored).toBeGreaterThanOrEqual(count);
+    expect(restored).toBeLessThanOrEqual((after.get(name) ?? 0) + 1);
+  }
+  await site.stop(["n6"]);
+}
+
+/** Two of four nodes are lost. Each write is on three, so the survivor with the newest data has all of them. */
+async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
+  const [lost, survivors] = [ids.slice(0, 2), ids.slice(2)];
+  await site.stop(lost, "SIGKILL");
+  for (const id of lost) rmSync(site.path(`~/data/${id}`), { recursive: true });
+  await site.stop(survivors);
+  const recover = (id: string): string =>
+    `recover --data ~/data/${id} --into ~/recovered/${id} --new-cluster shop-2 --id ${id} ${flagsOf(id)}`;
+  const ends = [];
+  for (const id of survivors) {
+    const [, index, term] = /ends at index (\d+), term (\d+)/.exec(await site.quorate(recover(id), /Add --yes/)) ?? [];
+    ends.push({ id, index: Number(index), term: Number(term) });
+  }
+  const newest = ends.toSorted((a, b) => b.term - a.term || b.index - a.index)[0]?.id ?? "";
+  await site.quorate(`${recover(newest)} --yes`);
+  site.configure(
+    config,
+    { cluster: "shop-2", data: site.path("~/recovered/{id}"), members: membersOf([newest]), join: false },
+    config,
+  );
+  await site.quorate(`tls init --config ${config} --directory ~/tls --renew`);
+  await site.start([newest], config);
+  await addNodes(lost);
+}
+
+/** A change can fail, or end with an unknown outcome, if the leader changes. Its repetition may then report that it is `done`. */
+async function changeMembers(line: string, done: RegExp): Promise<void> {
+  await vi.waitFor(() => site.quorate(line, done), { timeout: 180_000, interval: 200 });
+}
+
+function membersOf(ids: readonly string[]): object {
+  return Object.fromEntries(ids.map((id) => [id, site.addressOf(id)]));
+}
+
+function flagsOf(id: string): string {
+  return Object.entries(site.addressOf(id))
+    .map(([name, address]) => `--${name} ${address}`)
+    .join(" ");
+}
+
+/** Starts three writers at the client ports, and one over HTTPS. */
+function startLoad() {
+  const acknowledged = new Map<string, number>();
+  const mistakes: unknown[] = [];
+  const stopping = new AbortController();
+  const options = {
+    token: site.read("~/shop.token").trim(),
+    tls: { ca: site.read("~/tls/ca.pem") + site.read("~/tls-next/ca.pem") },
+    timeoutMs: 600_000,
+  };
+  const write = async (name: string): Promise<void> => {
+    const endpoints = all.map((id) =>
+      name === "https" ? site.addressOf(id).http : `tls://${site.addressOf(id).client}`,
+    );
+    const client = connect<ServiceState>({ endpoints, ...options });
+    onTestFinished(() => client.close());
+    acknowledged.set(name, 0);
+    for (let calls = 1; !stopping.signal.aborted; calls += 1) {
+      expect(await client.call.counters.add({ name, by: 1 })).toBe(calls);
+      acknowledged.set(name, calls);
+    }
+  };
+  const writers = ["a", "b", "c", "https"].map((name) => write(name).catch((error: unknown) => mistakes.push(error)));
+  return {
+    acknowledged,
+    mistakes,
+    /** Runs a step, then waits until every writer has continued. */
+    async during<Result>(step: () => Promise<Result>): Promise<Result> {
+      const result = await step();
+      const before = new Map(acknowledged);
+      await until(
+        () => mistakes.length > 0 || [...acknowledged].every(([name, count]) => count > (before.get(name) ?? 0) + 5),
+      );
+      expect(mistakes).toEqual([]);
+      return result;
+    },
+    stop(): Promise<unknown> {
+      stopping.abort();
+      return Promise.all(writers);
+    },
+  };
+}

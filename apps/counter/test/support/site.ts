@@ -1,0 +1,124 @@
+// The machines of an operator: nodes with files and sockets, and the command line. With CI=true every node is a process that can be
+// killed; otherwise the nodes run in the process of the test, which is faster.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { onTestFinished, vi } from "vitest";
+import { runCli } from "../../src/cli/program.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { startServer } from "../../src/server.ts";
+
+type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
+
+const bin = fileURLToPath(new URL("../../src/bin.ts", import.meta.url));
+
+/** Waits for a condition as long as a very busy machine may need. */
+export async function until(condition: () => boolean): Promise<void> {
+  await vi.waitUntil(condition, { timeout: 120_000, interval: 20 });
+}
+
+/** Nodes n1 to n9. In commands and paths, `~` is their directory. */
+export class Site {
+  readonly directory = mkdtempSync(join(tmpdir(), "quorate-site-"));
+  readonly env: Record<string, string> = {};
+  /** All commands so far. */
+  readonly commands: string[] = [];
+  readonly logs: Record<string, string> = {};
+  readonly #running = new Map<string, Stop>();
+  readonly #firstPort: number;
+
+  constructor(firstPort: number) {
+    this.#firstPort = firstPort;
+    onTestFinished(async () => {
+      await this.stop([...this.#running.keys()], "SIGKILL");
+      rmSync(this.directory, { recursive: true, force: true });
+    }, 60_000);
+  }
+
+  /** Finds 30 free ports below those of other tests and of outgoing connections. The first one stays in use, and reserves the rest. */
+  static async create(): Promise<Site> {
+    for (let first = 10_200; first < 14_900; first += 30) {
+      const servers = Array.from({ length: 30 }, (_, offset) =>
+        createServer()
+          .listen(first + offset, "127.0.0.1")
+          .unref(),
+      );
+      const isFree = (await Promise.allSettled(servers.map((server) => once(server, "listening")))).every(
+        ({ status }) => status === "fulfilled",
+      );
+      for (const server of servers.slice(isFree ? 1 : 0)) server.close();
+      if (isFree) return new Site(first);
+    }
+    throw new Error("no free ports");
+  }
+
+  path(name: string): string {
+    return name.replace("~", this.directory);
+  }
+
+  read(name: string): string {
+    return readFileSync(this.path(name), "utf8");
+  }
+
+  /** Writes a configuration file: the keys of `base`, with changes. */
+  configure(file: string, changes: object, base?: string): void {
+    writeFileSync(
+      this.path(file),
+      JSON.stringify({ ...(base === undefined ? {} : JSON.parse(this.read(base))), ...changes }),
+    );
+  }
+
+  addressOf(id: string): { readonly peer: string; readonly http: string; readonly client: string } {
+    const at = (offset: number): string => `127.0.0.1:${this.#firstPort + 3 * Number(id.slice(1)) + offset}`;
+    return { peer: at(0), http: `https://${at(1)}`, client: at(2) };
+  }
+
+  /** Runs a command of `quorate`. Returns its output; throws unless it succeeds or prints the `expected` error. */
+  async quorate(line: string, expected?: RegExp): Promise<string> {
+    this.commands.push(line);
+    let output = "";
+    const write = (text: string): void => void (output += text);
+    const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode: () => Promise.resolve(1) };
+    const exitCode = await runCli(
+      ["--timeout-ms", "60000", ...line.split(" ").map((word) => this.path(word))],
+      io,
+      "0",
+    );
+    if (exitCode === 0 || expected?.test(output) === true) return output;
+    throw new Error(`quorate ${line}: ${output}`);
+  }
+
+  async start(ids: readonly string[], file: string): Promise<void> {
+    await Promise.all(ids.map((id) => this.#start(id, this.path(file))));
+  }
+
+  async stop(ids: readonly string[], signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
+    await Promise.all(ids.map(async (id) => this.#running.get(id)?.(signal)));
+  }
+
+  async #start(id: string, file: string): Promise<void> {
+    let isReady = false;
+    const write = (text: string): void => {
+      this.logs[id] = (this.logs[id] ?? "") + text;
+      isReady ||= text.includes('"msg":"ready"');
+    };
+    if (process.env["CI"] !== "true") {
+      const server = await startServer(loadConfig(file, { id }, {}), { write });
+      return void this.#running.set(id, () => server.close());
+    }
+    const child = spawn(process.execPath, ["--conditions=quorate-source", bin, "start", "--config", file, "--id", id]);
+    const closed = once(child, "close");
+    for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", write);
+    this.#running.set(id, (signal) => {
+      child.kill(signal);
+      return closed;
+    });
+    await until(() => isReady || child.exitCode !== null);
+    if (!isReady) throw new Error(`${id} did not start: ${this.logs[id]?.slice(-2000)}`);
+  }
+}
