@@ -46,6 +46,7 @@ catalog:
   vitest: 5.1.1
   ajv: 8.20.0
   "@prometheus-io/client": 0.16.1
+  dockerfile-utils: 0.16.3
 
 # `pnpm add` writes "catalog:", and an entry that nobody uses disappears.
 catalogMode: strict

@@ -1,0 +1,120 @@
+// The files in deploy/: the commands of its README complete them, and the tool of each format accepts them.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { validate } from "dockerfile-utils";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { cacheFolder, findInstalled, provideProgram } from "@quorate/programs/src/debian-package.ts";
+import { run as execute } from "@quorate/programs/src/programs.ts";
+import { run } from "../cli/run.ts";
+
+const home = process.cwd();
+const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
+const read = (file: string): string => readFileSync(join(copy, file), "utf8");
+const tools = cacheFolder("deploy-tools");
+const tool = (name: string, line: string) => execute(join(tools, "bin", name), line.split(" "));
+const micromamba = process.env["CI"] === "true" ? await findInstalled("micromamba") : undefined;
+
+/** Runs a line of a shell in a folder of the copy; `quorate` runs in this process. Rejects if it fails. */
+async function shell(folder: string, line: string): Promise<string> {
+  process.chdir(join(copy, folder));
+  try {
+    if (!line.startsWith("quorate ")) return await execute("sh", ["-c", line]);
+    const { exitCode, stdout, stderr } = await run(line.split(" ").slice(1), {});
+    if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
+    return stderr + stdout;
+  } finally {
+    process.chdir(home);
+  }
+}
+
+beforeAll(async () => {
+  cpSync(new URL("../../../../deploy", import.meta.url), copy, { recursive: true });
+  for (const [, folder = "", lines = ""] of read("README.md").matchAll(/```sh\ncd (\w+)\n([^`]+)\n```/g)) {
+    for (const line of lines.split("\n")) await shell(folder, line);
+  }
+});
+afterAll(() => rmSync(copy, { recursive: true, force: true }));
+
+test.each([
+  ...["n1", "n2", "n3"].flatMap((id) => ["compose/config", "systemd"].map((folder) => ({ folder, id }))),
+  ...[0, 1, 2].map((n) => ({ folder: "kubernetes", id: `quorate-${n}` })),
+])("the configuration of $id in $folder is valid without a warning", async ({ folder, id }) => {
+  const output = await shell(folder, `quorate config check cluster.json --id ${id}`);
+  expect(output).toBe(`The configuration is valid for ${id}.\n`);
+});
+
+test("the linter accepts the Dockerfile", () => {
+  expect(validate(read("Dockerfile"))).toEqual([]);
+});
+
+if (process.platform === "linux") {
+  test("systemd accepts the units without a warning, and rates their exposure below 2 of 10", async () => {
+    const wanted = { program: "systemd-analyze", path: "usr/bin/systemd-analyze", packages: ["systemd"] };
+    const { path, libraries } = await provideProgram(wanted);
+    // The units of this system are left out: it may have none.
+    mkdirSync(join(copy, "units"));
+    writeFileSync(join(copy, "units/sysinit.target"), "[Unit]\n");
+    const analyze = `LD_LIBRARY_PATH='${libraries}' SYSTEMD_UNIT_PATH='${copy}/systemd:${copy}/units' '${path}'`;
+    expect(await shell("systemd", `${analyze} verify ./*.service ./*.timer 2>&1`)).toBe("");
+    expect(await shell("systemd", `${analyze} security --offline=true --threshold=20 ./*.service`)).toContain("OK");
+  });
+}
+
+// These tools are 100 MB to download, and Debian has no current ones.
+if (micromamba !== undefined) {
+  describe("with the tools of conda-forge", () => {
+    beforeAll(async () => {
+      const packages = ["docker-compose", "etcd", "kubernetes-client=1.34", "kubernetes-server=1.34"];
+      if (existsSync(join(tools, "bin/kube-apiserver"))) return;
+      await execute(micromamba, ["create", "--yes", "--quiet", "--prefix", tools, "-c", "conda-forge", ...packages]);
+    });
+
+    test("Compose accepts its file, and every file that it mounts exists", async () => {
+      const model = await tool("docker-compose", `-f ${copy}/compose/compose.yaml --profile tools config`);
+      const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
+      expect(mounted).toContain(join(copy, "compose/backup.token"));
+      expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
+    });
+
+    test("an API server of Kubernetes accepts the manifests without a warning", async () => {
+      const kubectl = await startKubernetes();
+      const output = await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`);
+      expect(output).toContain("statefulset.apps/quorate created");
+    });
+  });
+}
+
+/** Starts an API server without machines, and returns its kubectl. */
+async function startKubernetes(): Promise<(line: string) => Promise<string>> {
+  const probe = createServer().listen(0, "127.0.0.1");
+  await once(probe, "listening");
+  const { port } = probe.address() as AddressInfo;
+  await once(probe.close(), "close");
+  const token = crypto.randomUUID();
+  writeFileSync(join(copy, "tokens.csv"), `${token},test,1,system:masters\n`);
+  const [clients, peers, key] = ["unix://localhost:1", "unix://localhost:2", "systemd/tls/n1-key.pem"];
+  const programs = {
+    etcd: `--listen-client-urls ${clients} --advertise-client-urls ${clients} --listen-peer-urls ${peers}`,
+    "kube-apiserver": `--etcd-servers unix://${copy}/localhost:1 --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
+      --advertise-address 127.0.0.1 --endpoint-reconciler-type none --token-auth-file tokens.csv
+      --service-account-issuer test --service-account-key-file ${key} --service-account-signing-key-file ${key}`,
+  };
+  for (const [name, flags] of Object.entries(programs)) {
+    const child = spawn(join(tools, "bin", name), flags.split(/\s+/), { cwd: copy, stdio: "ignore" });
+    const ended = once(child, "close");
+    onTestFinished(async () => {
+      child.kill("SIGKILL");
+      await ended;
+    });
+  }
+  const server = `--kubeconfig /dev/null --cache-dir ${copy}/cache -s https://127.0.0.1:${port} --token ${token}`;
+  const kubectl = (line: string) =>
+    tool("kubectl", `${server} --certificate-authority ${copy}/api/apiserver.crt ${line}`);
+  await expect.poll(() => kubectl("get --raw /readyz"), { interval: 2000, timeout: 300_000 }).toBe("ok");
+  return kubectl;
+}

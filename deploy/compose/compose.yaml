@@ -1,0 +1,57 @@
+# Three nodes with TLS and tokens, and a backup every hour. ../README.md has the commands that create the missing files.
+name: quorate
+
+x-container: &container
+  build: { context: .., args: { VERSION: "0.1.0" } }
+  # The owner of the keys and of the data.
+  user: ${OWNER:?see ../README.md}
+  init: true
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  logging: { driver: local }
+
+x-node: &node
+  <<: *container
+  restart: unless-stopped
+  # A node transfers its leadership and stops within 10 s.
+  stop_grace_period: 15s
+  volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
+  healthcheck:
+    test: >-
+      NODE_EXTRA_CA_CERTS=ca.pem node -e
+      "fetch('https://localhost:8101/readyz?writes=optional').then(({ ok }) => process.exit(ok ? 0 : 1))"
+    interval: 10s
+    start_period: 5m
+
+x-client: &client
+  <<: *container
+  volumes: ["./config/ca.pem:/etc/quorate/ca.pem:ro", "./backups:/backups"]
+  environment:
+    QUORATE_ENDPOINTS: https://n1:8101,https://n2:8101,https://n3:8101
+    QUORATE_CA_FILE: ca.pem
+    QUORATE_TOKEN_FILE: /run/secrets/token
+
+services:
+  n1: { <<: *node, environment: { QUORATE_ID: n1 }, ports: ["127.0.0.1:8101:8101"] }
+  n2: { <<: *node, environment: { QUORATE_ID: n2 }, ports: ["127.0.0.1:8102:8101"] }
+  n3: { <<: *node, environment: { QUORATE_ID: n3 }, ports: ["127.0.0.1:8103:8101"] }
+
+  backup:
+    <<: *client
+    # A failed backup ends the container, and Docker starts it again.
+    restart: unless-stopped
+    depends_on: { n1: { condition: service_healthy } }
+    secrets: [{ source: backup, target: token }]
+    entrypoint: [sh, -ec]
+    command: ["while true; do quorate snapshot backup /backups --keep 24 --keep-daily 14; sleep 3600; done"]
+
+  cli:
+    <<: *client
+    profiles: [tools]
+    secrets: [{ source: operator, target: token }]
+    command: [status]
+
+secrets:
+  operator: { file: operator.token }
+  backup: { file: backup.token }

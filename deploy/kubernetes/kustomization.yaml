@@ -1,0 +1,25 @@
+# ../README.md has the commands that create the missing files. The namespace is part of the addresses in cluster.json and backup.yaml.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: quorate
+resources: [namespace.yaml, nodes.yaml, backup.yaml]
+
+images:
+  # Set newName to the place to which you pushed the image of ../Dockerfile.
+  - { name: quorate, newName: registry.example/quorate, newTag: "0.1.0" }
+
+# With constant names, running nodes load changed tokens and certificates without a restart.
+generatorOptions: { disableNameSuffixHash: true }
+configMapGenerator:
+  - { name: quorate, files: [cluster.json] }
+secretGenerator:
+  - { name: quorate-backup, files: [backup.token, tls/ca.pem] }
+  - name: quorate-tls
+    files:
+      - tls/ca.pem
+      - tls/quorate-0.pem
+      - tls/quorate-0-key.pem
+      - tls/quorate-1.pem
+      - tls/quorate-1-key.pem
+      - tls/quorate-2.pem
+      - tls/quorate-2-key.pem

@@ -1,0 +1,101 @@
+# Gives each pod its name in cluster.json. Nodes must find each other before they can be ready.
+apiVersion: v1
+kind: Service
+metadata: { name: members }
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: { app.kubernetes.io/name: quorate }
+  ports: [{ name: peer, port: 7101 }, { name: https, port: 8101 }, { name: client, port: 8201 }]
+---
+# The address for clients. They continue at the leader's own name.
+apiVersion: v1
+kind: Service
+metadata: { name: quorate }
+spec:
+  selector: { app.kubernetes.io/name: quorate }
+  ports: [{ name: https, port: 8101 }, { name: client, port: 8201 }]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: quorate }
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: quorate }
+spec:
+  serviceName: members
+  # Changing this number does not change the members: see MEMBERSHIP.md of @quorate/counter.
+  replicas: 3
+  # No node is ready before all three have formed the cluster. Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: quorate }
+    spec:
+      automountServiceAccountToken: false
+      # These variables would begin with QUORATE_, like the options.
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      # Needs three machines. Remove it for a trial on one.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app.kubernetes.io/name: quorate }
+      containers:
+        - name: quorate
+          image: quorate
+          args: [start, --config, config/cluster.json]
+          env:
+            - { name: QUORATE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+          ports:
+            - { name: peer, containerPort: 7101 }
+            - { name: https, containerPort: 8101 }
+            - { name: client, containerPort: 8201 }
+          # Allows five minutes for loading the state.
+          startupProbe:
+            httpGet: { path: /livez, port: https, scheme: HTTPS }
+            periodSeconds: 2
+            failureThreshold: 150
+          # Independent of the other nodes, so that a partition restarts no pod.
+          livenessProbe:
+            httpGet: { path: /livez, port: https, scheme: HTTPS }
+            timeoutSeconds: 5
+          # A full cluster stays reachable for reads and deletions.
+          readinessProbe:
+            httpGet: { path: "/readyz?writes=optional", port: https, scheme: HTTPS }
+            periodSeconds: 2
+            timeoutSeconds: 2
+          # No limit of CPU: a throttled leader misses heartbeats.
+          resources:
+            requests: { cpu: 500m, memory: 2Gi }
+            limits: { memory: 2Gi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/quorate }
+            - { name: config, mountPath: /etc/quorate/config }
+            - { name: tls, mountPath: /etc/quorate/tls }
+      volumes:
+        - { name: config, configMap: { name: quorate } }
+        - { name: tls, secret: { secretName: quorate-tls, defaultMode: 0440 } }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: 10Gi } }
