@@ -1,8 +1,9 @@
 // A directory of backups, named CLUSTER-20300131T120000Z.snapshot. Old ones are deleted only after a new one is verified and durable.
 
-import { mkdir, open, readdir, rename, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifySnapshotFile } from "@quorate/server/snapshot-file";
+import { renameDurably } from "./output-file.ts";
 
 /** Keeps the latest `keep` backups, and the last one of each of the latest `keepDaily` days that have one. */
 export type Retention = { readonly keep: number; readonly keepDaily: number };
@@ -21,8 +22,7 @@ export async function backUp(
     await save(unverified);
     const { cluster, index } = await verifySnapshotFile(unverified);
     const name = `${encodeURIComponent(cluster)}-${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "")}.snapshot`;
-    await rename(unverified, join(directory, name));
-    await syncDirectory(directory);
+    await renameDurably(unverified, join(directory, name));
     const deleted = expired(await readdir(directory), name, retention).map((old) => join(directory, old));
     for (const file of deleted) await rm(file, { force: true });
     return { file: join(directory, name), index, deleted };
@@ -35,18 +35,12 @@ export async function backUp(
 function expired(names: readonly string[], latest: string, { keep, keepDaily }: Retention): readonly string[] {
   const own = names.filter((name) => partOf(name, "cluster") === partOf(latest, "cluster") && name <= latest);
   const newestFirst = own.toSorted().toReversed();
-  const days = [...Map.groupBy(newestFirst, (name) => partOf(name, "day")).values()];
-  const daily = new Set(days.slice(0, keepDaily).map(([last]) => last));
+  // A map keeps the last value of each key.
+  const lastOfDays = new Map(newestFirst.toReversed().map((name) => [partOf(name, "day"), name]));
+  const daily = new Set([...lastOfDays.values()].toReversed().slice(0, keepDaily));
   return newestFirst.slice(keep).filter((name) => !daily.has(name));
 }
 
 function partOf(name: string, part: "cluster" | "day"): string | undefined {
   return backupName.exec(name)?.groups?.[part];
-}
-
-async function syncDirectory(directory: string): Promise<void> {
-  // Windows cannot open directories.
-  if (process.platform === "win32") return;
-  await using handle = await open(directory, "r");
-  await handle.sync();
 }

@@ -66,107 +66,52 @@ export function checkHistory<State>(
     keys: parts.length,
     ms: Math.round(now() - startedAt),
   });
-  const outcome = new Rounds(parts, model, { ...options, now, startedAt }).run();
-  switch (outcome.kind) {
-    case "all-fit":
-      return { verdict: "linearizable", ...facts() };
-    case "undecided":
-      return { verdict: "undecided", ...facts(), limit: outcome.limit, undecidedKeys: outcome.undecidedKeys };
-    case "violation": {
-      const deadline = now() + limitOf("shrinkMs", options.shrinkMs ?? 5000, 0);
-      const counterexample = explain(model, outcome.part, () => now() < deadline);
-      return { verdict: "not-linearizable", ...facts(), counterexample };
+  const deadline = startedAt + limitOf("maxMs", options.maxMs ?? 60_000, 0);
+  const outcome = searchInTurns(parts, model, {
+    maxSteps: limitOf("maxSteps", options.maxSteps ?? Infinity, 1),
+    maxBytes: limitOf("maxBytes", options.maxBytes ?? 2 ** 30, 1),
+    hasTime: () => now() < deadline,
+  });
+  if (outcome.verdict !== "not-linearizable") return { ...outcome, ...facts() };
+  const shrinkDeadline = now() + limitOf("shrinkMs", options.shrinkMs ?? 5000, 0);
+  const counterexample = explain(model, outcome.part, () => now() < shrinkDeadline);
+  return { verdict: outcome.verdict, ...facts(), counterexample };
+}
+
+type Limits = { readonly maxSteps: number; readonly maxBytes: number; readonly hasTime: () => boolean };
+
+function searchInTurns<State>(parts: readonly Part[], model: Model<State>, { maxSteps, maxBytes, hasTime }: Limits) {
+  const running = new Map<Part, Decision>();
+  let undecidedKeys = parts.length;
+  let steps = 0;
+  const undecided = (limit: "steps" | "time" | "memory") => ({ verdict: "undecided", limit, undecidedKeys }) as const;
+  for (let slice = firstSliceSteps; ; slice = Math.min(longestSliceSteps, slice * 2)) {
+    for (const part of slice === firstSliceSteps ? parts : running.keys()) {
+      if (steps >= maxSteps) return undecided("steps");
+      if (!hasTime()) return undecided("time");
+      // A part is prepared at its first turn. Most are decided in it, and release their memory.
+      const decision = running.get(part) ?? new Decision(buildProblem(model, part.relevant));
+      const stepsBefore = decision.steps;
+      const verdict = decision.run(Math.min(slice, maxSteps - steps));
+      steps += decision.steps - stepsBefore;
+      if (verdict === "not-linearizable") return { verdict, part };
+      if (verdict === "running") running.set(part, decision);
+      else {
+        running.delete(part);
+        undecidedKeys -= 1;
+      }
+      giveUpLargest(running, maxBytes);
     }
+    if (undecidedKeys === 0) return { verdict: "linearizable" } as const;
+    if (running.size === 0) return undecided("memory");
   }
 }
 
-type Limit = "steps" | "time" | "memory";
-
-type RoundsOutcome =
-  | { readonly kind: "all-fit" }
-  | { readonly kind: "violation"; readonly part: Part }
-  | { readonly kind: "undecided"; readonly limit: Limit; readonly undecidedKeys: number };
-
-type Running = { readonly part: Part; readonly decision: Decision };
-
-/** The searches of all parts, in turns. */
-class Rounds<State> {
-  readonly #model: Model<State>;
-  readonly #maxSteps: number;
-  readonly #maxBytes: number;
-  readonly #deadline: number;
-  readonly #now: () => number;
-  #waiting: readonly Part[];
-  #running: Running[] = [];
-  #undecidedKeys: number;
-  #steps = 0;
-
-  constructor(
-    parts: readonly Part[],
-    model: Model<State>,
-    options: CheckOptions & { readonly now: () => number; readonly startedAt: number },
-  ) {
-    this.#waiting = parts;
-    this.#undecidedKeys = parts.length;
-    this.#model = model;
-    this.#maxSteps = limitOf("maxSteps", options.maxSteps ?? Infinity, 1);
-    this.#maxBytes = limitOf("maxBytes", options.maxBytes ?? 2 ** 30, 1);
-    this.#now = options.now;
-    this.#deadline = options.startedAt + limitOf("maxMs", options.maxMs ?? 60_000, 0);
-  }
-
-  run(): RoundsOutcome {
-    for (let slice = firstSliceSteps; ; slice = Math.min(longestSliceSteps, slice * 2)) {
-      const turns = this.#takeTurns();
-      for (const turn of turns) {
-        const limit = this.#limitReached();
-        if (limit !== undefined) return this.#undecided(limit);
-        const steps = Math.min(slice, this.#maxSteps - this.#steps);
-        const running = turn();
-        const stepsBefore = running.decision.steps;
-        const verdict = running.decision.run(steps);
-        this.#steps += running.decision.steps - stepsBefore;
-        if (verdict === "not-linearizable") return { kind: "violation", part: running.part };
-        if (verdict === "linearizable") this.#settle(running);
-        this.#giveUpLargest();
-      }
-      if (this.#undecidedKeys === 0) return { kind: "all-fit" };
-      if (this.#running.length === 0) return this.#undecided("memory");
-    }
-  }
-
-  /** In the first round, parts are prepared one by one when their turn comes; most are decided in it and let go. */
-  #takeTurns(): readonly (() => Running)[] {
-    const parts = this.#waiting;
-    this.#waiting = [];
-    if (parts.length === 0) return this.#running.map((running) => () => running);
-    return parts.map((part) => () => {
-      const running = { part, decision: new Decision(buildProblem(this.#model, part.telling)) };
-      this.#running.push(running);
-      return running;
-    });
-  }
-
-  #limitReached(): Limit | undefined {
-    if (this.#steps >= this.#maxSteps) return "steps";
-    return this.#now() >= this.#deadline ? "time" : undefined;
-  }
-
-  #undecided(limit: Limit): RoundsOutcome {
-    return { kind: "undecided", limit, undecidedKeys: this.#undecidedKeys };
-  }
-
-  #settle(decided: Running): void {
-    this.#running = this.#running.filter((each) => each !== decided);
-    this.#undecidedKeys -= 1;
-  }
-
-  /** Over the limit, the largest search ends undecided; the others go on, because they may still find a violation. */
-  #giveUpLargest(): void {
-    const sizes = this.#running.map(({ decision }) => decision.sizeBytes);
-    if (sizes.reduce((sum, each) => sum + each, 0) <= this.#maxBytes) return;
-    this.#running.splice(sizes.indexOf(Math.max(...sizes)), 1);
-  }
+/** Over the limit, the largest search ends undecided; the others go on, because they may still find a violation. */
+function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {
+  if ([...running.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= maxBytes) return;
+  const [largest] = [...running].reduce((one, other) => (other[1].sizeBytes > one[1].sizeBytes ? other : one));
+  running.delete(largest);
 }
 
 function limitOf(name: string, value: number, least: number): number {

@@ -2,8 +2,10 @@
 
 import { parseArgs } from "node:util";
 
+const models = ["register", "counter", "string-map", "lock", "expiring-lock"] as const;
+
 export type Arguments = {
-  readonly model: "register" | "counter" | "string-map" | "lock" | "expiring-lock";
+  readonly model: (typeof models)[number];
   /** A path, or `-` for standard input. */
   readonly file: string;
   /** Whether every value is `[key, value]`. */
@@ -42,14 +44,15 @@ export function readArguments(args: readonly string[]): Arguments | "help" {
   if (command !== "check") throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
   if (file === undefined) throw new UsageError("no FILE");
   if (others.length > 0) throw new UsageError(`one FILE at a time, not also "${others.join('", "')}"`);
-  return {
-    model: readModel(values.model),
-    file,
-    independent: values.independent === true,
-    html: values.html,
-    maxSeconds: readSeconds(values["max-seconds"]),
-    output: readOutput(values.output),
-  };
+  const { model: name, html, output, "max-seconds": seconds } = values;
+  const model = models.find((known) => known === name);
+  if (model === undefined) throw new UsageError(name === undefined ? "no --model" : `unknown model "${name}"`);
+  const maxSeconds = Number(seconds);
+  if (seconds.trim() === "" || !Number.isFinite(maxSeconds) || maxSeconds < 0) {
+    throw new UsageError(`--max-seconds is "${seconds}": give a number of seconds`);
+  }
+  if (output !== "text" && output !== "json") throw new UsageError(`unknown output "${output}"`);
+  return { model, file, independent: values.independent === true, html, maxSeconds, output };
 }
 
 function parse(args: readonly string[]) {
@@ -69,21 +72,4 @@ function parse(args: readonly string[]) {
   } catch (error) {
     throw new UsageError(error instanceof Error ? error.message : String(error));
   }
-}
-
-function readModel(name: string | undefined): Arguments["model"] {
-  if (name === "register" || name === "counter" || name === "string-map") return name;
-  if (name === "lock" || name === "expiring-lock") return name;
-  throw new UsageError(name === undefined ? "no --model" : `unknown model "${name}"`);
-}
-
-function readOutput(form: string): Arguments["output"] {
-  if (form === "text" || form === "json") return form;
-  throw new UsageError(`unknown output "${form}"`);
-}
-
-function readSeconds(text: string): number {
-  const seconds = Number(text);
-  if (text.trim() !== "" && Number.isFinite(seconds) && seconds >= 0) return seconds;
-  throw new UsageError(`--max-seconds is "${text}": give a number of seconds`);
 }

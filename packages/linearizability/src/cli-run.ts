@@ -1,5 +1,6 @@
 // The command `linearizability` as a function of its arguments, separate from the process.
 
+import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { type CheckResult, checkHistory } from "./check.ts";
 import { type Arguments, readArguments, usage, UsageError } from "./cli-arguments.ts";
@@ -19,8 +20,6 @@ export type CliOutput = { readonly stdout: (text: string) => void; readonly stde
 
 const exitCodes = { linearizable: 0, "not-linearizable": 1, undecided: 2 } as const;
 const badInput = 3;
-
-const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /** Runs the command with its arguments and returns its exit code. */
 export function runCli(args: readonly string[], output: CliOutput): number {
@@ -64,26 +63,10 @@ function check<State>(model: Model<State>, { file, independent, maxSeconds }: Ar
 /** File descriptor 0 is standard input. */
 function readText(file: string): string {
   const bytes = readFileSync(file === "-" ? 0 : file);
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    throw new HistoryError(firstUnreadableLine(bytes), "not UTF-8");
-  }
-}
-
-/** No byte of a longer character is a newline, so lines can be read one by one. */
-function firstUnreadableLine(bytes: Uint8Array): number {
-  for (let line = 1, start = 0; start < bytes.byteLength; line += 1) {
-    const newline = bytes.indexOf(0x0a, start);
-    const end = newline < 0 ? bytes.byteLength : newline + 1;
-    try {
-      utf8.decode(bytes.subarray(start, end));
-    } catch {
-      return line;
-    }
-    start = end;
-  }
-  throw new Error("every line is UTF-8, and the whole is not");
+  if (isUtf8(bytes)) return bytes.toString();
+  // No byte of a longer character is a newline, so lines can be checked one by one. Latin-1 keeps every byte.
+  const lines = bytes.toString("latin1").split("\n");
+  throw new HistoryError(1 + lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1"))), "not UTF-8");
 }
 
 function report(result: CheckResult, { html, output: form, maxSeconds }: Arguments, output: CliOutput): void {

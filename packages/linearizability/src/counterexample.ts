@@ -54,11 +54,11 @@ const mostShown = 12;
 
 /** Finds the counterexample in a part that is not linearizable. */
 export function explain<State>(model: Model<State>, part: Part, hasTime: () => boolean): Counterexample {
-  const { core, optional, isMinimal } = shrink(model, part.telling, hasTime);
-  const whole = new Map(part.telling.map((each) => [each.called, each]));
+  const { core, optional, isMinimal } = shrink(model, part.relevant, hasTime);
+  const whole = new Map(part.relevant.map((each) => [each.called, each]));
   const used = usedOptional(model, core, optional).flatMap(({ called }) => whole.get(called) ?? []);
   const explained = [...core, ...used];
-  const shown = [...explained, ...sourcesOf(model, explained, part.telling)].toSorted(byCall);
+  const shown = [...explained, ...sourcesOf(model, explained, part.relevant)].toSorted(byCall);
   const order = longestOrder(model, shown);
   const inOrder = new Set(order);
   const pending = shown.filter((each) => !inOrder.has(each));

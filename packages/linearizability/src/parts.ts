@@ -10,7 +10,7 @@ export type Part = {
   /** All of them, in the order of their calls. */
   readonly all: readonly Operation[];
   /** Those that the model does not ignore. */
-  readonly telling: readonly Operation[];
+  readonly relevant: readonly Operation[];
 };
 
 /** Splits operations by the model's partition; parts come in the order of their first calls. */
@@ -22,7 +22,7 @@ export function partsOf<State>(operations: readonly Operation[], model: Model<St
     if (part === undefined) byKey.set(key, [operation]);
     else part.push(operation);
   }
-  return [...byKey].map(([key, all]) => ({ key, all, telling: all.filter((each) => !isIgnored(model, each)) }));
+  return [...byKey].map(([key, all]) => ({ key, all, relevant: all.filter((each) => !isIgnored(model, each)) }));
 }
 
 /** Whether the model ignores an operation; see `Model.ignores`. */

@@ -111,7 +111,7 @@ function searchVerdict<State>(
   reusesUnknown = false,
 ): string {
   const [part] = partsOf(pairOperations(history, model), model);
-  return new Search(buildProblem(model, part?.telling ?? [], hintUse), { reusesUnknown }).run(1_000_000);
+  return new Search(buildProblem(model, part?.relevant ?? [], hintUse), { reusesUnknown }).run(1_000_000);
 }
 
 function bruteForce(history: readonly HistoryEvent[], object: Simulated, rule: Rule): string {
