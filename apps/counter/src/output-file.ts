@@ -1,7 +1,7 @@
 // Writes files that are named on the command line. Devices, pipes and symbolic links are written to and not replaced.
 
-import { createWriteStream, fstatSync, type Stats, statSync } from "node:fs";
-import { chmod, chown, open, readlink, rename, rm } from "node:fs/promises";
+import { closeSync, createWriteStream, fstatSync, fsyncSync, openSync, type Stats, statSync } from "node:fs";
+import { chmod, chown, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { codeOf } from "@quorate/contracts";
@@ -37,8 +37,12 @@ export async function renameDurably(from: string, to: string): Promise<void> {
   await rename(from, to);
   // Windows cannot flush directories.
   if (process.platform === "win32") return;
-  await using directory = await open(dirname(to), "r");
-  await directory.sync();
+  const directory = openSync(dirname(to), "r");
+  try {
+    fsyncSync(directory);
+  } finally {
+    closeSync(directory);
+  }
 }
 
 /** Whether a path leads to where standard output goes, as `/dev/stdout` does: nothing else may then be written there. */

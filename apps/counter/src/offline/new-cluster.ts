@@ -29,8 +29,8 @@ export type NewCluster = {
 
 /** Describes the data of a stopped node without changing it. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
 export async function lookAt(data: string): Promise<NewCluster["from"]> {
-await using scratch = await temporary(`${resolve(data)}.reading-`);
-return await withCopy(data, scratch.path, factsOf);
+  await using scratch = await temporary(`${resolve(data)}.reading-`);
+  return await withCopy(data, scratch.path, factsOf);
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */
@@ -56,22 +56,22 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
   const directory = resolve(into);
   await refuseUsed(directory);
   await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
-await using scratch = await temporary(`${directory}.partial-`);
-const built = await work(scratch.path);
-await renameDurably(join(scratch.path, "new"), directory);
-return { directory, ...built };
+  await using scratch = await temporary(`${directory}.partial-`);
+  const built = await work(scratch.path);
+  await renameDurably(join(scratch.path, "new"), directory);
+  return { directory, ...built };
 }
 
 async function write(scratch: string, beginning: Beginning, founder: Founder & { type: StorageType }): Promise<Built> {
   const target = join(scratch, "new");
   await mkdir(target, { recursive: true, mode: 0o700 });
-await using stores = storesIn(founder.type, target);
-return { from: factsOf(beginning), ...(await writeNewCluster(beginning, founder, stores)) };
+  await using stores = storesIn(founder.type, target);
+  return { from: factsOf(beginning), ...(await writeNewCluster(beginning, founder, stores)) };
 }
 
 async function temporary(prefix: string): Promise<AsyncDisposable & { readonly path: string }> {
-const path = await mkdtemp(prefix);
-return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
+  const path = await mkdtemp(prefix);
+  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
 /** Opening a store may repair what a crash left, so a copy is opened. */
@@ -86,8 +86,8 @@ async function withCopy<Result>(
   const copy = join(scratch, "old");
   await mkdir(copy);
   for (const name of names) await cp(join(data, name), join(copy, name));
-await using stores = storesIn(type, copy);
-return await work(await readBeginning(stores), type);
+  await using stores = storesIn(type, copy);
+  return await work(await readBeginning(stores), type);
 }
 
 async function storeFilesIn(data: string): Promise<readonly string[]> {
@@ -100,14 +100,14 @@ async function storeFilesIn(data: string): Promise<readonly string[]> {
 async function refuseRunning(data: string, type: StorageType): Promise<unknown> {
   if (type === "file") return inspectFileLog({ directory: data });
   // Only opening the database shows it. SQLite may then recover from a crash, as at every start; the content stays the same.
-await using stores = storesIn(type, data);
-return await stores.storage.load();
+  await using stores = storesIn(type, data);
+  return await stores.storage.load();
 }
 
 function storesIn(type: StorageType, directory: string): Stores & AsyncDisposable {
-const { storage, snapshots } = composeStores(type, directory);
-const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
-return { storage, snapshots, [Symbol.asyncDispose]: close };
+  const { storage, snapshots } = composeStores(type, directory);
+  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
+  return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
 function factsOf({ identity, configuration, last }: Beginning): NewCluster["from"] {

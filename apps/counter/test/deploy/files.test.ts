@@ -17,7 +17,7 @@ const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
 const read = (file: string): string => readFileSync(join(copy, file), "utf8");
 const tools = cacheFolder("deploy-tools");
 const tool = (name: string, line: string) => execute(join(tools, "bin", name), line.split(" "));
-const micromamba = process.env["CI"] === "true" ? await findInstalled("micromamba") : undefined;
+const installers = process.env["CI"] === "true" ? [await findInstalled("micromamba")] : [];
 
 /** Runs a line of a shell in a folder of the copy; `quorate` runs in this process. Rejects if it fails. */
 async function shell(folder: string, line: string): Promise<string> {
@@ -52,8 +52,9 @@ test("the linter accepts the Dockerfile", () => {
   expect(validate(read("Dockerfile"))).toEqual([]);
 });
 
-if (process.platform === "linux") {
-  test("systemd accepts the units without a warning, and rates their exposure below 2 of 10", async () => {
+test.runIf(process.platform === "linux")(
+  "systemd accepts the units without a warning, and rates their exposure below 2 of 10",
+  async () => {
     const wanted = { program: "systemd-analyze", path: "usr/bin/systemd-analyze", packages: ["systemd"] };
     const { path, libraries } = await provideProgram(wanted);
     // The units of this system are left out: it may have none.
@@ -62,32 +63,30 @@ if (process.platform === "linux") {
     const analyze = `LD_LIBRARY_PATH='${libraries}' SYSTEMD_UNIT_PATH='${copy}/systemd:${copy}/units' '${path}'`;
     expect(await shell("systemd", `${analyze} verify ./*.service ./*.timer 2>&1`)).toBe("");
     expect(await shell("systemd", `${analyze} security --offline=true --threshold=20 ./*.service`)).toContain("OK");
+  },
+);
+
+// Only in CI: these tools are 100 MB to download, and Debian has no current ones.
+describe.each(installers.filter((path) => path !== undefined))("with the tools that %s installs", (micromamba) => {
+  beforeAll(async () => {
+    const packages = ["docker-compose", "etcd", "kubernetes-client=1.34", "kubernetes-server=1.34"];
+    if (existsSync(join(tools, "bin/kube-apiserver"))) return;
+    await execute(micromamba, ["create", "--yes", "--quiet", "--prefix", tools, "-c", "conda-forge", ...packages]);
   });
-}
 
-// These tools are 100 MB to download, and Debian has no current ones.
-if (micromamba !== undefined) {
-  describe("with the tools of conda-forge", () => {
-    beforeAll(async () => {
-      const packages = ["docker-compose", "etcd", "kubernetes-client=1.34", "kubernetes-server=1.34"];
-      if (existsSync(join(tools, "bin/kube-apiserver"))) return;
-      await execute(micromamba, ["create", "--yes", "--quiet", "--prefix", tools, "-c", "conda-forge", ...packages]);
-    });
-
-    test("Compose accepts its file, and every file that it mounts exists", async () => {
-      const model = await tool("docker-compose", `-f ${copy}/compose/compose.yaml --profile tools config`);
-      const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
-      expect(mounted).toContain(join(copy, "compose/backup.token"));
-      expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
-    });
-
-    test("an API server of Kubernetes accepts the manifests without a warning", async () => {
-      const kubectl = await startKubernetes();
-      const output = await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`);
-      expect(output).toContain("statefulset.apps/quorate created");
-    });
+  test("Compose accepts its file, and every file that it mounts exists", async () => {
+    const model = await tool("docker-compose", `-f ${copy}/compose/compose.yaml --profile tools config`);
+    const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
+    expect(mounted).toContain(join(copy, "compose/backup.token"));
+    expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
   });
-}
+
+  test("an API server of Kubernetes accepts the manifests without a warning", async () => {
+    const kubectl = await startKubernetes();
+    const output = await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`);
+    expect(output).toContain("statefulset.apps/quorate created");
+  });
+});
 
 /** Starts an API server without machines, and returns its kubectl. */
 async function startKubernetes(): Promise<(line: string) => Promise<string>> {
