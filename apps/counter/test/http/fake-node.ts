@@ -129,7 +129,7 @@ export class FakeService {
         if ((options?.minIndex ?? 0) > this.#index) throw indexNotReached(options?.minIndex, this.#index);
         return { index: this.#index, term: 2, answer: this.machine.query(query), consistency };
       },
-      changeMembership: async (changes: readonly MembershipChange[], options: object = {}) => {
+      changeMembership: async (changes: readonly MembershipChange[], options: object) => {
         this.changes.push({ changes, options });
         if (this.failure !== undefined) throw this.failure;
         const { configuration } = this.leaderStatus();
