@@ -4,8 +4,10 @@
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
 
-/** Both halves together. With less, so many pending calls survive a collection that throughput drops. */
-const MAX_BYTES = 16 * 1024 * 1024;
+/** Both halves together. Enough for hundreds of pending calls of binary clients. */
+const USUAL_BYTES = 16 * 1024 * 1024;
+/** The generation grows further if a quarter of a half is in use after this many collections in a row, as with many HTTP requests. */
+const CROWDED_COLLECTIONS = 8;
 
 /** Applies to the whole process. Does nothing in other runtimes, or if Node was started with `--max-semi-space-size`. */
 export function tuneHeap(): void {
@@ -15,10 +17,16 @@ export function tuneHeap(): void {
   // After one slow commit, V8 would allocate all later calls in the old generation, where they stay long after their end.
   setFlagsFromString("--no-allocation-site-pretenuring");
   let factor = 2;
+  let crowded = 0;
   new PerformanceObserver(() => {
-    const sizeBytes = getHeapSpaceStatistics().find((space) => space.space_name === "new_space")?.space_size ?? 0;
+    const spaces = getHeapSpaceStatistics();
+    const [young, old] = ["new_space", "old_space"].map((name) => spaces.find((space) => space.space_name === name));
+    if (young === undefined || old === undefined) return;
+    // With a large state, each collection visits many old pages, and the memory that a small generation saves matters less.
+    const maxBytes = Math.max(USUAL_BYTES, old.space_size / 3);
+    crowded = 8 * young.space_used_size > young.space_size ? crowded + 1 : 0;
     // V8 shrinks the generation of an idle process. It may then grow again.
-    const wanted = 2 * sizeBytes > MAX_BYTES ? 1 : 2;
+    const wanted = 2 * young.space_size <= maxBytes || crowded >= CROWDED_COLLECTIONS ? 2 : 1;
     if (wanted !== factor) setFlagsFromString(`--semi-space-growth-factor=${wanted}`);
     factor = wanted;
   }).observe({ entryTypes: ["gc"] });

@@ -9,8 +9,8 @@ const program = `
   tuneHeap();
   const pending = [];
   let largest = 0;
-  for (let turn = 0; turn < 4000; turn += 1) {
-    pending[turn % 200] = new Array(8000).fill(turn);
+  for (let turn = 0; turn < 8000; turn += 1) {
+    pending[turn % 20] = new Array(8000).fill(turn);
     largest = Math.max(largest, getHeapSpaceStatistics().find((space) => space.space_name === "new_space").space_size);
     await new Promise(setImmediate);
   }

@@ -30,8 +30,12 @@ export function checkName(name: string): string {
 }
 
 function segmentAt(path: string, position: number): string {
-  const end = path.search(/[?#]/);
-  return (end === -1 ? path : path.slice(0, end)).split("/", position + 1)[position] ?? "";
+  // The router has matched the path, so the segment exists.
+  let start = 0;
+  for (let passed = 0; passed < position; passed += 1) start = path.indexOf("/", start) + 1;
+  const rest = path.slice(start);
+  const end = rest.search(/[/?#]/);
+  return end === -1 ? rest : rest.slice(0, end);
 }
 
 function decode(segment: string): string {

@@ -38,6 +38,9 @@ export type BuiltInAnswer = ((service: Service, request: Request) => Response | 
   readonly operation?: Operation;
 };
 
+/** For each declared body: whether all of its members are optional. */
+const optionalBodies = new WeakMap<Fields, boolean>();
+
 /** Returns an answer that checks its requests by the operation. */
 export function builtIn<const O extends Operation>(
   operation: O,
@@ -60,7 +63,9 @@ export async function inputOf<O extends Operation>(operation: O, request: Reques
     ...(headers && checkHeaders(headers, request.headers)),
   };
   if (typeof body === "object") {
-    const members = await readObject(request, Object.keys(body), Object.values(body).every(isOptional));
+    const mayBeEmpty =
+      optionalBodies.get(body) ?? optionalBodies.set(body, Object.values(body).every(isOptional)).get(body);
+    const members = await readObject(request, Object.keys(body), mayBeEmpty);
     const memberOf = (name: string): unknown => (Object.hasOwn(members, name) ? members[name] : undefined);
     Object.assign(input, checkFields(body, "member", memberOf));
   }
@@ -115,7 +120,8 @@ export const flag: v.GenericSchema<string, boolean> = v.pipe(
 
 function checkFields<F extends Fields>(fields: F, place: string, valueOf: (name: string) => unknown): ValuesOf<F> {
   const values: Record<string, unknown> = {};
-  for (const [field, schema] of Object.entries(fields)) {
+  for (const field of Object.keys(fields)) {
+    const schema = fields[field] as StandardSchema; // one of its keys
     const value = valueOf(field);
     const result = validate(schema, value);
     if (result.issues !== undefined) {
