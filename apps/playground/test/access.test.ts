@@ -30,7 +30,7 @@ browserTest("fits a screen of 360 pixels", async () => {
   const page = await openExample({ viewport: { width: 360, height: 740 } });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   const latest = page.getByRole("columnheader").last();
-  expect(await latest.textContent()).toBe("12");
+  expect(await latest.textContent()).toBe("8");
   expect((await latest.boundingBox())?.x).toBeLessThan(340);
   await page.getByRole("button", { name: "Next event" }).click();
 });
@@ -44,7 +44,7 @@ browserTest("plays nothing by itself for readers who want less motion", async ()
 browserTest("says roles, cut links and committed entries in words and shapes too", async () => {
   const page = await openExample();
   expect(await page.getByRole("img").getAttribute("aria-label")).toMatch(
-    /n1 leader, term 2; n2 follower, term 2; n3 \S+, term 1/,
+    /n1 follower, term 2; n2 leader, term 2; n3 \S+, term 1/,
   );
   expect(await page.getByRole("img").textContent()).toContain("cut");
   expect(await page.getByRole("row", { name: /^n3/ }).textContent()).toMatch(/1, committed, applied/);

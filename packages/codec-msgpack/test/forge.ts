@@ -26,7 +26,7 @@ type AppendEnvelope = Envelope & { readonly message: Extract<Envelope["message"]
 const data = Uint8Array.of(1, 2, 3);
 
 const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envelope } = {
-  fields: ["c", 0, "i", 6, "n1", "n2", 7, 40, 12],
+  fields: ["c", 0, "i", 6, "n1", "n2", 7, 40, 12, null],
   envelope: {
     clusterId: "c",
     groupId: 0,

@@ -106,8 +106,8 @@ describe("shape", () => {
     expect(catchDecodeError(codec, bytes).details["field"]).toBe("groupId");
   });
 
-  test("refuses a message without its last field", () => {
-    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -1))).message).toMatch(/round is missing/);
+  test("refuses a message without its last required field", () => {
+    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -2))).message).toMatch(/round is missing/);
   });
 
   test("refuses a granted vote that carries a reason for refusal", () => {

@@ -5,7 +5,7 @@ import { decodeConfiguration } from "./configuration.ts";
 import { moveToTerm, onPreVoteRequest, onPreVoteResponse, onVoteRequest, onVoteResponse } from "./election.ts";
 import { onAppendRequest, onHeartbeatRequest } from "./follower.ts";
 import { progressFor } from "./incarnation.ts";
-import { onHeartbeatResponse } from "./leader.ts";
+import { onHeartbeatResponse, onPeerContact } from "./leader.ts";
 import type {
   AppendRequest,
   AppendResponse,
@@ -67,7 +67,7 @@ function onFollowerResponse(
   if (message.term < server.term || leader.name !== "leader") return "staleResponse";
   const progress = progressFor(server, leader, message);
   if (typeof progress === "string") return progress;
-  progress.lastContact = server.now;
+  onPeerContact(server, leader, progress);
   if (message.type === "snapshotResponse") return onSnapshotResponse(server, leader, progress, message);
   if (message.type === "heartbeatResponse") return onHeartbeatResponse(server, leader, progress, message);
   return onAppendResponse(server, leader, progress, message);

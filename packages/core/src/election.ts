@@ -2,15 +2,37 @@
 // 4.2.3 (leader lease: no votes for the minimum election timeout after contact with a leader).
 
 import { isCurrentIncarnation, votersOf } from "./configuration.ts";
-import { becomeLeader, quorumContact } from "./leader.ts";
+import { becomeLeader, quorumSilentSince, wake } from "./leader.ts";
 import type { PreVoteRequest, PreVoteResponse, VoteRefusal, VoteRequest, VoteResponse } from "./message.ts";
-import { type Tally, tally, tallyOfAll } from "./quorum.ts";
+import { tally, type Tally, tallyOfAll } from "./quorum.ts";
 import type { IgnoredReason } from "./ready.ts";
 import type { Candidate, Server } from "./server.ts";
 import type { EntryId } from "./types.ts";
 
+/** Handles an election timer that fired `lateMs` late. If this process was paused, its leader may have been too: it waits once more. */
+export function onElectionTimer(server: Server, lateMs: number): void {
+  const { pace, leaderId, options } = server;
+  const wasPaused = options.timing.adaptive && lateMs > options.timing.heartbeatMs;
+  if (!wasPaused || leaderId === undefined || pace.hasResumed || pace.isDisconnected) return onElectionTimeout(server);
+  pace.hasResumed = true;
+  server.restartElectionTimer();
+}
+
+/**
+ * Handles a closed connection to the leader, which has probably ended. The voters campaign as soon as their promise to it allows,
+ * one after the other to avoid a split vote. A leader that still runs has two heartbeats to prevent that.
+ */
+export function onLeaderDisconnected(server: Server): void {
+  const { adaptive, heartbeatMs } = server.options.timing;
+  if (!adaptive || server.pace.isDisconnected) return;
+  server.pace.isDisconnected = true;
+  const rank = votersOf(server.configuration).filter((voter) => voter !== server.leaderId && voter < server.id).length;
+  // The first one waits a little too, because the promises of the others may end slightly later.
+  server.electionDeadline = Math.max(promiseEnd(server), server.now + 2 * heartbeatMs) + (rank + 0.2) * heartbeatMs;
+}
+
 /** Starts an election after an election timeout without contact with a leader. Thesis 3.4. */
-export function onElectionTimeout(server: Server): void {
+function onElectionTimeout(server: Server): void {
   noteReportedRemoval(server);
   if (!server.mayCampaign || server.now >= server.diskDeadline) {
     // The leader has probably failed, so clients must no longer be redirected to it.
@@ -85,6 +107,7 @@ export function onCandidateDurable(server: Server): void {
 
 /** Answers whether this server would vote for the sender. Changes no state. Thesis 9.6. */
 export function onPreVoteRequest(server: Server, message: PreVoteRequest): IgnoredReason | undefined {
+  if (server.role.name === "leader" && server.role.peers.has(message.from)) wake(server, server.role);
   const reason = preVoteRefusal(server, message);
   reportVote(server, message.from, message.campaignTerm, true, reason);
   server.send({
@@ -262,9 +285,10 @@ export function moveToTerm(server: Server, term: number): void {
  * that had contact with a majority within that time. Thesis 4.2.3.
  */
 function hasActiveLeader(server: Server): boolean {
-  if (server.role.name !== "leader") return server.now < promiseEnd(server);
+  const extensionMs = server.leaderId === undefined ? 0 : server.extensionMs;
+  if (server.role.name !== "leader") return server.now < promiseEnd(server) + extensionMs;
   const [minTimeout] = server.options.timing.electionTimeoutMs;
-  return server.now - quorumContact(server, server.role) < minTimeout;
+  return server.now - quorumSilentSince(server, server.role) < minTimeout + extensionMs;
 }
 
 /**
@@ -278,7 +302,8 @@ function promiseEnd({ leaderContactAt = Number.NEGATIVE_INFINITY, options }: Ser
 
 function announceElection(server: Server, preVote: boolean): void {
   const term = server.term + 1;
-  server.emit({ type: "electionStarted", term, preVote, waitedMs: server.now - server.electionTimerStarted });
+  const cause = server.pace.isDisconnected && server.leaderId !== undefined && { isDisconnected: true };
+  server.emit({ type: "electionStarted", term, preVote, waitedMs: server.now - server.electionTimerStarted, ...cause });
 }
 
 function reportVote(server: Server, to: string, term: number, preVote: boolean, reason: VoteRefusal | undefined): void {

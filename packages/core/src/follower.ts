@@ -7,12 +7,12 @@ import type { AppendRequest, HeartbeatRequest } from "./message.ts";
 import { repeatReadRequest } from "./reads.ts";
 import type { IgnoredReason } from "./ready.ts";
 import type { Server } from "./server.ts";
-import type { Entry } from "./types.ts";
+import type { Entry, NodeId } from "./types.ts";
 
 /** Handles a heartbeat: follows the leader, responds, and advances the commit index. Thesis 3.4. */
 export function onHeartbeatRequest(server: Server, message: HeartbeatRequest): IgnoredReason | undefined {
-  const { from, term, round } = message;
-  const refusal = recognizeLeader(server, from, term);
+  const { from, term, round, graceMs = 0 } = message;
+  const refusal = recognizeLeader(server, { from, term, graceMs: round > 0 ? graceMs : undefined });
   const isNotice = refusal === undefined && round === 0;
   if (refusal !== "malformed" && !isNotice) {
     // The response carries this server's term, so an old leader steps down. It must not confirm a round of the old term: the
@@ -35,7 +35,7 @@ export function onHeartbeatRequest(server: Server, message: HeartbeatRequest): I
 
 /** Appends entries if the position before them matches. Thesis figure 3.1 (AppendEntries RPC). */
 export function onAppendRequest(server: Server, message: AppendRequest): IgnoredReason | undefined {
-  const refusal = recognizeLeader(server, message.from, message.term);
+  const refusal = recognizeLeader(server, message);
   if (refusal === "olderTerm") reject(server, message);
   if (refusal !== undefined) return refusal;
 
@@ -66,13 +66,20 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
 }
 
 /** Follows the sender if its term is current. Returns why not otherwise. Thesis 3.4. */
-export function recognizeLeader(server: Server, from: string, term: number): IgnoredReason | undefined {
+export function recognizeLeader(
+  server: Server,
+  { from, term, graceMs }: { readonly from: NodeId; readonly term: number; readonly graceMs?: number | undefined },
+): IgnoredReason | undefined {
   if (term < server.term) return "olderTerm";
   if (term > server.term) moveToTerm(server, term);
   // Election Safety: a term has at most one leader.
   if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
   server.becomeFollower(from);
   server.failedOffers.delete(from);
+  server.pace.onLeaderContact(
+    { sinceMs: server.now - (server.leaderContactAt ?? server.now), term, graceMs },
+    server.now,
+  );
   server.leaderContactAt = server.now;
   server.restartElectionTimer();
   return undefined;

@@ -35,6 +35,8 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
     reads: new ReadQueue(),
     lease: new ReadLease(minTimeout * (1 - server.options.reads.maxClockDrift)),
     heartbeatDue: server.now,
+    activeAt: server.now,
+    idleAt: Number.NEGATIVE_INFINITY,
     offeredAt: server.now,
     transfer: undefined,
     uncommittedBytes: 0,
@@ -62,7 +64,33 @@ export function onLeaderTick(server: Server, leader: Leader): void {
     server.stepDown(leader, "diskStalled", `no write completed for ${server.options.timing.diskStallMs} ms`);
     return;
   }
-  if (server.now >= leader.heartbeatDue) sendHeartbeats(server, leader);
+  if (server.now < leader.heartbeatDue) return;
+  // An idle leader rests only if every peer has confirmed the announcement. Otherwise it repeats it at the usual rate.
+  const restUntil = leader.idleAt + server.pace.idleMs;
+  const isConfirmed = ({ confirmedRound }: Progress) => confirmedRound === leader.reads.lastRound;
+  const mayRest = server.now < restUntil && isIdle(server, leader) && [...leader.peers.values()].every(isConfirmed);
+  if (mayRest) leader.heartbeatDue = restUntil;
+  else sendHeartbeats(server, leader);
+}
+
+/** A lease is renewed by heartbeats, so a leader that answers lease reads is never idle. */
+function isIdle({ options, pace, now }: Server, leader: Leader): boolean {
+  return options.timing.adaptive && !options.reads.lease && now - leader.activeAt >= pace.idleMs;
+}
+
+/** Records that a leader has work to do. An idle one returns to the usual heartbeats, and so its peers to the usual timeouts. */
+export function wake(server: Server, leader: Leader): void {
+  if (!server.options.timing.adaptive) return;
+  if (isIdle(server, leader)) leader.heartbeatDue = Math.min(leader.heartbeatDue, server.now);
+  leader.activeAt = server.now;
+}
+
+/** Records a response, and measures how long a majority took to respond. A slow minority delays nothing. */
+export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
+  if (progress.awaitedSince !== undefined)
+    server.pace.observe(server.now - quorumSilentSince(server, leader), server.now);
+  progress.lastContact = server.now;
+  progress.awaitedSince = undefined;
 }
 
 /** Returns the next time at which a leader has something to do. */
@@ -78,13 +106,20 @@ export function quorumContact(server: Server, leader: Leader): number {
   );
 }
 
+/** Returns since when the leader waits for the responses of a majority. */
+export function quorumSilentSince(server: Server, leader: Leader): number {
+  return reachedByMajority(server.configuration, (voter) =>
+    voter === server.id ? server.now : server.silentSince(progressOf(leader, voter)),
+  );
+}
+
 /** A leader without contact with a majority steps down, so that clients try other servers. Thesis 6.2. */
 function quorumDeadline(server: Server, leader: Leader): number {
   if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
-  const contact = quorumContact(server, leader);
+  const contact = quorumSilentSince(server, leader);
   const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   // This server's own contact is always now, so a single voter never loses its majority.
-  return contact === server.now ? Number.POSITIVE_INFINITY : contact + maxTimeout;
+  return contact === server.now ? Number.POSITIVE_INFINITY : contact + maxTimeout + server.extensionMs;
 }
 
 /** Sends a heartbeat with the commit index to every peer. Peers echo the number of the round. */
@@ -92,11 +127,16 @@ function sendHeartbeats(server: Server, leader: Leader): void {
   const round = leader.reads.startRound(readIndex(server, leader));
   leader.lease.sent(round, server.now);
   leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
+  const idleMs = isIdle(server, leader) ? server.pace.idleMs : 0;
+  if (idleMs > 0) leader.idleAt = server.now;
+  const graceMs = Math.ceil(idleMs + server.extensionMs);
+  const grace = graceMs > 0 && { graceMs };
   for (const [to, progress] of leader.peers) {
+    if (server.options.timing.adaptive) progress.awaitedSince ??= server.now;
     // A peer must not commit entries beyond its known match: it may lack them or have conflicting ones.
     const commitIndex = progress.replacedForMs > 0 ? 0 : Math.min(server.commitIndex, progress.matchIndex);
     progress.sentCommit = Math.max(progress.sentCommit, commitIndex);
-    server.send({ type: "heartbeatRequest", from: server.id, to, term: server.term, commitIndex, round });
+    server.send({ type: "heartbeatRequest", from: server.id, to, term: server.term, commitIndex, round, ...grace });
   }
   confirmReads(server, leader);
 }
@@ -112,7 +152,10 @@ export function onHeartbeatResponse(
   progress.confirmedRound = Math.max(progress.confirmedRound, message.round);
   progress.onHeartbeatAnswered();
   // Earlier messages may have been lost: probe again, even if the window is full.
-  if (progress.matchIndex < server.log.lastIndex) sendEmptyAppend(server, message.from, progress);
+  if (progress.matchIndex < server.log.lastIndex) {
+    wake(server, leader);
+    sendEmptyAppend(server, message.from, progress);
+  }
   confirmReads(server, leader);
   return undefined;
 }

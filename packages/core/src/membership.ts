@@ -96,12 +96,11 @@ function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
 }
 
 function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   const live = voters.filter((voter) => {
     if (voter === server.id) return true;
     const progress = leader.peers.get(voter);
     if (progress === undefined || progress.replacedForMs > 0) return false;
-    return server.now - progress.lastContact < maxTimeout;
+    return server.isResponsive(progress);
   });
   return live.length >= majorityOf(voters);
 }
@@ -165,10 +164,12 @@ export function maintainMembership(server: Server, leader: Leader): void {
 function dueReadmission(server: Server, leader: Leader): MembershipChange | undefined {
   if (server.options.membership.readmission === "manual") return undefined;
   const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  for (const [id, { mismatchedIncarnation: incarnation, replacedForMs }] of leader.peers) {
+  for (const [id, progress] of leader.peers) {
+    const { mismatchedIncarnation: incarnation, replacedForMs } = progress;
     // Wait until the old incarnation has been silent for a while. If it still responds, two servers use the same id. If not, a
     // single delayed message from an earlier incarnation must not replace it.
-    if (incarnation !== undefined && replacedForMs >= maxTimeout) return { type: "readmit", id, incarnation };
+    if (incarnation === undefined || replacedForMs < maxTimeout) continue;
+    if (!server.isResponsive(progress)) return { type: "readmit", id, incarnation };
   }
   return undefined;
 }
@@ -184,8 +185,7 @@ function duePromotion(server: Server, leader: Leader): MembershipChange | undefi
 function isLive(server: Server, leader: Leader, id: string): boolean {
   const progress = leader.peers.get(id);
   if (progress === undefined || progress.mode !== "replicate" || progress.replacedForMs > 0) return false;
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  return server.now - progress.lastContact < maxTimeout;
+  return server.isResponsive(progress);
 }
 
 type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };

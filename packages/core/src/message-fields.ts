@@ -65,7 +65,7 @@ export const raftMessageFields: FieldsByType<Message> = {
       false: { prevLogIndex: "count", hintIndex: "count", hintTerm: "count" },
     },
   },
-  heartbeatRequest: { commitIndex: "count", round: "count" },
+  heartbeatRequest: { commitIndex: "count", round: "count", graceMs: "count?" },
   heartbeatResponse: { round: "count" },
   timeoutNow: {},
   snapshotRequest: {

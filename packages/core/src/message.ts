@@ -102,6 +102,8 @@ export type HeartbeatRequest = Header & {
    * 0 requires no response: the message only announces a new commit index.
    */
   readonly round: number;
+  /** Milliseconds that the receiver adds to its election timeout, because the leader is idle or overloaded. Absent for none. */
+  readonly graceMs?: number;
 };
 
 /** The response to a heartbeat; echoes `round`. Round 0 rejects a heartbeat of an older term. */

@@ -14,9 +14,15 @@ export type TimingOptions = {
    * longer than an ordinary slow flush.
    */
   readonly diskStallMs: number;
+  /**
+   * Extends the timeouts while timers or messages are repeatedly late, by up to 2 s for the leader's delays and 2 s for this
+   * server's. An idle leader sends a tenth of its heartbeats, unless lease reads are on. Default false in the core; in a node,
+   * true unless `electionTimeoutMs` or `heartbeatMs` is given.
+   */
+  readonly adaptive: boolean;
 };
 
-/** Protections against disruptive elections and isolated leaders. Every combination is safe and elects leaders. */
+/** Protections against disruptive elections and isolated leaders. Every combination is safe; see `leaderLease` for one that can stall. */
 export type ProtectionOptions = {
   /** Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. */
   readonly preVote: boolean;
@@ -110,7 +116,12 @@ export type CompleteOptions = {
   readonly checkInvariants: boolean;
 };
 
-const defaultTiming: TimingOptions = { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000 };
+const defaultTiming: TimingOptions = {
+  electionTimeoutMs: [150, 300],
+  heartbeatMs: 50,
+  diskStallMs: 1_000,
+  adaptive: false,
+};
 
 const defaultProtection: ProtectionOptions = { preVote: true, leaderLease: true, checkQuorum: true };
 

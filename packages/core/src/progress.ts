@@ -19,6 +19,8 @@ export class Progress {
   sentCommit = 0;
   /** Time of the peer's last response, in the caller's milliseconds. */
   lastContact: number;
+  /** With adaptive timing: when the first heartbeat after the peer's last response was sent. */
+  awaitedSince: number | undefined;
   /** The latest heartbeat round at creation. Responses to it or to earlier rounds belong to an earlier membership. */
   readonly sinceRound: number;
   /** Highest heartbeat round that the peer has echoed. */

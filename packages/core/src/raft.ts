@@ -4,15 +4,15 @@
 import { onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
 import type { PlacedConfiguration } from "./configuration.ts";
 import { dispatch } from "./dispatch.ts";
-import { campaignEarly, onCandidateDurable, onElectionTimeout } from "./election.ts";
+import { campaignEarly, onCandidateDurable, onElectionTimer, onLeaderDisconnected } from "./election.ts";
 import { RaftOptionsError } from "./errors.ts";
 import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import { leaderDeadline, onLeaderDurable, onLeaderTick, serveWaitingReads } from "./leader.ts";
+import { leaderDeadline, onLeaderDurable, onLeaderTick, serveWaitingReads, wake } from "./leader.ts";
 import { finishLogRead, forgetEntries } from "./log-reads.ts";
 import { type ChangeRequest, concludeChange, maintainMembership, proposeChange } from "./membership.ts";
 import type { Message } from "./message.ts";
-import { type CompleteOptions, completeOptions, type RaftOptions } from "./options.ts";
+import { completeOptions, type CompleteOptions, type RaftOptions } from "./options.ts";
 import { forwardReads, leaseReadIndex, requestRead } from "./reads.ts";
 import type {
   ChangeResult,
@@ -54,9 +54,10 @@ export class Raft {
     this.#input(now, (server) => {
       const electionDeadline = server.electionDeadline ?? server.restartElectionTimer();
       if (server.role.name === "leader") {
+        server.pace.observe(server.now - server.role.heartbeatDue, server.now);
         onTransferTick(server, server.role);
         onLeaderTick(server, server.role);
-      } else if (server.now >= electionDeadline) onElectionTimeout(server);
+      } else if (server.now >= electionDeadline) onElectionTimer(server, server.now - electionDeadline);
     });
   }
 
@@ -107,10 +108,10 @@ export class Raft {
 
   /**
    * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until another server leads or an
-   * election timeout has passed (`transferAborted`). Thesis 3.10.
+   * election timeout has passed since `now` (`transferAborted`). Thesis 3.10.
    */
-  transferLeadership(to?: NodeId): TransferResult {
-    return this.#input(undefined, (server) => beginTransfer(server, to));
+  transferLeadership(to?: NodeId, now?: number): TransferResult {
+    return this.#input(now, (server) => beginTransfer(server, to));
   }
 
   /**
@@ -148,6 +149,17 @@ export class Raft {
   reportRemoval(index: number): void {
     this.#input(undefined, (server) => {
       server.reportedRemovalIndex = Math.max(server.reportedRemovalIndex, index);
+    });
+  }
+
+  /**
+   * Reports that the connection to `peer` has closed. Pass in its last messages first. With adaptive timing, a follower then waits
+   * no longer for that leader than it has promised. A false report is safe.
+   */
+  reportDisconnect(peer: NodeId, now: number): void {
+    this.#input(now, (server) => {
+      if (server.role.name === "leader") wake(server, server.role);
+      else if (peer === server.leaderId) onLeaderDisconnected(server);
     });
   }
 
@@ -205,14 +217,15 @@ export class Raft {
     });
   }
 
-  /** Returns all pending outputs. May be called again before earlier outputs are performed. */
-  ready(): Ready {
-    return this.#input(undefined, (server) => {
+  /** Returns all pending outputs, as of `now` or the latest input. May be called again before earlier outputs are performed. */
+  ready(now?: number): Ready {
+    return this.#input(now, (server) => {
       if (server.role.name === "leader") concludeChange(server, server.role);
       forwardReads(server);
       if (server.role.name === "leader") {
         maintainMembership(server, server.role);
         offerLeadership(server, server.role);
+        if (server.lastApplied < server.log.lastIndex || server.role.reads.size > 0) wake(server, server.role);
         serveWaitingReads(server, server.role);
         replicate(server, server.role);
         announceCommit(server, server.role);

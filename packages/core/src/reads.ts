@@ -85,7 +85,7 @@ export function forwardReads(server: Server): void {
   }
   const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   const { request } = reads;
-  if (request !== undefined && server.now - request.askedAt >= 2 * maxTimeout) {
+  if (request !== undefined && server.now - request.askedAt >= 2 * maxTimeout + server.extensionMs) {
     reject(server, reads.answered(request.requestId), "unanswered");
   }
   if (reads.needsRequest && reads.leaderId !== undefined) {

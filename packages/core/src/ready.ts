@@ -175,6 +175,8 @@ export type RaftEvent =
       readonly preVote: boolean;
       /** How long the server had waited without contact with a leader. */
       readonly waitedMs: number;
+      /** Set if the wait ended early because the connection to the leader had closed. */
+      readonly isDisconnected?: boolean;
     }
   | { readonly type: "voteGranted"; readonly to: NodeId; readonly term: number; readonly preVote: boolean }
   | {

@@ -7,6 +7,7 @@ import { required } from "./errors.ts";
 import { RaftLog } from "./log.ts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "./message.ts";
 import type { CompleteOptions } from "./options.ts";
+import { Pace } from "./pace.ts";
 import type { Progress } from "./progress.ts";
 import { ForwardedReads, type ReadLease, type ReadQueue } from "./read-state.ts";
 import type { ConfirmedRead, LogRead, RaftEvent, RejectedRead, StepDownReason } from "./ready.ts";
@@ -62,6 +63,9 @@ export type Leader = {
   readonly reads: ReadQueue;
   readonly lease: ReadLease;
   heartbeatDue: number;
+  /** With adaptive timing: when the leader last had work to do, and when it last announced that it is idle. */
+  activeAt: number;
+  idleAt: number;
   /** Time of the election or of the last offer to a voter of higher priority. Limits the rate of such offers. */
   offeredAt: number;
   /** The pending leadership transfer. Proposals are refused meanwhile. */
@@ -117,6 +121,7 @@ export class Server {
   readonly options: CompleteOptions;
   readonly log: RaftLog;
   readonly durability: Durability;
+  readonly pace: Pace;
   readonly configurations: ConfigurationHistory;
   /** The caller's monotonic milliseconds at the latest input. */
   now = 0;
@@ -161,6 +166,7 @@ export class Server {
   constructor(options: CompleteOptions, restored: RestoredState) {
     this.id = options.id;
     this.options = options;
+    this.pace = new Pace(options.timing);
     this.term = restored.hardState.term;
     this.votedFor = restored.hardState.votedFor;
     this.log = new RaftLog(restored.log);
@@ -242,7 +248,25 @@ export class Server {
   /** When a pending write will have taken too long; Infinity if none is pending. */
   get diskDeadline(): number {
     const since = this.durability.waitingSince;
-    return since === undefined ? Number.POSITIVE_INFINITY : since + this.options.timing.diskStallMs;
+    return since === undefined ? Number.POSITIVE_INFINITY : since + this.options.timing.diskStallMs + this.extensionMs;
+  }
+
+  /** The time that is added to timeouts now. There is none after the leader's connection has closed, or between pre-votes. */
+  get extensionMs(): number {
+    const { role, pace, now } = this;
+    if (role.name === "preCandidate") return 0;
+    if (role.name !== "follower" || role.leaderId === undefined) return pace.extensionMs(now);
+    return pace.isDisconnected ? 0 : pace.graceMs + pace.extensionMs(now);
+  }
+
+  /** Returns since when a peer is silent. With adaptive timing, the time in which the leader sent no heartbeat does not count. */
+  silentSince({ lastContact, awaitedSince = this.now }: Progress): number {
+    return this.options.timing.adaptive ? awaitedSince : lastContact;
+  }
+
+  /** True if a peer has been silent for less than the maximum election timeout. */
+  isResponsive(progress: Progress): boolean {
+    return this.now - this.silentSince(progress) < this.options.timing.electionTimeoutMs[1] + this.extensionMs;
   }
 
   /** Sends a message that does not depend on pending writes. */
@@ -264,7 +288,7 @@ export class Server {
   restartElectionTimer(): number {
     const [min, max] = this.options.timing.electionTimeoutMs;
     this.electionTimerStarted = this.now;
-    this.electionDeadline = this.now + min + this.options.random() * (max - min);
+    this.electionDeadline = this.now + min + this.options.random() * (max - min) + this.extensionMs;
     return this.electionDeadline;
   }
 

@@ -13,7 +13,7 @@ export type SnapshotPosition = EntryId & { readonly configuration: Configuration
 
 /** Handles a snapshot chunk: follows the leader, and passes a useful chunk on to the driver. */
 export function onSnapshotRequest(server: Server, message: SnapshotRequest): IgnoredReason | undefined {
-  const refusal = recognizeLeader(server, message.from, message.term);
+  const refusal = recognizeLeader(server, message);
   if (refusal === "olderTerm") server.send({ ...answerTo(server, message), receivedBytes: 0 });
   if (refusal !== undefined) return refusal;
   if (message.lastIncludedIndex <= server.commitIndex) {

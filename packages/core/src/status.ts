@@ -51,6 +51,8 @@ export type RaftStatus = {
    * or a leader with a majority. Undefined without a leader.
    */
   readonly stateAgeMs: number | undefined;
+  /** Milliseconds without contact after which a leader or a peer counts as silent: the maximum election timeout as extended now. */
+  readonly contactTimeoutMs: number;
   /** Only while leading: the target of a leadership transfer. */
   readonly transferringTo: NodeId | undefined;
   /** Only while leading: every other member. */
@@ -77,9 +79,16 @@ export function statusOf(server: Server): RaftStatus {
     durableIndex: server.durability.durableIndex,
     leaderHeardMsAgo: leaderHeardMsAgo(server),
     stateAgeMs: stateAgeOf(server),
+    contactTimeoutMs: contactTimeoutOf(server),
     transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
     peers: role.name === "leader" ? peersOf(server, role) : [],
   };
+}
+
+function contactTimeoutOf({ role, pace, now, options, extensionMs }: Server): number {
+  const timeoutMs = Math.ceil(options.timing.electionTimeoutMs[1] + extensionMs);
+  const wasIdle = role.name === "leader" && now < role.idleAt + pace.idleMs + timeoutMs;
+  return wasIdle ? timeoutMs + pace.idleMs : timeoutMs;
 }
 
 function stateAgeOf(server: Server): number | undefined {

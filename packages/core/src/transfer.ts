@@ -19,7 +19,7 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
     return { accepted: false, reason: reason ?? "noOtherVoter", leaderId: server.id };
   }
   const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  leader.transfer = { to: target, deadline: server.now + maxTimeout, isTargetTold: false };
+  leader.transfer = { to: target, deadline: server.now + maxTimeout + server.extensionMs, isTargetTold: false };
   server.emit({ type: "transferStarted", to: target, term: server.term });
   return { accepted: true, to: target };
 }
@@ -113,7 +113,7 @@ function isReady(server: Server, leader: Leader, voter: NodeId): boolean {
   const progress = leader.peers.get(voter);
   if (progress === undefined) return false;
   const [minTimeout, maxTimeout] = server.options.timing.electionTimeoutMs;
-  const silentMs = server.now - progress.lastContact;
+  const silentMs = server.now - server.silentSince(progress);
   // After an outage, the cause of the earlier failures may be gone.
   if (silentMs >= maxTimeout) server.failedOffers.delete(voter);
   const isUpToDate = progress.mode === "replicate" && progress.matchIndex >= server.commitIndex;

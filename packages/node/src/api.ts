@@ -23,7 +23,7 @@ import type {
 } from "@quorate/core";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 
-/** Timing and behaviour of the protocol. Each option has the default of the core. */
+/** Timing and behaviour of the protocol. Each option but `adaptive` has the default of the core. */
 export type RaftTuning = Partial<
   TimingOptions & ProtectionOptions & Pick<ReadOptions, "maxClockDrift"> & MembershipOptions
 > & {

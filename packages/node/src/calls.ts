@@ -43,7 +43,7 @@ export class PendingCalls<Query, Answer, Result> {
 
   transferLeadership(to: NodeId | undefined, options: CallOptions | undefined): Promise<Transferred> {
     const { raft, clock, scheduleTurn } = this.#loop;
-    const result = raft.transferLeadership(to);
+    const result = raft.transferLeadership(to, clock.now());
     if (!result.accepted)
       throw result.reason === "notLeader" ? notLeader(raft.status()) : transferRefused(result.reason, to);
     this.#transfer = new Waiting(clock.now(), options, "unknown");
@@ -86,14 +86,14 @@ export class PendingCalls<Query, Answer, Result> {
   }
 
   #onEvent(event: RaftEvent, nowMs: number): void {
-    const { id, timing } = this.#loop.raft.options;
+    const { raft } = this.#loop;
     if (event.type === "transferAborted") this.#transfer?.reject(transferAborted(event.to));
-    if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== id) {
+    if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== raft.options.id) {
       this.#transfer?.resolve({ leaderId: event.leaderId, term: event.term });
     }
     if (event.type !== "steppedDown") return;
     // The next leader usually decides the pending proposals soon. After that, report their outcome as unknown.
-    this.proposals.shortenDeadlines(nowMs + 2 * timing.electionTimeoutMs[1]);
+    this.proposals.shortenDeadlines(nowMs + 2 * raft.status().contactTimeoutMs);
     if (event.reason === "removed") return;
     this.#change?.reject(outcomeUnknown(`leadership was lost during the change: ${event.detail}`));
     if (event.reason === "higherTerm") return;

@@ -65,6 +65,6 @@ export class LogWork {
     if (!isShort || !raft.isLeader || nowMs < this.#nextTransferMs) return;
     this.#nextTransferMs = nowMs + TRANSFER_EVERY_MS;
     // If no other server can lead, this one stays the leader without accepting commands.
-    raft.transferLeadership();
+    raft.transferLeadership(undefined, nowMs);
   }
 }

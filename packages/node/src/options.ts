@@ -50,6 +50,7 @@ const raft = object<RaftTuning>({
   ),
   heartbeatMs: optional(duration),
   diskStallMs: optional(duration),
+  adaptive: optional(flag),
   preVote: optional(flag),
   leaderLease: optional(flag),
   checkQuorum: optional(flag),
@@ -178,7 +179,16 @@ type AnyNodeOptions = Omit<RaftNodeOptions<never, unknown, unknown>, "stateMachi
 
 /** The options for the core of a node. */
 export function coreOptions(options: AnyNodeOptions, incarnation: string): RaftOptions {
-  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...timing } = options.raft ?? {};
+  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...rest } = options.raft ?? {};
+  const {
+    electionTimeoutMs,
+    heartbeatMs,
+    diskStallMs,
+    adaptive = electionTimeoutMs === undefined && heartbeatMs === undefined,
+    ...unplaced
+  } = rest;
+  // The compiler reports an option that is in none of the groups below.
+  unplaced satisfies Record<string, never>;
   const { maxCommandBytes = defaultLimits.maxCommandBytes, ...otherLimits } = options.limits ?? {};
   const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {
@@ -186,7 +196,7 @@ export function coreOptions(options: AnyNodeOptions, incarnation: string): RaftO
     incarnation,
     configuration: options.configuration,
     random: options.random ?? Math.random,
-    timing: defined(timing),
+    timing: defined({ electionTimeoutMs, heartbeatMs, diskStallMs, adaptive }),
     protection: defined({ preVote, leaderLease, checkQuorum }),
     reads: defined({ lease: leaseReads, maxClockDrift }),
     membership: defined({ readmission }),

@@ -3,7 +3,7 @@
 // until the log contains them. Thesis 4.1.
 
 import type { PeerDirectory, Transport, TransportEvent } from "@quorate/contracts";
-import type { Configuration, NodeId, Raft, Ready } from "@quorate/core";
+import type { Configuration, NodeId, Ready } from "@quorate/core";
 import type { NodeWarning, PeerAddress } from "./api.ts";
 import type { Loop } from "./loop.ts";
 
@@ -14,12 +14,13 @@ export class PeerBook {
   #members: PeerDirectory = new Map();
   #introduced: PeerDirectory = new Map();
   #committedIndex = 0;
-  readonly #raft: Raft;
+  readonly #loop: Loop;
+  readonly #disconnected = new Set<NodeId>();
   #isChanging = false;
   #settlesAt = Number.POSITIVE_INFINITY;
 
-  constructor(raft: Raft, transport: Transport, peerAddress: PeerAddress = (address) => address) {
-    this.#raft = raft;
+  constructor(loop: Loop, transport: Transport, peerAddress: PeerAddress = (address) => address) {
+    this.#loop = loop;
     this.#transport = transport;
     this.#peerAddress = peerAddress;
   }
@@ -29,9 +30,32 @@ export class PeerBook {
     for (const { type } of events) {
       if (type === "configurationChanged") this.update();
       if (type !== "commitAdvanced" || !this.#isChanging) continue;
-      this.#settlesAt = Math.min(this.#settlesAt, now + this.#raft.options.timing.electionTimeoutMs[1]);
+      this.#settlesAt = Math.min(this.#settlesAt, now + this.#loop.raft.options.timing.electionTimeoutMs[1]);
     }
     if (now >= this.#settlesAt) this.update();
+  }
+
+  /** Passes to the core what an event of the transport implies: a peer is gone, this node was removed, or its cluster exists. */
+  onTransportEvent(event: TransportEvent): void {
+    const { raft, publish, scheduleTurn } = this.#loop;
+    publish(event);
+    const isFailure = event.type === "peerUnreachable" || event.type === "peerDisconnected";
+    if (isFailure && event.configurationIndex !== undefined) raft.reportRemoval(event.configurationIndex);
+    if (isFailure && event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive) {
+      this.#disconnected.add(event.peer);
+      scheduleTurn();
+    }
+    if (event.type !== "peerRefused" || event.code !== "QUORATE_PEER_UNKNOWN" || (event.term ?? 0) === 0) return;
+    const outcome = raft.reportExistingCluster(event.peer);
+    if (outcome !== undefined) publish(clusterExists({ nodeId: raft.options.id, member: event.peer, outcome }));
+  }
+
+  /** Reports closed connections to the core. Called after the messages of a turn, which the peers sent before. */
+  reportDisconnects(now: number): void {
+    for (const peer of this.#disconnected) {
+      this.#disconnected.delete(peer);
+      this.#loop.raft.reportDisconnect(peer, now);
+    }
   }
 
   /** The ids of all members, introduced ones included; this node may be among them. */
@@ -41,7 +65,7 @@ export class PeerBook {
 
   /** Makes the members of the configurations in use the peers. Forgets introduced members. */
   update(): void {
-    const configurations = this.#raft.configurationsInUse;
+    const configurations = this.#loop.raft.configurationsInUse;
     this.#isChanging = configurations.length > 1;
     this.#settlesAt = Number.POSITIVE_INFINITY;
     this.#members = new Map(configurations.flatMap(({ configuration }) => this.#membersOf(configuration)));
@@ -67,16 +91,6 @@ export class PeerBook {
   #updatePeers(): void {
     this.#transport.setPeers(new Map([...this.#introduced, ...this.#members]), this.#committedIndex);
   }
-}
-
-/** Passes to the core what an event of the transport implies: this node was removed, or its cluster exists already. */
-export function onTransportEvent({ raft, publish }: Loop, event: TransportEvent): void {
-  publish(event);
-  const isFailure = event.type === "peerUnreachable" || event.type === "peerDisconnected";
-  if (isFailure && event.configurationIndex !== undefined) raft.reportRemoval(event.configurationIndex);
-  if (event.type !== "peerRefused" || event.code !== "QUORATE_PEER_UNKNOWN" || (event.term ?? 0) === 0) return;
-  const outcome = raft.reportExistingCluster(event.peer);
-  if (outcome !== undefined) publish(clusterExists({ nodeId: raft.options.id, member: event.peer, outcome }));
 }
 
 /** A server outside the initial members has been in a term: their disks were probably lost. */

@@ -36,7 +36,7 @@ import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
 import { measure, type Measurements } from "./monitor/measurements.ts";
 import { checkArguments, checkNodeOptions, coreOptions } from "./options.ts";
-import { onTransportEvent, PeerBook } from "./peer-book.ts";
+import { PeerBook } from "./peer-book.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
@@ -92,7 +92,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
     this.#replica = replica;
     this.#calls = new PendingCalls(loop, replica);
-    this.#peers = new PeerBook(loop.raft, transport, options.peerAddress);
+    this.#peers = new PeerBook(loop, transport, options.peerAddress);
     this.#log = new LogWork(loop, storage);
     this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica, transport, snapshotBytes });
     this.#storeCheck = new StoreCheck({ ...loop, recovered, storage, transport, peers: this.#peers });
@@ -305,7 +305,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "noteStored":
         return this.#storeCheck.onStored(input.note);
       case "transportEvent":
-        return onTransportEvent(this.#loop, input.event);
+        return this.#peers.onTransportEvent(input.event);
       case "storageFailed":
         return this.fail(failureOf(input.error, BROKEN_STORAGE));
     }
@@ -315,10 +315,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #turn(): void {
     const now = this.#loop.clock.now();
     for (const message of this.#storeCheck.takeReceived()) this.#handle({ type: "message", message, now });
+    this.#peers.reportDisconnects(now);
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
     this.#log.checkSpace(now);
     this.#storeCheck.tick(now);
-    this.#perform(this.#raft.ready(), now);
+    this.#perform(this.#raft.ready(now), now);
     this.#calls.expire(now);
     this.#snapshots?.tick(now);
     const deadline = Math.min(this.#raft.nextDeadline(), this.#calls.nextDeadline(), this.#storeCheck.nextDeadline());
@@ -328,9 +329,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #perform(ready: Ready, now: number): void {
     this.#options.monitor?.onReady(ready, now);
     this.#log.perform(ready);
+    this.#peers.perform(ready, now);
     for (const message of ready.messages) this.#storeCheck.send(message);
     for (const event of ready.events) this.#events.publish(event);
-    this.#peers.perform(ready, now);
     this.#calls.perform(ready, now);
     this.#committed = ready.committed;
     // Writes and messages leave first, so that disk and peers work while the entries are applied.

@@ -104,6 +104,7 @@ export class PendingReads<Query, Answer> {
   #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     const { minIndex = 0, maxAgeMs } = options;
     if (this.#replica.last.index >= minIndex) {
+      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs)) return this.#afterHeartbeat(query, options);
       this.#refuseIfOlder(maxAgeMs);
       return this.#replica.answer(query, "stale");
     }
@@ -114,6 +115,29 @@ export class PendingReads<Query, Answer> {
       this.#refuseIfOlder(maxAgeMs);
       return answered;
     });
+  }
+
+  /** True if the state counts as too old only because the leader has slowed its heartbeats. */
+  #needsHeartbeat(maxAgeMs: number): boolean {
+    const { raft, clock } = this.#loop;
+    const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = raft.status(clock.now());
+    return (
+      stateAgeMs > maxAgeMs &&
+      stateAgeMs < contactTimeoutMs &&
+      contactTimeoutMs > raft.options.timing.electionTimeoutMs[1]
+    );
+  }
+
+  /** Answers a stale read after the leader has confirmed the state. Waits at most an election timeout for that. */
+  async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
+    const timeoutMs = Math.min(maxTimeoutMs, options.timeoutMs ?? maxTimeoutMs);
+    try {
+      return { ...(await this.#linearizable(query, { ...options, forward: true, timeoutMs })), consistency: "stale" };
+    } catch (error) {
+      if (options.signal?.aborted !== true) this.#refuseIfOlder(options.maxAgeMs);
+      throw error;
+    }
   }
 
   #pending(query: Query, consistency: Consistency, options: QueryOptions): PendingRead<Query, Answer> {

@@ -2,11 +2,8 @@
 
 import type { CompleteOptions, NodeId, RaftStatus } from "@quorate/core";
 
-/** The options by which a leader steps down without contact to a majority. */
-type Patience = Pick<CompleteOptions, "timing" | "protection">;
-
 /** Returns the status for callers. A node that has stopped, or whose leadership has ended, reports no leader and no peers. */
-export function reportedStatus(status: RaftStatus, isRunning: boolean, options: Patience): RaftStatus {
+export function reportedStatus(status: RaftStatus, isRunning: boolean, options: CompleteOptions): RaftStatus {
   return isRunning && !isOutdatedLeader(status, options) ? status : withoutLeader(status);
 }
 
@@ -20,8 +17,11 @@ export function respondingVoters({ configuration, peers }: RaftStatus, withinMs:
  * Returns true for a leader without contact to a majority for so long that it will step down in its next turn. This happens
  * after its process was suspended; another leader may have been elected meanwhile.
  */
-function isOutdatedLeader({ role, stateAgeMs = 0 }: RaftStatus, { timing, protection }: Patience): boolean {
-  return role === "leader" && protection.checkQuorum && stateAgeMs >= timing.electionTimeoutMs[1];
+function isOutdatedLeader(
+  { role, stateAgeMs = 0, contactTimeoutMs }: RaftStatus,
+  { protection }: CompleteOptions,
+): boolean {
+  return role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
 }
 
 /** Returns the status without a leader and without information about peers, which is no longer updated. */

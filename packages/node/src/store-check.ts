@@ -60,6 +60,8 @@ export class StoreCheck {
   /** The highest that the core has sent: a term that is not stored yet must not be sent. */
   #term: number;
   #inbox: Received[] = [];
+  /** True for the voter with the lowest id, until it has started the first election of a new cluster. */
+  #startsCluster: boolean;
   #nextGenerationMs: number;
   #nextTickMs = Number.NEGATIVE_INFINITY;
 
@@ -69,6 +71,8 @@ export class StoreCheck {
     this.#term = restored.hardState.term;
     this.#notes = notes;
     this.#history = notes.history;
+    const { id, timing, configuration } = parts.raft.options;
+    this.#startsCluster = timing.adaptive && this.#term === 0 && configuration.voters.toSorted()[0] === id;
     this.#nextGenerationMs = parts.clock.now() + GENERATION_MS;
   }
 
@@ -106,6 +110,7 @@ export class StoreCheck {
 
   /** Called once per turn. */
   tick(nowMs: number): void {
+    if (this.#startsCluster) this.#campaignIfComplete(nowMs);
     if (nowMs < this.#nextTickMs) return;
     if (nowMs >= this.#nextGenerationMs) this.#beginGeneration(nowMs);
     const { generation } = this.#history;
@@ -129,6 +134,14 @@ export class StoreCheck {
     return this.#nextTickMs;
   }
 
+  /** A new cluster has no leader to wait for, so its first election starts as soon as all voters can be reached. */
+  #campaignIfComplete(nowMs: number): void {
+    const { raft } = this.#parts;
+    if (!raft.options.configuration.voters.every((id) => id === this.#nodeId || this.#confirmed.has(id))) return;
+    this.#startsCluster = false;
+    if (raft.status().term === 0) raft.campaign(nowMs);
+  }
+
   #admits(message: Received): message is Received & RaftMessage {
     const { incarnation } = message;
     if (message.type === "storeCheckRequest") this.#onRequest(message, incarnation);
@@ -149,13 +162,16 @@ export class StoreCheck {
 
   #request(to: NodeId): void {
     const nowMs = this.#parts.clock.now();
-    const from = this.#nodeId;
-    if (to === from || nowMs - (this.#requestedAtMs.get(to) ?? Number.NEGATIVE_INFINITY) < MIN_PAUSE_MS) return;
-    this.#requestedAtMs.set(to, nowMs);
+    if (to === this.#nodeId || nowMs - (this.#requestedAtMs.get(to) ?? Number.NEGATIVE_INFINITY) < MIN_PAUSE_MS) return;
     // Messages that waited since the previous request are too old.
     this.#waiting.delete(to);
+    this.#sendRequest(to);
+  }
+
+  #sendRequest(to: NodeId): void {
+    this.#requestedAtMs.set(to, this.#parts.clock.now());
     const history = writeHistory(this.#history);
-    this.#parts.transport.send({ type: "storeCheckRequest", from, to, term: this.#term, history });
+    this.#parts.transport.send({ type: "storeCheckRequest", from: this.#nodeId, to, term: this.#term, history });
   }
 
   /** Stores the report of a peer's store and confirms it when it is durable here: only then can an older copy be detected. */
@@ -166,7 +182,9 @@ export class StoreCheck {
     const known = knownStoreOf(this.#notes, store);
     // A new store has forgotten what the peer had confirmed.
     if (known === undefined) this.#confirmed.delete(from);
-    if (!this.#confirmed.has(from)) this.#request(from);
+    // The previous request may have left before the peer listened.
+    if (known === undefined && this.#parts.raft.options.timing.adaptive) this.#sendRequest(from);
+    else if (!this.#confirmed.has(from)) this.#request(from);
     // A request of this run that was overtaken by a later one has nothing new.
     const isKnown = known?.run === store.run && known.generation >= store.generation;
     if (isKnown) this.#respond(store, true);

@@ -196,16 +196,24 @@ test("a long pause of the process is reported", async () => {
   expect(value).toMatchObject({ type: "loopStalled" });
 });
 
-test("a leader whose process was stopped for too long steps down if it does not hear its followers at once", async () => {
-  cluster = await TestCluster.started(3);
-  const leaderId = await cluster.elect();
-  const events = cluster.node(leaderId).events();
-  cluster.isolate(leaderId);
-  await cluster.clock.jump(1_000);
-  expect(cluster.node(leaderId).currentStatus().role).not.toBe("leader");
-  const reported = [(await events.next()).value, (await events.next()).value];
-  expect(reported).toMatchObject([{ type: "loopStalled" }, { type: "steppedDown", reason: "quorumLost" }]);
-});
+test.each([
+  { adaptive: false, withinMs: 0 },
+  { adaptive: true, withinMs: 300 },
+])(
+  "a leader that was stopped for too long steps down unless its followers respond: %j",
+  async ({ adaptive, withinMs }) => {
+    cluster = new TestCluster(3);
+    for (const id of cluster.ids) await cluster.start(id, { raft: { adaptive } });
+    const leaderId = await cluster.elect();
+    const events = cluster.node(leaderId).events();
+    cluster.isolate(leaderId);
+    await cluster.clock.jump(1_000);
+    expect(cluster.node(leaderId).currentStatus().role).not.toBe("leader");
+    await cluster.clock.run(withinMs);
+    const reported = [(await events.next()).value, (await events.next()).value];
+    expect(reported).toMatchObject([{ type: "loopStalled" }, { type: "steppedDown", reason: "quorumLost" }]);
+  },
+);
 
 test("a leader whose process was stopped asks a majority before it answers any read", async () => {
   cluster = new TestCluster(3);

@@ -171,6 +171,8 @@ test("a member joins a running cluster, and takes the addresses of the others fr
   await cluster.settle(cluster.node(leader).raft.changeMembership(changes));
   await cluster.settle(joining.ready());
   expect(await cluster.settle(joining.call.counters.add(hit))).toBe(1);
+  // Unlike a call, a read waits until the log has arrived.
+  await cluster.settle(joining.read.counters.get(hit.name));
   expect(joining.addresses.of("a")).toEqual({ peer: "a" });
   expect(cluster.node("a").addresses.of("d")).toEqual(given.d);
 });

@@ -28,7 +28,7 @@ export type SimulationOptions<Query, Answer, Result> = {
   readonly faults?: FaultChoice;
   /** Makes random faults so many times rarer and longer, for clusters with long timeouts: 1 to 1000. Default 1. */
   readonly stretch?: number;
-  /** Protocol options of all nodes. Default: timeouts as in `@quorate/node`; the seed chooses the protections. */
+  /** Protocol options of all nodes; timing is fixed unless `adaptive` is set. Default: the seed chooses that and the protections. */
   readonly raft?: RaftTuning;
   /** How often snapshots are taken; `false` for never. Default: chosen by the seed, much more often than in production. */
   readonly snapshots?: SnapshotSettings | false;
@@ -93,8 +93,9 @@ export function expandOptions(
   // Separate random sources: an explicit value for one option does not change the random values of the others.
   const [faultSource, tuningSource, snapshotSource] = [random.fork(), random.fork(), random.fork()];
   const faults = expandFaults(options.faults ?? "swarm", faultSource);
-  const drawnRaft = drawTuning(tuningSource, faults);
+  const protection = drawTuning(tuningSource, faults);
   const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
+  const drawnRaft = { ...protection, ...(tuningSource.chance(0.4) && { adaptive: true }) };
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const { raft = drawnRaft, spares = drawnSpares, snapshots = drawnSnapshots.snapshots } = options;
   const { nodes = 3, durationMs = 10_000, recoveryMs = 10_000, clients = 4, script, stretch } = options;

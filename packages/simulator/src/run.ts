@@ -62,7 +62,7 @@ export class Run<Query, Answer, Result> {
       inspector: () => this.#inspector,
       reached: this.#reached,
       founders,
-      raft: settings.raft,
+      raft: { adaptive: false, ...settings.raft },
       snapshots: settings.snapshots === false ? undefined : settings.snapshots,
       maxMessageBytes: settings.maxMessageBytes,
       stateMachine: options.stateMachine,

@@ -49,6 +49,11 @@ describe("every property holds, and the cluster recovers", () => {
       const sessions = sessionCounter({ expireAfterTicks: 2 });
       everything.push(await simulate({ seed, faults: "all", thinkMs: 50, ...sessions }));
     }
+    // Two leaders that change the members at the same time are too rare among other faults.
+    for (const seed of seedsOf(1, 20)) {
+      const faults = { membership: 240, isolate: 120, transfer: 60 };
+      everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
+    }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
     const counts = Object.fromEntries(
       names.map((name) => [name, sumOf(everything, (result) => countsOf(result)[name] ?? 0)]),
@@ -81,7 +86,8 @@ test("a calm network elects once, refuses nothing for long and recovers at once"
 });
 
 test("a leader that takes itself out is needed until that is committed", async () => {
-  const { operations } = await simulate({ seed: 100_863, ...registers() });
+  const raft = { preVote: false, leaderLease: false };
+  const { operations } = await simulate({ seed: 100_863, raft, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);
 });
 

@@ -59,7 +59,8 @@ function checkMeaning(check: Check): CheckedConfig {
   checkBounds(raw, problems);
   const listen = checkListen(check, own);
   const transport = checkTransport(raw, members, problems);
-  const raft = { ...defaultsOf(options.raft), ...raw.raft };
+  const adaptive = raw.raft?.electionTimeoutMs === undefined && raw.raft?.heartbeatMs === undefined;
+  const raft = { ...defaultsOf(options.raft), adaptive, ...raw.raft };
   checkRaft(raft, problems);
   const { tls, ...clientLimits } = raw.client ?? {};
   const { hosts = options.http.hosts.default, tls: httpTls, ...httpLimits } = raw.http ?? {};

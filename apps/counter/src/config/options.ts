@@ -72,6 +72,7 @@ export const natsOptions = {
 const raft = {
   electionTimeoutMs: withDefault([150, 300], range, "bounds of the election timeout"),
   heartbeatMs: withDefault(50, milliseconds, "a leader's heartbeat interval"),
+  adaptive: optional(boolean, "extend timeouts under overload, and send fewer heartbeats when idle"),
   preVote: withDefault(true, boolean, "before an election, check that a majority would vote for this node"),
   leaderLease: withDefault(true, boolean, "refuse to vote while the leader is in contact"),
   checkQuorum: withDefault(true, boolean, "a leader without contact to a majority steps down"),

@@ -47,7 +47,7 @@ test("a minimal configuration gets every default", () => {
     raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, preVote: true, leaderLease: true, checkQuorum: true },
   });
   expect(config.raft).toMatchObject({ leaseReads: false, maxClockDrift: 0.1 });
-  expect(config.raft).toMatchObject({ diskStallMs: 1000, readmission: "automatic" });
+  expect(config.raft).toMatchObject({ diskStallMs: 1000, readmission: "automatic", adaptive: true });
   expect(config).toMatchObject({ snapshots: {}, limits: {} });
   expect(warnings).toEqual([]);
 });
@@ -86,7 +86,7 @@ test("the complete form is accepted", () => {
   expect(check(config).config).toMatchObject({
     listen: { peer: { host: "0.0.0.0", port: 7101 }, http: { host: "::1", port: 0 } },
     storage: { type: "sqlite", onCorruption: "rebuild" },
-    raft: { electionTimeoutMs: [300, 600], preVote: false },
+    raft: { electionTimeoutMs: [300, 600], preVote: false, adaptive: false },
   });
 });
 

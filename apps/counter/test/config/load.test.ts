@@ -47,7 +47,7 @@ test("every key can be a flag, and no file is needed", () => {
     "--listen-peer 0.0.0.0:7101 --listen-http 127.0.0.1:8101 --listen-client 127.0.0.1:8201",
     "--client-tls-cert c.pem --client-tls-key k.pem --client-tls-ca a.pem",
     "--transport-type tcp --transport-insecure --storage sqlite",
-    "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60",
+    "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
     "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
     "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 --raft-readmission manual",
     "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
@@ -87,6 +87,7 @@ test("every key can be a flag, and no file is needed", () => {
     raft: {
       electionTimeoutMs: [300, 900],
       heartbeatMs: 60,
+      adaptive: true,
       preVote: false,
       leaderLease: false,
       checkQuorum: false,

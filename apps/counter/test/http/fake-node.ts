@@ -172,6 +172,7 @@ export class FakeService {
       durableIndex: index,
       leaderHeardMsAgo: undefined,
       stateAgeMs: 12,
+      contactTimeoutMs: 300,
       transferringTo: undefined,
       peers: [peer("n2", 12), peer("n3", this.peerContactMs)],
     };

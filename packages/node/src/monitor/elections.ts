@@ -5,7 +5,7 @@ import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 
 /** Why a node started an election: it had no leader since its start, lost it, gave up leading, or received a transfer. */
-export const electionReasons = ["start", "leaderSilent", "steppedDown", "transfer"] as const;
+export const electionReasons = ["start", "leaderSilent", "leaderDisconnected", "steppedDown", "transfer"] as const;
 
 /** One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on the winner's clock. */
 export type ElectionCompleted = {
@@ -45,6 +45,7 @@ export class Elections {
   readonly rounds: Record<ElectionCompleted["reason"], number> = {
     start: 0,
     leaderSilent: 0,
+    leaderDisconnected: 0,
     steppedDown: 0,
     transfer: 0,
   };
@@ -81,6 +82,7 @@ export class Elections {
 
   onEvent(event: NodeEvent, nowMs: number): void {
     if (event.type === "electionStarted") {
+      if (event.isDisconnected === true && this.#reason === "leaderSilent") this.#reason = "leaderDisconnected";
       this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
       if (event.preVote || !this.#campaign.isPreVote) {
         this.#campaign.rounds += 1;

@@ -107,6 +107,7 @@ export function describeElection(election: ElectionCompleted): string {
   const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } = election;
   const cause = {
     start: `it found no leader for ${silentMs} ms after its start`,
+    leaderDisconnected: `its connection to ${previousLeaderId} closed`,
     leaderSilent: `it received nothing from ${previousLeaderId} for ${silentMs} ms`,
     steppedDown: "it had stepped down and found no other leader",
     transfer: `${previousLeaderId} transferred the leadership`,

@@ -78,10 +78,10 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
   const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
   const known = { ...member, roundTripMs, matchIndex, lastContactMs: Math.round(lastContactMs) };
-  const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
+  const [minTimeoutMs] = monitor.timing.electionTimeoutMs;
   if (!isBroken && mismatchedIncarnation !== undefined && lastContactMs > minTimeoutMs)
     return { ...known, state: "replaced" };
-  if (isBroken || lastContactMs > maxTimeoutMs) return { ...known, state: "silent" };
+  if (isBroken || lastContactMs > status.contactTimeoutMs) return { ...known, state: "silent" };
   // A new leader counts the contact from its election, so a peer is not `ok` before it has acknowledged an entry.
   return { ...known, state: matchIndex === 0 || matchIndex < monitor.settledIndex ? "behind" : "ok" };
 }

@@ -29,6 +29,7 @@ export type NodeStatus = Omit<Health, "members"> & {
   readonly lastElection?: ElectionCompleted | undefined;
   /** Why this node has no leader or is no member. */
   readonly diagnosis?: string | undefined;
+  /** The range in use: longer than the configured one while the leader is idle or a machine is overloaded. */
   readonly electionTimeoutMs: readonly [number, number];
   readonly heartbeatMs: number;
   /** This node's clock, in milliseconds since 1970. */
@@ -38,6 +39,7 @@ export type NodeStatus = Omit<Health, "members"> & {
 
 export function statusResponse(service: Service): Response {
   const { monitor } = service.monitored;
+  const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.currentStatus();
   const { commitIndex, lastApplied, lastIndex, firstIndex, term, role } = status;
   const { members, ...health } = healthOf(service.monitored);
@@ -59,7 +61,7 @@ export function statusResponse(service: Service): Response {
     broker: monitor.broker,
     lastElection: monitor.lastElection,
     diagnosis: service.explain(),
-    electionTimeoutMs: monitor.timing.electionTimeoutMs,
+    electionTimeoutMs: [minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs, status.contactTimeoutMs],
     heartbeatMs: monitor.timing.heartbeatMs,
     timeMs: monitor.wallClock(),
     version: service.version,

@@ -47,6 +47,8 @@ type Seat = {
   readonly incarnation: string;
   /** `incarnation` names the store of the sender. */
   readonly onMessage: (message: Message, incarnation: string) => void;
+  /** The connection to a peer has closed. */
+  readonly onDisconnect?: (peer: string) => void;
   /** How the listening build reads. */
   readonly codec?: Codec | undefined;
 };
@@ -89,6 +91,7 @@ export class Network {
   /** By type, so that the rare ones come again as often as the heartbeats. */
   readonly #remembered = new Map<string, Sent[]>();
   #sent = 0;
+  #failures = 0;
 
   constructor(options: { readonly world: World; readonly random: SeededRandom; readonly behaviour: NetworkBehaviour }) {
     this.#world = options.world;
@@ -104,12 +107,26 @@ export class Network {
 
   /** A node stops to listen. */
   leave(nodeId: string, process: Process): void {
-    if (this.#seats.get(nodeId)?.process === process) this.#seats.delete(nodeId);
+    if (this.#seats.get(nodeId)?.process !== process) return;
+    this.#seats.delete(nodeId);
+    this.#disconnect([...this.#seats.keys()].map((to): LinkName => `${nodeId}>${to}`));
   }
 
   /** Cuts links; each must be restored as often as it was cut. */
   cut(links: readonly LinkName[]): void {
+    this.#disconnect(links);
     for (const name of links) this.#named(name).cuts += 1;
+  }
+
+  /** Every second failure closes the connections. The others are silent, like a loss of power. */
+  #disconnect(links: readonly LinkName[]): void {
+    this.#failures += 1;
+    if (this.#failures % 2 === 0) return;
+    for (const name of links) {
+      const [from = "", to = ""] = name.split(">");
+      const seat = this.#seats.get(to);
+      seat?.process.post(this.behaviour.usualDelayMs[1], () => seat.onDisconnect?.(from));
+    }
   }
 
   /** Restores links that were cut. */
@@ -279,6 +296,8 @@ export class SimulatedTransport implements Transport {
         this.#onReceive(message);
         receiver.onMessage(message, incarnation);
       },
+      onDisconnect: (peer) =>
+        receiver.onEvent({ type: "peerDisconnected", peer, code: "QUORATE_PEER_UNREACHABLE", detail: "closed" }),
       codec: this.#codec,
     });
     return Promise.resolve();

@@ -7,7 +7,7 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         file: "election.ts",
-        find: 'if (server.role.name !== "leader") return server.now < promiseEnd(server);',
+        find: 'if (server.role.name !== "leader") return server.now < promiseEnd(server) + extensionMs;',
         replace: `if (server.role.name !== "leader") {
     const hasJustStarted = server.options.reads.lease && server.now < (server.startedAt ?? 0) + server.options.timing.electionTimeoutMs[0];
     return hasJustStarted || (server.leaderId !== undefined && server.now < promiseEnd(server));

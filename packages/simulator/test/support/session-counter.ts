@@ -54,7 +54,9 @@ export function sessionCounter({ expireAfterTicks }: { readonly expireAfterTicks
         if (command !== undefined)
           return { f: "tick", command, record: (): Recorded => ({ type: "ok", value: operation }) };
       }
-      return session.id === undefined ? open(session) : add(session, 1 + Math.floor(random() * 9));
+      return session.id === undefined
+        ? open(session)
+        : add(session, 1 + Math.floor(random() * 9), expireAfterTicks !== undefined);
     },
   };
 }
@@ -73,7 +75,7 @@ function open(session: Session): CommandOperation<CallResult> {
   };
 }
 
-function add(session: Session, delta: number): CommandOperation<CallResult> {
+function add(session: Session, delta: number, mayExpire: boolean): CommandOperation<CallResult> {
   session.sequence += 1;
   const { id = 0, sequence } = session;
   // A client that gives up does not know whether the number is used, and continues in another session.
@@ -92,7 +94,8 @@ function add(session: Session, delta: number): CommandOperation<CallResult> {
     },
     repeatable: {
       answer: (result) => (result.type === "answered" ? String(Number(result.answer)) : undefined),
-      isExpired,
+      // Where no time passes, an unknown session was lost.
+      isExpired: (result) => mayExpire && isExpired(result),
     },
   };
 }

@@ -1,0 +1,167 @@
+// Adaptive timing of one server. Its random election timeout is always 225 ms.
+import { describe, expect, test } from "vitest";
+import { bytes, LoneServer } from "./support/lone-server.ts";
+
+type Options = ConstructorParameters<typeof LoneServer>[0];
+
+const timing = { adaptive: true };
+const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 } as const;
+const preVote = {
+  type: "preVoteRequest",
+  from: "n3",
+  term: 1,
+  campaignTerm: 2,
+  lastLogIndex: 9,
+  lastLogTerm: 1,
+} as const;
+
+/** A follower of n2 that received heartbeats after these gaps. */
+function follower(gapsMs: readonly number[], options: Options = {}): LoneServer {
+  const server = new LoneServer({ timing, ...options });
+  for (const gapMs of [0, ...gapsMs]) {
+    server.now += gapMs;
+    server.tell(heartbeat);
+  }
+  return server;
+}
+
+const timeoutOf = (server: LoneServer) => server.raft.nextDeadline() - server.now;
+
+/** Runs a leader whose `peers` respond at once. Returns the grace of each heartbeat to n2. */
+function lead(server: LoneServer, ms: number, peers = ["n2", "n3"]): readonly (number | undefined)[] {
+  const graces = [];
+  for (let passed = 0; passed < ms; passed++) {
+    for (const message of server.wait(1)) {
+      if (message.type !== "heartbeatRequest" || message.round === 0 || !peers.includes(message.to)) continue;
+      const header = { from: message.to, term: 1 };
+      if (message.to === "n2") graces.push(message.graceMs);
+      server.tell({ type: "appendResponse", ...header, accepted: true, matchIndex: server.disk.length });
+      server.tell({ type: "heartbeatResponse", ...header, round: message.round });
+    }
+  }
+  return graces;
+}
+
+function idleLeader(options: Options = {}): LoneServer {
+  const server = new LoneServer({ timing, ...options });
+  server.wait(225);
+  server.tell({ type: "preVoteResponse", from: "n2", term: 0, campaignTerm: 1, granted: true });
+  server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
+  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
+  lead(server, 980);
+  return server;
+}
+
+describe("a follower", () => {
+  test.each([
+    ["keeps its timeout while heartbeats are punctual", [50, 60, 60], 225],
+    ["keeps its timeout after a single pause", [50, 3000, 50], 225],
+    ["extends its timeout after two delays", [150, 150], 875],
+    ["extends its timeout by at most two seconds", [3000, 3000], 2225],
+    ["returns to its timeout ten seconds after the delays", [150, 150, ...Array.from({ length: 200 }, () => 50)], 225],
+  ])("%s", (_, gapsMs, expected) => {
+    expect(timeoutOf(follower(gapsMs))).toBe(expected);
+  });
+
+  test("with fixed timing ignores delays and closed connections", () => {
+    const server = follower([150, 150], { timing: {} });
+    server.raft.reportDisconnect("n2", server.now);
+    expect(timeoutOf(server)).toBe(225);
+  });
+
+  test("refuses pre-votes between the heartbeats of an idle leader", () => {
+    const server = follower([]);
+    server.tell({ ...heartbeat, graceMs: 500 });
+    expect(server.wait(600)).toEqual([]);
+    expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
+  });
+
+  test("limits the grace that a leader requests", () => {
+    const server = follower([]);
+    server.tell({ ...heartbeat, graceMs: 1e9 });
+    expect(timeoutOf(server)).toBe(2725);
+  });
+
+  test("that was paused waits once more for its leader, but only once", () => {
+    const { raft } = follower([]);
+    raft.tick(1000);
+    expect(raft.status().leaderId).toBe("n2");
+    raft.tick(2000);
+    expect(raft.status().role).toBe("preCandidate");
+  });
+});
+
+describe("a closed connection", () => {
+  test.each([
+    ["n1", "n2", 160],
+    ["n3", "n2", 210],
+    ["n1", "n3", 875],
+  ])("of %s to %s leaves a timeout of %i ms", (id, peer, expected) => {
+    const server = follower([150, 150], { id });
+    server.raft.reportDisconnect(peer, server.now);
+    expect(timeoutOf(server)).toBe(expected);
+  });
+
+  test("ends the extension, but not the promise to the leader", () => {
+    const server = follower([150, 150]);
+    server.raft.reportDisconnect("n2", server.now);
+    server.wait(149);
+    expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
+    server.wait(1);
+    expect(server.tell(preVote)).toMatchObject([{ granted: true }]);
+  });
+
+  test("is forgotten at the next message of the leader", () => {
+    const server = follower([150, 150]);
+    server.raft.reportDisconnect("n2", server.now);
+    server.tell(heartbeat);
+    expect(timeoutOf(server)).toBe(875);
+  });
+});
+
+describe("an idle leader", () => {
+  test("sends two heartbeats a second", () => {
+    expect(lead(idleLeader(), 2000)).toEqual([500, 500, 500, 500]);
+  });
+
+  test.each([{ reads: { lease: true } }, { timing: {} }])("keeps its rate with %j", (options) => {
+    expect(lead(idleLeader(options), 1000)).toHaveLength(20);
+  });
+
+  test("repeats heartbeats that a peer has not answered", () => {
+    expect(lead(idleLeader(), 1000, ["n2"]).length).toBeGreaterThan(10);
+  });
+
+  test.each<[string, (server: LoneServer) => unknown]>([
+    ["a proposal", ({ raft }) => raft.propose(bytes("x"))],
+    ["a read", ({ raft }) => raft.readIndex()],
+    ["a pre-vote request", (server) => server.tell(preVote)],
+    ["a closed connection", ({ raft, now }) => raft.reportDisconnect("n3", now)],
+  ])("ends the grace after %s", (_, act) => {
+    const server = idleLeader();
+    server.raft.tick(server.now);
+    act(server);
+    expect(lead(server, 60)).toEqual([undefined, undefined]);
+  });
+
+  test("counts its peers as live between two heartbeats", () => {
+    const server = idleLeader();
+    expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
+    expect(server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] }).accepted).toBe(true);
+  });
+
+  test("steps down without a majority", () => {
+    const server = idleLeader();
+    server.wait(500);
+    expect(server.raft.isLeader).toBe(false);
+  });
+});
+
+test("a leader that is paused repeatedly stays the leader and requests a grace, but its lease is not extended", () => {
+  const server = idleLeader({ reads: { lease: true } });
+  server.now += 400;
+  expect(lead(server, 1)).toEqual([undefined]);
+  server.now += 400;
+  expect(lead(server, 1)).toEqual([2000]);
+  expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([1, undefined]);
+});

@@ -1,0 +1,63 @@
+// Adaptive timing in whole clusters: overload, failover, and faults that hit idle clusters. n1 wins the first election.
+import { checkHistory, register } from "@quorate/linearizability";
+import { expect, test } from "vitest";
+import { registers, simulate, type TimedAction } from "../src/index.ts";
+import { SeededRandom } from "../src/world/random.ts";
+
+const calm = { faults: "none", raft: { adaptive: true }, clients: 2, thinkMs: 100 } as const;
+const seeds = [1, 2, 3, 4, 5];
+
+/** Each process runs for a few milliseconds at a time, and then waits for up to 600 ms. */
+function starvation(seed: number): readonly TimedAction[] {
+  const random = new SeededRandom(seed);
+  const script: TimedAction[] = [];
+  for (const node of ["n1", "n2", "n3"]) {
+    for (let atMs = 500; atMs < 30_000; ) {
+      const forMs = random.heavyTail(40, 600);
+      script.push({ fault: "pause", node, atMs, forMs });
+      atMs += forMs + 15;
+    }
+  }
+  return script.toSorted((a, b) => a.atMs - b.atMs);
+}
+
+test.each([1, 2, 3])("starved nodes elect at most once more, and often with fixed timeouts: seed %i", async (seed) => {
+  const options = { ...calm, seed, durationMs: 30_000, script: starvation(seed) };
+  expect((await simulate({ ...options, ...registers() })).reached.leaderships).toBeLessThanOrEqual(2);
+  expect((await simulate({ ...options, raft: {}, ...registers() })).reached.leaderships).toBeGreaterThan(5);
+});
+
+const crash = { fault: "crash", node: "n1", downMs: 1000, atMs: 1700 } as const;
+const pause = { fault: "pause", node: "n1", forMs: 1000, atMs: 1700 } as const;
+
+test.each([
+  { leader: "a busy leader that crashes", action: crash, clients: 2, withinMs: 230 },
+  { leader: "an idle leader that crashes", action: crash, clients: 0, withinMs: 180 },
+  { leader: "a busy leader that is paused", action: pause, clients: 2, withinMs: 320 },
+  { leader: "an idle leader that is paused", action: pause, clients: 0, withinMs: 820 },
+])("$leader is replaced within $withinMs ms", async ({ action, clients, withinMs }) => {
+  const failoversMs: number[] = [];
+  for (const seed of seeds) {
+    let electedMs = Number.POSITIVE_INFINITY;
+    const options = { ...calm, seed, clients, durationMs: 3000, script: [action], ...registers() };
+    await simulate({
+      ...options,
+      onStep: ({ atMs, events }) => {
+        const messages = events.flatMap((event) => (event.type === "message" ? [event.message] : []));
+        if (messages.some(({ type, from }) => type === "heartbeatRequest" && from !== "n1"))
+          electedMs = Math.min(electedMs, atMs);
+      },
+    });
+    failoversMs.push(electedMs - action.atMs);
+  }
+  // The median, because a split vote takes another timeout.
+  expect(failoversMs.toSorted((a, b) => a - b)[2]).toBeLessThan(withinMs);
+  expect(Math.min(...failoversMs)).toBeGreaterThan(0);
+});
+
+test.each([3, 5])("every property holds in mostly idle clusters of %i nodes", async (nodes) => {
+  for (let seed = 1; seed <= 15; seed++) {
+    const { history } = await simulate({ ...calm, seed, nodes, faults: "swarm", thinkMs: 3000, ...registers() });
+    expect(checkHistory(history, register()).verdict).toBe("linearizable");
+  }
+});
