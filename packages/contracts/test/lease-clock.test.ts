@@ -33,7 +33,7 @@ class TwoClocks implements Clock {
 }
 
 const options = {
-  timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000 },
+  timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000, adaptive: false },
   reads: { lease: true, maxClockDrift: 0.1 },
 } as const;
 

@@ -101,7 +101,6 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: Infinity,
     nodeModulesIn: "none",
   },
-  "apps/docs": { mayImport: [], outsideLibraries: Infinity, nodeModulesIn: "all" },
 };
 
 /** The arrows of the package in a folder; `undefined` if the folder has no place in the design yet. */
