@@ -18,7 +18,8 @@ const licences: Plugin = {
 };
 
 export default defineConfig({
-  input: "src/bin.ts",
+  // The SQLite storage starts the file worker.js beside its own code.
+  input: { bin: "src/bin.ts", worker: "../../packages/storage-sqlite/dist/worker.js" },
   platform: "node",
   // Large, and only `quorate tls` loads it.
   external: ["node-forge"],
