@@ -1,7 +1,7 @@
 // The rules of a lock. A lock is a queue of claims in the order of their arrival, and the first claim holds it. A claim expires
 // unless it is renewed. Expiry needs no timer: the next command on the lock removes expired claims.
 
-import { type Context, type ReadableTables, refusal, table, type WritableTables } from "@quorate/state";
+import { type Context, type ReadableTables, refusal, table, TIME_STEP_MS, type WritableTables } from "@quorate/state";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 
 /** The place of one caller in the queue of a lock. */
@@ -24,8 +24,6 @@ export const queueTables = {
 type Readable = ReadableTables<typeof queueTables>;
 type Writable = WritableTables<typeof queueTables>;
 
-/** The time in the log is up to this much behind the leader's clock, so a renewal may be younger than it appears. */
-const TIME_STEP_MS = 100;
 const MAX_CLAIMS = 256;
 /** Leaves 10^15 safe integers, even after a clock was set to an absurd year. */
 export const MAX_TOKEN_FLOOR = 8e15;
@@ -33,6 +31,7 @@ export const MAX_TOKEN_FLOOR = 8e15;
 /** The clocks of two leaders cannot be compared, so a new leader grants each claim its full time again. */
 export function remainingMs(claim: Claim, { term, termMs }: Context): number {
   const renewedMs = claim.term === term ? claim.termMs : 0;
+  // The time in the log may be one step behind the leader's clock, so a renewal may be younger than it appears.
   return renewedMs + TIME_STEP_MS + claim.ttlMs - termMs;
 }
 

@@ -182,8 +182,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const admitted = this.#admit(data);
     const due = machine.due(wallClock(), this.#isUpgraded, termMs());
     if (due !== undefined) {
-      // If it gets lost, the next call brings another one.
-      this.raft.propose(due).catch(() => machine.forgetProposedTime());
+      // The calls behind it depend on its time, so it must not expire before them. If it is rejected, the next call brings another one.
+      this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
       this.#isUpgraded = false;
       if (machine.isUpgradeDue) void this.#comparePrograms();
     }

@@ -37,7 +37,7 @@ export { localState } from "./local-state.ts";
 export type { LocalState, LocalStateOptions } from "./local-state.ts";
 export { refusal, refusalOf } from "./refusal.ts";
 export type { Refusal, RefusalsOf } from "./refusal.ts";
-export { emptyQuery, ReplicatedState } from "./replicated-state.ts";
+export { emptyQuery, ReplicatedState, TIME_STEP_MS } from "./replicated-state.ts";
 export type { ReplicatedStateOptions, StateSize } from "./replicated-state.ts";
 export { answerOf, decodeResult, encodeFailure, encodeResult } from "./result.ts";
 export type { CallResult, Place } from "./result.ts";

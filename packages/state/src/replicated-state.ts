@@ -42,7 +42,7 @@ export type StateSize = {
 export const emptyQuery: Call = { path: "" };
 
 /** How far the log's time may be behind the leader's clock when a call enters the log. */
-const TIME_STEP_MS = 100;
+export const TIME_STEP_MS = 100;
 
 /**
  * A replicated state as a `StateMachine`. Propose `due` and what `admit` returns, and read results with `answerOf`.
