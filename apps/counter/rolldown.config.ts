@@ -1,5 +1,6 @@
 // Replaces dist/bin.js by a bundle: a node starts much faster from a few files than from hundreds of modules.
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "rolldown";
 
 /** The licences of the bundled libraries require their texts beside the copies. */
@@ -17,13 +18,29 @@ const licences: Plugin = {
   },
 };
 
+/** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
+const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-link\.js)$/;
+
+const files: Plugin = {
+  name: "files",
+  buildStart() {
+    for (const name of readdirSync("dist")) if (name.startsWith("bin-")) rmSync(`dist/${name}`);
+  },
+  transform(code, id) {
+    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id) || relocatable.test(id)) return;
+    this.error(`${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`);
+  },
+};
+
 export default defineConfig({
-  // The SQLite storage starts the file worker.js beside its own code.
-  input: { bin: "src/bin.ts", worker: "../../packages/storage-sqlite/dist/worker.js" },
+  input: {
+    bin: "src/bin.ts",
+    worker: fileURLToPath(new URL("worker.js", import.meta.resolve("@quorate/storage-sqlite"))),
+  },
   platform: "node",
   // Large, and only `quorate tls` loads it.
   external: ["node-forge"],
   transform: { target: "node22" },
-  plugins: [licences],
+  plugins: [files, licences],
   output: { dir: "dist", chunkFileNames: "bin-[name].js", comments: false },
 });

@@ -33,6 +33,8 @@ async function report(benchmarks: readonly Benchmark[], options: Options): Promi
     if (group !== undefined) console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
     try {
       series.push(...(await measure(members, options)));
+      // An interrupted run keeps its results.
+      if (group !== undefined) await save(summarise(series), options);
     } catch (error) {
       // The other groups are still reported.
       console.error(error);
