@@ -1,6 +1,7 @@
 // A node with damaged files must not vote or acknowledge entries. It stops with advice or, if configured, sets the files
 // aside and starts with an empty store. The other nodes then readmit it as a learner, and as a voter when it has caught up.
 
+import { fsyncSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { CertificateSet } from "@quorate/connection/certificates";
@@ -156,7 +157,8 @@ async function sync(directories: readonly string[]): Promise<void> {
   for (const directory of directories) {
     const handle = await open(directory, "r");
     try {
-      await handle.sync();
+      // The file handles of Yarn's Plug'n'Play cannot sync.
+      fsyncSync(handle.fd);
     } finally {
       await handle.close();
     }

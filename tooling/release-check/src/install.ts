@@ -74,7 +74,7 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
     await check(`${manager.name}: three processes of the locks' README elect one`, () =>
       runLocksExample(rehearsal, manager),
     );
-    await check(`${manager.name}: the demo serves its page, kills the leader and loses nothing`, async () => {
+    await check(`${manager.name}: the demo starts, kills the leader and loses nothing`, async () => {
       const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
       assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
     });

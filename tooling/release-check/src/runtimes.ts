@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { build } from "rolldown";
 import { findChromium } from "../../programs/src/provide-chromium.ts";
-import { check } from "./checks.ts";
+import { check, forAll } from "./checks.ts";
 import { install, npm, runExamples } from "./install.ts";
 import { type Command, freeAddress, type Place, run, start } from "./processes.ts";
 import { type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
@@ -32,9 +32,9 @@ export async function checkClient(rehearsal: Rehearsal): Promise<void> {
   for (const [name, runtime] of runtimes) {
     const use = (endpoints: readonly string[]) =>
       run([...runtime, "use-client.js", ...endpoints], { ...project, deadlineMs: 120_000 });
-    for (const protocol of ["TCP", "HTTP"] as const) {
-      await check(`${title}: ${name}, ${protocol}`, () => tryClient(project, protocol, use));
-    }
+    await forAll(["TCP", "HTTP"] as const, (protocol) =>
+      check(`${title}: ${name}, ${protocol}`, () => tryClient(project, protocol, use)),
+    );
   }
   await check(`${title}: Chromium, HTTP`, () =>
     tryClient(project, "HTTP", (endpoints) => useInBrowser(project, endpoints)),
