@@ -12,9 +12,16 @@ export const freshReads: CheckerFactory = ({ nodes, nowMs, report }) => {
   const responses = new Map<NodeId, Map<NodeId, { readonly atMs: number; readonly incarnation: string | undefined }>>();
   /** The configurations that a node has used lately, and until when; the last one is in use. */
   const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
+  /** The latest heartbeat round of each term. */
+  const rounds = new Map<number, number>();
   return {
     property: "fresh reads",
-    onSend: ({ id, incarnation }, { type, to }) => {
+    onSend: ({ id, incarnation }, message) => {
+      const { type, to, term } = message;
+      if (type === "heartbeatRequest") rounds.set(term, Math.max(message.round, rounds.get(term) ?? 0));
+      if (type === "heartbeatResponse" && message.round > (rounds.get(term) ?? message.round)) {
+        report(`${id} confirmed round ${message.round} of term ${term} before it began`);
+      }
       if (type !== "heartbeatResponse" && type !== "appendResponse") return;
       let senders = responses.get(to);
       if (senders === undefined) {
