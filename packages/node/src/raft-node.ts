@@ -41,7 +41,7 @@ import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "./snapshots.ts";
-import { reportedStatus } from "./status.ts";
+import { reportedStatus, StatusFeed } from "./status.ts";
 import { StoreCheck } from "./store-check.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -50,7 +50,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #options: RaftNodeOptions<Query, Answer, Result>;
   readonly #identity: StoreIdentity;
   readonly #events: Broadcast<NodeEvent>;
-  readonly #statuses = new Broadcast<NodeStatus>();
+  readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #raft: Raft;
   readonly #loop: Loop;
   readonly #turns: Turns;
@@ -63,8 +63,6 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #operations: Measurements["operations"] | undefined;
   /** Committed entries that are applied before the next input. */
   #committed: readonly Entry[] = [];
-  /** The last applied index in a published status. */
-  #shownIndex = 0;
   #state: NodeStatus["state"] = "running";
   #failure: QuorateError | undefined;
   #closing: Promise<void> | undefined;
@@ -221,7 +219,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * oldest ones. When the node is closed or fails, the last status reports this and names no leader; then the iteration ends.
    */
   status(): AsyncIterableIterator<NodeStatus> {
-    return this.#statuses.read([this.currentStatus()]);
+    return this.#statuses.read();
   }
 
   /** Everything that happens from now on, until the node is closed. A slow reader misses the oldest. */
@@ -339,9 +337,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     else if (ready.committed.length > 0) this.#turns.scheduleTurn();
     this.#snapshots?.perform(ready);
     this.#calls.reads.perform(ready);
-    const hasChanged = ready.events.length > 0 || this.#replica.last.index !== this.#shownIndex;
-    if (hasChanged && this.#statuses.hasReaders) this.#statuses.publish(this.currentStatus());
-    this.#shownIndex = this.#replica.last.index;
+    this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
   }
 
   #apply(): void {
@@ -382,7 +378,6 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #stop(state: "failed" | "closed"): void {
     this.#state = state;
     this.#turns.stop();
-    this.#statuses.publish(this.currentStatus());
     this.#statuses.close();
     this.#calls.rejectAll((outcome) => this.#stopError(outcome));
   }

@@ -1,6 +1,37 @@
-// Corrects the status of the core: a leadership that has ended without the core's knowledge is not reported. Reads facts from it.
+// The status of a node for its callers. A leadership that may have ended without the core's knowledge is not reported.
 
-import type { CompleteOptions, NodeId, RaftStatus } from "@quorate/core";
+import type { CompleteOptions, NodeId, RaftStatus, Ready } from "@quorate/core";
+import type { NodeStatus } from "./api.ts";
+import { Broadcast } from "./events.ts";
+
+/** Sends the status to its readers after each turn that may have changed it. */
+export class StatusFeed {
+  readonly #statuses = new Broadcast<NodeStatus>();
+  readonly #current: () => NodeStatus;
+  #sent: NodeStatus | undefined;
+  #lastApplied = 0;
+
+  constructor(current: () => NodeStatus) {
+    this.#current = current;
+  }
+
+  read(): AsyncIterableIterator<NodeStatus> {
+    return this.#statuses.read([(this.#sent = this.#current())]);
+  }
+
+  afterTurn({ events }: Ready, lastApplied: number, isLeader: boolean): void {
+    // No event reports that a paused leader has contact with a majority again.
+    const isInDoubt = isLeader && this.#sent?.role !== "leader";
+    const hasChanged = events.length > 0 || lastApplied !== this.#lastApplied || isInDoubt;
+    if (hasChanged && this.#statuses.hasReaders) this.#statuses.publish((this.#sent = this.#current()));
+    this.#lastApplied = lastApplied;
+  }
+
+  close(): void {
+    this.#statuses.publish(this.#current());
+    this.#statuses.close();
+  }
+}
 
 /** Returns the status for callers. A node that has stopped, or whose leadership has ended, reports no leader and no peers. */
 export function reportedStatus(status: RaftStatus, isRunning: boolean, options: CompleteOptions): RaftStatus {
@@ -14,8 +45,8 @@ export function respondingVoters({ configuration, peers }: RaftStatus, withinMs:
 }
 
 /**
- * Returns true for a leader without contact to a majority for so long that it will step down in its next turn. This happens
- * after its process was suspended; another leader may have been elected meanwhile.
+ * Returns true for a leader without contact to a majority for so long that another one may have been elected. This happens after
+ * its process was suspended. It steps down unless a majority responds to its next heartbeat.
  */
 function isOutdatedLeader(
   { role, stateAgeMs = 0, contactTimeoutMs }: RaftStatus,

@@ -45,3 +45,12 @@ test("a follower that cannot reach its idle leader refuses a read of limited age
   await cluster.clock.run(330);
   expect(await refusal).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
 });
+
+test("an idle leader that was paused reports its role again when a majority has responded", async () => {
+  const cluster = await idleCluster();
+  cluster.clock.leap(600);
+  const roles = Array.fromAsync(cluster.node("n1").status(), ({ role, term }) => `${role} ${term}`);
+  await cluster.clock.run(5);
+  await cluster.close();
+  expect((await roles).join(", ")).toMatch(/^(follower 1, )+leader 1, follower 1$/);
+});

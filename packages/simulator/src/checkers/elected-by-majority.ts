@@ -8,8 +8,11 @@ import { describeConfiguration, isQuorum, isCurrentIncarnation } from "./configu
 export const electedByMajority: CheckerFactory = ({ report }) => {
   /** By candidate and term: who voted, from which stores. */
   const votersFor = new Map<string, Map<NodeId, Set<string | undefined>>>();
+  /** The term in which each running process was last elected. After a pause, a leader may report its role anew. */
+  const electedIn = new Map<NodeId, number>();
   return {
     property: "elected by a majority",
+    onStart: ({ id }) => void electedIn.delete(id),
     onSend: ({ id, incarnation }, message) => {
       if (message.type !== "voteResponse" || !message.granted) return;
       const campaign = `${message.to} ${message.term}`;
@@ -17,8 +20,9 @@ export const electedByMajority: CheckerFactory = ({ report }) => {
       votersFor.set(campaign, votes.set(id, (votes.get(id) ?? new Set()).add(incarnation)));
     },
     onTurn: (node, { role, term }) => {
-      const { id, incarnation, status: before, configuration, configurationBefore } = node;
-      if (role !== "leader" || (before?.role === "leader" && before.term === term)) return;
+      const { id, incarnation, configuration, configurationBefore } = node;
+      if (role !== "leader" || electedIn.get(id) === term) return;
+      electedIn.set(id, term);
       const votes = new Map([...(votersFor.get(`${id} ${term}`) ?? []), [id, new Set([incarnation])] as const]);
       const isElectedBy = (voters: Configuration): boolean =>
         isQuorum(voters, (voter) =>
