@@ -16,7 +16,7 @@ catalogs:
       specifier: 3.0.3
       version: 3.0.3
     '@hono/node-server':
-      specifier: ^2.1.8
+      specifier: 2.1.8
       version: 2.1.8
     '@nats-io/transport-node':
       specifier: ^3.4.0

@@ -8,7 +8,7 @@ catalog:
   "@arethetypeswrong/cli": 0.18.5
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 3.0.3
-  "@hono/node-server": ^2.1.8
+  "@hono/node-server": 2.1.8
   "@nats-io/transport-node": ^3.4.0
   "@nestjs/common": 12.7.2
   "@nestjs/core": 12.7.0

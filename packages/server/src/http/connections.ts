@@ -32,7 +32,9 @@ export class Connections {
   readonly #idle = new Set<Socket>();
   /** With such requests; the longest busy first. */
   readonly #busy = new Map<Socket, Busy>();
-  #isCheckDue = false;
+  /** The requests of this turn of the event loop. Handling them together keeps each step's code in the processor's cache. */
+  #arrived: (readonly [Busy, IncomingMessage, ServerResponse])[] = [];
+  #isTurnDue = false;
 
   constructor(limits: HttpLimits, answer: Answer) {
     this.#limits = limits;
@@ -59,7 +61,7 @@ export class Connections {
     const { socket } = incoming;
     // The parser continues to the end of the bytes that arrived together.
     if (socket.destroyed) return;
-    outgoing.once("close", () => this.#end(socket));
+    outgoing.on("close", () => this.#end(socket));
     const busy = this.#busy.get(socket);
     if (busy === undefined) {
       this.#idle.delete(socket);
@@ -86,18 +88,27 @@ export class Connections {
     if (incoming.socket.destroyed) return;
     busy.current = outgoing;
     busy.bodyBytes = 0;
-    this.#checkBytes();
-    if (!isProbe(incoming.url ?? "") && !this.#hasRoomFor(busy)) {
-      sendProblem(outgoing, "QUORATE_BUSY", `${this.#busy.size - 1} connections are already waiting for responses.`);
-      return;
-    }
-    // The handler decides whether the body is read; a listener for its data would begin to read it.
-    incoming.once("resume", () => {
-      incoming.on("data", ({ length }: Uint8Array) => {
-        busy.bodyBytes += length;
-        this.#checkBytes();
+    this.#scheduleTurn();
+    if (isProbe(incoming.url ?? "")) this.#handle(busy, incoming, outgoing);
+    else if (this.#hasRoomFor(busy)) this.#arrived.push([busy, incoming, outgoing]);
+    else sendProblem(outgoing, "QUORATE_BUSY", `${this.#busy.size - 1} connections are already waiting for responses.`);
+  }
+
+  #handle(busy: Busy, incoming: IncomingMessage, outgoing: ServerResponse): void {
+    if (incoming.socket.destroyed) return;
+    if (incoming.complete && incoming.readableLength === Number(incoming.headers["content-length"])) {
+      busy.bodyBytes = incoming.readableLength;
+      // The adapter takes a body that has arrived from this property, which saves the work of a stream. Its version is pinned.
+      Object.assign(incoming, { rawBody: incoming.read(busy.bodyBytes) });
+    } else {
+      // The handler decides whether the body is read; a listener for its data would begin to read it.
+      incoming.once("resume", () => {
+        incoming.on("data", ({ length }: Uint8Array) => {
+          busy.bodyBytes += length;
+          this.#scheduleTurn();
+        });
       });
-    });
+    }
     this.#answer(incoming, outgoing);
   }
 
@@ -129,12 +140,15 @@ export class Connections {
     if (!socket.destroyed) this.#idle.add(socket);
   }
 
-  /** Checks the memory of all connections once in this turn of the event loop, however many requests arrive in it. */
-  #checkBytes(): void {
-    if (this.#isCheckDue) return;
-    this.#isCheckDue = true;
+  /** Handles the requests that have arrived, and checks the memory of all connections once for all of them. */
+  #scheduleTurn(): void {
+    if (this.#isTurnDue) return;
+    this.#isTurnDue = true;
     setImmediate(() => {
-      this.#isCheckDue = false;
+      const arrived = this.#arrived;
+      this.#arrived = [];
+      this.#isTurnDue = false;
+      for (const [busy, incoming, outgoing] of arrived) this.#handle(busy, incoming, outgoing);
       this.#limitBytes();
     });
   }

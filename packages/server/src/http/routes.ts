@@ -67,7 +67,7 @@ export function checkedRoute<const O extends Operation>(
   operation: O,
   answer: CheckedAnswer<O>,
 ): Route {
-  const checked: Answer = async (exchange) => answer(exchange, await inputOf(operation, exchange.request));
+  const checked: Answer = (exchange) => inputOf(operation, exchange.request).then((input) => answer(exchange, input));
   const { role } = operation;
   return { method, path, ...(role && { role }), answer: Object.assign(checked, { operation }) };
 }
