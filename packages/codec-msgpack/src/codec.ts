@@ -91,7 +91,8 @@ class EnvelopeWriter {
     else {
       const start = this.#out.length;
       writeEntries(this.#out, entries);
-      this.#entries.set(entries, this.#out.copy(start));
+      // Large entries are encoded as fast as they are copied.
+      if (this.#out.length - start < 1024 * entries.length) this.#entries.set(entries, this.#out.copy(start));
     }
   }
 }

@@ -47,7 +47,7 @@ export const callback: Shape = is("a function", (value) => typeof value === "fun
 /** Bytes, including those of another realm, for which `instanceof` is false. Some test frameworks use several realms. */
 export const bytes: Shape = is(
   "a Uint8Array",
-  (value) => ArrayBuffer.isView(value) && Object.prototype.toString.call(value) === "[object Uint8Array]",
+  (value) => ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array",
 );
 
 /** Milliseconds to wait: 0 or more, fractions and Infinity included. */

@@ -16,6 +16,7 @@ export function advanceCommit(server: Server, leader: Leader): void {
   if (stored <= server.commitIndex || server.log.termAt(stored) !== server.term) return;
   releaseUncommittedBytes(server, leader, stored);
   commitUpTo(server, stored);
+  server.pace.onCommit(server.now);
 }
 
 /** Returns the last index that is durable on a majority. */

@@ -96,7 +96,9 @@ export function onPeerContact(server: Server, leader: Leader, progress: Progress
 /** Returns the next time at which a leader has something to do. */
 export function leaderDeadline(server: Server, leader: Leader): number {
   const transferDeadline = leader.transfer?.deadline ?? Number.POSITIVE_INFINITY;
-  return Math.min(leader.heartbeatDue, quorumDeadline(server, leader), server.diskDeadline, transferDeadline);
+  const { announceAt } = server.pace;
+  const sendAt = announceAt > server.now ? Math.min(announceAt, leader.heartbeatDue) : leader.heartbeatDue;
+  return Math.min(sendAt, quorumDeadline(server, leader), server.diskDeadline, transferDeadline);
 }
 
 /** Returns the latest time at which the leader is known to have had contact with a majority, itself included. */

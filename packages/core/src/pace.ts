@@ -12,6 +12,8 @@ const SAFETY_FACTOR = 8;
 const MAX_EXTENSION_MS = 2_000;
 /** A leader is idle after this many heartbeats without entries or reads, and then sends one in place of as many. */
 const IDLE_HEARTBEATS = 10;
+/** Commits that are less than this share of a heartbeat apart form a stream. */
+const STREAM_SHARE = 0.1;
 
 type LeaderContact = { readonly sinceMs: number; readonly term: number; readonly graceMs: number | undefined };
 
@@ -21,6 +23,9 @@ export class Pace {
   /** The longest recent delays, longest first. */
   #delays: readonly { readonly ms: number; readonly endedAt: number }[] = [];
   #contactTerm: number | undefined;
+  #committedAt = Number.NEGATIVE_INFINITY;
+  /** The time from which a leader sends its commit index in messages of their own. */
+  announceAt: number = Number.NEGATIVE_INFINITY;
   /** The time that the leader's last heartbeat asked this server to add to its election timeout. */
   graceMs = 0;
   /** True if the connection to the leader has closed since its last message. */
@@ -63,6 +68,14 @@ export class Pace {
     this.graceMs = Math.min(graceMs, this.idleMs + MAX_EXTENSION_MS);
     this.isDisconnected = false;
     this.hasResumed = false;
+  }
+
+  /** Records a commit of the leader. Within a stream of commits, the next entries carry the commit index at no cost. */
+  onCommit(now: number): void {
+    if (!this.options.adaptive) return;
+    const gapMs = STREAM_SHARE * this.options.heartbeatMs;
+    this.announceAt = now - this.#committedAt < gapMs ? now + gapMs : now;
+    this.#committedAt = now;
   }
 
   #extensionFor(delayMs: number): number {

@@ -40,7 +40,7 @@ export function replicate(server: Server, leader: Leader): void {
  */
 export function announceCommit(server: Server, leader: Leader): void {
   const { commitIndex } = server;
-  if (commitIndex < server.log.lastIndex) return;
+  if (commitIndex < server.log.lastIndex || server.now < server.pace.announceAt) return;
   for (const [to, progress] of leader.peers) {
     if (progress.sentCommit >= commitIndex || progress.matchIndex < commitIndex || progress.replacedForMs > 0) continue;
     progress.sentCommit = commitIndex;
@@ -53,6 +53,7 @@ export function announceCommit(server: Server, leader: Leader): void {
  * learn of their removal when others refuse them. Not in the thesis, where removed members are not informed.
  */
 export function dismissLeaving(server: Server, leader: Leader): void {
+  if (leader.leaving.size === 0) return;
   for (const [peer, progress] of leader.leaving) {
     const { maxAppendBytes } = server.options.limits;
     const entries = server.log.slice(progress.nextIndex, server.commitIndex, maxAppendBytes);

@@ -165,3 +165,16 @@ test("a leader that is paused repeatedly stays the leader and requests a grace, 
   expect(lead(server, 1)).toEqual([2000]);
   expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([1, undefined]);
 });
+
+test("a leader announces a single commit at once, and a stream of commits when it pauses", () => {
+  const server = idleLeader();
+  const commit = () => {
+    server.raft.propose(bytes("x"));
+    server.wait(1);
+    return server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: server.disk.length });
+  };
+  expect(commit()).toContainEqual(expect.objectContaining({ to: "n2", commitIndex: 2, round: 0 }));
+  expect([...commit(), ...commit()]).toEqual([]);
+  expect(timeoutOf(server)).toBe(5);
+  expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 4, round: 0 }]);
+});

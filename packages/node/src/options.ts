@@ -166,8 +166,8 @@ const hints: Readonly<Partial<Record<Call, string>>> = {
 
 /** Throws `QUORATE_ARGUMENT_INVALID` for the first argument of a wrong type. Nothing has happened then. */
 export function checkArguments(call: Call, ...values: readonly unknown[]): void {
+  const hint = hints[call] ?? `correct this argument of ${call}`;
   for (const [position, [name, expected]] of calls[call].entries()) {
-    const hint = hints[call] ?? `correct this argument of ${call}`;
     check(expected, { name, value: values[position], hint, code: "QUORATE_ARGUMENT_INVALID" });
   }
 }

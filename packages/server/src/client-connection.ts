@@ -251,6 +251,8 @@ export class ClientConnection {
     this.#underWay -= 1;
     this.#send(id, answer);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
+    // No other answer can join this frame.
+    else if (this.#underWay === 0) this.#flush();
     if (this.#state === "ending") this.#endIfDone();
   }
 

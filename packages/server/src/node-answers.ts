@@ -60,7 +60,8 @@ export class NodeAnswers {
   /** Resolves with the bytes of the result or failure. Does not reject. */
   async answer(request: SingleRequest, audit?: Audit): Promise<Uint8Array> {
     try {
-      const result = await this.#resultOf(request);
+      const result =
+        request.type === "entry" ? (await this.#node.propose(request.entry)).result : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok");
       return encodeResult(result);
     } catch (error) {
@@ -80,11 +81,9 @@ export class NodeAnswers {
     return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
   }
 
-  async #resultOf(request: SingleRequest): Promise<CallResult> {
+  async #resultOf(request: Exclude<SingleRequest, { type: "entry" }>): Promise<CallResult> {
     const { raft } = this.#node;
     switch (request.type) {
-      case "entry":
-        return (await this.#node.propose(request.entry)).result;
       case "query": {
         const { conditions } = request;
         const options = { ...conditions, timeoutMs: Math.min(conditions.timeoutMs, MAX_WAIT_MS) };

@@ -3,6 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Context, Definition, State } from "./definition.ts";
+import { interned } from "./encoding.ts";
 import { HashHistory } from "./hash-history.ts";
 import { Journal } from "./journal.ts";
 import { KeptAnswers } from "./kept-answers.ts";
@@ -45,7 +46,7 @@ export class Contents {
       // The definition has checked these types: its functions get the tables that it names, and the input that callers give.
       const bind = (functions: Definition["commands"]) =>
         Object.entries(functions as Readonly<Record<string, BoundFunction["run"]>>).map(
-          ([each, run]): [string, BoundFunction] => [`${name}.${each}`, { run, tables, definition: name }],
+          ([each, run]): [string, BoundFunction] => [interned(`${name}.${each}`), { run, tables, definition: name }],
         );
       return { commands: bind(definition.commands), queries: bind(definition.queries) };
     });
@@ -76,7 +77,9 @@ export class Contents {
     }
     this.#rules = rules;
     const names = Object.entries(rules.definitions);
-    this.#inForce = new Set(names.flatMap(([name, { commands }]) => commands.map((command) => `${name}.${command}`)));
+    this.#inForce = new Set(
+      names.flatMap(([name, { commands }]) => commands.map((command) => interned(`${name}.${command}`))),
+    );
     this.answers.limits = rules.limits;
     this.journal.maxSizeBytes = rules.limits.maxStateBytes;
   }

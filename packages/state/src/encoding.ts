@@ -200,7 +200,7 @@ export class DataReader {
     }
     const name = this.text();
     // As long as its bytes: ASCII. Other text could match bytes that are not UTF-8.
-    if (name.length === length) recentNames[place] = name;
+    if (name.length === length) recentNames[place] = interned(name);
     return name;
   }
 
@@ -346,6 +346,11 @@ export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
 /** Returns the value as plain data, to be written. Throws `QUORATE_DATA_INVALID`. */
 export function plainData(value: unknown): Data | undefined {
   return sharedCopier.copyOptional(value);
+}
+
+/** Returns the engine's one copy of a name, which maps and objects compare by identity instead of by content. */
+export function interned(name: string): string {
+  return Object.keys({ [name]: true })[0] ?? name;
 }
 
 /** `Array.isArray`, which does not narrow readonly arrays. */
