@@ -108,7 +108,8 @@ export class SnapshotSender {
 
   /** Ends all transfers. */
   close(): void {
-    this.#opening.clear();
+    // A follower calls this in every turn, and `clear` allocates.
+    if (this.#opening.size > 0) this.#opening.clear();
     for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);
   }
 

@@ -71,7 +71,7 @@ export class LogWriter {
   #isWriting = false;
   #isScheduled = false;
   #hasFailed = false;
-  #file: { readonly segmentId: number; readonly file: OpenFile } | undefined;
+  #file: { readonly segmentId: number; readonly path: string; readonly file: OpenFile } | undefined;
   #sealTimer: ReturnType<typeof setTimeout> | undefined;
   #spareBuffer: GroupBuffer | undefined;
 
@@ -327,16 +327,17 @@ export class LogWriter {
     // An end batch guarantees that the next segment exists.
     if (group.next !== undefined) await this.#supply.made(group.next);
     const { segmentId } = group.segment;
-    const path = join(this.#place.directory, segmentFileName(segmentId));
     if (this.#file?.segmentId !== segmentId) {
+      const path = join(this.#place.directory, segmentFileName(segmentId));
       await this.#supply.made(group.segment);
       await this.#file?.file.close();
       this.#file = undefined;
-      this.#file = { segmentId, file: await this.#open(path) };
+      this.#file = { segmentId, path, file: await this.#open(path) };
     }
+    const { file, path } = this.#file;
     try {
-      await this.#file.file.write(group.buffer.written, group.offset);
-      await this.#file.file.datasync();
+      await file.write(group.buffer.written, group.offset);
+      await file.datasync();
     } catch (cause) {
       throw storageFailed({ action: "write and sync", path, cause });
     }
