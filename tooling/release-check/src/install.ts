@@ -78,7 +78,21 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
       const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
       assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
     });
+    await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
+      forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
+    );
   }
+}
+
+/** The command is a bundle, which the demo does not use. */
+async function runService({ exec }: Manager, project: Place, storage: string): Promise<void> {
+  const n1 = { peer: await freeAddress(), http: await freeAddress() };
+  const config = `${storage}.json`;
+  writeFiles(project.cwd, { [config]: { cluster: "check", id: "n1", data: `data-${storage}`, members: { n1 } } });
+  await using node = start([...exec, "quorate", "start", "--config", config, "--storage", storage], project);
+  await node.printed(n1.http);
+  const add: Command = [...exec, "quorate", "counter", "add", "hits", "5", "--endpoints", `http://${n1.http}`];
+  assert.match(await run(add, project), /\b5\b/);
 }
 
 /** Returns the project of a package manager, with the compiled examples and programs in `out`. Installs it at the first call. */
