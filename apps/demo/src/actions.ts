@@ -19,7 +19,7 @@ export function actionsOf(session: Session): readonly (Action & Offer)[] {
     ...ids.flatMap((id) => faultsOf(session, id)),
     ...ids.flatMap((from, at) => ids.slice(at + 1).flatMap((to) => changesOfLink(session, { from, to }))),
     ...changesOfNetwork(session, ids),
-    { label: "End the run and prove", key: "q", run: () => session.ending.abort() },
+    { label: "Stop and check all writes", key: "q", run: () => session.ending.abort() },
   ].filter((offer): offer is Offer => offer !== false);
   return offers.map((offer) => ({
     ...offer,

@@ -122,7 +122,7 @@ export function stepsOf(election: Election): readonly Step[] {
   const { leaderId, previousLeaderId, term, reason, asked, votes, rounds, startedAtMs, wonAtMs, writes } = election;
   const steps = election.incidents?.map(stepOf) ?? [];
   if (reason === "leaderSilent" || reason === "leaderDisconnected") {
-    const text = `Last message from the leader ${previousLeaderId}`;
+    const text = `The last message of ${previousLeaderId} arrived`;
     steps.push({ atMs: startedAtMs - election.silentMs, text });
   }
   steps.push({ atMs: startedAtMs, text: causeOf(election), note: causeNotes[reason] });

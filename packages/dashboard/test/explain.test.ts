@@ -23,7 +23,7 @@ test.each([
 
 test("an election is a chain from the last message of the old leader to the first commit", () => {
   expect(stepsOf(election).map(({ atMs, text }) => `${atMs} ${text}`)).toEqual([
-    "80000 Last message from the leader n2",
+    "80000 The last message of n2 arrived",
     "80214 n3 missed n2's heartbeats for 214 ms",
     "80214 n3 asked n1 and n2 for votes",
     "80238 n1 voted for n3",

@@ -52,6 +52,7 @@ export function ClusterPage({ picture, failure, act }: Props): JSX.Element {
       </header>
       <Summary picture={picture} failure={failure} />
       <section class="cluster" aria-label="Nodes">
+        <small class="soft">The arc around a follower is its election timer.</small>
         <Ring
           nodes={nodesOf(picture)}
           links={linksOf(picture)}
