@@ -49,8 +49,10 @@ test("a follower that cannot reach its idle leader refuses a read of limited age
 test("an idle leader that was paused reports its role again when a majority has responded", async () => {
   const cluster = await idleCluster();
   cluster.clock.leap(600);
-  const roles = Array.fromAsync(cluster.node("n1").status(), ({ role, term }) => `${role} ${term}`);
+  const statuses = cluster.node("n1").status();
   await cluster.clock.run(5);
   await cluster.close();
-  expect((await roles).join(", ")).toMatch(/^(follower 1, )+leader 1, follower 1$/);
+  const roles: string[] = [];
+  for await (const { role, term } of statuses) roles.push(`${role} ${term}`);
+  expect(roles.join(", ")).toMatch(/^(follower 1, )+leader 1, follower 1$/);
 });

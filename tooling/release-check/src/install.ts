@@ -89,8 +89,8 @@ async function runService({ exec }: Manager, project: Place, storage: string): P
   const n1 = { peer: await freeAddress(), http: await freeAddress() };
   const config = `${storage}.json`;
   writeFiles(project.cwd, { [config]: { cluster: "check", id: "n1", data: `data-${storage}`, members: { n1 } } });
-  await using node = start([...exec, "quorate", "start", "--config", config, "--storage", storage], project);
-  await node.printed(n1.http);
+  await using server = start([...exec, "quorate", "start", "--config", config, "--storage", storage], project);
+  await server.printed(n1.http);
   const add: Command = [...exec, "quorate", "counter", "add", "hits", "5", "--endpoints", `http://${n1.http}`];
   assert.match(await run(add, project), /\b5\b/);
 }
