@@ -205,3 +205,25 @@ test("a connection with an invalid request ends also if its client does not end 
   expect(socket.destroyed).toBe(true);
   vi.useRealTimers();
 });
+
+test.each(["NONSENSE", "CONNECT a:1"])("a write that is rejected together with %s has no effect", async (line) => {
+  await listen({});
+  const client = new TestClient().send("POST /v1/counters/hits/increments", line);
+  await client.answered(400);
+  await new TestClient().send("GET /v1/counters/hits").answered(404);
+  expect(client.text).toContain('"outcome":"none"');
+  expect(service.proposals).toBe(0);
+});
+
+test.each([
+  ["a complete write", "POST /v1/counters/hits/increments HTTP/1.1"],
+  ["a write that ignores its body", "DELETE /v1/counters/hits HTTP/1.1\r\ntransfer-encoding: chunked"],
+])("invalid bytes after the proposal of %s close the connection without a rejection", async (_name, head) => {
+  await listen({});
+  service.gate = new Promise(() => {});
+  const client = new TestClient();
+  client.socket.write(`${head}\r\nhost: localhost\r\n\r\n`);
+  await eventually("the write is proposed", () => (service.proposals > 0 ? true : undefined));
+  await client.send("NONSENSE").closed();
+  expect(client.text).toBe("");
+});

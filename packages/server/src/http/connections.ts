@@ -3,7 +3,7 @@
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { endWithProblem, sendProblem } from "./early-problems.ts";
+import { answerClientError, endWithProblem, sendProblem } from "./early-problems.ts";
 import type { HttpLimits } from "./limits.ts";
 import { isProbe } from "./probes.ts";
 
@@ -22,6 +22,8 @@ type Busy = {
   current: ServerResponse;
   /** Received bytes of the body of that request. */
   bodyBytes: number;
+  /** The handler has received that request. */
+  isHandled: boolean;
 };
 
 /** All open connections of one server. */
@@ -65,7 +67,14 @@ export class Connections {
     const busy = this.#busy.get(socket);
     if (busy === undefined) {
       this.#idle.delete(socket);
-      const first = { sinceMs: performance.now(), waiting: 1, latest: outgoing, current: outgoing, bodyBytes: 0 };
+      const first = {
+        sinceMs: performance.now(),
+        waiting: 1,
+        latest: outgoing,
+        current: outgoing,
+        bodyBytes: 0,
+        isHandled: false,
+      };
       this.#busy.set(socket, first);
       this.#begin(first, outgoing);
     } else if (busy.waiting >= this.#limits.maxPipelined) {
@@ -83,11 +92,19 @@ export class Connections {
     if (!this.#busy.has(socket) || socket.writableLength > 0) socket.destroy();
   }
 
+  /** Ends a connection after invalid or late bytes. The client takes the problem for the response to its oldest request. */
+  onClientError(error: Error, socket: Socket): void {
+    const busy = this.#busy.get(socket);
+    if (busy === undefined || canReject(busy)) answerClientError(error, socket);
+    else socket.destroy();
+  }
+
   #begin(busy: Busy, outgoing: ServerResponse): void {
     const incoming = outgoing.req;
     if (incoming.socket.destroyed) return;
     busy.current = outgoing;
     busy.bodyBytes = 0;
+    busy.isHandled = false;
     this.#scheduleTurn();
     if (isProbe(incoming.url ?? "")) this.#handle(busy, incoming, outgoing);
     else if (this.#hasRoomFor(busy)) this.#arrived.push([busy, incoming, outgoing]);
@@ -95,7 +112,9 @@ export class Connections {
   }
 
   #handle(busy: Busy, incoming: IncomingMessage, outgoing: ServerResponse): void {
-    if (incoming.socket.destroyed) return;
+    // The request may have been rejected while it waited for this turn.
+    if (!incoming.socket.writable) return;
+    busy.isHandled = true;
     if (incoming.complete && incoming.readableLength === Number(incoming.headers["content-length"])) {
       busy.bodyBytes = incoming.readableLength;
       // The adapter takes a body that has arrived from this property, which saves the work of a stream. Its version is pinned.
@@ -164,13 +183,18 @@ export class Connections {
     }
   }
 
-  /** Closes a connection. Only a request that has not arrived completely is certain to have no effect. */
-  #giveUp(socket: Socket, { current }: Busy): void {
+  #giveUp(socket: Socket, busy: Busy): void {
     this.#busy.delete(socket);
-    if (current.req.complete || current.headersSent) socket.destroy();
+    if (busy.current.req.complete || !canReject(busy)) socket.destroy();
     else
       endWithProblem(socket, "QUORATE_BUSY", "Too many requests are waiting, and this one has not arrived completely.");
   }
+}
+
+/** Returns whether the oldest request has no response and no effect: it only reads, or waits for its turn or for its body. */
+function canReject({ current: { req, headersSent }, isHandled }: Busy): boolean {
+  const waitsForBody = !req.complete && req.readableFlowing !== null;
+  return !headersSent && (req.method === "GET" || !isHandled || waitsForBody);
 }
 
 /** Returns whether the client has to send the rest of its request, or to read its response. */

@@ -10,7 +10,7 @@ import { addressOf, PortTls } from "../access/port-tls.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
 import { Connections } from "./connections.ts";
-import { answerClientError, earlyProblem, sendProblem } from "./early-problems.ts";
+import { earlyProblem, sendProblem } from "./early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
 /** A host and a port; port 0 lets the system choose. */
@@ -67,11 +67,11 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   server.on("request", (incoming, outgoing) => connections.onRequest(incoming, outgoing));
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => connections.add(socket));
   server.setTimeout(limits.answerTimeoutMs, (socket) => connections.onTimeout(socket));
-  server.on("clientError", answerClientError);
-  server.on("connect", (_incoming, socket) => {
+  server.on("clientError", (error, socket: Socket) => connections.onClientError(error, socket));
+  server.on("connect", ({ socket }) => {
     // Node has removed its own listener for errors, and a reset would end the process.
     socket.on("error", () => {});
-    answerClientError(new Error("this is no proxy"), socket);
+    connections.onClientError(new Error("this is no proxy"), socket);
   });
   server.on("checkExpectation", ({ headers }, outgoing) => {
     sendProblem(outgoing, "QUORATE_REQUEST_INVALID", `The header "Expect: ${headers.expect}" is not supported.`);
