@@ -88,3 +88,8 @@ test("a node that has stopped because of an error is not alive", async () => {
   expect((await service.request("GET", "/readyz")).status).toBe(503);
   expect((await service.request("GET", "/v1/status")).status).toBe(200);
 });
+
+test("a reason that is a sentence gets no second full stop", async () => {
+  service.explanation = "n1 was removed.";
+  expect((await service.request("GET", "/readyz")).json["detail"]).toBe("n1 is not ready: n1 was removed.");
+});

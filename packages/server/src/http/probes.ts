@@ -89,7 +89,7 @@ async function lagOf({ node }: Service): Promise<string | undefined> {
 }
 
 function notReady(service: Service, url: string, reasons: readonly string[]): Response {
-  const message = `${service.nodeId} is not ready: ${reasons.join("; ")}.`;
+  const message = `${service.nodeId} is not ready: ${reasons.map((reason) => reason.replace(/\.$/, "")).join("; ")}.`;
   return problemResponse(service, url, requestError("QUORATE_NOT_READY", message, { reasons }));
 }
 
