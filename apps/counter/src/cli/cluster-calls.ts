@@ -41,6 +41,7 @@ const defaultTimeoutMs = 10_000;
 const firstAttemptMs = 1000;
 const pauseMs = 150;
 const maxRedirects = 5;
+const maxRateLimitPauses = 20;
 
 /** Sends the request until it is answered. Waits while there is no leader, or while another change is in progress. */
 export async function askCluster(io: CliIo, values: SharedValues, request: ClusterRequest): Promise<ClusterAnswer> {
@@ -72,6 +73,18 @@ export async function askNode(target: Target): Promise<ClusterAnswer> {
   const outcome = await ask({ ...target, endpoint: originOf(target.endpoint) });
   if (outcome.type === "answered") return outcome.answer;
   throw outcome.type === "again" ? outcome.error : noLeader(`${target.endpoint} points to ${outcome.to}`);
+}
+
+/** Repeats a request to one node for about 3 s while it rejects with `QUORATE_RATE_LIMITED`. */
+export async function repeatWhileLimited<T>(send: () => Promise<T>): Promise<T> {
+  for (let pauses = 0; ; pauses += 1) {
+    try {
+      return await send();
+    } catch (error) {
+      if (codeOf(error) !== "QUORATE_RATE_LIMITED" || pauses === maxRateLimitPauses) throw error;
+    }
+    await pause(pauseMs);
+  }
 }
 
 /** Goes where redirects point, a few times at most. */

@@ -1,13 +1,16 @@
 // quorate doctor: asks every reachable node, names the cause of a missing leader, and lists each problem with its remedy.
 
+import { QuorateError } from "@quorate/contracts";
 import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
 import type { Command } from "commander";
 import { describeCode, exitCodes } from "../errors/catalogue.ts";
 import { writeOutputFile } from "../output-file.ts";
+import { repeatWhileLimited } from "./cluster-calls.ts";
 import { type ClusterHealth, clusterHealth, summaryOf } from "./cluster-health.ts";
 import { type CliIo, fetchOf } from "./io.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 import { addClusterOptions, endpointsOf, valuesOf } from "./options.ts";
+import { problemIn, readBody } from "./problem-body.ts";
 import { jsonOf } from "./status-command.ts";
 
 type Finding = { readonly node: string; readonly detail: string; readonly hint?: string };
@@ -127,12 +130,15 @@ function textOf(health: ClusterHealth, findings: readonly Finding[], events: rea
 
 /** Returns the text at `path` of each node that answers, by its id. */
 async function download(io: CliIo, { reports }: ClusterHealth, path: string): Promise<Record<string, string>> {
+  const get = async (endpoint: string): Promise<string> => {
+    const response = await fetchOf(io)(new URL(path, endpoint).href, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    if (response.ok) return response.text();
+    throw new QuorateError(problemIn((await readBody(response)) ?? {}, { endpoint, status: response.status }));
+  };
   const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
     if (status === undefined) return [];
     try {
-      const response = await fetchOf(io)(new URL(path, endpoint).href, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-      if (!response.ok) throw new Error(`status ${response.status}`);
-      return [[status.id, await response.text()]];
+      return [[status.id, await repeatWhileLimited(() => get(endpoint))]];
     } catch (error) {
       io.stderr(`${status.id}: cannot read ${path}: ${String(error)}\n`);
       return [];

@@ -2,7 +2,7 @@
 
 import { codeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
-import { askNode } from "./cluster-calls.ts";
+import { askNode, repeatWhileLimited } from "./cluster-calls.ts";
 import { UsageError } from "./failure.ts";
 import type { CliIo } from "./io.ts";
 
@@ -61,7 +61,8 @@ async function ask(
   { endpoint, id }: Pick<NodeReport, "endpoint" | "id">,
   confirm: boolean,
 ): Promise<NodeReport> {
-  const get = (path: string) => askNode({ io, request: { method: "GET", path }, endpoint, timeoutMs: answerWithinMs });
+  const get = (path: string) =>
+    repeatWhileLimited(() => askNode({ io, request: { method: "GET", path }, endpoint, timeoutMs: answerWithinMs }));
   try {
     const confirmsLeader = confirm && (await get(confirmPath).then(() => true, isUnconfirmed));
     const { body } = await get("/v1/status");
@@ -85,6 +86,8 @@ async function ask(
 function isUnconfirmed(error: unknown): false {
   // Also the status would not arrive.
   if (codeOf(error) === "QUORATE_UNREACHABLE") throw error;
+  // The node has not tried to confirm its leader.
+  if (codeOf(error) === "QUORATE_RATE_LIMITED") throw error;
   return false;
 }
 

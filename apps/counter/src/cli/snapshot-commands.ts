@@ -5,6 +5,7 @@ import type { TakenSnapshot } from "@quorate/server/http";
 import type { Command } from "commander";
 import type { Retention } from "../backups.ts";
 import { isStandardOutput, writeOutputFile } from "../output-file.ts";
+import { repeatWhileLimited } from "./cluster-calls.ts";
 import { type CliIo, fetchOf } from "./io.ts";
 import { addClusterOptions, endpointsOf, reportOf, type SharedValues, valuesOf, wholeNumber } from "./options.ts";
 import { problemIn, readBody } from "./problem-body.ts";
@@ -26,7 +27,7 @@ export function addSnapshotCommands(program: Command, io: CliIo): void {
       const values = valuesOf(command);
       // One after the other: each takes disk and time from its node.
       for (const endpoint of endpointsOf(io, values)) {
-        const response = await request(io, values, { method: "POST", endpoint });
+        const response = await repeatWhileLimited(() => request(io, values, { method: "POST", endpoint }));
         const taken = (await response.json()) as TakenSnapshot; // the body of this route
         const { node, index, sizeBytes, firstIndex } = taken;
         const text = `${node}: the state after entry ${index}, ${sizeBytes} bytes; its log begins at entry ${firstIndex}\n`;
@@ -58,15 +59,17 @@ export function addSnapshotCommands(program: Command, io: CliIo): void {
 async function save(io: CliIo, values: SharedValues, file: string): Promise<{ index: number; from: string }> {
   const problems: string[] = [];
   for (const endpoint of endpointsOf(io, values)) {
-    const response = await request(io, values, { method: "GET", endpoint }).catch((error: unknown) => {
-      // Every node would refuse the same token.
-      if (
-        !(error instanceof QuorateError) ||
-        /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/.test(error.code)
-      )
-        throw error;
-      problems.push(`${error.code}: ${error.message}`);
-    });
+    const response = await repeatWhileLimited(() => request(io, values, { method: "GET", endpoint })).catch(
+      (error: unknown) => {
+        // Every node would refuse the same token.
+        if (
+          !(error instanceof QuorateError) ||
+          /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/.test(error.code)
+        )
+          throw error;
+        problems.push(`${error.code}: ${error.message}`);
+      },
+    );
     if (response === undefined) continue;
     await writeOutputFile(file, completeBody(response), 0o600);
     return { index: Number(response.headers.get("raft-index")), from: endpoint };

@@ -1,0 +1,29 @@
+// Commands that ask each node wait for the rate limit of their token, like those that ask the leader.
+
+import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { earlyProblem } from "@quorate/server/src/http/early-problems.ts";
+import { expect, test } from "vitest";
+import { VirtualCluster } from "../monitoring/virtual-cluster.ts";
+import { run } from "./run.ts";
+
+test.each([
+  ["status", "/v1/cluster/members"],
+  ["status", "/v1/status"],
+  ["doctor", "/v1/events"],
+  ["snapshot take", "/v1/cluster/snapshot"],
+])("%s repeats a rate-limited request for %s", async (command, path) => {
+  await using cluster = new VirtualCluster();
+  await cluster.startEmpty("n1", {
+    snapshots: { store: memorySnapshotStore(memoryDisk()) },
+    members: { n1: { http: "http://n1.test" } },
+  });
+  await cluster.clock.run(1000);
+  const limited = new Set([path]);
+  const fetch = async (url: string, init?: RequestInit): Promise<Response> =>
+    limited.delete(new URL(url).pathname)
+      ? earlyProblem("QUORATE_RATE_LIMITED", "The limit is reached.")
+      : cluster.settle(Promise.resolve(cluster.service("n1").handle(new Request(url, init))));
+  const result = await run([...command.split(" "), "--endpoints", "n1.test"], {}, { fetch });
+  expect(result).toMatchObject({ exitCode: 0, stderr: "" });
+  expect(limited.size).toBe(0);
+});
