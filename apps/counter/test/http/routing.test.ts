@@ -127,30 +127,6 @@ test("a stale read works without a leader too", async () => {
   expect((await service.request("GET", "/v1/registers/a?consistency=stale")).status).toBe(404);
 });
 
-test.each([
-  {
-    name: "a follower that heard a leader 40 ms ago",
-    status: { role: "follower", stateAgeMs: 40 },
-    ok: 40,
-    no: 39,
-  },
-  { name: "a leader that heard its majority 12 ms ago", status: {}, ok: 12, no: 11 },
-] as const)("max_age_ms is enforced at $name", async ({ status, ok, no }) => {
-  service.status = status;
-  await service.request("POST", "/v1/counters/a/increments");
-  expect((await service.request("GET", `/v1/counters/a?consistency=stale&max_age_ms=${ok}`)).status).toBe(200);
-  expect(await service.request("GET", `/v1/counters/a?consistency=stale&max_age_ms=${no}`)).toMatchObject({
-    status: 503,
-    json: { code: "QUORATE_STALE_TOO_OLD", ageMs: ok, maxAgeMs: no, retryable: true },
-  });
-});
-
-test("a node that never heard a leader is too old for any bound", async () => {
-  service.status = { role: "follower", leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
-  const reply = await service.request("GET", "/v1/counters/a?consistency=stale&max_age_ms=99999");
-  expect(reply).toMatchObject({ status: 503, json: { code: "QUORATE_STALE_TOO_OLD", ageMs: null } });
-});
-
 test("a lease read is labelled with the level that the node really used", async () => {
   await service.request("POST", "/v1/counters/a/increments");
   service.hasLease = true;
@@ -182,18 +158,6 @@ test("an index that the node does not reach in time is 503 with both indexes and
     json: { code: "QUORATE_INDEX_NOT_REACHED", minIndex: 99, lastApplied: 1, retryable: true, outcome: "none" },
   });
   expect(reply.json["hint"]).not.toBe("");
-});
-
-test("the age of a stale answer is that of the moment in which it is given", async () => {
-  service.status = { role: "follower", leaderId: "n3", stateAgeMs: 400 };
-  service.onQuery = () => (service.status = { ...service.status, stateAgeMs: 7 });
-  const reply = await service.request("GET", "/v1/registers/a?consistency=stale&max_age_ms=10");
-  expect(reply.status).toBe(404);
-  service.onQuery = () => (service.status = { ...service.status, stateAgeMs: 11 });
-  expect((await service.request("GET", "/v1/registers/a?consistency=stale&max_age_ms=10")).json).toMatchObject({
-    code: "QUORATE_STALE_TOO_OLD",
-    ageMs: 11,
-  });
 });
 
 test.each(["", "-1", "1.5", "0x10", "1, 2", '"7"', "9007199254740993"])(

@@ -13,11 +13,10 @@ export async function read(
   request: Request,
   query: Call,
 ): Promise<{ readonly answer: unknown; readonly facts: AnswerFacts }> {
-  const { options, maxAgeMs } = readRequestOf(request);
+  const options = readRequestOf(request);
   // Without a valid lease, the node answers a lease read as linearizable and returns that level.
   const { answer, index, term, consistency } = await service.node.query(query, options);
-  // Checked after the query: while it waited for the index, the node may have found or lost a leader.
-  const ageMs = options.consistency === "stale" ? checkedAge(service, maxAgeMs) : undefined;
+  const ageMs = options.consistency === "stale" ? service.node.currentStatus().stateAgeMs : undefined;
   return { answer, facts: { position: { index, term }, consistency, ageMs } };
 }
 
@@ -39,22 +38,6 @@ export function failureResponse(
   return problemResponse(service, request.url, notLeader(service, leader), {
     status: refusesRedirect(request) ? 421 : 307,
     headers: { location: leader.http + pathOf(request.url), "raft-leader": leader.id },
-  });
-}
-
-function checkedAge(service: Service, maxAgeMs: number | undefined): number | undefined {
-  const ageMs = service.node.currentStatus().stateAgeMs;
-  if (maxAgeMs === undefined || (ageMs !== undefined && ageMs <= maxAgeMs)) return ageMs;
-  const heard =
-    ageMs === undefined
-      ? "has had no contact to a leader yet"
-      : `had contact to the leader ${Math.round(ageMs)} ms ago`;
-  throw new QuorateError({
-    code: "QUORATE_STALE_TOO_OLD",
-    message: `${service.nodeId} ${heard}; the limit is ${maxAgeMs} ms.`,
-    hint: "Read from the leader, or raise max_age_ms.",
-    retryable: true,
-    details: { ageMs: ageMs === undefined ? null : Math.round(ageMs), maxAgeMs },
   });
 }
 

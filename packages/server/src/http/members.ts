@@ -43,7 +43,7 @@ export const getMembers: BuiltInAnswer = builtIn(
   { summary: "List the members", kind: "read", responses: { 200: members } },
   async (service, request) => {
     // Any linearizable read confirms that this node leads, or that its state is up to date.
-    const used = await service.node.query(emptyQuery, readRequestOf(request).options);
+    const used = await service.node.query(emptyQuery, readRequestOf(request));
     return listResponse(service, used.consistency);
   },
 );

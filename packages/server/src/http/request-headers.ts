@@ -51,7 +51,7 @@ export function idempotencyKeyOf(headers: Headers): string | undefined {
 }
 
 /** Returns the options of a read. The caller checks the age of a stale result. Throws `QUORATE_REQUEST_INVALID`. */
-export function readRequestOf({ url, headers }: Request): { options: QueryOptions; maxAgeMs: number | undefined } {
+export function readRequestOf({ url, headers }: Request): QueryOptions {
   const minIndex = checkHeaders(readHeaders, headers)["Raft-Min-Index"];
   const query = url.includes("?") ? checkQuery(readQuery, url) : undefined;
   const { consistency = "linearizable", forward, max_age_ms: maxAgeMs, max_wait_ms: timeoutMs } = query ?? {};
@@ -60,7 +60,7 @@ export function readRequestOf({ url, headers }: Request): { options: QueryOption
     throw requestError("QUORATE_REQUEST_INVALID", `${field} is not for consistency=${consistency}.`, { field });
   }
   const waiting = { ...(minIndex !== undefined && { minIndex }), ...(timeoutMs !== undefined && { timeoutMs }) };
-  return { options: { consistency, forward: forward === true, ...waiting }, maxAgeMs };
+  return { consistency, forward: forward === true, ...waiting, ...(maxAgeMs !== undefined && { maxAgeMs }) };
 }
 
 /** Returns true if the client routes by itself and requests 421 instead of a redirect. */

@@ -19,7 +19,7 @@ export class SnapshotRoute {
 
   /** The snapshot contains every write that was acknowledged before, unless a stale one is asked for. */
   async get(service: Service, request: Request): Promise<Response> {
-    const used = await service.node.query(emptyQuery, readRequestOf(request).options);
+    const used = await service.node.query(emptyQuery, readRequestOf(request));
     // A snapshot that nothing reads is not taken.
     if (request.method === "HEAD") return new Response(null, { status: 200 });
     if (this.#count >= this.#maxAtOnce) throw tooMany(service, this.#count);
