@@ -20,6 +20,11 @@ export class Proposals<Result> {
   /** Proposals that arrived during a disk write. They share the next write and one message to each peer (group commit). */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
+  /**
+   * A proposal was rejected as busy, so later ones are rejected too until the next turn. Otherwise a small call could enter the log
+   * without the time entry in front of it, before `StateNode.propose` has received that rejection.
+   */
+  #isFull = false;
   /** A later leadership may propose at an index that an earlier, undecided proposal still waits for. */
   readonly #byIndex = new RecentMap<{ readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]>();
 
@@ -33,8 +38,10 @@ export class Proposals<Result> {
 
   /** Passes a proposal to the core. */
   submit({ data, caller }: Proposal<Result>): void {
+    if (this.#isFull) return caller.reject(busy("uncommitted proposals"));
     const result = this.#raft.propose(data);
     if (!result.accepted) {
+      this.#isFull = result.reason === "busy";
       const size = { sizeBytes: data.byteLength, limitBytes: this.#raft.options.limits.maxCommandBytes };
       return caller.reject(proposalRefused(result.reason, this.#raft.status(), size));
     }
@@ -47,13 +54,21 @@ export class Proposals<Result> {
   /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
   enqueue(proposal: Proposal<Result>): void {
     const bytes = this.#queuedBytes + proposal.data.byteLength;
-    if (bytes > this.#raft.options.limits.maxUncommittedBytes) return proposal.caller.reject(busy("proposals"));
-    this.#queuedBytes = bytes;
-    this.#queued.push(proposal);
+    this.#isFull ||= bytes > this.#raft.options.limits.maxUncommittedBytes;
+    if (this.#isFull) return proposal.caller.reject(busy("proposals"));
+    this.#keep(proposal);
   }
 
   submitQueued(): void {
+    // The queued proposals arrived before the rejected one.
+    const wasFull = this.#isFull;
+    this.#isFull = false;
     for (const proposal of this.#takeQueued()) this.submit(proposal);
+    if (wasFull) this.#isFull = true;
+  }
+
+  onTurn(): void {
+    this.#isFull = false;
   }
 
   /** `entry` is committed and applied; `result` is what the state machine answered, if it was a command. */
@@ -81,7 +96,7 @@ export class Proposals<Result> {
   /** Ends everything whose time is over, and forgets what its caller has given up. */
   expire(nowMs: number): void {
     for (const proposal of this.#takeQueued()) {
-      if (nowMs < proposal.caller.deadlineMs) this.enqueue(proposal);
+      if (nowMs < proposal.caller.deadlineMs) this.#keep(proposal);
       else proposal.caller.reject(busy("proposals"));
     }
     for (const [index, waiting] of this.#byIndex.entries()) {
@@ -102,6 +117,11 @@ export class Proposals<Result> {
     for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
     for (const waiting of this.#byIndex.values()) for (const { caller } of waiting) caller.reject(error("unknown"));
     this.#byIndex.clear();
+  }
+
+  #keep(proposal: Proposal<Result>): void {
+    this.#queuedBytes += proposal.data.byteLength;
+    this.#queued.push(proposal);
   }
 
   #takeQueued(): readonly Proposal<Result>[] {

@@ -312,6 +312,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Handles the received messages before the timeouts, so that a pause of this process causes no election. */
   #turn(): void {
     const now = this.#loop.clock.now();
+    this.#calls.proposals.onTurn();
     for (const message of this.#storeCheck.takeReceived()) this.#handle({ type: "message", message, now });
     this.#peers.reportDisconnects(now);
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);

@@ -182,7 +182,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const admitted = this.#admit(data);
     const due = machine.due(wallClock(), this.#isUpgraded, termMs());
     if (due !== undefined) {
-      // The calls behind it depend on its time, so it must not expire before them. If it is rejected, the next call brings another one.
+      // The calls behind it depend on its time, so it must not expire before them. If it is rejected, so are they.
       this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
       this.#isUpgraded = false;
       if (machine.isUpgradeDue) void this.#comparePrograms();
