@@ -1,4 +1,4 @@
-// Runs the program of `quorate lock` in a process group of its own, so that its children stop with it when the lock is lost.
+// Runs the program of `quorate lock` in a process group of its own, so that its children stop with it when the lock ends.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -47,7 +47,8 @@ export async function runLocked(
   });
   watchdog.on("error", () => {});
   await once(child, "exit");
-  if (lock.signal.aborted) send("SIGKILL");
+  // Its children must not continue without the lock.
+  if (hasGroups) send("SIGKILL");
   if (watchdog.pid !== undefined) watchdog.kill("SIGKILL");
   clearTimeout(timer);
   lock.signal.removeEventListener("abort", stop);

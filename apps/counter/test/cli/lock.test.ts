@@ -1,6 +1,8 @@
 // quorate lock and quorate locks, with a real node and real programs.
 
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
@@ -53,6 +55,15 @@ test("a program that ignores SIGTERM is killed", async () => {
   await written("deaf");
   await quorate("locks release y");
   expect(await holding).toMatchObject({ exitCode: 5 });
+});
+
+test("the children of a program that dies do not outlive its lock", async () => {
+  // The pipe ends when the last process that has it open ends.
+  execFileSync("mkfifo", [join(DIR, "pipe")]);
+  const output = readFile(join(DIR, "pipe"), "utf8");
+  const program = "exec > $DIR/pipe; (sleep 30; echo survived) & kill -9 $$";
+  expect(await quorate("lock z -- sh -c", program)).toMatchObject({ exitCode: 137 });
+  expect(await output).toBe("");
 });
 
 test("without a reachable node, the program does not run", async () => {
