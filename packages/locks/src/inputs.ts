@@ -8,10 +8,14 @@ export type ClaimName = { readonly name: string; readonly id: string };
 
 export type ClaimInput = ClaimName & { readonly owner: string; readonly ttlMs: number };
 
-export const text = shape.is(
-  "a string of 1 to 256 characters",
-  (value) => typeof value === "string" && value !== "" && value.length <= 256,
-);
+const textOf = (maxLength: number) =>
+  shape.is(
+    `a string of 1 to ${maxLength} characters`,
+    (value) => typeof value === "string" && value !== "" && value.length <= maxLength,
+  );
+export const text = textOf(256);
+/** The name of a run's lock also contains the due time. */
+export const jobName = textOf(240);
 export const ttlMs = shape.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
 export const natural = shape.wholeNumber({ from: 0 });
 export const claimName = { name: text, id: text };

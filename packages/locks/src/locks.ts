@@ -144,7 +144,7 @@ export class Locks {
    * Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, or like any call if the cluster does not answer for `ttlMs`.
    */
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
-    checkArgument(inputs.text, "name", name);
+    checkArgument(inputs.jobName, "name", name);
     checkArgument(shapes.run, "options", options);
     checkArgument(callback, "work", work);
     const { dueAt, previousDueAt = 0, ttlMs = DEFAULT_TTL_MS, onIncomplete = printIncomplete } = options;
@@ -185,7 +185,8 @@ export class Locks {
    * `immediately` it passes on at once, possibly before the signal aborts. Returns false if the lock was free.
    * A service requires the role `admin`.
    */
-  revoke(name: string, { immediately = false }: { readonly immediately?: boolean } = {}): Promise<boolean> {
+  async revoke(name: string, { immediately = false }: { readonly immediately?: boolean } = {}): Promise<boolean> {
+    checkArgument(inputs.text, "name", name);
     return this.#checked(this.#caller.call.locks.revoke({ name, immediately }));
   }
 
