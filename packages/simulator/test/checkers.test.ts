@@ -222,6 +222,7 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
     story: ({ inspector, n1, n2 }) => {
       for (const node of [n1, n2]) node.store({ hardState: { term: 2, votedFor: "n1" }, entries: [entry(1, 1)] });
       inspector.written(n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
+      inspector.sent(n2, vote("n2", "n1", 2));
       n1.status = statusOf(n1, { role: "leader", term: 2 });
       inspector.turned(n1, statusOf(n1, { role: "leader", term: 2, commitIndex: 1 }));
     },
@@ -257,13 +258,13 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "configuration overlap",
-    story: ({ inspector, n1 }) => changeTo(inspector, n1, { voters: ["n1", "n4", "n5"], learners: [] }),
+    story: (stage) => changeTo(stage, { voters: ["n1", "n4", "n5"], learners: [] }),
   },
   {
     property: "configuration overlap",
-    story: ({ inspector, n1 }) => {
-      n1.store({ entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: [] })] });
-      changeTo(inspector, n1, { voters: ["n1"], learners: [] });
+    story: (stage) => {
+      stage.n1.store({ entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: [] })] });
+      changeTo(stage, { voters: ["n1"], learners: [] });
     },
   },
   {
@@ -292,9 +293,11 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
 ];
 
 /** A leader that has committed nothing yet appends a configuration. */
-function changeTo(inspector: Inspector, leader: FakeNode, configuration: Configuration): void {
+function changeTo({ inspector, n1: leader, n2 }: Stage, configuration: Configuration): void {
   const campaign = { hardState: { term: 1, votedFor: leader.id }, entries: [] };
   inspector.written(leader, campaign);
+  n2.store(campaign);
+  inspector.sent(n2, vote("n2", leader.id, 1));
   const change = { entries: [configurationEntry(leader.log.lastIndex + 1, 1, configuration)] };
   inspector.written(leader, change);
   leader.store(campaign);

@@ -8,7 +8,7 @@ import { describeConfiguration, isQuorum, isCurrentIncarnation } from "./configu
 export const electedByMajority: CheckerFactory = ({ report }) => {
   /** By candidate and term: who voted, from which stores. */
   const votersFor = new Map<string, Map<NodeId, Set<string | undefined>>>();
-  /** The term in which each running process was last elected. After a pause, a leader may report its role anew. */
+  /** The term in which each running process was last elected. After a pause, a leader may report its role again. */
   const electedIn = new Map<NodeId, number>();
   return {
     property: "elected by a majority",
