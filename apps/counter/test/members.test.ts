@@ -156,7 +156,8 @@ test("what would leave no majority that answers is refused unless it is forced",
   await cluster.stopNode(dead);
   await eventually("the leader notices", async () => {
     const silent = (await listed(cluster)).find(({ id }) => id === dead);
-    return (silent?.lastContactMs ?? 0) > 300 ? true : undefined;
+    // The longest time for which adaptive timing counts a silent peer as responsive.
+    return (silent?.lastContactMs ?? 0) > 2800 ? true : undefined;
   });
   const refused = await cluster.request(leader, "DELETE", `${members}/${alive}`);
   expect(refused).toMatchObject({ status: 422, json: { code: "QUORATE_WOULD_LOSE_QUORUM" } });

@@ -25,6 +25,8 @@ export type MsgpackCodecOptions = CodecOptions;
 const magic = 0x51;
 /** Second byte of every envelope. Readers reject all others. */
 const version = 1;
+/** Entries of this size are encoded as fast as they are copied, so their bytes are not cached. */
+const largeEntryBytes = 1024;
 // The keys of the table are the types of messages; Object.keys widens them to string.
 const types = Object.keys(messageFields) as readonly Envelope["message"]["type"][];
 
@@ -91,8 +93,8 @@ class EnvelopeWriter {
     else {
       const start = this.#out.length;
       writeEntries(this.#out, entries);
-      // Large entries are encoded as fast as they are copied.
-      if (this.#out.length - start < 1024 * entries.length) this.#entries.set(entries, this.#out.copy(start));
+      if (this.#out.length - start < largeEntryBytes * entries.length)
+        this.#entries.set(entries, this.#out.copy(start));
     }
   }
 }

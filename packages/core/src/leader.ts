@@ -85,11 +85,19 @@ export function wake(server: Server, leader: Leader): void {
   leader.activeAt = server.now;
 }
 
+/** Records a closed connection. The peer has probably ended, long before its silence would show it. */
+export function onPeerDisconnected(server: Server, leader: Leader, peer: NodeId): void {
+  const progress = leader.peers.get(peer);
+  if (progress !== undefined) progress.isDisconnected = true;
+  wake(server, leader);
+}
+
 /** Records a response, and measures how long a majority took to respond. A slow minority delays nothing. */
 export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
   if (progress.awaitedSince !== undefined)
     server.pace.observe(server.now - quorumSilentSince(server, leader), server.now);
   progress.lastContact = server.now;
+  progress.isDisconnected = false;
   progress.awaitedSince = undefined;
 }
 

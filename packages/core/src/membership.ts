@@ -99,7 +99,7 @@ function hasLiveMajority(server: Server, leader: Leader, { voters }: Configurati
   const live = voters.filter((voter) => {
     if (voter === server.id) return true;
     const progress = leader.peers.get(voter);
-    if (progress === undefined || progress.replacedForMs > 0) return false;
+    if (progress === undefined || progress.replacedForMs > 0 || progress.isDisconnected) return false;
     return server.isResponsive(progress);
   });
   return live.length >= majorityOf(voters);

@@ -21,6 +21,8 @@ export class Progress {
   lastContact: number;
   /** With adaptive timing: when the first heartbeat after the peer's last response was sent. */
   awaitedSince: number | undefined;
+  /** True if the connection to the peer has closed since its last response. */
+  isDisconnected = false;
   /** The latest heartbeat round at creation. Responses to it or to earlier rounds belong to an earlier membership. */
   readonly sinceRound: number;
   /** Highest heartbeat round that the peer has echoed. */

@@ -8,7 +8,14 @@ import { campaignEarly, onCandidateDurable, onElectionTimer, onLeaderDisconnecte
 import { RaftOptionsError } from "./errors.ts";
 import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import { leaderDeadline, onLeaderDurable, onLeaderTick, serveWaitingReads, wake } from "./leader.ts";
+import {
+  leaderDeadline,
+  onLeaderDurable,
+  onLeaderTick,
+  onPeerDisconnected,
+  serveWaitingReads,
+  wake,
+} from "./leader.ts";
 import { finishLogRead, forgetEntries } from "./log-reads.ts";
 import { type ChangeRequest, concludeChange, maintainMembership, proposeChange } from "./membership.ts";
 import type { Message } from "./message.ts";
@@ -158,7 +165,7 @@ export class Raft {
    */
   reportDisconnect(peer: NodeId, now: number): void {
     this.#input(now, (server) => {
-      if (server.role.name === "leader") wake(server, server.role);
+      if (server.role.name === "leader") onPeerDisconnected(server, server.role, peer);
       else if (peer === server.leaderId) onLeaderDisconnected(server);
     });
   }

@@ -298,6 +298,7 @@ function changeTo({ inspector, n1: leader, n2 }: Stage, configuration: Configura
   inspector.written(leader, campaign);
   n2.store(campaign);
   inspector.sent(n2, vote("n2", leader.id, 1));
+  inspector.turned(leader, statusOf(leader, { role: "leader", term: 1 }));
   const change = { entries: [configurationEntry(leader.log.lastIndex + 1, 1, configuration)] };
   inspector.written(leader, change);
   leader.store(campaign);

@@ -182,10 +182,12 @@ function wasRefused(error: unknown): boolean {
 }
 
 function unreachableError(endpoint: string, cause: unknown, outcome: "none" | "unknown"): QuorateError {
+  // A port that expects TLS closes a plain connection without a response.
+  const mayNeedTls = endpoint.startsWith("http:") && systemCode(cause) === "UND_ERR_SOCKET";
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
     message: `${endpoint} did not respond (${systemCode(cause) ?? String(cause)}).`,
-    hint: "Check that the nodes are running and that the endpoints are correct.",
+    hint: `Check that the nodes are running and that the endpoints are correct.${mayNeedTls ? " With TLS, they begin with https://." : ""}`,
     retryable: true,
     outcome,
     cause,

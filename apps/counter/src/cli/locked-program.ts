@@ -1,6 +1,6 @@
 // Runs the program of `quorate lock` in a process group of its own, so that its children stop with it when the lock ends.
 
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
 import { codeOf } from "@quorate/contracts";
@@ -19,13 +19,14 @@ export async function runLocked(
 ): Promise<number> {
   lock.signal.throwIfAborted();
   const env = { ...io.env, QUORATE_LOCK_TOKEN: String(lock.token) };
-  const child = spawn(file, args, { env, stdio: "inherit", detached: hasGroups });
-  const { pid } = child;
-  if (pid === undefined) {
-    const code = codeOf((await once(child, "error"))[0]);
-    io.stderr(`error: cannot run ${file}: ${code}\n  Check its name, its permissions and PATH.\n`);
-    return code === "ENOENT" ? 127 : 126;
+  let child: ChildProcess;
+  try {
+    child = spawn(file, args, { env, stdio: "inherit", detached: hasGroups });
+  } catch (error) {
+    return cannotRun(io, file, error);
   }
+  const { pid } = child;
+  if (pid === undefined) return cannotRun(io, file, (await once(child, "error"))[0]);
   const send = (signal: NodeJS.Signals): void => {
     try {
       process.kill(hasGroups ? -pid : pid, signal);
@@ -55,4 +56,10 @@ export async function runLocked(
   for (const signal of forwarded) process.off(signal, send);
   lock.signal.throwIfAborted();
   return child.exitCode ?? 128 + constants.signals[child.signalCode ?? "SIGKILL"];
+}
+
+function cannotRun(io: CliIo, file: string, error: unknown): number {
+  const code = file === "" ? "ENOENT" : codeOf(error);
+  io.stderr(`error: cannot run "${file}": ${code}\n  Check its name, its permissions and PATH.\n`);
+  return code === "ENOENT" ? 127 : 126;
 }

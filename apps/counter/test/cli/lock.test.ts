@@ -26,6 +26,8 @@ test.each([
   [["sh", "-c", "exit 42"], 42],
   [["sh", "-c", "kill -9 $$"], 137],
   [["/no/such/program"], 127],
+  [[""], 127],
+  [["/dev/null/program"], 126],
 ])("the program %j gives the exit code %i, and the lock is free afterwards", async (argv, exitCode) => {
   expect(await quorate("lock codes --ttl-ms 60000 --", ...argv)).toMatchObject({ exitCode, stdout: "" });
   expect((await quorate("locks show codes")).stdout).toBe("free\n");

@@ -115,6 +115,7 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const saved = await quorate(["snapshot", "save", file, "--endpoints", endpoints]);
   expect(saved).toMatchObject({ exitCode: 0, stderr: "" });
   expect(saved.stdout).toMatch(/holds the state after entry \d+, from http/);
+  const lostToken = await lockToken(endpoints);
   for (const { id } of cluster.members) await cluster.kill(id);
 
   const data = join(directory, "restored");
@@ -139,4 +140,10 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const own = cluster.member("n1").url;
   expect(await add(own, "key-19")).toMatchObject({ value: 20 });
   expect(await add(own, "new")).toMatchObject({ value: 21 });
+  expect(await lockToken(own)).toBeGreaterThan(lostToken);
 });
+
+async function lockToken(endpoints: string): Promise<number> {
+  const program = ["/bin/sh", "-c", "echo $QUORATE_LOCK_TOKEN"];
+  return Number.parseInt((await quorate(["lock", "x", "--endpoints", endpoints, "--", ...program])).stdout, 10);
+}

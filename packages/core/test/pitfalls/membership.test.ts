@@ -284,6 +284,15 @@ test("a change after which the servers that answer would be no majority is refus
   expect(server.raft.proposeConfiguration({ ...request, force: true })).toMatchObject({ accepted: true });
 });
 
+test("a server whose connection has closed does not count for that majority until it responds again", () => {
+  const server = leader();
+  const request = { changes: [remove("n2")] };
+  server.raft.reportDisconnect("n3", server.now);
+  expect(server.raft.proposeConfiguration(request)).toMatchObject({ reason: "wouldLoseQuorum" });
+  server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round: 1 });
+  expect(server.raft.proposeConfiguration(request)).toMatchObject({ accepted: true });
+});
+
 test.each([
   [addLearner("n2"), "alreadyMember"],
   [promote("n2"), "notALearner"],

@@ -35,7 +35,7 @@ export class Connections {
   /** With such requests; the longest busy first. */
   readonly #busy = new Map<Socket, Busy>();
   /** The requests of this turn of the event loop. Handling them together keeps each step's code in the processor's cache. */
-  #arrived: (readonly [Busy, IncomingMessage, ServerResponse])[] = [];
+  #arrived: (readonly [Busy, ServerResponse])[] = [];
   #isTurnDue = false;
 
   constructor(limits: HttpLimits, answer: Answer) {
@@ -106,12 +106,13 @@ export class Connections {
     busy.bodyBytes = 0;
     busy.isHandled = false;
     this.#scheduleTurn();
-    if (isProbe(incoming.url ?? "")) this.#handle(busy, incoming, outgoing);
-    else if (this.#hasRoomFor(busy)) this.#arrived.push([busy, incoming, outgoing]);
+    if (isProbe(incoming.url ?? "")) this.#handle(busy, outgoing);
+    else if (this.#hasRoomFor(busy)) this.#arrived.push([busy, outgoing]);
     else sendProblem(outgoing, "QUORATE_BUSY", `${this.#busy.size - 1} connections are already waiting for responses.`);
   }
 
-  #handle(busy: Busy, incoming: IncomingMessage, outgoing: ServerResponse): void {
+  #handle(busy: Busy, outgoing: ServerResponse): void {
+    const incoming = outgoing.req;
     // The request may have been rejected while it waited for this turn.
     if (!incoming.socket.writable) return;
     busy.isHandled = true;
@@ -167,7 +168,7 @@ export class Connections {
       const arrived = this.#arrived;
       this.#arrived = [];
       this.#isTurnDue = false;
-      for (const [busy, incoming, outgoing] of arrived) this.#handle(busy, incoming, outgoing);
+      for (const [busy, outgoing] of arrived) this.#handle(busy, outgoing);
       this.#limitBytes();
     });
   }

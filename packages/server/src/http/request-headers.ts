@@ -50,7 +50,7 @@ export function idempotencyKeyOf(headers: Headers): string | undefined {
   throw requestError("QUORATE_KEY_INVALID", "The Idempotency-Key must be 1 to 128 visible ASCII characters.");
 }
 
-/** Returns the options of a read. The caller checks the age of a stale result. Throws `QUORATE_REQUEST_INVALID`. */
+/** Returns the options of a read. Throws `QUORATE_REQUEST_INVALID`. */
 export function readRequestOf({ url, headers }: Request): QueryOptions {
   const minIndex = checkHeaders(readHeaders, headers)["Raft-Min-Index"];
   const query = url.includes("?") ? checkQuery(readQuery, url) : undefined;
