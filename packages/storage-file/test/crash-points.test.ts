@@ -6,8 +6,8 @@ import { expectRecovered, goOnAfter, recordScript, recover, type RecordedScript 
 import { type CrashImage, type CrashKind, crashImages, diskWith, recording, type Step } from "./recorded-disk.ts";
 
 const everywhere = process.env["QUORATE_CRASH_POINTS"] === "full";
-/** Of the tens of thousands of places where a write can be cut off, one in so many is tried. */
-const cutEvery = everywhere || process.env["CI"] === "true" ? 1 : 11;
+/** Of the places where a write can be cut off, and of the crashes in further scripts, one in so many is tried. */
+const tryEvery = everywhere || process.env["CI"] === "true" ? 1 : 11;
 const operations = 200;
 /** Every so many crashes, the recovery itself crashes too. */
 const recoveryEvery = everywhere ? 10 : 150;
@@ -63,7 +63,7 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
   });
 
   test("wherever a write was cut off", async () => {
-    expect(await crashEverywhere(script, "cut writes", cutEvery)).toBeGreaterThan(20_000);
+    expect(await crashEverywhere(script, "cut writes", tryEvery)).toBeGreaterThan(20_000);
   });
 
   test("whichever of the unsynced sectors were lost", async () => {
@@ -85,7 +85,7 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
 
   test.each(moreSeeds)("in the life of seed %i", async (seed) => {
     const recorded = await recordScript(seed, operations);
-    expect(await crashEverywhere(recorded, "boundaries")).toBeGreaterThan(1000);
-    expect(await crashEverywhere(recorded, "lost sectors")).toBeGreaterThan(1000);
+    expect(await crashEverywhere(recorded, "boundaries", tryEvery)).toBeGreaterThan(1000);
+    expect(await crashEverywhere(recorded, "lost sectors", tryEvery)).toBeGreaterThan(1000);
   });
 });

@@ -188,14 +188,16 @@ describe("connections that are reset after any byte of", () => {
       }
     };
     const kinds = diallers.flatMap(({ nodeId }) => Object.values(messagesOf(nodeId)));
+    const stepBytes = process.env["CI"] === "true" ? 1 : 11;
+    const cuts = Math.floor(whole / stepBytes);
     let next = 1;
     cutter.scissors = () => {
-      if (next > whole) return undefined;
+      if (next > cuts) return undefined;
       sendAll();
-      return { of: "dialler", afterBytes: next++ };
+      return { of: "dialler", afterBytes: stepBytes * next++ };
     };
     cutter.cutAll();
-    await vi.waitFor(() => expect(cutter.cuts).toBe(whole), deadline);
+    await vi.waitFor(() => expect(cutter.cuts).toBe(cuts), deadline);
     expect(asTexts(kinds)).toEqual(expect.arrayContaining([...asTexts(n2.messages)]));
     n2.messages.length = 0;
     await vi.waitFor(() => {

@@ -15,7 +15,7 @@ function talkative(): Codec {
     const bytes = codec.encode(envelope);
     const known = packr.unpack(bytes.subarray(2)) as readonly unknown[];
     const longer = known.map((field) => (Array.isArray(field) ? field.map(withMore) : field));
-    return Uint8Array.of(...bytes.subarray(0, 2), ...packr.pack(withMore(longer)));
+    return Buffer.concat([bytes.subarray(0, 2), packr.pack(withMore(longer))]);
   };
   return { ...codec, encode };
 }

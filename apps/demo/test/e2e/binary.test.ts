@@ -7,7 +7,7 @@ import { startCluster, transports } from "./harness.ts";
 const writers = 32;
 const writesEach = 20;
 
-test.each(transports)(
+test.each(transports("tcp"))(
   "over %s, with the leader killed twice in the middle of pipelined writes, every write takes effect exactly once",
   async (transport) => {
     const { cluster, observer } = await startCluster(3, transport);
@@ -39,7 +39,7 @@ test.each(transports)(
   },
 );
 
-test.each(transports)(
+test.each(transports("nats"))(
   "over %s, a watch goes on while the leader is killed, and ends with the latest value",
   async (transport) => {
     const { cluster, observer } = await startCluster(3, transport);

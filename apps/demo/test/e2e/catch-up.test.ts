@@ -7,26 +7,29 @@ const entries = process.env["CI"] === "true" ? 100_000 : 10_000;
 /** As many requests wait for one round of replication; more only wait in line. */
 const concurrency = 256;
 
-test.each(transports)(`over %s, a follower that was down for ${entries} entries catches up`, async (transport) => {
-  const { cluster, observer, client } = await startCluster(3, transport);
-  const leader = await observer.leader();
-  const [down = ""] = others(cluster, leader.id);
-  await cluster.kill(down);
+test.each(transports("nats"))(
+  `over %s, a follower that was down for ${entries} entries catches up`,
+  async (transport) => {
+    const { cluster, observer, client } = await startCluster(3, transport);
+    const leader = await observer.leader();
+    const [down = ""] = others(cluster, leader.id);
+    await cluster.kill(down);
 
-  const add = adder(`${cluster.member(leader.id).url}/v1/counters/bulk/increments`);
-  await inParallel(entries, concurrency, async () => {
-    // Should this node lose its leadership on a busy machine, the client finds the next one.
-    if (!(await add.send())) await client.call.counters.add({ name: "bulk", by: 1 });
-  });
-  add.close();
+    const add = adder(`${cluster.member(leader.id).url}/v1/counters/bulk/increments`);
+    await inParallel(entries, concurrency, async () => {
+      // Should this node lose its leadership on a busy machine, the client finds the next one.
+      if (!(await add.send())) await client.call.counters.add({ name: "bulk", by: 1 });
+    });
+    add.close();
 
-  await cluster.start(down);
-  const { lastApplied } = await observer.leader();
-  expect(lastApplied).toBeGreaterThan(entries);
-  await observer.applied(lastApplied, [down]);
-  const statuses = await observer.settled(lastApplied);
-  expect(new Set([...statuses.values()].map(({ stateHash }) => stateHash)).size).toBe(1);
-});
+    await cluster.start(down);
+    const { lastApplied } = await observer.leader();
+    expect(lastApplied).toBeGreaterThan(entries);
+    await observer.applied(lastApplied, [down]);
+    const statuses = await observer.settled(lastApplied);
+    expect(new Set([...statuses.values()].map(({ stateHash }) => stateHash)).size).toBe(1);
+  },
+);
 
 /** Plain requests over kept connections to one node, several times faster than fetch. `send` says whether it was taken. */
 function adder(url: string): { send(): Promise<boolean>; close(): void } {

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/wait.ts";
+import { variants } from "./harness.ts";
 
 const program = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
 
@@ -82,24 +83,27 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/);
   });
 
-  test.each(["tcp", "nats"])("proves the same over %s on a bad network, with the leader cut off", async (transport) => {
-    const blows = ["--network", "bad", "--partitions", "1", "--kills", "1"];
-    const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "3", ...blows);
-    expect({ code: await ended, said }).toMatchObject({ code: 0 });
-    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
-      ok: true,
-      transport,
-      lost: 0,
-      duplicated: 0,
-    });
-    expect(said.stderr).toMatch(/n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/);
-    const some = "[1-9]\\d*";
-    expect(said.stderr).toMatch(
-      new RegExp(
-        `network: ${some} messages lost, ${some} doubled, ${some} delayed, ${some} overtaken, ${some} kept away`,
-      ),
-    );
-  });
+  test.each(variants(["tcp", "nats"]))(
+    "proves the same over %s on a bad network, with the leader cut off",
+    async (transport) => {
+      const blows = ["--network", "bad", "--partitions", "1", "--kills", "1"];
+      const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "3", ...blows);
+      expect({ code: await ended, said }).toMatchObject({ code: 0 });
+      expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+        ok: true,
+        transport,
+        lost: 0,
+        duplicated: 0,
+      });
+      expect(said.stderr).toMatch(/n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/);
+      const some = "[1-9]\\d*";
+      expect(said.stderr).toMatch(
+        new RegExp(
+          `network: ${some} messages lost, ${some} doubled, ${some} delayed, ${some} overtaken, ${some} kept away`,
+        ),
+      );
+    },
+  );
 
   test("proves the same on SQLite, and says where its page is", async () => {
     const { said, ended } = startDemo("--once", "--page", "--storage", "sqlite", "--seconds", "2", "--kills", "1");

@@ -9,7 +9,7 @@ import { ask, startCluster, transports } from "./harness.ts";
 
 const neverAborted = new AbortController().signal;
 
-describe.each(transports)("over %s, when the leader is killed", (transport) => {
+describe.each(transports("tcp"))("over %s, when the leader is killed", (transport) => {
   test("another one leads, nothing is lost, and the dead node catches up when it is back", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
@@ -55,7 +55,7 @@ describe.each(transports)("over %s, when the leader is killed", (transport) => {
   });
 });
 
-describe.each(transports)("over %s, when the leader is asked to end", (transport) => {
+describe.each(transports("nats"))("over %s, when the leader is asked to end", (transport) => {
   test("it ends with exit code 0, another one leads, and nothing is lost", async () => {
     const { cluster, observer, client } = await startCluster(3, transport);
     await client.call.counters.add({ name: "hits", by: 1 });
@@ -68,7 +68,7 @@ describe.each(transports)("over %s, when the leader is asked to end", (transport
   });
 });
 
-describe.each(transports)("over %s, when all nodes are killed at once under load", (transport) => {
+describe.each(transports("tcp+tls"))("over %s, when all nodes are killed at once under load", (transport) => {
   test("everything that was acknowledged is there after the restart", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
@@ -89,7 +89,7 @@ describe.each(transports)("over %s, when all nodes are killed at once under load
   });
 });
 
-describe.each(transports)("over %s, when the leader is stopped in its tracks", (transport) => {
+describe.each(transports("tcp"))("over %s, when the leader is stopped in its tracks", (transport) => {
   test("another one leads, and the old one serves no old value when it wakes", async () => {
     const { cluster, observer, client } = await startCluster(3, transport);
     await client.call.registers.set({ key: "x", value: "old" });

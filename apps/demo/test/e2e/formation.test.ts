@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { ask, others, startCluster, transports } from "./harness.ts";
 
-describe.each(transports)("three processes over %s", (transport) => {
+describe.each(transports("tcp"))("three processes over %s", (transport) => {
   test("form a cluster with one leader that all agree on", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const leader = await observer.leader();

@@ -17,10 +17,17 @@ export type TestCluster = {
   readonly client: StateClient<ServiceState>;
 };
 
-/** The ways between the nodes; what must hold over any of them is tested over all of them. */
-export const transports = ["tcp", "tcp+tls", "nats"] as const;
+export type TransportName = "tcp" | "tcp+tls" | "nats";
 
-export type TransportName = (typeof transports)[number];
+/** The variants of a test: all with CI=true, otherwise the first. */
+export function variants<const T>(all: readonly T[]): readonly T[] {
+  return process.env["CI"] === "true" ? all : all.slice(0, 1);
+}
+
+/** The transports as variants. Tests begin with different ones, so that a short run uses all of them too. */
+export function transports(first: TransportName): readonly TransportName[] {
+  return variants([...new Set([first, "tcp", "tcp+tls", "nats"] as const)]);
+}
 
 /** A cluster whose configuration exists and whose processes do not run yet. */
 export async function prepareCluster(nodes = 3, transport: TransportName = "tcp"): Promise<TestCluster> {

@@ -9,7 +9,7 @@ import { prove } from "../../src/proof.ts";
 import { readReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { ask, prepareCluster, type TestCluster, type TransportName, transports } from "./harness.ts";
+import { ask, prepareCluster, type TestCluster, type TransportName, transports, variants } from "./harness.ts";
 
 const timeout = 120_000;
 const neverAborted = new AbortController().signal;
@@ -96,7 +96,7 @@ async function diagnosis(cluster: Cluster, id: string, text: string): Promise<st
   });
 }
 
-test.each(transports)(
+test.each(transports("tcp+tls"))(
   "over %s, a cluster grows under load and loses all its founders, but no acknowledged write",
   {
     timeout,
@@ -133,7 +133,7 @@ test.each(transports)(
   },
 );
 
-test.each(transports)(
+test.each(transports("nats"))(
   "over %s, a node whose disk was wiped comes back by itself and votes again, and nothing is lost",
   {
     timeout,
@@ -176,7 +176,7 @@ test("two of three founders form no cluster and say whom they wait for", { timeo
   await observer.leader();
 });
 
-test.each(["tcp", "nats"] as const)(
+test.each(variants(["tcp", "nats"]))(
   "over %s, a node that was away while all others were replaced finds the new ones through one that it knows",
   {
     timeout,

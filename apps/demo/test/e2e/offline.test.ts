@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/cluster.ts";
 import { until } from "../../src/wait.ts";
-import { ask, prepareCluster, quorate } from "./harness.ts";
+import { ask, prepareCluster, quorate, variants } from "./harness.ts";
 
 const timeout = 120_000;
 const increments = "/v1/counters/hits/increments";
@@ -44,7 +44,7 @@ async function add(url: string, key: string): Promise<Readonly<Record<string, un
   });
 }
 
-test.each(["file", "sqlite"])(
+test.each(variants(["file", "sqlite"]))(
   "a survivor goes on alone in a new cluster that refuses the old members and grows again (%s)",
   { timeout },
   async (type) => {

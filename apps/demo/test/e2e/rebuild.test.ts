@@ -9,11 +9,11 @@ import { prove } from "../../src/proof.ts";
 import { readReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { ask, prepareCluster, startCluster, toBeVoter, transports } from "./harness.ts";
+import { ask, prepareCluster, startCluster, toBeVoter, transports, variants } from "./harness.ts";
 
 const neverAborted = new AbortController().signal;
 
-describe.each(transports)("over %s, a node with a flipped bit in its log", (transport) => {
+describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log", (transport) => {
   test("refuses to start, is rebuilt under load, votes again, and nothing is lost", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
@@ -93,11 +93,13 @@ describe("flipped bits on two nodes of three", () => {
 });
 
 describe("a node whose directory was replaced by an older copy of itself", () => {
-  test.each([
-    ["file", "tcp"],
-    ["sqlite", "tcp+tls"],
-    ["file", "nats"],
-  ] as const)("stops before it votes, is rebuilt, and nothing is lost (%s, %s)", async (type, transport) => {
+  test.each(
+    variants([
+      ["file", "tcp"],
+      ["sqlite", "tcp+tls"],
+      ["file", "nats"],
+    ]),
+  )("stops before it votes, is rebuilt, and nothing is lost (%s, %s)", async (type, transport) => {
     const { cluster, observer, client } = await prepareCluster(3, transport);
     for (const { configFile } of cluster.members) changeStorage(configFile, { type });
     await cluster.startAll();

@@ -10,7 +10,7 @@ import { prove } from "../../src/proof.ts";
 import { readReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { others, startCluster } from "./harness.ts";
+import { others, startCluster, variants } from "./harness.ts";
 
 const withinMs = 30_000;
 
@@ -35,10 +35,12 @@ async function startBroker(): Promise<TransportOf> {
   return () => ({ type: "nats", servers: [broker.url] });
 }
 
-test.each([
-  ["TLS", makeTls, '"msg":"certificateLoaded"'],
-  ["NATS", startBroker, '"transport":"nats"'],
-])(
+test.each(
+  variants([
+    ["TLS", makeTls, '"msg":"certificateLoaded"'],
+    ["NATS", startBroker, '"transport":"nats"'],
+  ]),
+)(
   "a switch from plain TCP to %s and back, one node after the other, costs no acknowledged write",
   async (_name, open, sign) => {
     const { cluster, observer } = await startCluster();

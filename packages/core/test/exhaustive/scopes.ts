@@ -78,8 +78,6 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   "entries over two terms": { ...twoLeaders, maxIndex: 3, commands: 1 },
   "a follower crashes": { ...twoLeaders, ...crash, crashes: "n3" },
   "a leader crashes": { ...twoLeaders, ...crash },
-  "a follower crashes among three entries": { ...everything, crashes: "n3" },
-  "a leader crashes among three entries": everything,
   "figure 8": { ...figure8, isLost: isQuiet },
   "figure 8 with refusals": { ...figure8, isLost: isHeartbeat },
   "a follower with another tail": {
@@ -106,11 +104,13 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   "a leader changes voters and goes": { ...twoLeaders, change: [{ type: "remove", id: "n1" }] },
   "joint consensus": { ...twoLeaders, ...withLearner, change: handover },
   "joint consensus and a crash": { ...twoLeaders, ...withLearner, ...crash, timeouts: ["n1", "n3"], change: handover },
-  "joint consensus that leaves one voter": { ...twoLeaders, change: retreat },
 };
 
 /** With everything bounded at once: millions of states each. */
 export const mediumScopes: Readonly<Record<string, Bounds>> = {
+  "a follower crashes among three entries": { ...everything, crashes: "n3" },
+  "a leader crashes among three entries": everything,
+  "joint consensus that leaves one voter": { ...twoLeaders, change: retreat },
   "three entries, a removal, and a leader crashes": { ...everything, change: removal },
   "three entries, a removal, and the removed server crashes": { ...everything, change: removal, crashes: "n3" },
   "three entries, joint consensus, and a leader crashes": {
