@@ -97,6 +97,14 @@ export function listOf(shape: Shape): Shape {
   };
 }
 
+/** An object with any keys, whose values all have the shape. */
+export function recordOf(shape: Shape): Shape {
+  return (value, path) => {
+    const keys = isObject(value) ? Object.keys(value) : [];
+    return object(Object.fromEntries(keys.map((key) => [key, shape])))(value, path);
+  };
+}
+
 /** An object with these properties. Each property of `T` must be listed; the object may have others. */
 export function object<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
   const entries = Object.entries<Shape>(properties);

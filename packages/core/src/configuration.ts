@@ -50,7 +50,7 @@ function textOf(ascii: Uint8Array): string {
   return text;
 }
 
-function isConfiguration(value: unknown): value is Configuration {
+export function isConfiguration(value: unknown): value is Configuration {
   if (typeof value !== "object" || value === null || !("voters" in value) || !("learners" in value)) return false;
   const outgoing = "outgoing" in value ? value.outgoing : undefined;
   const hasOutgoing = outgoing === undefined || (isIdList(outgoing) && outgoing.length > 0);
@@ -60,14 +60,19 @@ function isConfiguration(value: unknown): value is Configuration {
 }
 
 function isIdList(value: unknown): value is readonly NodeId[] {
-  return Array.isArray(value) && value.every((id) => typeof id === "string" && id !== "");
+  return Array.isArray(value) && value.every(isId);
+}
+
+/** True for the id of a server or an incarnation that fits in a message. */
+export function isId(value: unknown): value is string {
+  return typeof value === "string" && value !== "" && value.length <= MAX_ID_LENGTH;
 }
 
 /** Highest priority of a member. */
 const MAX_PRIORITY = 100;
 /** Longest address of a member, in UTF-16 units. */
 export const MAX_ADDRESS_LENGTH = 1024;
-const MAX_INCARNATION_LENGTH = 256;
+const MAX_ID_LENGTH = 256;
 
 /** Returns the record of a member; undefined if there is none. */
 export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRecord | undefined {
@@ -133,14 +138,15 @@ function areRecords(value: unknown, members: readonly NodeId[]): value is readon
   return ids.every((id, position) => id !== undefined && members.includes(id) && ids.indexOf(id) === position);
 }
 
-function isRecord(value: unknown): value is ServerRecord {
-  if (typeof value !== "object" || value === null || !("id" in value) || typeof value.id !== "string") return false;
+/** True if a configuration can store these facts about a member. */
+export function isRecord(value: unknown): value is ServerRecord {
+  if (typeof value !== "object" || value === null || !("id" in value) || !isId(value.id)) return false;
   const incarnation = "incarnation" in value ? value.incarnation : undefined;
   const address = "address" in value ? value.address : undefined;
   const promotes = "promotes" in value ? value.promotes : undefined;
   const priority = "priority" in value ? value.priority : undefined;
   return (
-    isTextUpTo(incarnation, MAX_INCARNATION_LENGTH) &&
+    isTextUpTo(incarnation, MAX_ID_LENGTH) &&
     isTextUpTo(address, MAX_ADDRESS_LENGTH) &&
     (promotes === undefined || typeof promotes === "boolean") &&
     (priority === undefined || isPriority(priority))

@@ -9,6 +9,7 @@ import {
   isFormed,
   isJoint,
   isPriority,
+  isRecord,
   MAX_ADDRESS_LENGTH,
   membersOf,
   onlyRecordsOf,
@@ -299,7 +300,10 @@ function whyInvalid(
   const isLearner = configuration.learners.includes(id);
   const isMember = isVoter || isLearner;
   const address = "address" in change ? change.address : undefined;
-  if (address !== undefined && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
+  if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
+  if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
+  // No server could read the entry.
+  if (!isRecord(change)) return "malformed";
   switch (change.type) {
     case "addLearner":
       return isMember ? "alreadyMember" : undefined;
@@ -313,10 +317,8 @@ function whyInvalid(
       return isVoter ? undefined : "notAVoter";
     case "remove":
     case "move":
-      return isMember ? undefined : "unknownServer";
     case "prioritize":
-      if (!isMember) return "unknownServer";
-      return isPriority(change.priority) ? undefined : "notAPriority";
+      return isMember ? undefined : "unknownServer";
     case "readmit":
       if (!isMember) return "unknownServer";
       return incarnationOf(configuration, id) === change.incarnation ? "alreadyMember" : undefined;

@@ -1,5 +1,6 @@
 // All options of the core with units, defaults and bounds, and their validation.
 
+import { isConfiguration, isId, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { RaftOptionsError } from "./errors.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
@@ -147,6 +148,7 @@ export const defaultLimits: LimitOptions = {
 
 /** Fills in defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
 export function completeOptions(options: RaftOptions): CompleteOptions {
+  checkRequired(options);
   const timing = { ...defaultTiming, ...options.timing };
   const limits = { ...defaultLimits, ...options.limits };
   const protection = { ...defaultProtection, ...options.protection };
@@ -219,7 +221,14 @@ function checkLimits(limits: LimitOptions): void {
   }
 }
 
-function checkConfiguration({ voters, learners, outgoing }: Configuration): void {
+function checkRequired(options: Partial<RaftOptions> | undefined): void {
+  const { id, incarnation = id, configuration, random } = options ?? {};
+  if (!isId(id) || !isId(incarnation)) throw invalid("the id or incarnation is invalid", "use 1 to 256 characters");
+  if (typeof random !== "function") throw invalid("random is not a function", "pass Math.random");
+  if (!configuration) throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
+}
+
+function checkConfiguration({ voters, learners, outgoing, records = [] }: Configuration): void {
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
     throw invalid("the configuration has no lists of voters and learners", 'use { voters: ["n1"], learners: [] }');
   }
@@ -230,6 +239,12 @@ function checkConfiguration({ voters, learners, outgoing }: Configuration): void
   const twice = all.find((id, position) => all.indexOf(id) !== position);
   if (twice !== undefined) throw invalid(`"${twice}" is named twice in the configuration`, "name each server once");
   if (all.includes("")) throw invalid("the configuration has a server with an empty id", "give each server a name");
+  // It becomes the first entry of the log, which every server must be able to read.
+  if (isConfiguration({ voters, learners, records })) return;
+  throw invalid(
+    `the configuration has an invalid id or record, or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
+    "use ids of at most 256 characters, and at most one record for each member",
+  );
 }
 
 function invalid(message: string, hint: string): RaftOptionsError {

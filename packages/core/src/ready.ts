@@ -127,6 +127,8 @@ export type InvalidChangeReason =
   | "noVotersLeft"
   /** The server has not contacted the leader yet, so the leader does not know its incarnation. */
   | "noContactYet"
+  /** A field has the wrong type, or the id or incarnation is empty or too long. */
+  | "malformed"
   | "addressTooLong"
   | "notAPriority";
 

@@ -78,3 +78,15 @@ test("a candidate that has lost explains that it cannot win", () => {
     "n1 requests votes for term 1: needs 2 of 3 votes.\nGranted: n1. Refused: n2, n3. No answer: none. It can no longer win.",
   );
 });
+
+test.each([
+  undefined,
+  { id: 5 },
+  { incarnation: "x".repeat(257) },
+  { random: 0.5 },
+  { configuration: undefined },
+  { configuration: { voters: ["n1"], learners: [], records: [{ id: "n1", address: 7100 }] } },
+])("a server does not start with invalid options %#", (wrong) => {
+  const options = wrong && { ...raftWith({}).options, ...wrong };
+  expect(() => new Raft(options as never)).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
+});

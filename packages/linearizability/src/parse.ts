@@ -28,6 +28,7 @@ export function parseHistory(
   model: Pick<Model<never>, "problemWithCall" | "problemWithResult"> = {},
   { independent = false }: ParseOptions = {},
 ): readonly HistoryEvent[] {
+  if (typeof text !== "string") throw new HistoryError(1, `the history is ${typeof text}, not text`);
   const pairing = new Pairing(model);
   const events: HistoryEvent[] = [];
   for (const { fields, line } of readFields(text.replace(/^\uFEFF/, ""))) {

@@ -1,5 +1,6 @@
 // The addresses of the members: from the log, where each member's are one text, or else from the options of this node.
 
+import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -12,8 +13,18 @@ export type MemberAddress = {
   readonly client?: string;
 };
 
-/** Returns the addresses as text for the log. */
-export function encodeAddress({ peer, http, client }: MemberAddress): string {
+const place = shape.optional(shape.text);
+export const addressShape: shape.Shape = shape.object<MemberAddress>({ peer: place, http: place, client: place });
+
+/** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
+export function encodeAddress(address: MemberAddress): string {
+  check(addressShape, {
+    name: "address",
+    value: address,
+    hint: 'pass { peer: "HOST:PORT" }',
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
+  const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });
 }
 

@@ -98,6 +98,7 @@ const changeRefusals: Readonly<Record<Exclude<ChangeRefusal, "notLeader" | "tran
   noContactYet: "has not responded yet, so it is unknown which store would have the vote",
   notAPriority: "was to get a priority that is not a whole number from 0 to 100",
   addressTooLong: "would have an address of more than 1024 characters",
+  malformed: "would have an invalid id or address, or an incarnation of more than 256 characters",
   readmitAlone: "comes back with another store, and several voters would change at once",
 };
 

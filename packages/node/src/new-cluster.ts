@@ -96,6 +96,7 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
 
 /** A new cluster from a snapshot alone. */
 export function beginFromSnapshot(source: SnapshotSource): Beginning {
+  checkArguments("beginFromSnapshot", source);
   const { index, term, configuration } = source.snapshot;
   const base = { index, term };
   return { identity: undefined, term, base, last: base, configuration, entries: noEntries, source };

@@ -9,6 +9,7 @@ import {
   type RaftOptions,
   type ServerRecord,
 } from "@quorate/core";
+import { addressShape } from "./addresses.ts";
 import type {
   CallOptions,
   ChangeOptions,
@@ -20,12 +21,13 @@ import type {
 } from "./api.ts";
 import type { Beginning, Founder, Stores } from "./new-cluster.ts";
 
-const { callback, duration, flag, is, listOf, object, oneOf, optional, port, signal, text, wholeNumber } = shape;
+const { callback, duration, flag, is, listOf, object, oneOf, optional, port, recordOf, signal, text, wholeNumber } =
+  shape;
 
 const anything = is("anything", () => true);
 const count = optional(wholeNumber({ from: 1 }));
 
-const storage = port("a log storage", "load", "initialise", "write", "read", "compact", "close");
+const storage = port("a log storage", "load", "initialise", "write", "writeNotes", "read", "compact", "close");
 const snapshotStore = port("a snapshot store", "load", "create", "openLatest", "close");
 
 const snapshots = object<SnapshotOptions>({
@@ -68,23 +70,47 @@ const limits = object<NodeLimits>({
   maxPromotionLag: count,
 });
 
-const nodeOptions = object<RaftNodeOptions<unknown, unknown, unknown>>({
-  clusterId: text,
-  nodeId: text,
-  configuration,
+const transport = port("a transport", "start", "setPeers", "send", "close");
+
+const commonOptions = {
   joins: optional(flag),
   storage,
-  transport: port("a transport", "start", "setPeers", "send", "close"),
-  stateMachine: port("a state machine", "apply", "query", "snapshot", "restore"),
   snapshots: optional(snapshots),
-  peerAddress: optional(callback),
   onEvent: optional(callback),
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
   raft: optional(raft),
   limits: optional(limits),
-  clock: optional(port("a clock", "now", "schedule", "defer")),
+  clock: optional(port("a clock", "now", "wallTime", "schedule", "defer")),
   random: optional(callback),
+};
+
+const nodeOptions = object<RaftNodeOptions<unknown, unknown, unknown>>({
+  clusterId: text,
+  nodeId: text,
+  configuration,
+  ...commonOptions,
+  transport,
+  stateMachine: port("a state machine", "apply", "query", "snapshot", "restore"),
+  peerAddress: optional(callback),
 });
+
+const startOptions = object({
+  cluster: text,
+  id: text,
+  members: recordOf((value, path) => (typeof value === "object" ? addressShape : text)(value, path)),
+  ...commonOptions,
+  transport: (value: unknown, path: string) => (typeof value === "function" ? undefined : transport(value, path)),
+  addressesFrom: optional(oneOf("log", "options")),
+  stateLimits: optional(object({})),
+  onCommandFailed: optional(callback),
+  wallClock: optional(callback),
+  startRaft: optional(callback),
+});
+
+/** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` with a wrong type. The state checks itself. */
+export function checkStartOptions(options: unknown): void {
+  check(startOptions, { name: "", value: options, hint: "correct this option of startNode" });
+}
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of a node that has another type than it should. */
 export function checkNodeOptions(options: unknown): void {
@@ -92,26 +118,46 @@ export function checkNodeOptions(options: unknown): void {
 }
 
 const callOptions = { timeoutMs: optional(duration), signal: optional(signal) };
-const change = object<Pick<MembershipChange, "type" | "id">>({
-  type: oneOf("addLearner", "promote", "demote", "remove", "readmit", "move", "prioritize"),
-  id: text,
-});
+const changeFields: Readonly<Record<MembershipChange["type"], shape.Shape>> = {
+  addLearner: object({ address: optional(text), promotes: optional(flag) }),
+  promote: anything,
+  demote: anything,
+  remove: anything,
+  readmit: object({ incarnation: text }),
+  move: object({ address: text }),
+  prioritize: object({ priority: is("a number", (value) => typeof value === "number") }),
+};
+const anyChange = object({ type: oneOf(...Object.keys(changeFields)), id: text });
+// The first shape has checked the type.
+const change: shape.Shape = (value, path) =>
+  anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path);
 
+const node = object({ raft: port("a RaftNode", "currentStatus"), monitor: object({}) });
 const stores = object<Stores>({ storage, snapshots: snapshotStore });
 
 type Arguments = readonly (readonly [name: string, shape: shape.Shape])[];
 
 type Call =
+  | "call"
+  | "ready"
+  | "watch"
   | "propose"
   | "query"
   | "changeMembership"
   | "transferLeadership"
   | "introduce"
+  | "healthOf"
+  | "metricsOf"
+  | "registerMetrics"
+  | "beginFromSnapshot"
   | "readBeginning"
   | "writeNewCluster";
 
 /** The arguments of each call, in their order. */
 const calls: Readonly<Record<Call, Arguments>> = {
+  call: [["options", object({ ...callOptions, idempotencyKey: optional(text) })]],
+  ready: [["options", object<CallOptions>(callOptions)]],
+  watch: [["options", object({ signal: optional(signal) })]],
   propose: [
     ["data", shape.bytes],
     ["options", optional(object<CallOptions>(callOptions))],
@@ -149,6 +195,13 @@ const calls: Readonly<Record<Call, Arguments>> = {
     ["options", optional(object<CallOptions>(callOptions))],
   ],
   introduce: [["peers", is("a Map from node ids to addresses", (value) => value instanceof Map)]],
+  healthOf: [["node", node]],
+  metricsOf: [["node", node]],
+  registerMetrics: [
+    ["node", node],
+    ["registry", port("a registry", "registerMetric")],
+  ],
+  beginFromSnapshot: [["source", object({ snapshot: object({ configuration }), chunks: callback })]],
   readBeginning: [["stores", stores]],
   writeNewCluster: [
     ["beginning", object<Pick<Beginning, "entries">>({ entries: callback })],

@@ -14,6 +14,7 @@ import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from ".
 import type { NodeEvent, NodeLimits, RaftTuning, SnapshotOptions } from "./api.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
+import { checkStartOptions } from "./options.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { RaftNode } from "./raft-node.ts";
 import { StateNode } from "./state-node.ts";
@@ -81,6 +82,7 @@ export type StartNodeOptions<S extends State> = {
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
 export async function startNode<S extends State>(options: StartNodeOptions<S>): Promise<StateNode<S>> {
+  checkStartOptions(options);
   const { cluster, id, members, state, storage, stateLimits, snapshots, limits, raft } = options;
   const { joins = false, addressesFrom = "log" } = options;
   const { onEvent = printProblem, clock = systemClock, random = Math.random, wallClock = Date.now } = options;

@@ -31,6 +31,7 @@ import { busy, closed } from "./errors.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { chunksOf, type SnapshotSource } from "./new-cluster.ts";
+import { checkArguments } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { respondingVoters } from "./status.ts";
@@ -125,9 +126,15 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.batch = batchCaller(commandPlanners(parts.state), (calls, options) => this.#call(calls, options ?? {}));
     this.read = queryCallers(parts.state, (call, options) => this.#read(call, options ?? {}));
     const { machine, clock, ending } = parts;
-    this.watch = queryWatchers(parts.state, (call, { signal } = {}) =>
-      watchQuery(call, { machine, clock, signals: signal === undefined ? [ending.signal] : [ending.signal, signal] }),
-    );
+    this.watch = queryWatchers(parts.state, (call, options = {}) => {
+      checkArguments("watch", options);
+      const { signal } = options;
+      return watchQuery(call, {
+        machine,
+        clock,
+        signals: signal === undefined ? [ending.signal] : [ending.signal, signal],
+      });
+    });
   }
 
   /** Aborted when the node is closed or, with the error as its reason, when it has failed. */
@@ -137,6 +144,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /** Resolves when the cluster takes calls from this member. Waits without limit, unless `timeoutMs` is given. */
   async ready(options: CallOptions = {}): Promise<void> {
+    checkArguments("ready", options);
     await this.#openSession({ timeoutMs: Number.POSITIVE_INFINITY, ...options });
   }
 
@@ -218,7 +226,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.close();
   }
 
-  async #call(call: Call | readonly Call[], { idempotencyKey, ...options }: StateCallOptions): Promise<CallResult> {
+  async #call(call: Call | readonly Call[], given: StateCallOptions): Promise<CallResult> {
+    checkArguments("call", given);
+    const { idempotencyKey, ...options } = given;
     if (idempotencyKey !== undefined) return this.#send(encodeCall(call, { key: idempotencyKey }), options);
     const { clock } = this.#parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
@@ -239,7 +249,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return repeat(this.#repeatOptions(options), (attempt) => this.#deliver(data, attempt));
   }
 
-  #read(call: Call, options: QueryOptions): Promise<unknown> {
+  async #read(call: Call, options: QueryOptions): Promise<unknown> {
+    checkArguments("query", call, options);
     const query = async (attempt: CallOptions) =>
       (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
     return repeat(this.#repeatOptions(options), query);
@@ -283,6 +294,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     try {
       return this.#parts.machine.admit(data);
     } catch (error) {
+      checkArguments("propose", data);
       if (this.raft.currentStatus().role === "leader") throw error;
       return data;
     }

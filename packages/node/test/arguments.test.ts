@@ -1,7 +1,16 @@
 // Callers without a type checker: what has the wrong type is refused before it has any effect, with an error that names it.
 import { memoryNetwork, memoryLogStorage } from "@quorate/memory";
+import { defineState } from "@quorate/state";
 import { afterEach, describe, expect, test } from "vitest";
-import { RaftNode } from "../src/index.ts";
+import {
+  beginFromSnapshot,
+  encodeAddress,
+  healthOf,
+  metricsOf,
+  RaftNode,
+  registerMetrics,
+  startNode,
+} from "../src/index.ts";
 import { TestCluster, type TestNode, WordList, word } from "./support/cluster.ts";
 
 let cluster: TestCluster;
@@ -40,6 +49,21 @@ describe("a call with a wrong argument", () => {
     ["query", ["all", { minIndex: "5" }], 'options.minIndex must be a whole number of at least 0, not "5".'],
     ["changeMembership", [{ type: "remove", id: "n1" }], "changes must be an array, not an object."],
     ["changeMembership", [[{ type: "remove" }]], "changes[0].id must be a string that is not empty, not undefined."],
+    [
+      "changeMembership",
+      [[{ type: "addLearner", id: "d", address: { peer: "d" } }]],
+      "changes[0].address must be a string that is not empty, not an object.",
+    ],
+    [
+      "changeMembership",
+      [[{ type: "addLearner", id: "d", promotes: "yes" }]],
+      'changes[0].promotes must be true or false, not "yes".',
+    ],
+    [
+      "changeMembership",
+      [[{ type: "move", id: "n1" }]],
+      "changes[0].address must be a string that is not empty, not undefined.",
+    ],
     ["transferLeadership", [{ to: "n2" }], "to must be a string that is not empty, not an object."],
   ])("%s(%j) is rejected", async (call, values, message) => {
     const node = await leader();
@@ -119,3 +143,53 @@ describe("a start with a wrong option", () => {
     );
   });
 });
+
+describe("a node for replicated state", () => {
+  const empty = defineState({
+    tables: {},
+    commands: { run: (_tables, input: number) => input },
+    queries: { get: (_tables, input: number) => input },
+  });
+  const correct = () => ({
+    cluster: "test",
+    id: "a",
+    members: { a: "a", b: "b" },
+    state: { empty },
+    storage: memoryLogStorage(),
+    transport: memoryNetwork().transport("a"),
+  });
+
+  test.each<[object, string]>([
+    [{ cluster: 5 }, "cluster must be a string"],
+    [{ members: ["a"] }, "members must be an object"],
+    [{ members: { a: 7100 } }, "members.a must be a string"],
+    [{ members: { a: { peer: 7100 } } }, "members.a.peer must be a string"],
+    [{ members: { a: "a".repeat(2000) } }, "1024"],
+    [{ state: empty }, "state.tables.tables must be an object"],
+    [{ transport: undefined }, "transport must be a transport"],
+    [{ addressesFrom: "logs" }, 'addressesFrom must be "log" or "options"'],
+    [{ onEvent: "log" }, "onEvent must be a function"],
+  ])("does not start with wrong option %#", async (wrong, message) => {
+    await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);
+  });
+
+  test.each([{ timeoutMs: "500" }, { timeoutMs: Number.NaN }, { signal: {} }])(
+    "rejects the options %j at once",
+    async (wrong) => {
+      await using node = await startNode(correct());
+      const options = wrong as never; // as a program without types would pass them
+      const invalid = { code: "QUORATE_ARGUMENT_INVALID", outcome: "none" };
+      await expect(node.call.empty.run(1, options)).rejects.toMatchObject(invalid);
+      await expect(node.read.empty.get(1, options)).rejects.toMatchObject(invalid);
+      await expect(node.ready(options)).rejects.toMatchObject(invalid);
+      expect(() => node.watch.empty.get(1, { signal: options })).toThrow("options.signal must be");
+    },
+  );
+});
+
+test.each([beginFromSnapshot, defineState, encodeAddress, healthOf, metricsOf, registerMetrics])(
+  "%o refuses text",
+  (call) => {
+    expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(/must be .*, not "127.0.0.1:7100"/);
+  },
+);

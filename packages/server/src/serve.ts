@@ -101,7 +101,7 @@ export async function serve<S extends State>(
   node: StateNode<S>,
   options: ServeOptions<S> = {},
 ): Promise<RunningService> {
-  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+  checkArguments(node, options);
   const http: HttpPort | undefined = atHost(options.http);
   const client: ClientPortOptions | undefined = atHost(options.client);
   const { hosts = [], limits } = http ?? {};
@@ -163,6 +163,17 @@ export async function serve<S extends State>(
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+function checkArguments(node: unknown, options: unknown): void {
+  const hint = "pass the result of await startNode(…)";
+  check(shape.port("a node", "propose", "openSnapshot"), {
+    name: "node",
+    value: node,
+    hint,
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
+  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
 }
 
 function recordExpiries(

@@ -2,6 +2,7 @@
 // and restarts with its node.
 
 import type { Clock, Random } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
 import { RaftNode, type RaftNodeOptions, startNode, type StateNode } from "@quorate/node";
 import { ReplicatedState, type State } from "@quorate/state";
 import type { Build, Host } from "./builds/build.ts";
@@ -41,7 +42,8 @@ export type ApplicationOptions<S extends State> = Omit<
 };
 
 /** Runs an application under faults and checks all properties of `simulate`. Rejects like it, but does not shrink a failed run. */
-export function simulateApplication<S extends State>(options: ApplicationOptions<S>): Promise<SimulationResult> {
+export async function simulateApplication<S extends State>(options: ApplicationOptions<S>): Promise<SimulationResult> {
+  check(shape.object({ main: shape.callback }), { name: "", value: options, hint: "pass { seed, state, main }" });
   const { state, main: _main, wallClockErrorMs: _error, ...settings } = options;
   const build: Build = { name: "application", start: (ports, host) => startInstance(options, ports, host) };
   return simulate({

@@ -2,7 +2,8 @@
 // is restored to a new `Contents`, so a damaged one does not affect the old contents.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Context, Definition, State } from "./definition.ts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import { type Context, type Definition, definitionShape, type State } from "./definition.ts";
 import { interned } from "./encoding.ts";
 import { HashHistory } from "./hash-history.ts";
 import { Journal } from "./journal.ts";
@@ -105,8 +106,10 @@ export class Contents {
   }
 }
 
-/** Throws `QUORATE_STATE_INVALID` unless the names of tables, commands and queries are unambiguous. */
+/** Throws `QUORATE_STATE_INVALID` unless the state consists of definitions, and the names of tables, commands and queries are unambiguous. */
 export function checkState(state: State): void {
+  const hint = "name each definition, as in { counters: defineState(…) }";
+  check(shape.recordOf(definitionShape), { name: "state", value: state, hint, code: "QUORATE_STATE_INVALID" });
   const owners = new Map<string, Tables[string]>();
   for (const [name, { tables, commands, queries }] of Object.entries(state)) {
     for (const each of [name, ...Object.keys(commands), ...Object.keys(queries)]) {

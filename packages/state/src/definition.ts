@@ -85,12 +85,19 @@ export function defineState<const T extends Tables, C extends CommandsOf<T>, Q e
   readonly version?: number;
   readonly adminCommands?: readonly string[];
 }): Definition<T, C, Q> {
+  check(definitionShape, { name: "", value: definition, hint: "pass { tables, commands, queries } to defineState" });
   const { tables, commands, queries, version = 1, adminCommands = [] } = definition;
   checkWholeNumber({ option: "version", value: version, from: 1, hint: "raise the version of a definition by one" });
   const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
   check(commandNames, { name: "adminCommands", value: adminCommands, hint: "name commands of this definition" });
   return Object.freeze({ tables, commands, queries, version, adminCommands });
 }
+
+export const definitionShape: shape.Shape = shape.object({
+  tables: shape.recordOf(shape.object({ name: shape.text })),
+  commands: shape.recordOf(shape.callback),
+  queries: shape.recordOf(shape.callback),
+});
 
 type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;
 type InputOf<F> = F extends (tables: never, input: never, context: never, schema?: infer Schema) => unknown

@@ -12,6 +12,7 @@ import type { LockName } from "./lock.ts";
 import { readEntries } from "./log-reader.ts";
 import { type ReadSegment, recoverLog } from "./recovery.ts";
 import { segmentFileName, sortNames } from "./segment-files.ts";
+import { directoryOf } from "./options.ts";
 
 /** One segment file. */
 export type SegmentReport = {
@@ -64,7 +65,7 @@ const readAtOnceBytes = 1024 * 1024;
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
 export async function inspectFileLog(options: { readonly directory: string }): Promise<LogInspection> {
-  return inspectLogOn(options.directory, nodeFileSystem);
+  return inspectLogOn(directoryOf(options), nodeFileSystem);
 }
 
 /** Like `inspectFileLog`, with any file system. */

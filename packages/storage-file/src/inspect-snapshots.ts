@@ -6,6 +6,7 @@ import { type Damage, damageOf } from "./damage.ts";
 import { type FileSystem, nodeFileSystem } from "./file-system.ts";
 import { whileNobodyWrites } from "./inspect-log.ts";
 import { openSnapshotFile, snapshotFileName, sortSnapshotNames, verifySnapshotFile } from "./snapshot-file.ts";
+import { directoryOf } from "./options.ts";
 
 /** One snapshot file. */
 export type SnapshotReport = {
@@ -34,7 +35,7 @@ export type SnapshotsReport = {
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
 export async function inspectFileSnapshots(options: { readonly directory: string }): Promise<SnapshotsReport> {
-  return inspectSnapshotsOn(options.directory, nodeFileSystem);
+  return inspectSnapshotsOn(directoryOf(options), nodeFileSystem);
 }
 
 /** Like `inspectFileSnapshots`, with any file system. */

@@ -84,3 +84,9 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
     onEvent: options.onEvent ?? (() => {}),
   };
 }
+
+/** Returns the directory to inspect. Throws `QUORATE_OPTIONS_INVALID`. */
+export function directoryOf(options: { readonly directory: string }): string {
+  check(shape.object({ directory: shape.text }), { name: "", value: options, hint: "Pass { directory }." });
+  return options.directory;
+}

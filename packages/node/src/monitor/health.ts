@@ -5,6 +5,7 @@ import type { ReplicatedState } from "@quorate/state";
 import type { NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
+import { checkArguments } from "../options.ts";
 
 /** A node of `startNode`, or a `RaftNode` with the monitor that it was started with. */
 export type MonitoredNode = {
@@ -51,6 +52,7 @@ const EXPIRY_WARNING_DAYS = 14;
 
 /** Returns the health of this moment. Sends no messages. */
 export function healthOf(node: MonitoredNode): Health {
+  checkArguments("healthOf", node);
   const status = node.raft.currentStatus();
   const { voters, learners, outgoing = voters } = status.configuration;
   const members = [...new Set([...voters, ...outgoing, ...learners])].map((id) =>

@@ -3,6 +3,7 @@
 import type { NodeStatus } from "../api.ts";
 import { healthOf, type MonitoredNode } from "./health.ts";
 import { Histogram } from "./measurements.ts";
+import { checkArguments } from "../options.ts";
 
 /** Undefined omits the series. */
 type Value = number | boolean | Histogram | undefined;
@@ -24,6 +25,7 @@ export type MetricValues = {
 
 /** Returns all metrics of this moment as plain data, for any monitoring system. */
 export function metricsOf(node: MonitoredNode): readonly MetricValues[] {
+  checkArguments("metricsOf", node);
   return collectors(node, {}).map((collector) => collector.get());
 }
 
@@ -36,6 +38,7 @@ export function registerMetrics(
   registry: { registerMetric(metric: never): void },
   more: MetricTable = {},
 ): void {
+  checkArguments("registerMetrics", node, registry);
   // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
   for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
 }
