@@ -1,7 +1,7 @@
 // A node with real files and sockets: what its log says, what its sockets bear, and how it ends.
 
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
@@ -54,6 +54,14 @@ test("the log says ready with the addresses, as JSON lines that name the node", 
   const ready = lines.find(({ msg }) => msg === "ready");
   expect(ready).toMatchObject({ level: "info", cluster: "demo", node: "n1", http: server.url, members: ["n1"] });
   expect((await fetch(`${server.url}/livez`)).status).toBe(200);
+});
+
+test("a start hides files of the store that other users can read", async () => {
+  await (await start()).close();
+  const file = join(directory, "n1/segment-0000000001.log");
+  chmodSync(file, 0o644);
+  await (await start()).close();
+  expect(statSync(file).mode & 0o077).toBe(0);
 });
 
 test("a node with a client address serves the binary protocol there, and says where", async () => {

@@ -32,12 +32,13 @@ const MAX_WAIT_MS = 60_000;
 
 /** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
 export function authorize(caller: Caller, request: ClientRequest): Audit | undefined {
-  const { isOpen, adminCommands } = caller.control;
   switch (request.type) {
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
     case "entry":
-      return isOpen ? undefined : caller.requireCommands(adminCommands.size === 0 ? [] : decodeCalls(request.entry));
+      return caller.requireCommands(
+        mayCall(request.entry, caller.control.adminCommands) ? decodeCalls(request.entry) : [],
+      );
     case "query":
     case "watch":
     case "cancel":
@@ -45,6 +46,13 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
       caller.require("read");
       return undefined;
   }
+}
+
+/** An entry contains the paths of its commands as UTF-8. Searching for them costs less than decoding it. */
+function mayCall(entry: Uint8Array, paths: ReadonlySet<string>): boolean {
+  const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+  for (const path of paths) if (bytes.includes(path)) return true;
+  return false;
 }
 
 /** Answers requests with one node. */

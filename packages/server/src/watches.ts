@@ -59,8 +59,9 @@ export class Watches {
   #checkLater(): void {
     this.#cancelCheck = this.#clock.schedule(this.#clock.now() + CHECK_MS, () => {
       this.#cancelCheck = undefined;
-      const { stateAgeMs = Number.POSITIVE_INFINITY } = this.#node.raft.currentStatus();
-      if (stateAgeMs > MAX_AGE_MS) this.#endAll(`the server had no contact to a leader for ${MAX_AGE_MS} ms`);
+      const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = this.#node.raft.currentStatus();
+      if (stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs))
+        this.#endAll(`the server had no contact to a leader for over ${MAX_AGE_MS} ms`);
       if (this.#all.size > 0) this.#checkLater();
     });
   }

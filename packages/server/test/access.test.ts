@@ -100,6 +100,12 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     expect(audit[3]).toMatchObject({ client: "operator", action: "counters.reset", input: '"hits"', result: "ok" });
   });
 
+  test("has its administrative commands recorded also with open access", async () => {
+    const { client, audit } = await start({ access: "open" });
+    await client(port, {}).call.counters.reset("hits");
+    expect(audit).toMatchObject([{ client: "anonymous", action: "counters.reset", result: "ok" }]);
+  });
+
   test("loses its watch with its token, and continues if it has a new one", async () => {
     const { service, client } = await start();
     let token = "app-token";

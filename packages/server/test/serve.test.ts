@@ -1,5 +1,7 @@
 // A served node: both ports, routes of the application, and an end that leaves nothing open.
 
+import { once } from "node:events";
+import { get } from "node:http";
 import { connect } from "@quorate/client";
 import type { StateNode } from "@quorate/node";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
@@ -26,6 +28,19 @@ test("a node answers HTTP requests at one port, and clients at the other", async
   expect(await status.json()).toMatchObject({ cluster: "counting", id: "a", role: "leader", version: "1.2.3" });
   await using client = connect<Shop>({ endpoints: [clientUrl] });
   expect(await client.call.counters.add({ name: "hits", by: 1 })).toBe(1);
+});
+
+test("a node that was not awaited is refused", async () => {
+  await expect(serve(Promise.resolve(node) as never)).rejects.toMatchObject({ code: "QUORATE_ARGUMENT_INVALID" });
+});
+
+test("a port on loopback refuses the host name of another site", async () => {
+  const { url } = await start({ http: 0 });
+  const [response] = await once(
+    get(`${url}/v1/status`, { headers: { host: "evil.example" }, agent: false }),
+    "response",
+  );
+  expect(response.resume().statusCode).toBe(403);
 });
 
 test("an application adds routes that call its state", async () => {

@@ -1,6 +1,6 @@
 // quorate snapshot backup: which files it keeps, and that a failure deletes none.
 
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -36,6 +36,7 @@ test.each([
   const { stdout, left } = await backUp(nodeWith("state"), "--keep", keep, "--keep-daily", daily, "-o", "json");
   const { file } = JSON.parse(stdout);
   expect(new Set(left)).toEqual(new Set([...foreign, ...kept.map((at) => old[at]), file.split(/[/\\]/).at(-1)]));
+  expect(statSync(file).mode & 0o077).toBe(0);
   expect(await run(["snapshot", "inspect", file], {})).toMatchObject({ exitCode: 0 });
 });
 

@@ -83,8 +83,8 @@ export class EventStreams {
     const { clock, node } = this.#parts;
     this.#cancelCheck = clock.schedule(clock.now() + CHECK_MS, () => {
       this.#cancelCheck = undefined;
-      const { stateAgeMs = Number.POSITIVE_INFINITY } = node.currentStatus();
-      if (stateAgeMs > MAX_AGE_MS) for (const stream of this.#open) stream.end();
+      const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = node.currentStatus();
+      if (stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs)) for (const stream of this.#open) stream.end();
       if (this.#open.size > 0) this.#checkLater();
     });
   }

@@ -26,7 +26,7 @@ export function journalLogStorage(path: string): LogStorage {
       const content = emptyLog();
       for (const change of await readJournal(path)) changeLog(content, change);
       await rewrite(path, content);
-      file = await open(path, "a");
+      file = await open(path, "a", 0o600);
       return content;
     },
     async store(changes) {
@@ -45,7 +45,7 @@ async function rewrite(path: string, { identity, base, hardState, entries, notes
   const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries } }];
   if (identity !== undefined) changes.push({ initialise: identity });
   if (notes !== undefined) changes.push({ writeNotes: notes });
-  const file = await open(`${path}.new`, "w");
+  const file = await open(`${path}.new`, "w", 0o600);
   await file.writeFile(lineOf(changes));
   await sync(file.fd);
   await file.close();
