@@ -25,9 +25,14 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The tests install the tools that check the files for Compose and Kubernetes with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: .ci/run
 
-  # The tests of the libraries, with the Node of the matrix instead of the workspace's own.
+  # The tests of the libraries, with the Node of the matrix instead of the workspace's own. The other packages need a
+  # build or programs from Debian, so only the job above tests them.
   libraries:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
@@ -40,7 +45,7 @@ jobs:
         # These packages are tested with the signals, files and tools of Linux.
         include:
           - os: ubuntu-latest
-            more: connection server storage-file storage-sqlite transport-tcp
+            more: connection linearizability server simulator storage-file storage-sqlite transport-tcp
     env:
       PACKAGES: client codec-json codec-msgpack contracts core locks memory node state ${{ matrix.more }}
     steps:

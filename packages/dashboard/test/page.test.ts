@@ -32,11 +32,15 @@ test("the page is one document of at most 25 kB, compressed, and may load nothin
   );
 });
 
-for (const [width, colorScheme] of [
-  [1440, "light"],
-  [1024, "dark"],
-  [360, "light"],
-] as const) {
+const screens = [1440, 1024, 360].flatMap(
+  (width) =>
+    [
+      [width, "light"],
+      [width, "dark"],
+    ] as const,
+);
+
+for (const [width, colorScheme] of screens) {
   browserTest(`at ${width} pixels, ${colorScheme}, the page fits, is accessible, and its columns stay`, async () => {
     const { page, node, complaints, expectHeading } = await open({
       viewport: { width, height: 900 },

@@ -13,11 +13,10 @@ async function collect(leaderships: AsyncIterable<Lock>, into: Lock[]): Promise<
 
 test("a lock is renewed until its scope ends, and the cluster is idle afterwards", async () => {
   const { a, b } = await startCluster();
-  const scope = new AsyncDisposableStack();
-  const lock = scope.use(await settle(b.locks.acquire("x", { ttlMs })));
+  const lock = await settle(b.locks.acquire("x", { ttlMs }));
   await pass(4 * ttlMs);
   expect([lock.signal.aborted, await settle(a.locks.tryAcquire("x"))]).toEqual([false, undefined]);
-  await settle(scope.disposeAsync());
+  await settle(Promise.resolve(lock[Symbol.asyncDispose]()));
   const { lastIndex } = a.node.raft.currentStatus();
   await pass(2 * ttlMs);
   expect([lock.signal.aborted, await settle(a.locks.inspect("x"))]).toEqual([true, undefined]);

@@ -84,7 +84,7 @@ function describeConditions(runs: number): string {
     return `${program} ${error ? `is not installed (\`apt-get install ${debian}\`)` : /\d+\.\d+\.\d+/.exec(stdout)?.[0]}`;
   });
   return [
-    `Medians of ${runs} runs of \`pnpm bench service\`: three servers, values of 128 bytes, fsync before every answer.`,
+    `Medians of ${runs} runs of \`pnpm bench service\` on ${new Date().toISOString().slice(0, 10)}: three servers, values of 128 bytes, fsync before every answer.`,
     `Servers and load share ${availableParallelism()} cores (${cpus()[0]?.model}). Node ${process.versions.node}, ${versions.join(", ")}.`,
   ].join("\n");
 }

@@ -12,7 +12,7 @@ function bench(...args: string[]) {
   return spawnSync(process.execPath, ["--conditions=quorate-source", main, ...args], { encoding: "utf8" });
 }
 
-/** With CI=true all but those of the service, which have their own test. A benchmark that breaks is noticed there. */
+/** With CI=true all but the long ones of the service and the locks. A benchmark that breaks is noticed there. */
 const chosen = allBenchmarks.filter(
   ({ name, group }) =>
     (process.env["CI"] === "true" && group === undefined) ||

@@ -82,6 +82,21 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
   }
+  await check("the commands in the service's README run three nodes", async () =>
+    runServiceExample(await install(rehearsal, npm)),
+  );
+}
+
+/** This README begins with a file and lines for a shell. Its ports are replaced, and curl is left out: it may not be installed. */
+async function runServiceExample({ cwd }: Place): Promise<void> {
+  let readme = readText(cwd, "node_modules/@quorate/counter/README.md");
+  for (const address of new Set(readme.match(/127\.0\.0\.1:\d+/g)))
+    readme = readme.replaceAll(address, await freeAddress());
+  const [, config = "", lines = ""] = /```json\n([^`]+)```\s+```sh\n([^`]+)^curl /m.exec(readme) ?? [];
+  writeFiles(cwd, { "cluster.json": config });
+  const script = `PATH=$PWD/node_modules/.bin:$PATH\n${lines}echo "hits is $(quorate counter get hits)"; wait`;
+  await using shell = start(["sh", "-ec", script], { cwd, deadlineMs: 120_000 });
+  await shell.printed("hits is 5");
 }
 
 /** The command is a bundle, which the demo does not use. */
