@@ -1,5 +1,6 @@
 // Watches of clients over both wires, through failures of members.
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { EventStreams } from "../src/http/event-streams.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
@@ -91,4 +92,20 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.kill("a");
     expect(await cluster.settle(rejectionOf(values.next()))).toMatchObject({ code: "QUORATE_UNREACHABLE" });
   });
+});
+
+test.each([
+  { stateAgeMs: 6000, contactTimeoutMs: 300, ends: true },
+  { stateAgeMs: 6000, contactTimeoutMs: 12_000, ends: false },
+])("event streams end without a leader, but not between its slow heartbeats: %j", async ({ ends, ...contact }) => {
+  cluster = await Cluster.start();
+  const [id = ""] = cluster.followers;
+  const { raft, machine } = cluster.member(id).node;
+  const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1 });
+  const stream = streams.open({ path: "counters.all" }, { minIndex: 0, membersOf: () => ({}), route: "/" });
+  const close = vi.fn<() => void>();
+  void stream.pipeTo(new WritableStream({ close }));
+  vi.spyOn(raft, "currentStatus").mockReturnValue({ ...raft.currentStatus(), ...contact });
+  await cluster.clock.run(3000);
+  expect(close.mock.calls.length > 0).toBe(ends);
 });

@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
@@ -83,8 +83,9 @@ export class NatsServer {
   }
 
   /** Stops it in the middle of whatever it does: connections stay open, nothing moves. */
-  pause(): void {
+  async pause(): Promise<void> {
     this.#child?.kill("SIGSTOP");
+    while (await hasRunningThread(this.#child?.pid)) await new Promise((next) => setTimeout(next, 1));
   }
 
   resume(): void {
@@ -153,4 +154,11 @@ const installHint =
 
 function notStarted(message: string, hint: string, cause?: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_NATS_SERVER_MISSING", message, hint, cause });
+}
+
+/** On a busy machine, threads continue for a while after SIGSTOP. Always false on other systems than Linux. */
+async function hasRunningThread(pid: number | undefined): Promise<boolean> {
+  const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
+  const states = threads.map((id) => readFile(`/proc/${pid}/task/${id}/status`, "utf8").catch(() => ""));
+  return (await Promise.all(states)).some((status) => /^State:\s[RSD]/m.test(status));
 }

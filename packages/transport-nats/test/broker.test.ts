@@ -25,7 +25,7 @@ test("a server starts while the broker is down, says so once, and joins when the
 
 test("a server that waits for the broker since long is there soon after it", async () => {
   await using stage = await Stage.open();
-  stage.broker.pause();
+  await stage.broker.pause();
   const n1 = await stage.start("n1", { timeouts: { startMs: 50, connectMs: 300 } });
   await eventually(() => expect(eventsOf(n1, "brokerUnreachable")).toHaveLength(1));
   stage.broker.resume();
@@ -71,7 +71,7 @@ test("what was sent while a connection was being made is not sent when it stands
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2", { timeouts: { pingMs: 600_000 } })];
   await stage.untilDelivered(n1, n2);
-  stage.broker.pause();
+  await stage.broker.pause();
   await eventually(() => expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1));
   expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("it does not answer");
   // The broker sleeps: its system accepts the new connection, and nothing more happens on it.
@@ -87,7 +87,7 @@ test("while the broker sleeps, what is held stays bounded, drops are told, and a
   const settings = { limits, timeouts: { pingMs: 600_000 } };
   const [n1, n2] = [await stage.start("n1", settings), await stage.start("n2", settings)];
   await stage.untilDelivered(n1, n2);
-  stage.broker.pause();
+  await stage.broker.pause();
   for (let count = 0; count < 1000; count += 1) {
     n1.transport.send(append("n1", "n2", 100_000));
     n1.transport.send(beat("n1", "n2", count));

@@ -45,7 +45,7 @@ test("a process that never found a broker ends by itself", async () => {
 
 test("a process whose broker sleeps from the beginning ends by itself", async () => {
   await using stage = await Stage.open();
-  stage.broker.pause();
+  await stage.broker.pause();
   const running = startProcess(stage.broker.url);
   await eventually(() => expect(running.output()).toContain("started"));
   running.close();
@@ -56,7 +56,7 @@ test("a process whose broker fell asleep, and that tries to connect anew, ends b
   await using stage = await Stage.open();
   const running = startProcess(stage.broker.url);
   await eventually(() => expect(running.output()).toContain("started"));
-  stage.broker.pause();
+  await stage.broker.pause();
   await eventually(() => expect(running.output()).toContain("brokerDisconnected"));
   running.close();
   expect(await running.ended).toEqual([0, null]);
@@ -151,7 +151,7 @@ test("a transport cannot be started twice, nor after close", async () => {
 
 test("start ends with an error if close comes before it", async () => {
   await using stage = await Stage.open();
-  stage.broker.pause();
+  await stage.broker.pause();
   const n1 = stage.prepare("n1", { timeouts: { startMs: 60_000, closeMs: 100 } });
   const outcome = n1.start().catch((error: unknown) => error);
   await n1.transport.close();

@@ -1,6 +1,6 @@
 // `max_age_ms` at real nodes whose idle leader has slowed its heartbeats.
 
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { VirtualCluster } from "../monitoring/virtual-cluster.ts";
 
 const path = "/v1/counters?consistency=stale&max_age_ms=100";
@@ -32,15 +32,4 @@ test("a node that never had a leader is too old for any limit", async () => {
     status: 503,
     json: { code: "QUORATE_STALE_TOO_OLD", ageMs: null },
   });
-});
-
-test("a watch continues although more than five seconds pass between two idle heartbeats", async () => {
-  await using cluster = await VirtualCluster.start({
-    raft: { adaptive: true, heartbeatMs: 800, electionTimeoutMs: [2400, 4800] },
-  });
-  const { body } = await cluster.fetch("http://n2.test/v1/watch?counter=hits");
-  const ended = vi.fn<() => void>();
-  void body?.pipeTo(new WritableStream({ close: ended }));
-  await cluster.clock.run(30_000);
-  expect(ended).not.toHaveBeenCalled();
 });

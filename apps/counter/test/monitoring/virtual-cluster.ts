@@ -24,7 +24,7 @@ export class VirtualCluster implements AsyncDisposable {
   static async start(options: Partial<ServiceOptions> = {}): Promise<VirtualCluster> {
     const cluster = new VirtualCluster();
     for (const id of ids) await cluster.startEmpty(id, options);
-    await cluster.clock.run(Math.max(1000, options.raft?.electionTimeoutMs?.[1] ?? 0));
+    await cluster.clock.run(1000);
     await cluster.lead("n1");
     return cluster;
   }

@@ -75,7 +75,7 @@ test("over NATS, a broker that sleeps and wakes under load costs no acknowledged
   };
   await moreWrites(50);
   for (let round = 0; round < 2; round += 1) {
-    broker.pause();
+    await broker.pause();
     await until({ what: "a cluster without a leader", withinMs }, async () => {
       const statuses = [...(await observer.statuses()).values()];
       return statuses.every((status) => status?.leader === null) ? true : undefined;
