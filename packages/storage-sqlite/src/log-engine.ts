@@ -42,7 +42,8 @@ const queries = {
   range: "SELECT * FROM entries WHERE entry_index BETWEEN ? AND ? ORDER BY entry_index",
   link: "SELECT entry_index, term, checksum FROM entries WHERE entry_index = ?",
   first: "SELECT min(entry_index) AS first FROM entries",
-  append: "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, ?)",
+  // Node 22 binds an empty buffer as NULL.
+  append: "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, coalesce(?, x''))",
   truncate: "DELETE FROM entries WHERE entry_index >= ?",
   collect: "DELETE FROM entries WHERE entry_index <= ?",
 } as const;

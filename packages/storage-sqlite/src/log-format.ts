@@ -60,7 +60,9 @@ export function entryChecksum(previous: number, { index, term, kind, data }: Ent
   header.setFloat64(12, term);
   header.setUint32(20, kindCodes[kind]);
   header.setUint32(24, data.length);
-  return crc32(data, crc32(headerBytes));
+  const checksum = crc32(headerBytes);
+  // Node 22 returns 0 for an empty buffer, whatever the previous checksum is.
+  return data.length === 0 ? checksum : crc32(data, checksum);
 }
 
 export function freshState(logId: string): LogState {

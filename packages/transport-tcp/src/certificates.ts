@@ -100,7 +100,7 @@ export class Certificates implements Security {
   }
 
   #judgeName(socket: TLSSocket, nodeId: string): Failure | undefined {
-    const certificate = socket.getPeerX509Certificate();
+    const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
     if (names.includes(certificateIdentity({ clusterId: this.#clusterId, nodeId }))) return undefined;
     const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${this.#clusterId}`;

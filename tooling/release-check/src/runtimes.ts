@@ -20,6 +20,14 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   for (const [name, runtime] of runtimes) {
     await check(`the first example of every README runs in ${name}`, () => runExamples(runtime, project));
   }
+  // Node's TLS and SQLite differ between its versions.
+  for (const storage of ["file", "sqlite"]) {
+    await check(`the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`, async () => {
+      const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
+      const output = await run([...tools.oldestNode, "node_modules/@quorate/demo/dist/main.js", ...flags], project);
+      assert.match(output, /"ok":true/);
+    });
+  }
 }
 
 export async function checkClient(rehearsal: Rehearsal): Promise<void> {

@@ -44,7 +44,7 @@ export class PeerTrust {
     return isTrusted ? undefined : "its certificate is signed by an authority that is not trusted here";
   }
 
-  /** Returns the certificate of the other end, whether it is trusted or not. */
+  /** Returns the certificate of the other end, whether it is trusted or not. A socket of Node 22 returns it only once. */
   certificateOf(socket: TLSSocket): X509Certificate | undefined {
     return this.#presentedBy(socket)?.certificate;
   }
