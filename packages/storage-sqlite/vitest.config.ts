@@ -2,5 +2,6 @@
 import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
 
 export default packageTests({
+  isolate: false,
   globalSetup: ["../../tooling/programs/src/provide-strace.ts"],
 });

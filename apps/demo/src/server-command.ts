@@ -7,10 +7,10 @@ import type { ServerCommand } from "./node-process.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
 
-/** The command `quorate` of the installed service. */
-export function serverCommand(): ServerCommand {
+/** The command `quorate` of the installed service. Its bundle starts in half the time of its sources. */
+export function serverCommand({ isBuilt = !isSource }: { readonly isBuilt?: boolean } = {}): ServerCommand {
   const service = dirname(createRequire(import.meta.url).resolve("@quorate/counter/package.json"));
-  return isSource ? commandFor(join(service, "src/bin.ts")) : commandFor(join(service, "dist/bin.js"));
+  return commandFor(join(service, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
 
 /** The same server over a network that the demo controls, see `Cluster.setNetwork`. */
@@ -19,5 +19,5 @@ export function demoNodeCommand(): ServerCommand {
 }
 
 function commandFor(entry: string): ServerCommand {
-  return isSource ? [process.execPath, "--conditions=quorate-source", entry] : [process.execPath, entry];
+  return entry.endsWith(".ts") ? [process.execPath, "--conditions=quorate-source", entry] : [process.execPath, entry];
 }

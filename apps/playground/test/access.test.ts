@@ -19,7 +19,7 @@ async function openExample(options: Parameters<Stage["page"]>[1] = {}) {
   return page;
 }
 
-for (const colorScheme of ["light", "dark"] as const) {
+for (const colorScheme of (["dark", "light"] as const).slice(0, process.env["CI"] === "true" ? 2 : 1)) {
   browserTest(`keeps the rules for accessible pages in ${colorScheme} colours`, async () => {
     const page = await openExample({ colorScheme });
     expect(await violationsIn(page)).toEqual([]);

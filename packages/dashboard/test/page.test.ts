@@ -32,12 +32,11 @@ test("the page is one document of at most 25 kB, compressed, and may load nothin
   );
 });
 
-const screens = [1440, 1024, 360].flatMap(
-  (width) =>
-    [
-      [width, "light"],
-      [width, "dark"],
-    ] as const,
+/** With CI=true every width in both colour schemes, otherwise in one of them. */
+const screens = [1440, 1024, 360].flatMap((width, at) =>
+  (["light", "dark"] as const)
+    .filter((_, scheme) => process.env["CI"] === "true" || scheme === at % 2)
+    .map((scheme) => [width, scheme] as const),
 );
 
 for (const [width, colorScheme] of screens) {

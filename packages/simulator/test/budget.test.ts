@@ -25,14 +25,14 @@ async function run(...args: readonly string[]): Promise<CliTotals> {
 afterAll(() => console.log(`${all.seeds} seeds, ${(all.simulatedMs / HOUR_MS).toFixed(1)} cluster-hours simulated`));
 
 test("no property fails in many short runs with busy clients, in which everything that can go wrong does", async () => {
-  const seeds = isWhole ? 1_400 : 100;
+  const seeds = isWhole ? 1_400 : 50;
   const totals = await run("--first", "1000000", "--seeds", String(seeds), "--goals", isWhole ? "1" : "0");
   expect(totals.seeds).toBe(seeds);
   expect(totals.reruns).toBeGreaterThan(0);
 });
 
 test("no property fails in long runs", async () => {
-  const seeds = isWhole ? 1_210 : 6;
+  const seeds = isWhole ? 1_210 : 2;
   const long = ["--duration-ms", String(5 * MINUTE_MS), "--think-ms", "4000"];
   const totals = await run("--first", "2000000", "--seeds", String(seeds), ...long);
   expect(totals.seeds).toBe(seeds);
@@ -40,6 +40,6 @@ test("no property fails in long runs", async () => {
 });
 
 test(`that makes ${isWhole ? "two thousand seeds and a hundred hours of clusters" : "a sample of it"}`, () => {
-  expect(all.seeds).toBeGreaterThan(isWhole ? 2_000 : 100);
-  expect(all.simulatedMs).toBeGreaterThan((isWhole ? 100 : 0.5) * HOUR_MS);
+  expect(all.seeds).toBeGreaterThan(isWhole ? 2_000 : 50);
+  expect(all.simulatedMs).toBeGreaterThan((isWhole ? 100 : 0.25) * HOUR_MS);
 });

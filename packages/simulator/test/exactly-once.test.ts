@@ -10,10 +10,11 @@ import { sumOf } from "./support/sums.ts";
 describe("a command that is repeated takes effect once", () => {
   test("under faults, over leaders, snapshots and changes", async () => {
     const results = [];
-    for (let seed = 9_000; seed < 9_060; seed++) {
+    const seeds = process.env["CI"] === "true" ? 60 : 18;
+    for (let seed = 9_000; seed < 9_000 + seeds; seed++) {
       results.push(await simulate({ seed, nodes: 3, thinkMs: 50, ...sessionCounter() }));
     }
-    expect(sumOf(results, ({ reached }) => reached.repetitions)).toBeGreaterThan(500);
+    expect(sumOf(results, ({ reached }) => reached.repetitions)).toBeGreaterThan((500 * seeds) / 60);
     expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
     const verdicts = results.map(
       ({ history }) =>

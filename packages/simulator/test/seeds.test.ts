@@ -15,6 +15,9 @@ import {
 import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
+/** Of the seeds below. With CI=true all of them run. */
+const share = process.env["CI"] === "true" ? 1 : 0.3;
+
 /** All runs of this file. */
 const everything: SimulationResult[] = [];
 
@@ -30,11 +33,12 @@ describe("every property holds, and the cluster recovers", () => {
     { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
     { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
-  ] as const)("$nodes nodes, $faults faults, $count seeds from $first", async ({ first, count, ...options }) => {
+  ] as const)("$nodes nodes, $faults faults, seeds from $first", async ({ first, count, ...options }) => {
     const results: SimulationResult[] = [];
-    for (const seed of seedsOf(first, count)) results.push(await simulate({ seed, ...options, ...registers() }));
+    for (const seed of seedsOf(first, Math.round(share * count)))
+      results.push(await simulate({ seed, ...options, ...registers() }));
     everything.push(...results);
-    expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(50 * count);
+    expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(50 * results.length);
     const verdicts = results.map(({ seed, history }) => [seed, checkHistory(history, register()).verdict]);
     expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
   });

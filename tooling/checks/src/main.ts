@@ -23,15 +23,24 @@ const steps: readonly Step[] = [
     ? [{ title: "coverage", command: turbo("test:coverage", "--output-logs=errors-only") }]
     : []),
 ];
-// Tests with real processes often wait, so two packages at a time use the processor better.
-const testStep: Step = { title: "tests", command: turbo("test", "--concurrency=2") };
+// Tests with clusters of real processes mostly wait, and take the longest. They begin at once, beside all others.
+const waiting = ["@quorate/demo", "@quorate/faults"];
+const testSteps: readonly Step[] = [
+  {
+    title: "tests of clusters",
+    command: turbo("test", "--concurrency=1", ...waiting.map((name) => `--filter=${name}`)),
+  },
+  { title: "other tests", command: turbo("test", "--concurrency=2", ...waiting.map((name) => `--filter=!${name}`)) },
+];
 
 const packages = workspacePackages().filter(({ manifest }) => manifest.scripts?.["test"] !== undefined);
 for (const each of packages) rmSync(reportPath(each), { force: true });
 
 const results: Result[] = [];
 for (const step of steps) results.push(await runStep(step));
-const testCode = await runStep(testStep);
+// After a successful build, clusters run the bundled command instead of its sources.
+process.env["QUORATE_BUILT"] = String(results[0]?.failed === 0);
+const testCode = addResults(await Promise.all(testSteps.map(runStep)));
 const reports = addResults(packages.map(readReport));
 results.push(reports);
 // A failed task whose package nevertheless left a green report: a crash after the last test, for example.

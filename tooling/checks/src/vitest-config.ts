@@ -19,6 +19,9 @@ const hangMs = 600_000;
 /** Default of `expect.poll`: a busy machine needs a multiple of what an idle one does. */
 const conditionMs = 60_000;
 
+/** Overrides for tests that need Vite to load their modules: with JSX or a plugin, for coverage, or a second time. */
+export const loadedByVite: ViteUserConfig["test"] = { experimental: { viteModuleRunner: true } };
+
 /**
  * The configuration of tests that only compute, in virtual time or none: a slow machine makes them slow, never red.
  * `overrides` go into vitest's `test` section.
@@ -38,6 +41,9 @@ export function packageTests(overrides: ViteUserConfig["test"] = {}): ViteUserCo
     test: {
       include: ["test/**/*.test.ts"],
       reporters: ["default", ["json", { outputFile: "reports/vitest.json" }]],
+      // Node loads the sources itself and shares their compiled code, which saves transforming them for each test file.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      execArgv: ["--conditions=quorate-source"],
       setupFiles,
       allowOnly: false,
       testTimeout: hangMs,

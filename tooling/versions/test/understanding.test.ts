@@ -56,9 +56,11 @@ function foreign(): Codec {
   };
 }
 
+const seeds = process.env["CI"] === "true" ? 20 : 6;
+
 async function firstFailure(later: Codec): Promise<SimulationFailure | undefined> {
   const builds: readonly Build[] = [presentBuild, { ...presentBuild, name: "later", codec: later }];
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     try {
       const faults = { upgrade: 40, crash: 20, isolate: 10 };
       await simulate({ seed, builds, faults, thinkMs: 50, shrinkRuns: 0, ...registers() });

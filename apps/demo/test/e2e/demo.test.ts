@@ -60,34 +60,28 @@ describe("the demo", () => {
     expect(said.stderr).toContain("PROOF HELD");
   });
 
-  test("proves the same over TLS, with certificates made for the run", async () => {
-    const { said, ended } = startDemo("--once", "--transport", "tcp+tls", "--seconds", "2", "--kills", "1");
+  test.each(
+    variants([
+      { transport: "nats", line: /broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/ },
+      { transport: "tcp+tls", line: /PROOF HELD/ },
+    ]),
+  )("proves the same over $transport, with a broker or certificates of its own", async ({ transport, line }) => {
+    const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "2", "--kills", "1");
     expect({ code: await ended, said }).toMatchObject({ code: 0 });
     expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
       ok: true,
-      transport: "tcp+tls",
+      transport,
       lost: 0,
       duplicated: 0,
     });
-  });
-
-  test("proves the same over NATS, with a broker of its own", async () => {
-    const { said, ended } = startDemo("--once", "--transport", "nats", "--seconds", "2", "--kills", "1");
-    expect({ code: await ended, said }).toMatchObject({ code: 0 });
-    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
-      ok: true,
-      transport: "nats",
-      lost: 0,
-      duplicated: 0,
-    });
-    expect(said.stderr).toMatch(/broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/);
+    expect(said.stderr).toMatch(line);
   });
 
   test.each(variants(["tcp", "nats"]))(
     "proves the same over %s on a bad network, with the leader cut off",
     async (transport) => {
-      const blows = ["--network", "bad", "--partitions", "1", "--kills", "1"];
-      const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "3", ...blows);
+      const faults = ["--network", "bad", "--partitions", "1", "--kills", "1"];
+      const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "3", ...faults);
       expect({ code: await ended, said }).toMatchObject({ code: 0 });
       expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
         ok: true,

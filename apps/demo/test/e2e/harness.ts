@@ -1,4 +1,4 @@
-// Real clusters for tests: server processes run from source, requests straight at one node, and no process left behind.
+// Real clusters for tests: server processes, requests straight at one node, and no process left behind.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text as readText } from "node:stream/consumers";
@@ -19,6 +19,9 @@ export type TestCluster = {
 
 export type TransportName = "tcp" | "tcp+tls" | "nats";
 
+/** The bundle that users run, if the test command of the workspace has just built it. Otherwise the sources. */
+export const testedCommand = serverCommand({ isBuilt: process.env["QUORATE_BUILT"] === "true" });
+
 /** The variants of a test: all with CI=true, otherwise the first. */
 export function variants<const T>(all: readonly T[]): readonly T[] {
   return process.env["CI"] === "true" ? all : all.slice(0, 1);
@@ -33,7 +36,7 @@ export function transports(first: TransportName): readonly TransportName[] {
 export async function prepareCluster(nodes = 3, transport: TransportName = "tcp"): Promise<TestCluster> {
   const broker = transport === "nats" ? await NatsServer.start() : undefined;
   const cluster = await Cluster.create({
-    command: serverCommand(),
+    command: testedCommand,
     nodes,
     transport,
     storage: "file",
@@ -74,7 +77,7 @@ export async function toBeVoter({ cluster, observer }: Omit<TestCluster, "client
 export async function quorate(
   args: readonly string[],
 ): Promise<{ readonly exitCode: number | null; readonly stdout: string; readonly stderr: string }> {
-  const [program, ...first] = serverCommand();
+  const [program, ...first] = testedCommand;
   const child = spawn(program, [...first, ...args], { stdio: ["ignore", "pipe", "pipe"] });
   const ended = once(child, "close") as Promise<[number | null]>;
   const [[exitCode], stdout, stderr] = await Promise.all([ended, readText(child.stdout), readText(child.stderr)]);

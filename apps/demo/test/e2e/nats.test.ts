@@ -8,8 +8,8 @@ import { Ledger } from "../../src/ledger.ts";
 import { Observer } from "../../src/observer.ts";
 import { prove } from "../../src/proof.ts";
 import { readReplicas } from "../../src/replicas.ts";
-import { serverCommand } from "../../src/server-command.ts";
 import { until } from "../../src/wait.ts";
+import { testedCommand } from "./harness.ts";
 import { Workload } from "../../src/workload.ts";
 
 const withinMs = 30_000;
@@ -18,7 +18,7 @@ const withinMs = 30_000;
 async function prepareNatsCluster() {
   const broker = await NatsServer.start();
   const cluster = await Cluster.create({
-    command: serverCommand(),
+    command: testedCommand,
     nodes: 3,
     transport: "nats",
     brokers: [broker.url],

@@ -5,11 +5,10 @@ import { once } from "node:events";
 import { closeSync, constants, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { serverCommand } from "../../src/server-command.ts";
 import { until } from "../../src/wait.ts";
-import { ask, prepareCluster } from "./harness.ts";
+import { ask, prepareCluster, testedCommand } from "./harness.ts";
 
-const [node, ...nodeArgs] = serverCommand();
+const [node, ...nodeArgs] = testedCommand;
 
 test("a node whose log is not read starts, serves and ends on SIGTERM", async () => {
   const { cluster } = await prepareCluster(1);

@@ -5,9 +5,8 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/cluster.ts";
 import { NodeProcess } from "../../src/node-process.ts";
 import { findFreePorts } from "../../src/ports.ts";
-import { serverCommand } from "../../src/server-command.ts";
 import { until } from "../../src/wait.ts";
-import { ask, prepareCluster, startCluster } from "./harness.ts";
+import { ask, prepareCluster, startCluster, testedCommand } from "./harness.ts";
 
 type Config = Readonly<Record<string, unknown>>;
 
@@ -21,7 +20,7 @@ function launchChanged(cluster: Cluster, id: string, change: (config: Config) =>
 }
 
 function launch(configFile: string): NodeProcess {
-  const node = new NodeProcess("node", serverCommand(), configFile);
+  const node = new NodeProcess("node", testedCommand, configFile);
   onTestFinished(() => node.kill("SIGKILL"));
   return node;
 }
