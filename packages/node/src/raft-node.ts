@@ -153,9 +153,13 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * older than that index: the read waits for it, or rejects with `QUORATE_INDEX_NOT_REACHED`. The answer names the level
    * that was really used.
    */
-  async query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
-    checkArguments("query", query, options);
-    this.#admit(options);
+  query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
+    try {
+      checkArguments("query", query, options);
+      this.#admit(options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
     const { consistency = "linearizable" } = options;
     return measure(this.#operations?.[consistency], () => this.#calls.reads.run(query, options));
   }

@@ -49,8 +49,8 @@ export type ConnectionParts = {
 const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
 /** How often a connection is checked: for silence, unread answers, and a certificate that has expired. */
 const CHECK_MS = 1000;
-/** What one turn of the event loop processes: some 3 ms of work. */
-const SLICE = { requests: 256, bytes: 256 * 1024 };
+/** The work of one turn of the event loop. The client and the peers handle the first slice of a frame while the next one is processed. */
+const SLICE = { requests: 128, bytes: 256 * 1024 };
 
 /** A connection that a client has opened. */
 export class ClientConnection {

@@ -2,7 +2,7 @@
 
 import type { ClientRequest } from "@quorate/client/protocol";
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { StateNode } from "@quorate/node";
+import type { Queried, StateNode } from "@quorate/node";
 import {
   type CallResult,
   type Data,
@@ -68,6 +68,10 @@ export class NodeAnswers {
   /** Resolves with the bytes of the result or failure. Does not reject. */
   async answer(request: SingleRequest, audit?: Audit): Promise<Uint8Array> {
     try {
+      if (request.type === "query") {
+        const queried = await this.#query(request);
+        return encodeResult(answered(queried, queried.answer));
+      }
       const result =
         request.type === "entry" ? (await this.#node.propose(request.entry)).result : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok");
@@ -89,15 +93,14 @@ export class NodeAnswers {
     return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
   }
 
-  async #resultOf(request: Exclude<SingleRequest, { type: "entry" }>): Promise<CallResult> {
+  #query({ call, conditions }: Extract<SingleRequest, { type: "query" }>): Promise<Queried<unknown>> {
+    const options = conditions.timeoutMs > MAX_WAIT_MS ? { ...conditions, timeoutMs: MAX_WAIT_MS } : conditions;
+    return this.#node.raft.query(decodeCall(call), options);
+  }
+
+  async #resultOf(request: Exclude<SingleRequest, { type: "entry" | "query" }>): Promise<CallResult> {
     const { raft } = this.#node;
     switch (request.type) {
-      case "query": {
-        const { conditions } = request;
-        const options = { ...conditions, timeoutMs: Math.min(conditions.timeoutMs, MAX_WAIT_MS) };
-        const queried = await raft.query(decodeCall(request.call), options);
-        return answered(queried, queried.answer);
-      }
       case "status":
         return answered(noPlace, serverStatus(this.#node));
       case "transfer":

@@ -21,7 +21,7 @@ test("a frame of 4 MiB is processed in slices, between which the node does other
     await new Promise((resolve) => setImmediate(resolve));
     slices.push(queries.mock.calls.length - before);
   }
-  expect(Math.max(...slices)).toBe(256);
+  expect(Math.max(...slices)).toBe(128);
 });
 
 test("no more requests are read while as many are under way as may be", async () => {

@@ -36,26 +36,14 @@ export class Histogram {
 export class Operation {
   readonly durationsMs: Histogram = new Histogram();
   readonly errors: Map<string, number> = new Map();
-  readonly #clock: Clock;
+  readonly clock: Clock;
 
   constructor(clock: Clock) {
-    this.#clock = clock;
-  }
-
-  async run<T>(call: () => T | Promise<T>): Promise<T> {
-    const startMs = this.#clock.now();
-    try {
-      const result = await call();
-      this.succeeded(startMs);
-      return result;
-    } catch (error) {
-      this.failed(error);
-      throw error;
-    }
+    this.clock = clock;
   }
 
   succeeded(startMs: number): void {
-    this.durationsMs.add(this.#clock.now() - startMs);
+    this.durationsMs.add(this.clock.now() - startMs);
   }
 
   failed(error: unknown): void {
@@ -65,9 +53,22 @@ export class Operation {
   }
 }
 
-/** Runs a call, and records how it ends if there is an operation. */
-export function measure<T>(operation: Operation | undefined, call: () => T | Promise<T>): T | Promise<T> {
-  return operation === undefined ? call() : operation.run(call);
+/** Runs a call, and records how it ends if there is an operation. Adds no step between the call and its caller. */
+export function measure<T>(operation: Operation | undefined, call: () => T | Promise<T>): Promise<T> {
+  const startMs = operation?.clock.now() ?? 0;
+  let result: Promise<T>;
+  try {
+    result = Promise.resolve(call());
+  } catch (error) {
+    result = Promise.reject(error);
+  }
+  if (operation !== undefined) {
+    result.then(
+      () => operation.succeeded(startMs),
+      (error: unknown) => operation.failed(error),
+    );
+  }
+  return result;
 }
 
 /** The round trips to one peer. One heartbeat is timed at a time. */
