@@ -80,6 +80,24 @@ test.each([...routes.map(lineOf), ...oddLines])("%s reveals nothing without a to
   expect(await send(request(line.replace("GET", "HEAD"), [bearer("wrong")]))).toMatch(/^HTTP\/1.1 401 /);
 });
 
+test.each(["http://private-host", "http://127.0.0.1", "https://other.example"])(
+  "a page of %s gets the same 401 as any client without a token, also for its preflight",
+  async (origin) => {
+    for (const line of ["OPTIONS /v1/client", "POST /v1/client"]) {
+      const responses = await Promise.all([send(request(line, [`origin: ${origin}`])), send(request(line))]);
+      const [fromPage, plain] = responses.map((response) => response.replace(/^date: .*$/im, ""));
+      expect(fromPage).toMatch(/^HTTP\/1.1 401 /);
+      expect(fromPage).toBe(plain);
+    }
+  },
+);
+
+test("a browser without a token gets 401, with a page that contains nothing of this cluster", async () => {
+  const response = await send(request("GET /", ["accept: text/html"]));
+  expect(response).toMatch(/^HTTP\/1.1 401 .*Enter a token/s);
+  expect(response).not.toMatch(/private-|raft-/i);
+});
+
 const weakerToken = { read: memberToken(access), write: "read", admin: "write", member: undefined };
 
 test.each(routes.filter(({ role }) => role !== "member"))("$method $path needs the role $role", async (route) => {

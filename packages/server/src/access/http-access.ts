@@ -1,6 +1,7 @@
 // Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
 
 import { earlyProblem } from "../http/early-problems.ts";
+import { healthCheckAt } from "../http/probes.ts";
 import { pathOf } from "../http/problem.ts";
 import type { Caller, ClientRefusal, RequiredRole } from "./access-control.ts";
 
@@ -13,19 +14,20 @@ export function tokenOf({ headers }: Request): string | undefined {
   return /^Bearer +(.*)$/i.exec(headers.get("authorization") ?? "")?.[1];
 }
 
-/** Answers a request without valid credentials. This function contains all exceptions to "401 without facts about the cluster". */
+/** Answers a request without valid credentials. Except for the health checks, the answer is 401 without facts about the cluster. */
 export async function answerUnidentified(
   request: Request,
   { code, detail }: ClientRefusal,
   respond: Respond,
 ): Promise<Response> {
-  const [path] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
-  if (path === "/livez" || path === "/readyz") {
+  const [path = ""] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
+  const check = healthCheckAt(path);
+  if (check !== undefined) {
     const response = await respond(request);
-    if (path === "/livez" && response.ok) return response;
+    if (check === "livez" && response.ok) return response;
     return new Response(null, { status: response.status, headers: { "cache-control": "no-store" } });
   }
-  // The cluster page contains no data, and asks for a token.
+  // For a browser, the body of the 401 is the cluster page: the same bytes on every node, which ask for a token.
   const page =
     path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond(request) : undefined;
   const { body, headers } = page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);

@@ -22,7 +22,7 @@ import { parametersOf } from "./names.ts";
 import { builtIn, type BuiltInAnswer, optional } from "./operation.ts";
 import * as responses from "./responses.ts";
 import { pathOf, problemResponse, requestError } from "./problem.ts";
-import { livenessResponse, ReadinessRoute } from "./probes.ts";
+import { healthCheckAt, livenessResponse, ReadinessRoute } from "./probes.ts";
 import type { Answer, Route } from "./routes.ts";
 import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
 import { statusResponse } from "./status.ts";
@@ -68,11 +68,11 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     if ("code" in caller) return answerUnidentified(request, caller, () => common.fetch(request, anonymous));
     caller.countRequest();
     // Load balancers choose any host for their health checks.
-    if (!/^\/(?:livez|readyz)(?:\?|$)/.test(pathOf(request.url))) refuseOtherSites(service, request, hostRules);
+    if (healthCheckAt(pathOf(request.url)) === undefined) refuseOtherSites(service, request, hostRules);
     return app.fetch(request, caller);
   };
   const handle: HttpHandler = async (request, remote) => {
-    const cors = corsHeaders(service, request, hostRules);
+    const cors = corsHeaders(service, request, { rules: hostRules, isOpen: access.isOpen });
     // A browser sends its preflight without credentials.
     if (cors !== undefined && request.method === "OPTIONS") return new Response(null, { status: 204, headers: cors });
     let response: Response;

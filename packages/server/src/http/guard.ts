@@ -41,13 +41,21 @@ export function refuseOtherSites(service: Service, request: Request, rules: Host
 /**
  * Returns the CORS headers with which `@quorate/client` can follow the leader in a browser. Only pages that may change the state get
  * them, and only for the client's route. They permit tokens, but no cookies or stored passwords.
+ *
+ * Requests without credentials get these headers too. So unless access is open, only `hosts` count: an answer to the pages of
+ * members would confirm their addresses.
  */
-export function corsHeaders(service: Service, request: Request, rules: HostRules): Record<string, string> | undefined {
+export function corsHeaders(
+  service: Service,
+  request: Request,
+  { rules, isOpen }: { readonly rules: HostRules; readonly isOpen: boolean },
+): Record<string, string> | undefined {
   const origin = request.headers.get("origin");
   if (origin === null) return undefined;
   const [page, target] = [URL.parse(origin), URL.parse(request.url)];
-  if (page === null || target?.pathname !== clientPath || !isOwnPage(service, { page, target }, rules))
-    return undefined;
+  if (page === null || target?.pathname !== clientPath) return undefined;
+  const isAllowed = isOpen ? isOwnPage(service, { page, target }, rules) : rules.hosts.includes(page.hostname);
+  if (!isAllowed) return undefined;
   return {
     "access-control-allow-origin": origin,
     "access-control-allow-headers": "authorization, content-type",

@@ -12,9 +12,14 @@ const catchUpMs = 800;
 
 const hasFailed = "the node has stopped because of an error, which is in its log";
 
+/** Returns the health check at this path, if there is one. Only these two answer without a token, and to any host name. */
+export function healthCheckAt(path: string): string | undefined {
+  return /^\/(livez|readyz)(?:[?#]|$)/.exec(path)?.[1];
+}
+
 /** Whether a request monitors the node. Such requests must be answered also under overload. */
 export function isProbe(path: string): boolean {
-  return /^\/(?:livez|readyz|metrics|v1\/status)(?:[?#]|$)/.test(path);
+  return /^\/(?:metrics|v1\/status)(?:[?#]|$)/.test(path) || healthCheckAt(path) !== undefined;
 }
 
 /** `GET /livez`: false only if a restart would help. Does not depend on other nodes. */
