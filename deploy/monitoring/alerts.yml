@@ -91,7 +91,7 @@ groups:
           description: Reuse clients and close them.
 
       - alert: QuorateCertificateExpiring
-        expr: quorate_certificate_remaining_seconds / 86400 < 14
+        expr: quorate_certificate_remaining_days < 14
         for: 5m
         labels: { severity: warning }
         annotations:

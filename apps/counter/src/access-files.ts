@@ -41,10 +41,10 @@ export class AccessFiles {
       const certificate = new CertificateFiles(
         { files, name: `${port}.tls`, uses: ["serverAuth"] },
         {
-          onLoaded: ({ fingerprint, firstToExpire }, tls) => {
+          onLoaded: ({ loaded }, tls) => {
             this.ports[port].tls = tls;
             this.#applyTls();
-            this.#logger.info({ fingerprint, validUntilMs: firstToExpire.validUntilMs }, `${port}CertificateLoaded`);
+            this.#logger.info(loaded, `${port}CertificateLoaded`);
           },
           onWarning: (warning) => this.#logger.warn(warning, `${port}CertificateWarning`),
         },

@@ -3,7 +3,6 @@
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
-import { logStorageFiles } from "@quorate/contracts/adapter-kit";
 import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
@@ -12,15 +11,24 @@ import type { Config } from "./config/types.ts";
 // For commands that inspect a directory of the file storage.
 export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
 
+export type StorageType = Config["storage"]["type"];
+
+/** The files of each storage in a data directory. A storage refuses a directory with the `identity` of another one. */
+export const filesOfStorage: Readonly<Record<StorageType, { readonly identity: string; readonly names: RegExp }>> = {
+  file: {
+    identity: "identity.json",
+    names: /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
+  },
+  sqlite: { identity: "log.sqlite", names: /^(log|snapshots)\.sqlite/ },
+};
+
 /** Identifies files of the log and the snapshots in a data directory. A store without one of the `identities` is unused. */
 export const storeFiles = {
-  isOne: (name: string): boolean =>
-    /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp)|(log|snapshots)\.sqlite)/.test(
-      name,
-    ),
-  identities: Object.keys(logStorageFiles) as readonly string[],
+  isOne: (name: string): boolean => Object.values(filesOfStorage).some(({ names }) => names.test(name)),
+  identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
   /** Which storage made the files with these names. */
-  typeOf: (names: readonly string[]): Config["storage"]["type"] => (names.includes("log.sqlite") ? "sqlite" : "file"),
+  typeOf: (names: readonly string[]): StorageType =>
+    names.includes(filesOfStorage.sqlite.identity) ? "sqlite" : "file",
 };
 
 /** The exchangeable parts of a node. */
@@ -42,9 +50,18 @@ export async function composeAdapters(
   return { ...composeStores(storage.type, data, onNotice), transport: await composeTransport(config) };
 }
 
-/** Log and snapshots in a directory. Nothing is opened yet. */
-export function composeStores(
-  type: Config["storage"]["type"],
+/** Log and snapshots in a directory, for a program that closes them itself. Nothing is opened yet. */
+export function storesIn(
+  type: StorageType,
+  directory: string,
+): Pick<Adapters, "storage" | "snapshots"> & AsyncDisposable {
+  const { storage, snapshots } = composeStores(type, directory);
+  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
+  return { storage, snapshots, [Symbol.asyncDispose]: close };
+}
+
+function composeStores(
+  type: StorageType,
   directory: string,
   onEvent: (notice: StorageNotice) => void = () => {},
 ): Pick<Adapters, "storage" | "snapshots"> {

@@ -35,9 +35,14 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
 /** Renames a file or directory, and resolves when the new name survives a loss of power. */
 export async function renameDurably(from: string, to: string): Promise<void> {
   await rename(from, to);
+  syncDirectory(dirname(to));
+}
+
+/** Makes the names in a directory survive a loss of power. */
+export function syncDirectory(path: string): void {
   // Windows cannot flush directories.
   if (process.platform === "win32") return;
-  const directory = openSync(dirname(to), "r");
+  const directory = openSync(path, "r");
   try {
     fsyncSync(directory);
   } finally {

@@ -1,14 +1,14 @@
 // A node with damaged files must not vote or acknowledge entries. It stops with advice or, if configured, sets the files
 // aside and starts with an empty store. The other nodes then readmit it as a learner, and as a voter when it has caught up.
 
-import { fsyncSync } from "node:fs";
-import { mkdir, open, readdir, readFile, rename } from "node:fs/promises";
+import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Logger } from "pino";
 import { storeFiles } from "./compose.ts";
 import type { Config } from "./config/types.ts";
+import { syncDirectory } from "./output-file.ts";
 import { memberFetch } from "@quorate/server";
 import { urlOf } from "@quorate/server/http";
 
@@ -144,23 +144,12 @@ async function setAside(directory: string): Promise<string> {
   const folder = join(resolve(directory), `damaged-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`);
   await mkdir(folder, { mode: 0o700 });
   const names = (await readdir(directory)).filter(storeFiles.isOne);
+  const sync = (): void => [folder, directory].forEach(syncDirectory);
   const isFirst = (name: string): boolean => storeFiles.identities.includes(name);
   for (const name of [...names.filter(isFirst), ...names.filter((one) => !isFirst(one))]) {
     await rename(join(directory, name), join(folder, name));
-    if (isFirst(name)) await sync([folder, directory]);
+    if (isFirst(name)) sync();
   }
-  await sync([folder, directory]);
+  sync();
   return folder;
-}
-
-async function sync(directories: readonly string[]): Promise<void> {
-  for (const directory of directories) {
-    const handle = await open(directory, "r");
-    try {
-      // The file handles of Yarn's Plug'n'Play cannot sync.
-      fsyncSync(handle.fd);
-    } finally {
-      await handle.close();
-    }
-  }
 }

@@ -7,6 +7,7 @@ import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";
 import { composeAdapters } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
+import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { startOrRebuild } from "./rebuild.ts";
@@ -47,8 +48,9 @@ export async function startServer(
   // The audit and `ready` do not depend on the level of the log.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
-  const start = async (): Promise<RunningService> =>
-    startService({
+  const start = async (): Promise<RunningService> => {
+    await convertStorage(config, (conversion) => logger.info(conversion, "convertingStorage"));
+    return startService({
       ...(await nodeOptionsOf(config, logger, wrap)),
       ...portsOf(config, logger, access),
       access: config.access,
@@ -60,6 +62,7 @@ export async function startServer(
         if (event.type === "failed") failed.resolve({ code: event.code, detail: event.detail, hint: event.hint });
       },
     });
+  };
   let service: RunningService;
   try {
     await access.load();

@@ -1,7 +1,8 @@
 // A day of an operator, with the commands of the guides, while clients write all the time. Each writer increments a counter of its
 // own, so every answer must be the number of its calls so far: a smaller one is a lost write, a larger one a doubled write.
 
-import { appendFileSync, copyFileSync, readFileSync, rmSync } from "node:fs";
+import { X509Certificate } from "node:crypto";
+import { readFileSync, rmSync } from "node:fs";
 import { connect } from "@quorate/client";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFailed, onTestFinished, test, vi } from "vitest";
@@ -10,6 +11,7 @@ import { Site, until } from "./support/site.ts";
 
 const config = "~/cluster.json";
 const all = ["n1", "n2", "n3", "n4", "n5"];
+const sqlite = "--storage sqlite --storage-convert";
 let site: Site;
 
 test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }, async () => {
@@ -21,8 +23,8 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const load = startLoad();
   await load.during(() => addNodes(["n4", "n5"]));
   const ids = await load.during(removeLeader);
-  await load.during(() => replaceDisks(ids.slice(0, 1), "SIGKILL"));
-  await load.during(() => exchangeAuthority(ids));
+  await load.during(() => replaceDisk(ids[0] ?? ""));
+  await load.during(exchangeAuthority);
   await load.during(() => changeStorage(ids));
   await load.during(() => changeTransport(ids, broker.url));
   await load.during(() => restoreElsewhere(load.acknowledged));
@@ -59,8 +61,6 @@ async function formCluster(): Promise<void> {
     snapshots: { everyEntries: 500, retainEntries: 100 },
   });
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
-  // Clients trust the next authority from the start.
-  await site.quorate(`tls init --config ${config} --directory ~/tls-next`);
   await site.quorate(`token create operator --role admin --config ${config} --save ~/operator.token`);
   await site.quorate(`token create shop --role write --config ${config} --save ~/shop.token`);
   const endpoints = all.map((id) => site.addressOf(id).http).join();
@@ -92,44 +92,37 @@ async function removeLeader(): Promise<readonly string[]> {
   return all.filter((id) => id !== leader);
 }
 
-async function replaceDisks(ids: readonly string[], signal: NodeJS.Signals): Promise<void> {
+async function replaceDisk(id: string): Promise<void> {
+  await site.stop([id], "SIGKILL");
+  rmSync(site.path(`~/data/${id}`), { recursive: true });
+  await site.start([id], config);
+  await site.quorate(`members wait ${id}`);
+}
+
+/** No node restarts. */
+async function exchangeAuthority(): Promise<void> {
+  const old = site.read("~/tls/ca.pem");
+  await site.quorate("tls rotate --directory ~/tls");
+  const { subject } = new X509Certificate(old);
+  const status = await site.quorate("status -o json", /"issuer"/);
+  expect(status).toContain('"issuer"');
+  expect(status).not.toContain(subject);
+}
+
+async function changeStorage(ids: readonly string[]): Promise<void> {
   for (const id of ids) {
-    await site.stop([id], signal);
-    rmSync(site.path(`~/data/${id}`), { recursive: true });
-    await site.start([id], config);
+    await site.stop([id]);
+    await site.start([id], config, sqlite);
+    expect(site.logs[id]).toContain('"from":"file","to":"sqlite"');
     await site.quorate(`members wait ${id}`);
   }
 }
 
-/** Without a restart. */
-async function exchangeAuthority(ids: readonly string[]): Promise<void> {
-  const copy = (name: string): void =>
-    copyFileSync(site.path(`~/tls-next/${name}.pem`), site.path(`~/tls/${name}.pem`));
-  const reloaded = async (change: () => void): Promise<void> => {
-    const before = { ...site.logs };
-    change();
-    const lines = ["certificateLoaded", "httpCertificateLoaded", "clientCertificateLoaded"];
-    await until(() =>
-      ids.every((id) => lines.every((line) => site.logs[id]?.includes(line, before[id]?.length) === true)),
-    );
-  };
-  await site.quorate(`tls init --config ${config} --directory ~/tls-next`);
-  await reloaded(() => appendFileSync(site.path("~/tls/ca.pem"), site.read("~/tls-next/ca.pem")));
-  await reloaded(() => all.flatMap((id) => [`${id}-key`, id]).forEach(copy));
-  for (const name of ["ca", "ca-key"]) copy(name);
-  await site.quorate("members wait");
-}
-
-async function changeStorage(ids: readonly string[]): Promise<void> {
-  site.configure(config, { storage: { type: "sqlite" } }, config);
-  await replaceDisks(ids, "SIGTERM");
-}
-
 async function changeTransport(ids: readonly string[], broker: string): Promise<void> {
-  site.configure(config, { transport: { type: "nats", servers: [broker] } }, config);
   for (const id of ids) {
     await site.stop([id]);
-    await site.start([id], config);
+    await site.start([id], config, sqlite, `--transport nats --transport-servers ${broker}`);
+    expect(site.logs[id]).toContain('"transport":"nats"');
   }
   await site.quorate("members wait");
 }
@@ -138,11 +131,7 @@ async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Prom
   const before = new Map(acknowledged);
   await vi.waitFor(() => site.quorate("snapshot save ~/backup"), 120_000);
   const after = new Map(acknowledged);
-  site.configure(
-    "~/copy.json",
-    { cluster: "copy", members: membersOf(["n6"]), join: false, storage: { type: "file" } },
-    config,
-  );
+  site.configure("~/copy.json", { cluster: "copy", members: membersOf(["n6"]), join: false }, config);
   await site.quorate("tls init --config ~/copy.json --directory ~/tls");
   await site.quorate("snapshot restore ~/backup --data ~/data/n6 --cluster copy --id n6");
   await site.start(["n6"], "~/copy.json");
@@ -169,12 +158,18 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   }
   const newest = ends.toSorted((a, b) => b.term - a.term || b.index - a.index)[0]?.id ?? "";
   await site.quorate(`${recover(newest)} --yes`);
+  await site.quorate(`tls init --config ${config} --cluster shop-2 --directory ~/tls --renew`);
   site.configure(
     config,
-    { cluster: "shop-2", data: site.path("~/recovered/{id}"), members: membersOf([newest]), join: false },
+    {
+      cluster: "shop-2",
+      data: site.path("~/recovered/{id}"),
+      members: membersOf([newest]),
+      join: false,
+      storage: { type: "sqlite" },
+    },
     config,
   );
-  await site.quorate(`tls init --config ${config} --directory ~/tls --renew`);
   await site.start([newest], config);
   await addNodes(lost);
 }
@@ -194,24 +189,27 @@ function flagsOf(id: string): string {
     .join(" ");
 }
 
-/** Starts three writers at the client ports, and one over HTTPS. */
+/** Starts three writers at the client ports, and one over HTTPS. Each connects again when `ca.pem` has changed. */
 function startLoad() {
   const acknowledged = new Map<string, number>();
   const mistakes: unknown[] = [];
   const stopping = new AbortController();
-  const options = {
-    token: site.read("~/shop.token").trim(),
-    tls: { ca: site.read("~/tls/ca.pem") + site.read("~/tls-next/ca.pem") },
-    timeoutMs: 600_000,
-  };
+  const options = { token: site.read("~/shop.token").trim(), timeoutMs: 600_000 };
   const write = async (name: string): Promise<void> => {
     const endpoints = all.map((id) =>
       name === "https" ? site.addressOf(id).http : `tls://${site.addressOf(id).client}`,
     );
-    const client = connect<ServiceState>({ endpoints, ...options });
+    let ca = site.read("~/tls/ca.pem");
+    const open = () => connect<ServiceState>({ endpoints, tls: { ca }, ...options });
+    let client = open();
     onTestFinished(() => client.close());
     acknowledged.set(name, 0);
     for (let calls = 1; !stopping.signal.aborted; calls += 1) {
+      if (ca !== site.read("~/tls/ca.pem")) {
+        ca = site.read("~/tls/ca.pem");
+        await client.close();
+        client = open();
+      }
       expect(await client.call.counters.add({ name, by: 1 })).toBe(calls);
       acknowledged.set(name, calls);
     }

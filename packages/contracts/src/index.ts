@@ -42,6 +42,7 @@ export type {
   DropReason,
   Lane,
   PeerDirectory,
+  LoadedCertificate,
   Transport,
   TransportEvent,
   TransportIdentity,

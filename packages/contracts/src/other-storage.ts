@@ -26,8 +26,8 @@ export function refuseOtherLogStorage(facts: {
     code: "QUORATE_STORAGE_MISMATCH",
     message: `${directory} holds a log of ${storage} (${file}), which this storage cannot read.`,
     hint:
-      `Nothing was changed. Open the directory with ${storage}. To change the storage of a member, start it with an empty ` +
-      "directory while a majority of the others runs: they send it everything.",
+      `Nothing was changed. Open the directory with ${storage}. To change the storage of a member, convert its data: ` +
+      "quorate start --storage-convert, or copyStores of @quorate/node.",
     details: { directory, file, storage },
   });
 }

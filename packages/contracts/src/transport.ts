@@ -52,6 +52,18 @@ export type PeerFailure = {
   readonly configurationIndex?: number;
 };
 
+/** A certificate that a server presents. */
+export type LoadedCertificate = {
+  /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
+  readonly fingerprint: string;
+  /** When the first certificate of its chain expires, in milliseconds since 1970. */
+  readonly validUntilMs: number;
+  /** The subject of the authority that signed it. */
+  readonly issuer: string;
+  /** The subjects of the authorities that the server trusts on the same connections. */
+  readonly authorities: readonly string[];
+};
+
 /** The events that a transport reports. One event for each change of state, not for each attempt. */
 export type TransportEvent =
   | { readonly type: "peerConnected"; readonly peer: string }
@@ -84,13 +96,7 @@ export type TransportEvent =
       readonly term?: number;
     }
   /** The certificate that this server presents from now on. Its remaining validity is a useful metric. */
-  | {
-      readonly type: "certificateLoaded";
-      /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
-      readonly fingerprint: string;
-      /** Milliseconds since 1970. */
-      readonly validUntilMs: number;
-    }
+  | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
   /** The transport works, but needs attention: a certificate expires soon, connections are not encrypted … */
   | { readonly type: "transportWarning"; readonly code: string; readonly detail: string }
   /** Messages were dropped; the count covers everything since the last such event. */

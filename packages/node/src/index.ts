@@ -28,7 +28,7 @@ export type {
   SpaceChanged,
   Transferred,
 } from "./api.ts";
-export { beginFromSnapshot, chunksOf, readBeginning, writeNewCluster } from "./new-cluster.ts";
+export { beginFromSnapshot, chunksOf, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export { startNode } from "./start-node.ts";
 export type { StartNodeOptions } from "./start-node.ts";

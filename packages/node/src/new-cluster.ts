@@ -1,6 +1,7 @@
 // Creates a new cluster from the data of one server of a lost cluster, or from a saved snapshot. This cannot be safe: entries
 // that a majority had committed and this server never received are lost. So a node never does it, only a tool that an
 // operator starts explicitly. It writes a new store with another cluster id and does not change the old one.
+// `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
 
 import {
   type LogStorage,
@@ -9,6 +10,7 @@ import {
   type SnapshotReader,
   type SnapshotStore,
   type StoredSnapshot,
+  type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
 import {
@@ -69,13 +71,7 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
   const stored = await storage.load();
   const snapshot = await snapshots.load();
   const { identity, hardState, configurations } = stored;
-  if (identity === undefined) {
-    throw new QuorateError({
-      code: "QUORATE_LOG_CORRUPT",
-      message: "the store has no identity: no node has ever started from it",
-      hint: "name the data directory of a node of the lost cluster",
-    });
-  }
+  if (identity === undefined) throw unusedStore();
   refuseGap(stored.log.base.index, snapshot?.index ?? 0);
   const joins = snapshot === undefined || termAt(stored.log, snapshot.index) === snapshot.term;
   // A snapshot that the log does not reach replaces the log, as at a start.
@@ -134,6 +130,34 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
   return { index, term };
 }
 
+/**
+ * Copies everything that a stopped server has stored, so that the same member can continue with other adapters. `stored` is the
+ * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable. Never start a server from the original afterwards: its votes
+ * would be outdated. Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty.
+ */
+export async function copyStores({
+  from,
+  to,
+}: {
+  readonly from: Stores & { readonly stored: StoredState };
+  readonly to: Stores;
+}): Promise<void> {
+  checkArguments("copyStores", from, to);
+  const { identity, hardState, log, notes } = from.stored;
+  const snapshot = await from.snapshots.load();
+  if (identity === undefined) throw unusedStore();
+  await to.storage.load();
+  await to.snapshots.load();
+  await to.storage.initialise(identity);
+  if (snapshot !== undefined) await copySnapshot({ snapshot, chunks: () => latestOf(from.snapshots) }, to.snapshots);
+  await to.storage.write({ hardState, entries: [] });
+  if (log.base.index > 0) await to.storage.compact(log.base);
+  for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
+    await to.storage.write({ entries });
+  }
+  if (notes !== undefined) await to.storage.writeNotes(notes);
+}
+
 /** The bytes of an open snapshot, piece by piece; closes it at the end, however that comes. */
 export async function* chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {
   try {
@@ -171,6 +195,14 @@ async function* entriesOf(storage: LogStorage, firstIndex: number, lastIndex: nu
     yield entries;
     next += entries.length;
   }
+}
+
+function unusedStore(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message: "the store has no identity: no node has ever started from it",
+    hint: "name the data directory of a member",
+  });
 }
 
 async function* noEntries(): AsyncIterable<readonly Entry[]> {}

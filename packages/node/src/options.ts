@@ -150,6 +150,7 @@ type Call =
   | "metricsOf"
   | "registerMetrics"
   | "beginFromSnapshot"
+  | "copyStores"
   | "readBeginning"
   | "writeNewCluster";
 
@@ -202,6 +203,10 @@ const calls: Readonly<Record<Call, Arguments>> = {
     ["registry", port("a registry", "registerMetric")],
   ],
   beginFromSnapshot: [["source", object({ snapshot: object({ configuration }), chunks: callback })]],
+  copyStores: [
+    ["from", object({ storage, snapshots: snapshotStore, stored: object({}) })],
+    ["to", stores],
+  ],
   readBeginning: [["stores", stores]],
   writeNewCluster: [
     ["beginning", object<Pick<Beginning, "entries">>({ entries: callback })],

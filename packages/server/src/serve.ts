@@ -133,7 +133,7 @@ export async function serve<S extends State>(
     service.close();
     throw error;
   }
-  recordExpiries(node, { http: http?.tls, client: client?.tls });
+  recordCertificates(node, { http: http?.tls, client: client?.tls });
   let closing: Promise<void> | undefined;
   const end = async (): Promise<void> => {
     await service.drain();
@@ -153,11 +153,11 @@ export async function serve<S extends State>(
     setHttpTls(tls) {
       requests?.setTls(tls);
       httpTls = tls;
-      recordExpiries(node, { http: requests && tls });
+      recordCertificates(node, { http: requests && tls });
     },
     setClientTls(tls) {
       clients?.setTls(tls);
-      recordExpiries(node, { client: clients && tls });
+      recordCertificates(node, { client: clients && tls });
     },
     drain: () => service.drain(),
     close,
@@ -176,12 +176,12 @@ function checkArguments(node: unknown, options: unknown): void {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
 }
 
-function recordExpiries(
+function recordCertificates(
   { monitor }: Pick<StateNode<State>, "monitor">,
   ports: Readonly<Record<string, CertificateSet | undefined>>,
 ): void {
   for (const [use, tls] of Object.entries(ports)) {
-    if (tls !== undefined) monitor.certificates.set(use, credentialsOf(tls).firstToExpire.validUntilMs);
+    if (tls !== undefined) monitor.certificates.set(use, credentialsOf(tls).loaded);
   }
 }
 

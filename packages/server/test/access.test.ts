@@ -206,6 +206,20 @@ test("a browser without a token gets status 401 and the page, which asks for one
   expect(await refused.text()).toContain("Enter a token");
 });
 
+test("the preflight of a listed host needs no token, permits the client's route alone, and reveals nothing", async () => {
+  const { ask } = await start({ http: { ...loopback, hosts: ["shop.example"] } });
+  const headers = { origin: "https://shop.example" };
+  const preflight = await ask(undefined, "/v1/client", { method: "OPTIONS", headers });
+  expect([preflight.status, await preflight.text()]).toEqual([204, ""]);
+  expect([...preflight.headers].filter(([name]) => !/^(?:date|connection|keep-alive)$/.test(name))).toEqual([
+    ["access-control-allow-headers", "authorization, content-type"],
+    ["access-control-allow-origin", "https://shop.example"],
+    ["access-control-max-age", "600"],
+  ]);
+  expect((await ask(undefined, "/v1/client", { method: "POST", headers })).status).toBe(401);
+  expect((await ask(undefined, "/v1/status", { method: "OPTIONS", headers })).status).toBe(401);
+});
+
 test("the audit has client, address, request and result, and no ordinary requests", async () => {
   const { ask, audit } = await start();
   const input = '{"priority":3}';
@@ -269,7 +283,7 @@ describe("with TLS", () => {
   test("the metrics have the remaining time of the certificates of both ports", async () => {
     const { service } = await start(options);
     const text = await (await fetchWith({ tls: billing })(`${service.url}/metrics`, {})).text();
-    expect(text).toMatch(/remaining_seconds.*use="http"\} \d.*\n.*use="client"\} \d/);
+    expect(text).toMatch(/remaining_days.*use="http"\} \d.*\n.*use="client"\} \d/);
   });
 
   test("a node without tokens is identified by its certificate", async () => {

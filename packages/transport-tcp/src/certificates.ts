@@ -108,11 +108,11 @@ export class Certificates implements Security {
   }
 
   #use(credentials: Credentials, events: SecurityEvents): void {
-    const { fingerprint, firstToExpire, authorities, tlsOptions } = credentials;
+    const { loaded, authorities, tlsOptions } = credentials;
     this.#credentials = credentials;
     this.#trust.setAuthorities(authorities);
     this.#server?.setSecureContext(tlsOptions);
-    events.onCertificate({ fingerprint, validUntilMs: firstToExpire.validUntilMs });
+    events.onCertificate(loaded);
   }
 
   #judgeAll(): void {

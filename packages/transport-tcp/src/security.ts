@@ -2,7 +2,7 @@
 
 import { describeAddress } from "@quorate/connection";
 import { createServer, connect, isIP, type Server, type Socket } from "node:net";
-import type { TransportIdentity } from "@quorate/contracts";
+import type { LoadedCertificate, TransportIdentity } from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
 import { codes, type Failure } from "./failure.ts";
 import type { TcpAddress } from "./options.ts";
@@ -20,7 +20,7 @@ export type AcceptHooks = {
 /** Security events of a transport. */
 export type SecurityEvents = {
   onWarning(warning: Failure): void;
-  onCertificate(certificate: { readonly fingerprint: string; readonly validUntilMs: number }): void;
+  onCertificate(certificate: LoadedCertificate): void;
 };
 
 /** Plain text or certificates. */

@@ -1,7 +1,14 @@
 // The TCP transport: one listener for incoming connections, and one link for each peer that it sends to.
 
 import { printable } from "@quorate/connection";
-import type { Envelope, PeerDirectory, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
+import type {
+  Envelope,
+  LoadedCertificate,
+  PeerDirectory,
+  Transport,
+  TransportEvent,
+  TransportReceiver,
+} from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
 import { Directory } from "./directory.ts";
 import { codes, type Failure } from "./failure.ts";
@@ -19,7 +26,7 @@ export type TcpTransport = Transport & {
   /** Where it listens, with the port that the system chose; undefined before `start` has resolved. */
   readonly address: TcpAddress | undefined;
   /** The certificate in use; undefined before `start` and without `tls`. */
-  readonly certificate: { readonly fingerprint: string; readonly validUntilMs: number } | undefined;
+  readonly certificate: LoadedCertificate | undefined;
   /** Bytes that wait to be written, per peer that has been dialled or sent to. */
   queuedBytes(peer: string): number;
   [Symbol.asyncDispose](): Promise<void>;

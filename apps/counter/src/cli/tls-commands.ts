@@ -1,13 +1,13 @@
-// quorate tls init|show
+// quorate tls init|rotate|show
 
 import { readFileSync } from "node:fs";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { InitOptions, InitResult } from "../tls/init.ts";
 import type { CertificateFacts } from "../tls/show.ts";
 import { loadConfigNames } from "../config/load.ts";
 import { UsageError } from "./failure.ts";
 import type { CliIo } from "./io.ts";
-import { outputOption, valuesOf } from "./options.ts";
+import { addClusterOptions, outputOption, reportOf, valuesOf } from "./options.ts";
 
 const defaultDays = "365";
 
@@ -24,7 +24,7 @@ type InitValues = {
 
 /** Adds the commands about certificates. */
 export function addTlsCommands(program: Command, io: CliIo): void {
-  const tls = program.command("tls").description("create and show certificates for nodes and clients");
+  const tls = program.command("tls").description("create, replace and show certificates for nodes and clients");
 
   tls
     .command("init")
@@ -52,6 +52,8 @@ export function addTlsCommands(program: Command, io: CliIo): void {
       else io.stdout(describeMade(made));
     });
 
+  addRotateCommand(tls, io);
+
   tls
     .command("show <file>")
     .description("print the node names in a certificate file, and when the certificates expire")
@@ -62,6 +64,21 @@ export function addTlsCommands(program: Command, io: CliIo): void {
       const isJson = valuesOf(command).output === "json";
       if (isJson) io.stdout(`${JSON.stringify({ schemaVersion: 1, certificates })}\n`);
       else io.stdout(certificates.map(describeCertificate).join(""));
+    });
+}
+
+function addRotateCommand(tls: Command, io: CliIo): void {
+  addClusterOptions(tls.command("rotate"))
+    .description("replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step")
+    .option("--directory <folder>", "folder of quorate tls init", "tls")
+    .option("--copy <command>", "shell command that copies the files to nodes and clients; runs at each step")
+    .addOption(new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]))
+    .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", defaultDays)
+    .action(async (values: { readonly directory: string; readonly days: string }, command: Command) => {
+      const { rotateAuthority } = await import("./tls-rotation.ts");
+      const steps = await rotateAuthority(io, { ...values, ...valuesOf(command), validDays: daysOf(values.days) });
+      const text = steps === 3 ? "The authority is replaced." : "Update the clients, then run this command again.";
+      io.stdout(reportOf(command, { steps }, `${text}\n`));
     });
 }
 

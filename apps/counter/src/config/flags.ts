@@ -26,7 +26,11 @@ export function override(file: Unchecked, env: Environment, flags: Unchecked): U
   let merged = file;
   for (const listed of listOptions()) {
     const value = flags[flagOf(listed).attributeName()] ?? readVariable(listed, env, problems);
-    if (value !== undefined) merged = withValue(merged, listed.path, value);
+    if (value === undefined) continue;
+    // The keys of the file's transport do not apply to another one. The type is listed before the other keys.
+    const isOtherTransport =
+      listed.path.join(".") === "transport.type" && value !== (valueAt(file, listed.path) ?? value);
+    merged = withValue(isOtherTransport ? { ...merged, transport: {} } : merged, listed.path, value);
   }
   problems.throwIfAny("environment");
   return flags["rebuild"] === true ? withValue(merged, ["storage", "onCorruption"], "rebuild") : merged;

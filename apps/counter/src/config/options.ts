@@ -166,6 +166,7 @@ export const options = {
   },
   storage: {
     type: withDefault("file", choice("file", "sqlite"), "storage of log and snapshots"),
+    convert: withDefault(false, enabled, "convert the data of another storage at the start"),
     onCorruption: withDefault("halt", choice("halt", "rebuild"), "what to do if this node's files are damaged"),
   },
   raft,

@@ -5,12 +5,9 @@ import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { type Beginning, beginFromSnapshot, type Founder, readBeginning, writeNewCluster } from "@quorate/node";
-import { composeStores, inspectFileLog, storeFiles } from "../compose.ts";
+import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../compose.ts";
 import { renameDurably } from "../output-file.ts";
 import { openSnapshotFile } from "@quorate/server/snapshot-file";
-
-type StorageType = Parameters<typeof composeStores>[0];
-type Stores = ReturnType<typeof composeStores>;
 
 export type NewCluster = {
   readonly directory: string;
@@ -102,12 +99,6 @@ async function refuseRunning(data: string, type: StorageType): Promise<unknown> 
   // Only opening the database shows it. SQLite may then recover from a crash, as at every start; the content stays the same.
   await using stores = storesIn(type, data);
   return await stores.storage.load();
-}
-
-function storesIn(type: StorageType, directory: string): Stores & AsyncDisposable {
-  const { storage, snapshots } = composeStores(type, directory);
-  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
-  return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
 function factsOf({ identity, configuration, last }: Beginning): NewCluster["from"] {

@@ -33,6 +33,9 @@ export type InitResult = {
   readonly clients: readonly NodeFiles[];
 };
 
+/** An authority is valid this many times as long as the certificates that it signs. */
+export const authorityLifetimes = 10;
+
 const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 /**
@@ -48,7 +51,7 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   const [ca, caKey] = [path("ca.pem"), path("ca-key.pem")];
   mkdirSync(options.directory, { recursive: true, mode: 0o700 });
   const known = readAuthority(ca, caKey);
-  const authority = known ?? (await createAuthority({ ...options, validDays: options.validDays * 10 }));
+  const authority = known ?? (await createAuthority({ ...options, validDays: options.validDays * authorityLifetimes }));
   if (known === undefined) await writePair({ cert: ca, key: caKey }, authority);
   const issue = async (
     id: string,
@@ -75,7 +78,8 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   };
 }
 
-function readAuthority(cert: string, key: string): Pair | undefined {
+/** Returns undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if they are no pair. */
+export function readAuthority(cert: string, key: string): Pair | undefined {
   if (!existsSync(cert) && !existsSync(key)) return undefined;
   if (existsSync(cert) && existsSync(key)) {
     const pair = { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
@@ -89,7 +93,7 @@ function readAuthority(cert: string, key: string): Pair | undefined {
 }
 
 /** The key first, so that a running node never sees a new certificate without it for long; each file appears whole. */
-async function writePair(paths: Pair, pair: Pair): Promise<void> {
+export async function writePair(paths: Pair, pair: Pair): Promise<void> {
   await writeOutputFile(paths.key, [pair.key], 0o600);
   await writeOutputFile(paths.cert, [pair.cert], 0o644);
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { LogStorage } from "@quorate/contracts";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { composeStores } from "../../src/compose.ts";
+import { storesIn } from "../../src/compose.ts";
 import { checkConfig } from "../../src/config/check.ts";
 import { FakeService } from "../http/fake-node.ts";
 import { run } from "./run.ts";
@@ -33,11 +33,11 @@ beforeEach(async () => {
   await snapshots.close();
 });
 
-function adaptersOn(data: string): ReturnType<typeof composeStores> {
+function adaptersOn(data: string): ReturnType<typeof storesIn> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const { config } = checkConfig({ cluster: "demo", id: "n1", data, members }, "test");
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  return composeStores(config.storage.type, config.data);
+  return storesIn(config.storage.type, config.data);
 }
 
 async function append(storage: LogStorage, index: number): Promise<void> {

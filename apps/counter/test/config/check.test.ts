@@ -43,7 +43,7 @@ test("a minimal configuration gets every default", () => {
   expect(config).toMatchObject({
     listen: { peer: { host: "127.0.0.1", port: 7101 }, http: { host: "127.0.0.1", port: 8101 } },
     transport: { type: "tcp" },
-    storage: { type: "file", onCorruption: "halt" },
+    storage: { type: "file", convert: false, onCorruption: "halt" },
     raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, preVote: true, leaderLease: true, checkQuorum: true },
   });
   expect(config.raft).toMatchObject({ leaseReads: false, maxClockDrift: 0.1 });
@@ -80,12 +80,12 @@ test("the complete form is accepted", () => {
     listen: { peer: "0.0.0.0:7101", http: "[::1]:0" },
     access: "open",
     transport: { type: "tcp", insecure: true },
-    storage: { type: "sqlite", onCorruption: "rebuild" },
+    storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
     raft: { electionTimeoutMs: [300, 600], heartbeatMs: 100, preVote: false, leaderLease: false, checkQuorum: false },
   };
   expect(check(config).config).toMatchObject({
     listen: { peer: { host: "0.0.0.0", port: 7101 }, http: { host: "::1", port: 0 } },
-    storage: { type: "sqlite", onCorruption: "rebuild" },
+    storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
     raft: { electionTimeoutMs: [300, 600], preVote: false, adaptive: false },
   });
 });
@@ -96,7 +96,11 @@ test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
     const command = new Command();
     for (const option of configOptions()) command.addOption(option);
     const values = command.parse(flags, { from: "user" }).opts();
-    expect(check(override(valid(), {}, values)).config.storage).toEqual({ type: "file", onCorruption: "rebuild" });
+    expect(check(override(valid(), {}, values)).config.storage).toEqual({
+      type: "file",
+      convert: false,
+      onCorruption: "rebuild",
+    });
   },
 );
 

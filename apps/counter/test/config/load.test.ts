@@ -83,7 +83,7 @@ test("every key can be a flag, and no file is needed", () => {
       limits: { maxConnections: 512, maxWatches: 13 },
     },
     transport: { type: "tcp", insecure: true, tls: undefined },
-    storage: { type: "sqlite", onCorruption: "halt" },
+    storage: { type: "sqlite", convert: false, onCorruption: "halt" },
     raft: {
       electionTimeoutMs: [300, 900],
       heartbeatMs: 60,

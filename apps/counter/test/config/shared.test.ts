@@ -33,6 +33,13 @@ test("flags override variables, variables override the file, and the id complete
   expect(loadConfig(file, { id: "n3" }, env).config).toMatchObject({ id: "n3", data: "data/n3" });
 });
 
+test("another transport than that of the file replaces its keys, and the same one keeps them", () => {
+  const transport = { type: "tcp", insecure: true };
+  const env = { QUORATE_TRANSPORT: "nats", QUORATE_TRANSPORT_SERVERS: "nats://broker" };
+  expect(override({ transport }, env, {})).toEqual({ transport: { type: "nats", servers: ["nats://broker"] } });
+  expect(override({ transport }, { QUORATE_TRANSPORT: "tcp" }, {})).toEqual({ transport });
+});
+
 test("a node without an id gets both ways to set one", () => {
   const hint = expect.stringContaining("--id ID or QUORATE_ID");
   expect(() => loadConfig(file, {}, {})).toThrow(expect.objectContaining({ hint }));

@@ -9,8 +9,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished, vi } from "vitest";
+import type { CliIo } from "../../src/cli/io.ts";
 import { runCli } from "../../src/cli/program.ts";
 import { loadConfig } from "../../src/config/load.ts";
+import type { CheckedConfig } from "../../src/config/types.ts";
 import { startServer } from "../../src/server.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
@@ -81,37 +83,38 @@ export class Site {
   /** Runs a command of `quorate`. Returns its output; throws unless it succeeds or prints the `expected` error. */
   async quorate(line: string, expected?: RegExp): Promise<string> {
     this.commands.push(line);
+    const words = line.split(" ").map((word) => this.path(word));
+    const startNode: CliIo["startNode"] = (file, flags) =>
+      this.#start(words, loadConfig(file, flags, {})).then(() => 0);
     let output = "";
     const write = (text: string): void => void (output += text);
-    const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode: () => Promise.resolve(1) };
-    const exitCode = await runCli(
-      ["--timeout-ms", "60000", ...line.split(" ").map((word) => this.path(word))],
-      io,
-      "0",
-    );
+    const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode };
+    const exitCode = await runCli(["--timeout-ms", "60000", ...words], io, "0");
     if (exitCode === 0 || expected?.test(output) === true) return output;
     throw new Error(`quorate ${line}: ${output}`);
   }
 
-  async start(ids: readonly string[], file: string): Promise<void> {
-    await Promise.all(ids.map((id) => this.#start(id, this.path(file))));
+  async start(ids: readonly string[], file: string, ...flags: readonly string[]): Promise<void> {
+    await Promise.all(ids.map((id) => this.quorate([`start --config ${file} --id ${id}`, ...flags].join(" "))));
   }
 
   async stop(ids: readonly string[], signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
     await Promise.all(ids.map(async (id) => this.#running.get(id)?.(signal)));
   }
 
-  async #start(id: string, file: string): Promise<void> {
+  /** Resolves when the node is ready. */
+  async #start(words: readonly string[], checked: CheckedConfig): Promise<void> {
+    const { id } = checked.config;
     let isReady = false;
     const write = (text: string): void => {
       this.logs[id] = (this.logs[id] ?? "") + text;
       isReady ||= text.includes('"msg":"ready"');
     };
     if (process.env["CI"] !== "true") {
-      const server = await startServer(loadConfig(file, { id }, {}), { write });
+      const server = await startServer(checked, { write });
       return void this.#running.set(id, () => server.close());
     }
-    const child = spawn(process.execPath, ["--conditions=quorate-source", bin, "start", "--config", file, "--id", id]);
+    const child = spawn(process.execPath, ["--conditions=quorate-source", bin, ...words]);
     const closed = once(child, "close");
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", write);
     this.#running.set(id, (signal) => {

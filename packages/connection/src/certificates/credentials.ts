@@ -2,9 +2,9 @@
 
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
-import { codeOf } from "@quorate/contracts";
+import { codeOf, type LoadedCertificate } from "@quorate/contracts";
 import { certificatesIn, privateKeyIn, unusable } from "../pem.ts";
-import { chainOf, firstToExpire } from "./chain.ts";
+import { chainOf, firstToExpire, oneLine } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
 
 /** Three files or their texts, all PEM. Without `ca`, the other side need not present a certificate. */
@@ -37,7 +37,8 @@ export type Credentials = {
   readonly authorities: readonly X509Certificate[];
   /** The servers that the own certificate names. */
   readonly identities: readonly string[];
-  readonly fingerprint: string;
+  /** The public facts, for logs and status. */
+  readonly loaded: LoadedCertificate;
   /** The certificate of the own chain, authority included, that expires first; ms since 1970. */
   readonly firstToExpire: { readonly subject: string; readonly validUntilMs: number };
 };
@@ -73,13 +74,19 @@ export function makeCredentials(
     key: privateKeyIn(texts.key, sources.key),
     minVersion: "TLSv1.3",
   } as const;
+  const first = firstToExpire(chainOf(own, intermediates, authorities));
   return {
     tlsOptions,
     context: contextOf(tlsOptions, sources),
     authorities,
     identities: identitiesOf(own),
-    fingerprint: own.fingerprint256,
-    firstToExpire: firstToExpire(chainOf(own, intermediates, authorities)),
+    loaded: {
+      fingerprint: own.fingerprint256,
+      validUntilMs: first.validUntilMs,
+      issuer: oneLine(own.issuer),
+      authorities: authorities.map(({ subject }) => oneLine(subject)),
+    },
+    firstToExpire: first,
   };
 }
 

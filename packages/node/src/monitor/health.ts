@@ -47,7 +47,7 @@ export type Health = {
 
 /** A leader that commits nothing for so long refuses writes in effect: they time out. */
 const MAX_COMMIT_WAIT_MS = 3000;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
 /** Returns the health of this moment. Sends no messages. */
@@ -117,7 +117,7 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
   const { name, lastError } = monitor.broker ?? {};
   if (lastError?.current === true)
     yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };
-  for (const [use, validUntilMs] of monitor.certificates) {
+  for (const [use, { validUntilMs }] of monitor.certificates) {
     const days = (validUntilMs - monitor.wallClock()) / DAY_MS;
     if (days >= EXPIRY_WARNING_DAYS) continue;
     const code = days < 0 ? "QUORATE_CERTIFICATE_EXPIRED" : "QUORATE_CERTIFICATE_EXPIRING";

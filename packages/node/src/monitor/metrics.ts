@@ -1,7 +1,7 @@
 // The metrics of a node: their names, their meaning, and how they are read when a registry collects them.
 
 import type { NodeStatus } from "../api.ts";
-import { healthOf, type MonitoredNode } from "./health.ts";
+import { DAY_MS, healthOf, type MonitoredNode } from "./health.ts";
 import { Histogram } from "./measurements.ts";
 import { checkArguments } from "../options.ts";
 
@@ -116,7 +116,10 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
   };
   const expiries = (): readonly Series[] =>
-    Array.from(monitor.certificates, ([use, endMs]) => [{ use }, (endMs - monitor.wallClock()) / 1000]);
+    Array.from(monitor.certificates, ([use, { validUntilMs }]) => [
+      { use },
+      (validUntilMs - monitor.wallClock()) / DAY_MS,
+    ]);
   const queues = (): readonly Series[] => {
     const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
     const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
@@ -128,7 +131,7 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
     quorate_broker_connected: ["1 while the broker is connected", () => monitor.broker?.connected],
-    quorate_certificate_remaining_seconds: ["Time until a certificate expires", expiries],
+    quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
     quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
   };
 }

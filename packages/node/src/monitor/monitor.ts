@@ -1,6 +1,6 @@
 // Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
 
-import { type Clock, systemClock } from "@quorate/contracts";
+import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
 import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../loop.ts";
@@ -41,8 +41,8 @@ export class NodeMonitor {
   readonly elections: Elections;
   readonly measurements: Measurements;
   readonly peers: Map<NodeId, Peer> = new Map();
-  /** When each certificate expires, in milliseconds since 1970. The transport's is `peer`; programs may add theirs. */
-  readonly certificates: Map<string, number> = new Map();
+  /** The certificates by their use. The transport's is `peer`; programs may add theirs. */
+  readonly certificates: Map<string, LoadedCertificate> = new Map();
   readonly wallClock: () => number;
   broker: BrokerStatus | undefined;
   lastElection: ElectionCompleted | undefined;
@@ -123,7 +123,10 @@ export class NodeMonitor {
       if (this.#written.waitsSinceMs !== undefined) this.#written.waitsSinceMs = nowMs;
       this.#leaderlessSinceMs = event.leaderId === undefined ? nowMs : undefined;
     }
-    if (event.type === "certificateLoaded") this.certificates.set("peer", event.validUntilMs);
+    if (event.type === "certificateLoaded") {
+      const { type: _type, ...certificate } = event;
+      this.certificates.set("peer", certificate);
+    }
     this.elections.onEvent(event, nowMs);
     this.measurements.onEvent(event);
     this.#updateLinks(event);

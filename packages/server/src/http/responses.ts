@@ -51,6 +51,7 @@ export const members: v.GenericSchema = v.object({
 });
 
 const lastError = v.optional(v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }));
+const certificate = v.object({ fingerprint: text, validUntilMs: whole, issuer: text, authorities: v.array(text) });
 const election = v.object({
   ...v.entriesFromList(["type", "leaderId", "reason"], text),
   ...v.entriesFromList(["term", "rounds"], whole),
@@ -84,6 +85,7 @@ export const status: v.GenericSchema = v.object({
     v.object({ code: text, detail: text, peer: v.optional(text), refusesWrites: v.optional(v.boolean()) }),
   ),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
+  certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
 });
 

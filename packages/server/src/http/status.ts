@@ -1,5 +1,6 @@
 // `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, with or without a leader.
 
+import type { LoadedCertificate } from "@quorate/contracts";
 import { type BrokerStatus, type ElectionCompleted, type Health, healthOf, type MemberHealth } from "@quorate/node";
 import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
@@ -26,6 +27,8 @@ export type NodeStatus = Omit<Health, "members"> & {
   readonly stateHash: string;
   readonly members: readonly MemberStatus[];
   readonly broker?: BrokerStatus | undefined;
+  /** By use: `peer`, `http`, `client`. Absent without TLS. */
+  readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
   readonly lastElection?: ElectionCompleted | undefined;
   /** Why this node has no leader or is no member. */
   readonly diagnosis?: string | undefined;
@@ -59,6 +62,7 @@ export function statusResponse(service: Service): Response {
     members: members.map((member) => ({ ...member, http: service.addresses.of(member.id)?.http ?? null })),
     ...health,
     broker: monitor.broker,
+    certificates: monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
     lastElection: monitor.lastElection,
     diagnosis: service.explain(),
     electionTimeoutMs: [minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs, status.contactTimeoutMs],
