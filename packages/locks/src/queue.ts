@@ -27,6 +27,11 @@ type Writable = WritableTables<typeof queueTables>;
 const MAX_CLAIMS = 256;
 /** Leaves 10^15 safe integers, even after a clock was set to an absurd year. */
 export const MAX_TOKEN_FLOOR = 8e15;
+/** No cluster grants a million locks a second. */
+const TOKENS_PER_MS = 1000;
+const RESTORE_MARGIN_MS = 366 * 24 * 60 * 60 * 1000;
+/** Each restore adds this for every ms since 1970. A larger value would exhaust the safe integers after fewer than 100 restores. */
+const RESTORED_TOKENS_PER_MS = 10;
 
 /** The clocks of two leaders cannot be compared, so a new leader grants each claim its full time again. */
 export function remainingMs(claim: Claim, { term, termMs }: Context): number {
@@ -91,12 +96,23 @@ export function raiseTokens({ lockCounters }: Writable, { above }: { readonly ab
 }
 
 /**
- * A token is at least the time of the log in microseconds. No cluster grants a million locks a second, so a cluster that is restored
- * from a backup continues above all tokens of the lost one, although the backup does not contain them.
+ * Raises the counter above the tokens that the lost cluster issued after the backup. Revokes the locks in the backup, because the lost
+ * cluster may have passed them on.
  */
+export function onRestore(tables: Writable, restoredAt: number, { now }: Context): void {
+  const latest = Math.max(tables.lockCounters.get("token") ?? 0, Math.max(now, restoredAt) * TOKENS_PER_MS);
+  // The last term separates two restores of one backup, also if their clocks are behind it.
+  const raised = latest + RESTORE_MARGIN_MS * TOKENS_PER_MS + restoredAt * RESTORED_TOKENS_PER_MS;
+  raiseTokens(tables, { above: Math.min(raised, MAX_TOKEN_FLOOR) });
+  for (const [name, [first, ...others]] of Array.from(tables.lockQueues.entries())) {
+    if (first?.token !== undefined) store(tables, name, [{ ...first, isRevoked: true }, ...others]);
+  }
+}
+
+/** A token is at least the time of the log, so the time bounds the tokens that a lost cluster has issued. */
 function nextToken(tables: Writable, { now }: Context): number {
   const next = (tables.lockCounters.get("token") ?? 0) + 1;
-  return raiseTokens(tables, { above: Math.max(next, Math.min(now * 1000, MAX_TOKEN_FLOOR)) });
+  return raiseTokens(tables, { above: Math.max(next, Math.min(now * TOKENS_PER_MS, MAX_TOKEN_FLOOR)) });
 }
 
 function store({ lockQueues }: Writable, name: string, queue: readonly Claim[]): void {

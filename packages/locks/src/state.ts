@@ -7,6 +7,7 @@ import { finishRun, jobTables, runsOf, type StartInput, startRun } from "./jobs.
 import {
   acquire,
   MAX_TOKEN_FLOOR,
+  onRestore,
   queueOf,
   raiseTokens,
   release,
@@ -40,6 +41,7 @@ const definition = defineState({
     ),
   },
   adminCommands: ["revoke", "raiseTokens"],
+  onRestore,
   queries: {
     /** Does not read the time, so a watch reports a change at once. */
     isFirst({ lockQueues }, { name, id }: ClaimName) {

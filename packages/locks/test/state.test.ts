@@ -1,6 +1,5 @@
 // The rules of the state without a cluster: tokens, bounds, and use from other definitions.
 
-import { snapshotBytes } from "@quorate/contracts/adapter-kit";
 import { defineState, localState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { locks } from "../src/index.ts";
@@ -15,22 +14,12 @@ const guarded = defineState({
 const claim = { name: "x", id: "1", owner: "a", ttlMs: 1000, waits: true };
 const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
-function start(now = 1.9e12) {
-  const time = { now };
+function start() {
+  const time = { now: 1.9e12 };
   const local = localState({ locks: locks.state, guarded }, { now: () => time.now });
   const tokenOf = async (name: string) => Number((await local.call.locks.acquire({ ...claim, name })).token);
   return { ...local, time, tokenOf };
 }
-
-test("a state that is restored from a backup continues above the tokens that were issued after the backup", async () => {
-  const [lost, restored] = [start(), start(1.9e12 + 2000)];
-  await lost.tokenOf("before");
-  restored.machine.restore(snapshotBytes(lost.machine.snapshot()));
-  lost.time.now += 1000;
-  const issued = await Promise.all(numbers(1000).map(String).map(lost.tokenOf));
-  expect(new Set(issued).size).toBe(1000);
-  expect(await restored.tokenOf("x")).toBeGreaterThan(Math.max(...issued));
-});
 
 test("tokens can be raised but not lowered, and stay safe integers under an absurd clock", async () => {
   const { call, tokenOf, time } = start();

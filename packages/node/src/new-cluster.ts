@@ -21,6 +21,7 @@ import {
   encodeConfiguration,
   type NodeId,
 } from "@quorate/core";
+import { encodeRestore } from "@quorate/state";
 import { checkArguments } from "./options.ts";
 import { newIncarnation, refuseGap, termAt } from "./recovery.ts";
 
@@ -54,6 +55,8 @@ export type Founder = {
   readonly nodeId: NodeId;
   /** Where it is reached, as the log keeps it. */
   readonly address?: string;
+  /** The first commands of the new cluster. Default: the entry that runs `onRestore` of a state. Pass `[]` for another state machine. */
+  readonly commands?: readonly Uint8Array[];
   /** Default: `Math.random`. */
   readonly random?: Random;
 };
@@ -100,13 +103,13 @@ export function beginFromSnapshot(source: SnapshotSource): Beginning {
 
 /**
  * Writes the fresh stores of the only member of a new cluster: everything of the beginning, and behind it a configuration of
- * that member alone. Entries that were never committed count as committed from then on. Resolves when it is durable, with
- * the place of the new configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not fresh.
+ * that member alone and `commands`. Entries that were never committed count as committed from then on. Resolves when it is
+ * durable, with the place of the new configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not fresh.
  */
 export async function writeNewCluster(beginning: Beginning, founder: Founder, stores: Stores): Promise<EntryId> {
   checkArguments("writeNewCluster", beginning, founder, stores);
   const { storage, snapshots } = stores;
-  const { clusterId, nodeId, address, random = Math.random } = founder;
+  const { clusterId, nodeId, address, commands = [encodeRestore(Date.now())], random = Math.random } = founder;
   const incarnation = newIncarnation(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
@@ -122,10 +125,12 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
     await storage.write({ hardState: { term, votedFor: undefined }, entries });
   }
   const index = beginning.last.index + 1;
-  const data = encodeConfiguration(configuration);
   await storage.write({
     hardState: { term, votedFor: undefined },
-    entries: [{ index, term, kind: "configuration", data }],
+    entries: [
+      { index, term, kind: "configuration", data: encodeConfiguration(configuration) },
+      ...commands.map((data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data })),
+    ],
   });
   return { index, term };
 }

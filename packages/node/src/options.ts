@@ -212,7 +212,13 @@ const calls: Readonly<Record<Call, Arguments>> = {
     ["beginning", object<Pick<Beginning, "entries">>({ entries: callback })],
     [
       "founder",
-      object<Founder>({ clusterId: text, nodeId: text, address: optional(text), random: optional(callback) }),
+      object<Founder>({
+        clusterId: text,
+        nodeId: text,
+        address: optional(text),
+        commands: optional(listOf(shape.bytes)),
+        random: optional(callback),
+      }),
     ],
     ["stores", stores],
   ],

@@ -13,6 +13,8 @@ function storesOn(disk: MemoryDisk | undefined): Stores {
   return { storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) };
 }
 
+const founderOf = (nodeId: string) => ({ clusterId: "words-2", nodeId, commands: [] });
+
 async function write(node: TestNode, count: number): Promise<void> {
   for (let at = 0; at < count; at += 1) {
     const written = node.propose(word(`word ${at}`));
@@ -62,7 +64,7 @@ test.each([
   const target = memoryDisk();
   const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
   expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
-  const founder = { clusterId: "words-2", nodeId: id, address: "host:1" };
+  const founder = { ...founderOf(id), address: "host:1" };
   const formed = await writeNewCluster(beginning, founder, storesOn(target));
   expect(formed).toEqual({ index: beginning.last.index + 1, term: beginning.term + 1 });
   expect(cluster.disks.get(id), "the old disk").toEqual(before);
@@ -82,7 +84,7 @@ test("an entry that no majority ever had takes effect in the new cluster", async
   expect(await lost).toMatchObject({ outcome: "unknown" });
   const target = memoryDisk();
   const beginning = await readBeginning(storesOn(cluster.disks.get(leader)));
-  await writeNewCluster(beginning, { clusterId: "words-2", nodeId: leader }, storesOn(target));
+  await writeNewCluster(beginning, founderOf(leader), storesOn(target));
   expect((await restart(leader, target)).words).toEqual(["never committed"]);
 });
 
@@ -90,7 +92,7 @@ test("the new store is refused to the old cluster, and members of the old one to
   const id = await survivorOf(3);
   const target = memoryDisk();
   const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
-  await writeNewCluster(beginning, { clusterId: "words-2", nodeId: id }, storesOn(target));
+  await writeNewCluster(beginning, founderOf(id), storesOn(target));
   const asOld = cluster.start(id, { storage: memoryLogStorage(target) });
   expect(await rejectionOf(asOld)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
   await restart(id, target);
@@ -109,7 +111,7 @@ test("a new cluster begins from a snapshot alone", async () => {
     yield bytes;
   };
   const begin = (snapshot: StoredSnapshot, disk: MemoryDisk): ReturnType<typeof writeNewCluster> =>
-    writeNewCluster(beginFromSnapshot({ snapshot, chunks }), { clusterId: "words-2", nodeId: "n1" }, storesOn(disk));
+    writeNewCluster(beginFromSnapshot({ snapshot, chunks }), founderOf("n1"), storesOn(disk));
   const rotten = await rejectionOf(begin({ ...facts, checksum: crc32(bytes) + 1 }, memoryDisk()));
   expect(rotten).toMatchObject({ code: "QUORATE_SNAPSHOT_CORRUPT" });
   expect(await begin({ ...facts, checksum: crc32(bytes) }, target)).toEqual({ index: 41, term: 8 });
@@ -123,6 +125,6 @@ test("a store that was never used, and one that is used, are refused", async () 
     hint: "name the data directory of a node of the lost cluster",
   });
   const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
-  const onto = writeNewCluster(beginning, { clusterId: "words-2", nodeId: id }, storesOn(cluster.disks.get("n3")));
+  const onto = writeNewCluster(beginning, founderOf(id), storesOn(cluster.disks.get("n3")));
   expect(await rejectionOf(onto)).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
 });

@@ -62,6 +62,10 @@ export function applyEntry(
       answers.expire(contents.now);
       observer.onTime();
       return answered(contents);
+    case "restore":
+      contents.runRestoreHooks(entry.restoredAt);
+      observer.onWritten(journal.lastWrite);
+      return answered(contents);
     case undefined:
       return refused(contents, "QUORATE_BYTES_MALFORMED");
   }

@@ -96,6 +96,20 @@ export class Contents {
     return { now: this.now, term: this.term, termMs: this.termMs, index: this.index, version };
   }
 
+  /** Runs `onRestore` of the definitions in force. If one throws, the server stops: it must not continue as if nothing was lost. */
+  runRestoreHooks(restoredAt: number): void {
+    const { journal } = this;
+    const { maxSizeBytes } = journal;
+    journal.maxSizeBytes = Number.POSITIVE_INFINITY;
+    journal.begin();
+    for (const name of Object.keys(this.#rules?.definitions ?? {}).toSorted()) {
+      const definition = this.#state[name];
+      definition?.onRestore?.(this.#open(definition.tables), restoredAt, this.contextOf(name));
+    }
+    journal.commit();
+    journal.maxSizeBytes = maxSizeBytes;
+  }
+
   #open(tables: Tables): Readonly<Record<string, TableStore>> {
     const opened = Object.entries(tables).map(([name, table]) => {
       const store = this.#tables.get(table.name) ?? new TableStore(table.name, this.journal);

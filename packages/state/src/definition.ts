@@ -52,6 +52,7 @@ export type Definition<T extends Tables = Tables, C extends Functions = Function
   readonly version: number;
   /** The commands for which a service requires the role `admin`. */
   readonly adminCommands: readonly string[];
+  onRestore?(tables: WritableTables<T>, restoredAt: number, context: Context): void;
 };
 
 /** A replicated state: definitions by name. */
@@ -64,6 +65,9 @@ export type State = { readonly [name: string]: Definition };
  *
  * `version` (default 1) grows when a command changes its behaviour. Commands read the version that is in force in their context
  * and keep the old behaviour until the new version is in force on all servers.
+ *
+ * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member, before its first command. It gets
+ * the time of the machine that restored it, in ms since 1970. It may exceed `maxStateBytes`. If it throws, the server stops.
  *
  * @example
  * const counters = defineState({
@@ -84,19 +88,21 @@ export function defineState<const T extends Tables, C extends CommandsOf<T>, Q e
   readonly queries: Q;
   readonly version?: number;
   readonly adminCommands?: readonly string[];
+  readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
   check(definitionShape, { name: "", value: definition, hint: "pass { tables, commands, queries } to defineState" });
-  const { tables, commands, queries, version = 1, adminCommands = [] } = definition;
+  const { tables, commands, queries, version = 1, adminCommands = [], onRestore = () => {} } = definition;
   checkWholeNumber({ option: "version", value: version, from: 1, hint: "raise the version of a definition by one" });
   const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
   check(commandNames, { name: "adminCommands", value: adminCommands, hint: "name commands of this definition" });
-  return Object.freeze({ tables, commands, queries, version, adminCommands });
+  return Object.freeze({ tables, commands, queries, version, adminCommands, onRestore });
 }
 
 export const definitionShape: shape.Shape = shape.object({
   tables: shape.recordOf(shape.object({ name: shape.text })),
   commands: shape.recordOf(shape.callback),
   queries: shape.recordOf(shape.callback),
+  onRestore: shape.optional(shape.callback),
 });
 
 type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;

@@ -41,10 +41,12 @@ export type Entry =
   | { readonly type: "openSession" }
   | { readonly type: "keepSession"; readonly session: number; readonly acknowledgedBelow: number }
   | { readonly type: "closeSession"; readonly session: number }
+  | { readonly type: "restore"; readonly restoredAt: number }
   /** Facts that the leader adds: the time, and now and then the rules. */
   | { readonly type: "conditions"; readonly now: number; readonly termMs: number; readonly rules: Data | undefined };
 
 const kind = { call: 0x11, sessionCall: 0x12, keyedCall: 0x13, open: 0x14, keep: 0x15, close: 0x16, conditions: 0x17 };
+const RESTORE = 0x18;
 /** Added to the kind of a call, it gives the kind of a batch with such a name. */
 const BATCH = 8;
 /** Kinds of later versions: a server that does not know one must stop, not refuse what others apply. */
@@ -124,6 +126,14 @@ export function encodeConditions(
   });
 }
 
+/** Returns the entry that runs `onRestore` of all definitions. `restoredAt` counts ms since 1970. Callers cannot propose it. */
+export function encodeRestore(restoredAt: number): Uint8Array {
+  return bytesOf((writer) => {
+    writer.byte(RESTORE);
+    writer.value(Math.max(0, Math.floor(restoredAt)));
+  });
+}
+
 /** Reads an entry. Throws `QUORATE_BYTES_MALFORMED`; returns undefined if a later version of this package wrote the entry. */
 export function decodeEntry(bytes: Uint8Array): Entry | undefined {
   const reader = new DataReader(bytes);
@@ -156,6 +166,8 @@ function readEntry(reader: DataReader): Entry | undefined {
       return { type: "closeSession", session: reader.wholeNumber(1) };
     case kind.conditions:
       return { type: "conditions", now: reader.wholeNumber(0), termMs: reader.wholeNumber(0), rules: reader.value() };
+    case RESTORE:
+      return { type: "restore", restoredAt: reader.wholeNumber(0) };
     default:
       return first >= reserved.from && first <= reserved.to ? undefined : reader.fail(`unknown kind of entry ${first}`);
   }

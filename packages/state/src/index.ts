@@ -30,6 +30,7 @@ export {
   encodeCloseSession,
   encodeKeepSession,
   encodeOpenSession,
+  encodeRestore,
 } from "./entry.ts";
 export type { Call, CallName } from "./entry.ts";
 export type { StateHash } from "./hash-history.ts";

@@ -117,7 +117,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
    */
   admit(data: Uint8Array): Uint8Array {
     const entry = decodeEntry(data);
-    if (entry === undefined || entry.type === "conditions") throw notACall();
+    if (entry === undefined || entry.type === "conditions" || entry.type === "restore") throw notACall();
     if (entry.type === "call") {
       const call = this.#checked(entry);
       return call === entry ? data : encodeCall(call, entry.name);

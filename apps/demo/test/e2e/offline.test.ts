@@ -9,6 +9,8 @@ import { until } from "../../src/wait.ts";
 import { ask, prepareCluster, quorate, variants } from "./harness.ts";
 
 const timeout = 120_000;
+/** A token counts microseconds. Only the raise of a restore can add this much during a test. */
+const YEAR_OF_TOKENS = 365 * 86_400e6;
 const increments = "/v1/counters/hits/increments";
 
 function temporary(): string {
@@ -140,7 +142,7 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const own = cluster.member("n1").url;
   expect(await add(own, "key-19")).toMatchObject({ value: 20 });
   expect(await add(own, "new")).toMatchObject({ value: 21 });
-  expect(await lockToken(own)).toBeGreaterThan(lostToken);
+  expect(await lockToken(own)).toBeGreaterThan(lostToken + YEAR_OF_TOKENS);
 });
 
 async function lockToken(endpoints: string): Promise<number> {
