@@ -1,4 +1,5 @@
 // The long simulations: 500 hours of locks and a week of a job. `--hours`, `--first` (seed) and `--job-hours` select a part.
+// Every fifth seed has the default timeouts of Raft and lasts a minute. The others multiply both by `--stretch`, at the same cost.
 
 import { parseArgs } from "node:util";
 import { simulateHolders } from "./holders.ts";
@@ -8,15 +9,18 @@ const { values } = parseArgs({
   options: {
     hours: { type: "string", default: "500" },
     first: { type: "string", default: "1" },
+    stretch: { type: "string", default: "10" },
     "job-hours": { type: "string", default: "168" },
   },
 });
 const totals: Record<string, number> = {};
 let seed = Number(values.first);
 for (; (totals["hours"] ?? 0) < Number(values.hours); seed += 1) {
-  // Every fifth seed has the default timeouts. The others have heartbeats every 12 seconds, and last four hours.
-  const { simulatedMs, counts, faults } = await simulateHolders({ seed, stretch: seed % 5 === 0 ? 1 : 240 });
-  for (const [name, count] of Object.entries({ seeds: 1, hours: simulatedMs / 3_600_000, ...counts, ...faults })) {
+  const stretch = seed % 5 === 0 ? 1 : Number(values.stretch);
+  const { simulatedMs, counts, faults } = await simulateHolders({ seed, stretch });
+  const hours = simulatedMs / 3_600_000;
+  const run = { seeds: 1, hours, [`hours at stretch ${stretch}`]: hours, ...counts, ...faults };
+  for (const [name, count] of Object.entries(run)) {
     if (count > 0) totals[name] = (totals[name] ?? 0) + count;
   }
 }
