@@ -75,6 +75,19 @@ browserTest("timers are arcs, pauses are labelled, and messages move unless moti
   await expect.poll(animations).toBe(0);
 });
 
+browserTest(
+  "a page that is opened without a leader shows the pause so far, and no rate that it has not measured",
+  async () => {
+    const { page, node, expectHeading } = await open();
+    node.status = { ...alone, leaderContactMs: 4000, lastElection: undefined };
+    await page.reload();
+    await expectHeading("n1 has no leader");
+    const text = await page.getByLabel("The last minute").innerText();
+    expect(text).toMatch(/4(\.0)? s without writes/);
+    expect(text).not.toContain("entries/s");
+  },
+);
+
 browserTest("the page asks for a token until one is accepted, and again when it is revoked", async () => {
   const { page, node, expectHeading } = await open({}, "secret");
   await page.getByLabel("Token").fill("guess");

@@ -12,6 +12,7 @@ type Gap = { readonly fromMs: number; readonly untilMs: number; readonly cause?:
 export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Element {
   const { timeMs, lanes, bars, demo } = picture;
   const fromMs = timeMs - WINDOW_MS;
+  const latest = bars.at(-1);
   const highest = Math.max(1, ...bars.map(({ count }) => count));
   const gaps = gapsOf(picture).filter(({ untilMs }) => untilMs > fromMs);
   const shares = gaps.map((gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS);
@@ -56,14 +57,14 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
         <span class="push">
           60 s ago{demo === undefined && bars.length < 55 && " · recorded while this page is open"}
         </span>
-        now · {numberOf(bars.at(-1)?.count ?? 0)} {demo === undefined ? "entries" : "writes"}/s
+        now{latest && ` · ${numberOf(latest.count)} ${demo === undefined ? "entries" : "writes"}/s`}
       </p>
     </section>
   );
 }
 
 function gapsOf(picture: Picture): readonly Gap[] {
-  const { elections, lanes, demo, timeMs } = picture;
+  const { elections, lanes, demo, timeMs, members, viewer } = picture;
   const gaps = elections.flatMap((election) => {
     const pause = pauseOf(election);
     return pause === undefined ? [] : [{ ...pause, cause: election.incidents?.[0]?.text }];
@@ -71,6 +72,9 @@ function gapsOf(picture: Picture): readonly Gap[] {
   const isWaiting = demo !== undefined && demo.actions.length > 0 && timeMs - (demo.lastWriteAtMs ?? timeMs) > 500;
   if (leaderOf(picture) !== undefined && !isWaiting) return gaps;
   const leadershipEnds = lanes.flatMap(({ changes }) => changes.filter((_, at) => changes[at - 1]?.role === "leader"));
-  const fromMs = demo?.lastWriteAtMs ?? Math.max(...leadershipEnds.map(({ atMs }) => atMs));
+  // The page may have been opened after the leader was lost. A cluster in term 0 has not had one.
+  const { timer, term = 0 } = members.find(({ id }) => id === viewer) ?? {};
+  const contactMs = timer === undefined || term === 0 ? -Infinity : timeMs - timer.elapsedMs;
+  const fromMs = demo?.lastWriteAtMs ?? Math.max(contactMs, ...leadershipEnds.map(({ atMs }) => atMs));
   return Number.isFinite(fromMs) ? [...gaps, { fromMs, untilMs: timeMs }] : gaps;
 }

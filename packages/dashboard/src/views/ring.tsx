@@ -52,7 +52,14 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
     <div class={nodes.length > 4 ? "ring crowded" : "ring"} ref={box}>
       <svg role={selection.onSelect === undefined ? "img" : "group"} aria-label={label}>
         {links.map((link, at) => (
-          <Line key={at} link={link} from={placeOf(link.from)} to={placeOf(link.to)} {...selection} />
+          <Line
+            key={at}
+            link={link}
+            from={placeOf(link.from)}
+            to={placeOf(link.to)}
+            centreX={nodes.length > 3 ? undefined : size.width / 2}
+            {...selection}
+          />
         ))}
         {nodes.map((node) => (
           <Mark key={node.id} node={node} place={placeOf(node.id)} {...selection} />
@@ -69,7 +76,7 @@ function placesOf(count: number, { width, height }: { width: number; height: num
   const points = cornersOf(count, 1);
   const bottom = Math.max(...points.map(([, y]) => y));
   const right = Math.max(0.1, ...points.map(([x]) => x));
-  const spanY = Math.min(height - 2 * (radius + (isWide ? 22 : 70)), width);
+  const spanY = Math.min(height - 2 * (radius + (isWide ? 22 : 76)), width);
   const reachX = Math.min(width / 2 - (isWide ? radius + 185 : 66), spanY * 0.9);
   return points.map(([x, y]) => ({
     x: width / 2 + (x / right) * reachX,
@@ -139,17 +146,22 @@ function Mark({ node, place, ...selection }: Selection & { node: RingNode; place
   );
 }
 
-function Line({
-  link,
-  from,
-  to,
-  ...selection
-}: Selection & { link: RingLink; from: Place | undefined; to: Place | undefined }) {
+type LineProps = Selection & {
+  readonly link: RingLink;
+  readonly from: Place | undefined;
+  readonly to: Place | undefined;
+  /** The middle of a ring that has room for labels beside its lines. */
+  readonly centreX: number | undefined;
+};
+
+function Line({ link, from, to, centreX, ...selection }: LineProps) {
   if (from === undefined || to === undefined || from === to) return null;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const margin = from.radius + 16;
   const length = Math.max(1, Math.hypot(dx, dy) - 2 * margin);
   const transform = `translate(${from.x} ${from.y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI}) translate(${margin})`;
+  const [x, isLevel] = [from.x + dx / 2, Math.abs(dy) < 1];
+  const outwards = isLevel || centreX === undefined ? 0 : x < centreX ? -1 : 1;
   return (
     <g class={`link ${link.kind}`} style={{ "--length": `${length - 10}px` }}>
       <g transform={transform} {...buttonFor(link.id, selection)}>
@@ -163,7 +175,11 @@ function Line({
           </>
         )}
       </g>
-      <text x={from.x + dx / 2} y={from.y + dy / 2 - (Math.abs(dy) < 1 ? 14 : -4)}>
+      <text
+        x={x + 16 * outwards}
+        y={from.y + dy / 2 - (isLevel ? 14 : -4)}
+        text-anchor={outwards < 0 ? "end" : outwards > 0 ? "start" : "middle"}
+      >
         {link.label}
       </text>
     </g>
