@@ -44,7 +44,8 @@ export class AccessFiles {
           onLoaded: ({ loaded }, tls) => {
             this.ports[port].tls = tls;
             this.#applyTls();
-            this.#logger.info(loaded, `${port}CertificateLoaded`);
+            const text = `the ${port} certificate expires ${new Date(loaded.validUntilMs).toJSON()}`;
+            this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
           },
           onWarning: (warning) => this.#logger.warn(warning, `${port}CertificateWarning`),
         },
