@@ -5,9 +5,9 @@ import { Log } from "./log.ts";
 
 const restores = defineState({
   tables: { times: table<number>("times") },
-  commands: { note: ({ times }) => void times.set("noted", 1) },
+  commands: { note: ({ times }) => times.set("noted", 1) },
   queries: { latest: ({ times }) => times.get("restored") },
-  onRestore: ({ times }, restoredAt) => void times.set("restored", restoredAt),
+  onRestore: ({ times }, restoredAt) => times.set("restored", restoredAt),
 });
 
 test("onRestore gets the time of the restore and may exceed the quota, which holds again afterwards", () => {
