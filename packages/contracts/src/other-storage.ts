@@ -26,8 +26,8 @@ export function refuseOtherLogStorage(facts: {
     code: "QUORATE_STORAGE_MISMATCH",
     message: `${directory} holds a log of ${storage} (${file}), which this storage cannot read.`,
     hint:
-      `Nothing was changed. Open the directory with ${storage}. To change the storage of a member, convert its data: ` +
-      "quorate start --storage-convert, or copyStores of @quorate/node.",
+      `Nothing was changed. Open the directory with ${storage}. To change the storage of a member, convert its data ` +
+      "(quorate start --storage-convert, or copyStores of @quorate/node), or start it with an empty directory while a majority runs.",
     details: { directory, file, storage },
   });
 }

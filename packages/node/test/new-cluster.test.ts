@@ -122,7 +122,7 @@ test("a store that was never used, and one that is used, are refused", async () 
   const id = await survivorOf(1);
   expect(await rejectionOf(readBeginning(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_LOG_CORRUPT",
-    hint: "name the data directory of a node of the lost cluster",
+    hint: "name the data directory of a member",
   });
   const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
   const onto = writeNewCluster(beginning, founderOf(id), storesOn(cluster.disks.get("n3")));
