@@ -1,6 +1,7 @@
 // One running node of the service, independent of how it was configured: counters and registers over given adapters.
 
 import { getHeapStatistics } from "node:v8";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type StartNodeOptions, startNode, type StateNode } from "@quorate/node";
 import type { CommandFailure, RefusalsOf } from "@quorate/state";
 import { manifest } from "./manifest.ts";
@@ -33,6 +34,7 @@ const MAX_STATE_BYTES = 2 ** 30;
 
 /** Starts a node of the service. Rejects with what `startNode` and `serve` reject with. */
 export async function startService(options: ServiceOptions): Promise<RunningService> {
+  checkArgument(shape.anyObject, "options", options);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes, ...options.limits };
   const maxStateBytes = Math.min(MAX_STATE_BYTES, Math.floor(STATE_SHARE * getHeapStatistics().heap_size_limit));

@@ -2,13 +2,13 @@
 import { encodeCall } from "@quorate/state";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { StreamReader } from "../src/protocol/http.ts";
 import {
   type ClientRequest,
   decodeRequest,
   encodeRequest,
   MessageReader,
   MessageWriter,
-  StreamReader,
   streamPiece,
 } from "../src/protocol/index.ts";
 

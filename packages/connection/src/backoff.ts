@@ -2,12 +2,18 @@
 // together.
 
 import type { Random } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** The bounds of pauses, in ms. */
 export type PauseBounds = { readonly minMs: number; readonly maxMs: number; readonly random: Random };
 
+const boundsShape = shape.object<PauseBounds>({ minMs: shape.number, maxMs: shape.number, random: shape.callback });
+
 /** The pause after `failures` earlier failures in a row: between half of and all of `minMs * 2^failures`, at most `maxMs`. */
-export function pauseMs(failures: number, { minMs, maxMs, random }: PauseBounds): number {
+export function pauseMs(failures: number, bounds: PauseBounds): number {
+  checkArgument(shape.number, "failures", failures);
+  checkArgument(boundsShape, "bounds", bounds);
+  const { minMs, maxMs, random } = bounds;
   return Math.min(maxMs, minMs * 2 ** failures) * (0.5 + random() / 2);
 }
 
@@ -17,6 +23,7 @@ export class Backoff {
   #failures = 0;
 
   constructor(bounds: PauseBounds) {
+    checkArgument(boundsShape, "bounds", bounds);
     this.#bounds = bounds;
   }
 

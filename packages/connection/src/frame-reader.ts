@@ -1,6 +1,7 @@
 // Splits a byte stream into frames. Frames within one chunk are not copied. Others are collected in a buffer that grows with
 // the received bytes, not with the length that a header declares.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { checkPayload, type FrameHeader, type FrameLimits, type FrameType, headerBytes, readHeader } from "./frame.ts";
 
 const smallestBufferBytes = 1024;
@@ -23,6 +24,8 @@ export class FrameReader {
 
   /** `onFrame` owns the payload: it is not written to again. */
   constructor(limits: FrameLimits, onFrame: (type: FrameType, payload: Uint8Array) => void) {
+    checkArgument(shape.anyObject, "limits", limits);
+    checkArgument(shape.callback, "onFrame", onFrame);
     this.limits = limits;
     this.#onFrame = onFrame;
   }

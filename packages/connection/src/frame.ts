@@ -6,7 +6,7 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
+import { checkArgument, crc32 as portableCrc32, shape } from "@quorate/contracts/adapter-kit";
 
 /** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
 export type FrameType = "hello" | "welcome" | "refusal" | "message" | "ping" | "alive" | "requests" | "answers";
@@ -38,6 +38,8 @@ const crc32: (bytes: Uint8Array) => number = (() => {
 
 /** The header to send before a payload. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
+  checkArgument(shape.text, "type", type);
+  checkArgument(shape.bytes, "payload", payload);
   const header = new Uint8Array(headerBytes);
   fillHeader(header, type, payload);
   return header;
@@ -45,6 +47,8 @@ export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
 
 /** A whole frame in one piece, for the small ones. */
 export function frameOf(type: FrameType, payload: Uint8Array = empty): Uint8Array {
+  checkArgument(shape.text, "type", type);
+  checkArgument(shape.bytes, "payload", payload);
   const frame = new Uint8Array(headerBytes + payload.length);
   frame.set(payload, headerBytes);
   fillHeader(frame, type, payload);
@@ -53,6 +57,8 @@ export function frameOf(type: FrameType, payload: Uint8Array = empty): Uint8Arra
 
 /** Writes the header into the first bytes of `frame`, whose payload is in place already. */
 export function writeHeader(frame: Uint8Array, type: FrameType): void {
+  checkArgument(shape.bytes, "frame", frame);
+  checkArgument(shape.text, "type", type);
   fillHeader(frame, type, frame.subarray(headerBytes));
 }
 

@@ -3,6 +3,7 @@
 // refusal and the end of the connection. Each protocol adds its own fields to hello and welcome.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { frameOf, protocolVersion } from "./frame.ts";
 
 /** Largest payload of a frame of the handshake. */
@@ -23,6 +24,7 @@ export type Refusal = {
 
 /** A frame of the handshake. @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long. */
 export function handshakeFrame(type: "hello" | "welcome" | "refusal", content: object): Uint8Array {
+  checkArgument(shape.anyObject, "content", content);
   const payload = new TextEncoder().encode(JSON.stringify(content));
   if (payload.length <= maxHandshakeBytes) return frameOf(type, payload);
   throw new QuorateError({
@@ -34,6 +36,7 @@ export function handshakeFrame(type: "hello" | "welcome" | "refusal", content: o
 
 /** The frame that refuses; a detail that is too long for it is cut. */
 export function refusalFrame(refusal: Refusal): Uint8Array {
+  checkArgument(shape.object({ code: shape.text, detail: shape.string }), "refusal", refusal);
   return handshakeFrame("refusal", { ...refusal, detail: refusal.detail.slice(0, maxDetailLength) });
 }
 
@@ -48,6 +51,7 @@ export function readRefusal(payload: Uint8Array): Refusal {
 
 /** The highest version that both sides support, or undefined. */
 export function chooseVersion(versions: readonly number[]): number | undefined {
+  checkArgument(shape.listOf(shape.number), "versions", versions);
   return versions.includes(protocolVersion) ? protocolVersion : undefined;
 }
 
@@ -115,6 +119,7 @@ export class HandshakeFields {
 
 /** Text from outside made fit for a log line: no control characters, not long. */
 export function printable(text: string): string {
+  checkArgument(shape.string, "text", text);
   const clean = text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, "?");
   return clean.length > 200 ? `${clean.slice(0, 200)}…` : clean;
 }

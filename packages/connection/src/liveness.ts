@@ -1,6 +1,7 @@
 // Closes a connection if its handshake or a frame takes too long, or if it is silent. Each connection has one timer.
 
 import type { Clock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { FrameReader } from "./frame-reader.ts";
 
 /** How long the other end may take, in ms. */
@@ -39,6 +40,17 @@ export class Liveness {
     /** Called once; the connection is to be ended. */
     readonly onOverdue: (what: Overdue) => void;
   }) {
+    checkArgument(
+      shape.object({
+        clock: shape.port("a clock", "now", "schedule"),
+        timeouts: shape.anyObject,
+        reader: shape.anyObject,
+        onCheck: shape.callback,
+        onOverdue: shape.callback,
+      }),
+      "parts",
+      parts,
+    );
     this.#clock = parts.clock;
     this.#timeouts = parts.timeouts;
     this.#reader = parts.reader;

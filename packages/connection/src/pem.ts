@@ -1,6 +1,7 @@
 // Reads PEM texts completely: skipping an unreadable part could silently omit a certificate.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 const blockPattern = /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
 /** Text between the blocks is a comment, unless it looks like a part of a block. */
@@ -17,6 +18,7 @@ type Block = { readonly label: string; readonly pem: string };
  * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the text has no certificate or a part of it cannot be read.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
+  checkArgument(shape.string, "text", text);
   const blocks = blocksIn(text, source);
   const certificates = blocks.filter(({ label }) => label === "CERTIFICATE");
   const unread = blocks.find(({ label }) => label !== "CERTIFICATE" && !companionPattern.test(label));
@@ -32,6 +34,7 @@ export function certificatesIn(text: string, source: string): readonly string[] 
  * read.
  */
 export function privateKeyIn(text: string, source: string): string {
+  checkArgument(shape.string, "text", text);
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
   if (key === undefined) throw unusable(source, "there is no private key in it");
   if (key.pem.includes("ENCRYPTED")) throw unusable(source, "its private key is encrypted; store it decrypted");

@@ -5,7 +5,7 @@ export { createCodec, decodeFailed } from "./create-codec.ts";
 export type { CodecOptions, Format } from "./create-codec.ts";
 export { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
 export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/message-fields";
-export { envelopeFields, findMalformed, isRaftMessage, messageFields } from "./message.ts";
+export { envelopeFields, isRaftMessage, messageFields } from "./message.ts";
 
 // Storages
 export { createLogStorage } from "./create-log-storage.ts";
@@ -13,7 +13,21 @@ export type { LogDisk } from "./create-log-storage.ts";
 export { createSnapshotStore } from "./create-snapshot-store.ts";
 export type { SnapshotDisk, SnapshotDraft } from "./create-snapshot-store.ts";
 export { StoreLifecycle } from "./store-lifecycle.ts";
-export * from "./store-errors.ts";
+export {
+  alreadyInitialised,
+  asStorageFailure,
+  creationFailed,
+  dataLocked,
+  formatUnsupported,
+  logCorrupt,
+  queueFull,
+  snapshotCorrupt,
+  storageFailed,
+  storeClosed,
+  writeRefused,
+  writeTooLarge,
+} from "./store-errors.ts";
+export type { DamageFacts, FailureFacts } from "./store-errors.ts";
 export * from "./log-checks.ts";
 export { changeLog, emptyLog, readLog, storedStateOf } from "./log-content.ts";
 export type { LogChange, LogContent } from "./log-content.ts";
@@ -28,7 +42,7 @@ export { applyBatch } from "./apply-batch.ts";
 export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
 // Options and arguments
-export { check } from "./shape.ts";
+export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
 export { checkWholeNumber } from "./whole-number.ts";
 export type { WholeNumberOption } from "./whole-number.ts";

@@ -2,7 +2,11 @@
 // stopped here, with an error that names the commands.
 
 import { isQuorateError, QuorateError } from "./errors.ts";
+import { checkArgument, is, port } from "./shape.ts";
 import type { CommittedCommand, StateMachine } from "./state-machine.ts";
+
+const machineShape = port("a state machine", "apply");
+const batchShape = is("an array", Array.isArray);
 
 /** Maximum number of commands of a batch that an error quotes. */
 const MAX_QUOTED = 3;
@@ -23,6 +27,8 @@ export function applyBatch<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
   batch: readonly CommittedCommand[],
 ): readonly Result[] {
+  checkArgument(machineShape, "machine", machine);
+  checkArgument(batchShape, "batch", batch);
   // Check the results at run time: state machines are also written in plain JavaScript.
   let results: unknown;
   try {

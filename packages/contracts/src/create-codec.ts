@@ -4,7 +4,7 @@ import { findMismatch, headerFields } from "@quorate/core/message-fields";
 import type { Codec } from "./codec.ts";
 import { codeOf, QuorateError } from "./errors.ts";
 import { type Envelope, envelopeFields, findMalformed, messageFields } from "./message.ts";
-import { check, object, optional, type Shape, wholeNumber } from "./shape.ts";
+import { check, checkArgument, object, optional, port, type Shape, wholeNumber } from "./shape.ts";
 
 /** Options of every codec made by `createCodec`. */
 export type CodecOptions = {
@@ -41,6 +41,7 @@ const optionsShape: Shape = object<CodecOptions>({ maxBytes: optional(wholeNumbe
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1 KiB.
  */
 export function createCodec(format: Format, options: CodecOptions = {}): Codec {
+  checkArgument(port("a format", "write", "read"), "format", format);
   check(optionsShape, {
     name: "",
     value: options,

@@ -45,7 +45,7 @@ export class QuorateError extends Error {
 
 /** Returns the last error in the chain of causes. Its stack shows where the failure began. */
 export function rootCauseOf(error: Error): Error {
-  return error.cause instanceof Error ? rootCauseOf(error.cause) : error;
+  return error instanceof Error && error.cause instanceof Error ? rootCauseOf(error.cause) : error;
 }
 
 /** The `code` of anything that was thrown, or undefined if it has none. Works for system errors (`ENOSPC`) too. */

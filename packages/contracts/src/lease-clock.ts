@@ -3,6 +3,8 @@
 
 import type { CompleteOptions } from "@quorate/core";
 import type { Clock } from "./clock.ts";
+import { checkArgument } from "./shape.ts";
+import * as shape from "./shape.ts";
 
 /** The smallest margin, in ms: wall clocks count whole milliseconds. */
 const MIN_MARGIN_MS = 2;
@@ -17,7 +19,10 @@ export class LeaseClock {
   #distrustedUntilMs = Number.NEGATIVE_INFINITY;
 
   /** The margin is what leases leave unused: the share `maxClockDrift` of the minimum election timeout. */
-  constructor(clock: Clock, { timing, reads }: Pick<CompleteOptions, "timing" | "reads">) {
+  constructor(clock: Clock, options: Pick<CompleteOptions, "timing" | "reads">) {
+    checkArgument(shape.port("a clock", "now", "wallTime"), "clock", clock);
+    checkArgument(shape.object({ timing: shape.anyObject, reads: shape.anyObject }), "options", options);
+    const { timing, reads } = options;
     const [minTimeoutMs] = timing.electionTimeoutMs;
     this.#clock = clock;
     this.#minTimeoutMs = minTimeoutMs;

@@ -33,12 +33,28 @@ export function check(shape: Shape, { name, value, hint, code = "QUORATE_OPTIONS
   });
 }
 
+/**
+ * Checks an argument of a public function. It allocates nothing for a valid value of a shape that `is` created.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not have the shape.
+ */
+export function checkArgument(shape: Shape, name: string, value: unknown): void {
+  if (shape(value, name) === undefined) return;
+  check(shape, { name, value, hint: "correct the call; it had no effect", code: "QUORATE_ARGUMENT_INVALID" });
+}
+
 /** Creates a shape from a predicate, for example `is("an even number", (value) => value % 2 === 0)`. */
 export function is(expected: string, accepts: (value: unknown) => boolean): Shape {
   return (value, path) => (accepts(value) ? undefined : { path, expected, value });
 }
 
 export const text: Shape = is("a string that is not empty", (value) => typeof value === "string" && value !== "");
+
+export const string: Shape = is("a string", (value) => typeof value === "string");
+
+export const number: Shape = is("a number", (value) => typeof value === "number");
+
+/** An object or an array, with any contents. */
+export const anyObject: Shape = is("an object", isObject);
 
 export const flag: Shape = is("true or false", (value) => typeof value === "boolean");
 
@@ -47,7 +63,9 @@ export const callback: Shape = is("a function", (value) => typeof value === "fun
 /** Bytes, including those of another realm, for which `instanceof` is false. Some test frameworks use several realms. */
 export const bytes: Shape = is(
   "a Uint8Array",
-  (value) => ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array",
+  (value) =>
+    value instanceof Uint8Array ||
+    (ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array"),
 );
 
 /** Milliseconds to wait: 0 or more, fractions and Infinity included. */

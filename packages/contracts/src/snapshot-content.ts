@@ -1,14 +1,22 @@
 // Converts a state machine's snapshot to pieces, or to one array of bytes.
 
+import { checkArgument, is } from "./shape.ts";
 import type { SnapshotContent } from "./state-machine.ts";
+
+const contentShape = is(
+  "a Uint8Array or an iterable of them",
+  (value) => typeof value === "object" && value !== null && Symbol.iterator in value,
+);
 
 /** Returns the content in pieces. A `Uint8Array` is a single piece. */
 export function snapshotPieces(content: SnapshotContent): Iterable<Uint8Array> {
+  checkArgument(contentShape, "content", content);
   return content instanceof Uint8Array ? [content] : content;
 }
 
 /** Returns the whole content as one array, for tests and small states. */
 export function snapshotBytes(content: SnapshotContent): Uint8Array {
+  checkArgument(contentShape, "content", content);
   if (content instanceof Uint8Array) return content;
   const pieces = [...content];
   const [first] = pieces;

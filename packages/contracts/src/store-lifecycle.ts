@@ -2,6 +2,8 @@
 // again, because it cannot know which writes have reached the disk.
 
 import { isQuorateError, QuorateError } from "./errors.ts";
+import { checkArgument } from "./shape.ts";
+import * as shape from "./shape.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
 /** Tracks whether a store may be used. `Loaded` is its state after `load`. */
@@ -14,6 +16,7 @@ export class StoreLifecycle<Loaded> {
 
   /** @param path Names the store in errors. */
   constructor(path: string) {
+    checkArgument(shape.string, "path", path);
     this.#path = path;
   }
 

@@ -1,7 +1,7 @@
 // Configurations: their members, the facts about each member, their encoding as entries, and their history in the log. A server
 // uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
 
-import { InvariantViolation, required } from "./errors.ts";
+import { InvariantViolation, RaftOptionsError, required } from "./errors.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
 /** True between the two steps of a change that replaces more than one voter at once. Thesis 4.3. */
@@ -21,6 +21,7 @@ export function votersOf({ voters, outgoing = [] }: Configuration): readonly Nod
 
 /** Encodes a configuration as the data of an entry: JSON in ASCII. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
+  if (!Array.isArray(configuration?.voters)) throw invalid("a configuration", '{ voters: ["n1"], learners: [] }');
   const ascii = JSON.stringify(configuration).replaceAll(
     /[^\x20-\x7e]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
@@ -29,13 +30,18 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 }
 
 /** Decodes the configuration in an entry. Returns undefined if the data is not a valid configuration. */
-export function decodeConfiguration({ data }: Pick<Entry, "data">): Configuration | undefined {
+export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
+  if (!ArrayBuffer.isView(entry?.data)) throw invalid("an entry", "{ data: Uint8Array }");
   try {
-    const parsed: unknown = JSON.parse(textOf(data));
+    const parsed: unknown = JSON.parse(textOf(entry.data));
     return isConfiguration(parsed) ? parsed : undefined;
   } catch {
     return undefined;
   }
+}
+
+function invalid(expected: string, example: string): RaftOptionsError {
+  return new RaftOptionsError("QUORATE_OPTIONS_INVALID", `the argument is not ${expected}`, `pass ${example}`);
 }
 
 /** Bytes converted per call: the number of arguments of a call is limited. */

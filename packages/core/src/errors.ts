@@ -5,6 +5,7 @@
 export class RaftOptionsError extends Error {
   readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_TIMEOUTS_UNSAFE";
   readonly hint: string;
+  readonly outcome = "none";
 
   constructor(code: RaftOptionsError["code"], message: string, hint: string) {
     super(message);

@@ -1,5 +1,6 @@
 // Checks whether a history is linearizable for a model.
 
+import { checkArgument, isObject } from "./arguments.ts";
 import { type Counterexample, explain } from "./counterexample.ts";
 import { HistoryError, type HistoryEvent } from "./history.ts";
 import type { Model } from "./model.ts";
@@ -57,6 +58,8 @@ export function checkHistory<State>(
   options: CheckOptions = {},
 ): CheckResult {
   if (!Array.isArray(history)) throw new HistoryError(1, `the history is ${typeof history}, not an array of events`);
+  checkArgument(typeof model?.step === "function", "model must be a model, such as register()");
+  checkArgument(isObject(options), "options must be an object");
   const now = options.now ?? (() => performance.now());
   const startedAt = now();
   const operations = pairOperations(history, model);
@@ -115,6 +118,6 @@ function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {
 }
 
 function limitOf(name: string, value: number, least: number): number {
-  if (value >= least) return value;
-  throw new RangeError(`${name} is ${value}: give at least ${least}`);
+  checkArgument(typeof value === "number" && value >= least, `${name} is ${value}: give at least ${least}`);
+  return value;
 }

@@ -1,5 +1,6 @@
 // Describes a counterexample in words.
 
+import { checkArgument } from "./arguments.ts";
 import type { Counterexample, NamedOperation } from "./counterexample.ts";
 import type { Operation } from "./history.ts";
 
@@ -7,6 +8,7 @@ const longestList = 40;
 
 /** Several lines for a person: the operations, the longest order that works, and what does not fit after it. */
 export function describeCounterexample(counterexample: Counterexample): string {
+  checkArgument(Array.isArray(counterexample?.operations), "pass the counterexample of a result of checkHistory");
   const { model, key, operations, isMinimal } = counterexample;
   const where = key === undefined ? "" : ` on key ${JSON.stringify(key)}`;
   return [

@@ -49,6 +49,7 @@ export class HistoryError extends Error {
   override readonly name = "HistoryError";
   /** Stable, for programs. */
   readonly code = "HISTORY_INVALID";
+  readonly outcome = "none";
   /** Line of the file, or position of the event, from 1. */
   readonly line: number;
   readonly reason: string;

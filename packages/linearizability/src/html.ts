@@ -1,5 +1,6 @@
 // A counterexample as a picture: one lane per process, one bar per operation, the order that works, and where it is stuck.
 
+import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
 import { describeCall, describeCounterexample } from "./describe.ts";
 
@@ -10,6 +11,7 @@ const top = 40;
 
 /** A complete HTML page without scripts or outside resources. */
 export function drawCounterexample(counterexample: Counterexample): string {
+  checkArgument(Array.isArray(counterexample?.operations), "pass the counterexample of a result of checkHistory");
   const { key, model, operations, order, stuckAt } = counterexample;
   const title = `Not linearizable: ${model}${key === undefined ? "" : `, key ${JSON.stringify(key)}`}`;
   const processes = ascending(operations.map(({ operation }) => operation.process));

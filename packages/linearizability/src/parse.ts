@@ -1,5 +1,6 @@
 // Parses history files in the JSON format of Jepsen: one event per line, or an array of events. Stops at the first error.
 
+import { checkArgument, isObject } from "./arguments.ts";
 import { type HistoryEvent, HistoryError, type HistoryKey } from "./history.ts";
 import { isList, type Json } from "./json.ts";
 import type { Model } from "./model.ts";
@@ -26,9 +27,11 @@ const nemesis = "nemesis";
 export function parseHistory(
   text: string,
   model: Pick<Model<never>, "problemWithCall" | "problemWithResult"> = {},
-  { independent = false }: ParseOptions = {},
+  options: ParseOptions = {},
 ): readonly HistoryEvent[] {
   if (typeof text !== "string") throw new HistoryError(1, `the history is ${typeof text}, not text`);
+  checkArgument(isObject(model) && isObject(options), "model and options must be objects");
+  const { independent = false } = options;
   const pairing = new Pairing(model);
   const events: HistoryEvent[] = [];
   for (const { fields, line } of readFields(text.replace(/^\uFEFF/, ""))) {

@@ -43,7 +43,9 @@ test("a violation on one key is found although another takes long", () => {
 });
 
 test("limits that cannot be meant are refused", () => {
-  expect(() => checkHistory([], register(), { maxSteps: 0 })).toThrow(RangeError);
+  expect(() => checkHistory([], register(), { maxSteps: 0 })).toThrow(
+    expect.objectContaining({ code: "QUORATE_ARGUMENT_INVALID", message: "maxSteps is 0: give at least 1" }),
+  );
   expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow("maxMs is NaN");
 });
 

@@ -1,7 +1,7 @@
 // A guard for jobs of `croner`. The due times come from the job's pattern.
 
-import { shape } from "@quorate/contracts/adapter-kit";
-import { checkArgument, type JobOptions, type Locks, type Work } from "./locks.ts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { JobOptions, Locks, Work } from "./locks.ts";
 
 /** The part of a `Cron` that the guard uses. */
 export type CronerJob = { readonly name: string | undefined; previousRuns(count: number, before: Date): Date[] };
@@ -14,6 +14,9 @@ export type CronerJob = { readonly name: string | undefined; previousRuns(count:
  * new Cron("0 3 * * *", { name: "report", catch: console.error }, once(locks(node), report));
  */
 export function once(locks: Locks, work: Work, options: JobOptions = {}): (job: CronerJob) => Promise<void> {
+  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(shape.callback, "work", work);
+  checkArgument(shape.anyObject, "options", options);
   return async (job) => {
     const nextSecond = new Date((Math.floor(locks.clock.wallTime() / 1000) + 1) * 1000);
     const [dueAt, previousDueAt] = job.previousRuns(2, nextSecond).map(Number);

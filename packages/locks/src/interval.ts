@@ -1,7 +1,7 @@
 // A guard for timers that have no due times, such as `setInterval`. The due time is the start of the current period.
 
-import { shape } from "@quorate/contracts/adapter-kit";
-import { checkArgument, type JobOptions, type Locks, type Work } from "./locks.ts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { JobOptions, Locks, Work } from "./locks.ts";
 
 /** The options of a job that runs once in each period. */
 export type PeriodOptions = JobOptions & {
@@ -23,6 +23,9 @@ const EARLY_MS = 20;
  * setInterval(oncePer(locks(node), { name: "cleanup", everyMs: 60_000 }, cleanUp), 1000);
  */
 export function oncePer(locks: Locks, options: PeriodOptions, work: Work): () => Promise<void> {
+  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(shape.anyObject, "options", options);
+  checkArgument(shape.callback, "work", work);
   const { name, everyMs, onError = console.error, ...job } = options;
   checkArgument(shape.wholeNumber({ from: 100 }), "everyMs", everyMs);
   let latestDueAt: number | undefined;

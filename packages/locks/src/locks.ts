@@ -1,7 +1,7 @@
 // The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import * as inputs from "./inputs.ts";
 import { type IncompleteRun, lockOfRun } from "./jobs.ts";
 import { Lease, type LeaseParts, leasesOf, type LocksCaller } from "./lease.ts";
@@ -82,8 +82,6 @@ const shapes = {
  * await using lock = await locks(node).acquire("import", { ttlMs: 10_000 });
  */
 export function locks(caller: LocksCaller, options: LocksOptions = {}): Locks {
-  checkArgument(shapes.caller, "the first argument of locks", caller);
-  checkArgument(shapes.locks, "options", options);
   return new Locks(caller, options);
 }
 /** The definition of the replicated state. */
@@ -96,7 +94,10 @@ export class Locks {
   readonly #parts: LeaseParts;
   readonly #owner: string;
 
-  constructor(caller: LocksCaller, { owner, clock = systemClock, maxClockDrift = 0.1 }: LocksOptions) {
+  constructor(caller: LocksCaller, options: LocksOptions) {
+    checkArgument(shapes.caller, "the first argument of locks", caller);
+    checkArgument(shapes.locks, "options", options);
+    const { owner, clock = systemClock, maxClockDrift = 0.1 } = options;
     this.clock = clock;
     this.#caller = caller;
     this.#parts = { caller, clock, maxClockDrift };
@@ -233,10 +234,6 @@ function link(lease: Lease, signal: AbortSignal | undefined): () => void {
   if (signal?.aborted === true) abort();
   signal?.addEventListener("abort", abort);
   return () => signal?.removeEventListener("abort", abort);
-}
-
-export function checkArgument(expected: shape.Shape, name: string, value: unknown): void {
-  check(expected, { name, value, hint: "nothing was sent; correct the call", code: "QUORATE_ARGUMENT_INVALID" });
 }
 
 function printIncomplete({ name, dueAt, reason }: IncompleteRun & { readonly name: string }): void {

@@ -1,5 +1,6 @@
 // The run coordinator of `node-cron`. Its keys consist of the name of a task, a colon, and the due time in ISO 8601.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { JobOptions, Locks } from "./locks.ts";
 
 /** The interface `RunCoordinator` of node-cron. */
@@ -18,6 +19,8 @@ const TIME_LENGTH = "2030-01-01T00:00:00.000Z".length;
  * cron.schedule("0 3 * * *", report, { name: "report", distributed: true });
  */
 export function coordinator(locks: Locks, options: JobOptions = {}): RunCoordinator {
+  checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(shape.anyObject, "options", options);
   const latestDueAt = new Map<string, number>();
   const finishers = new Map<string, () => Promise<void>>();
   return {

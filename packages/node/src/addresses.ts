@@ -1,6 +1,6 @@
 // The addresses of the members: from the log, where each member's are one text, or else from the options of this node.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -55,6 +55,11 @@ export class AddressBook {
     readonly trustsLog: boolean;
     readonly configuration: () => Configuration;
   }) {
+    checkArgument(
+      shape.object({ members: shape.anyObject, trustsLog: shape.flag, configuration: shape.callback }),
+      "known",
+      known,
+    );
     this.#atStart = known.members;
     this.#trustsLog = known.trustsLog;
     this.#configuration = known.configuration;

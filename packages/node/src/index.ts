@@ -28,17 +28,15 @@ export type {
   SpaceChanged,
   Transferred,
 } from "./api.ts";
-export { beginFromSnapshot, chunksOf, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
+export { beginFromSnapshot, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export { startNode } from "./start-node.ts";
 export type { StartNodeOptions } from "./start-node.ts";
-export { StateNode } from "./state-node.ts";
-export type { StateCallOptions, StateNodeParts } from "./state-node.ts";
+export type { StateCallOptions, StateNode } from "./state-node.ts";
 export { RaftNode } from "./raft-node.ts";
 
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";
-export { describeElection } from "./monitor/event-kinds.ts";
 export type { Notice } from "./monitor/event-kinds.ts";
 export { healthOf } from "./monitor/health.ts";
 export type { Health, MemberHealth, MonitoredNode, Problem } from "./monitor/health.ts";

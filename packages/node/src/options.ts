@@ -146,6 +146,7 @@ type Call =
   | "changeMembership"
   | "transferLeadership"
   | "introduce"
+  | "new RaftNode"
   | "healthOf"
   | "metricsOf"
   | "registerMetrics"
@@ -196,6 +197,10 @@ const calls: Readonly<Record<Call, Arguments>> = {
     ["options", optional(object<CallOptions>(callOptions))],
   ],
   introduce: [["peers", is("a Map from node ids to addresses", (value) => value instanceof Map)]],
+  "new RaftNode": [
+    ["options", shape.anyObject],
+    ["recovered", object({ restored: shape.anyObject })],
+  ],
   healthOf: [["node", node]],
   metricsOf: [["node", node]],
   registerMetrics: [
@@ -225,6 +230,7 @@ const calls: Readonly<Record<Call, Arguments>> = {
 };
 
 const hints: Readonly<Partial<Record<Call, string>>> = {
+  "new RaftNode": "create a node with RaftNode.start(options)",
   propose: "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))",
 };
 

@@ -69,6 +69,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Use {@link RaftNode.start}. */
   constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
+    checkArguments("new RaftNode", options, recovered);
     const { storage, transport, snapshots, monitor, onEvent = printProblem, clock = systemClock } = options;
     const { identity, restored, lastApplied, snapshotBytes } = recovered;
     const replica = new Replica(options.stateMachine, lastApplied);

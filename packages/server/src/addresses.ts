@@ -1,5 +1,7 @@
 // Parses, checks and formats addresses, without network access.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+
 /** A host name or IP address, and a port. */
 export type HostPort = { readonly host: string; readonly port: number };
 
@@ -10,6 +12,7 @@ const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;
 
 /** Splits `HOST:PORT` or `[IPV6]:PORT`; undefined if it is neither. `minPort` is 0 where the system may choose. */
 export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefined {
+  checkArgument(shape.string, "text", text);
   const match = hostPort.exec(text);
   const host = match?.[1] ?? match?.[2];
   const port = Number(match?.[3]);
@@ -18,6 +21,7 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
 
 /** Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`. Returns undefined if it is invalid. */
 export function parseHttpAddress(text: string): HttpAddress | undefined {
+  checkArgument(shape.string, "text", text);
   const { scheme, rest = "" } = /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)\/?$/.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
   const address =
@@ -26,21 +30,27 @@ export function parseHttpAddress(text: string): HttpAddress | undefined {
 }
 
 /** The base address of an HTTP interface, in the form in which origins are compared. */
-export function urlOf({ isTls, ...address }: HttpAddress): string {
+export function urlOf(httpAddress: HttpAddress): string {
+  checkArgument(shape.anyObject, "httpAddress", httpAddress);
+  const { isTls, ...address } = httpAddress;
   return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin;
 }
 
 /** `HOST:PORT`, with brackets around IPv6 addresses. */
-export function formatHostPort({ host, port }: HostPort): string {
+export function formatHostPort(address: HostPort): string {
+  checkArgument(shape.object<HostPort>({ host: shape.string, port: shape.number }), "address", address);
+  const { host, port } = address;
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /** True for addresses that never leave the machine. */
 export function isLoopback(host: string): boolean {
+  checkArgument(shape.string, "host", host);
   return host === "localhost" || host === "::1" || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
 /** True for addresses of all interfaces, such as 0.0.0.0: a server can listen on them, but clients cannot connect to them. */
 export function isWildcard(host: string): boolean {
+  checkArgument(shape.string, "host", host);
   return host === "0.0.0.0" || host === "::" || host === "*";
 }

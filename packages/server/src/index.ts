@@ -20,4 +20,3 @@ export { defaultClientLimits } from "./limits.ts";
 export type { ClientLimits } from "./limits.ts";
 export type { DisconnectedClient } from "./client-port.ts";
 export type { ServedNode } from "./node-answers.ts";
-export { serverStatus } from "./status.ts";

@@ -4,6 +4,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { SnapshotSource } from "@quorate/node";
 
 /** The metadata in the first line. */
@@ -22,6 +23,7 @@ const newline = 10;
 
 /** The first line of a saved snapshot. */
 export function encodeHeader(of: StoredSnapshot & { readonly cluster: string; readonly node: string }): Uint8Array {
+  checkArgument(shape.object({ cluster: shape.text, node: shape.text, configuration: shape.anyObject }), "of", of);
   const { cluster, node, index, term, configuration, sizeBytes, checksum } = of;
   const header = { format, version, cluster, node, index, term, configuration, sizeBytes, checksum };
   return new TextEncoder().encode(`${JSON.stringify(header)}\n`);
@@ -29,6 +31,7 @@ export function encodeHeader(of: StoredSnapshot & { readonly cluster: string; re
 
 /** Opens a saved snapshot. The snapshot store verifies its bytes. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
 export async function openSnapshotFile(file: string): Promise<SnapshotSource & { readonly saved: SavedSnapshot }> {
+  checkArgument(shape.text, "file", file);
   const { header, sizeBytes } = await readHeader(file);
   const saved = parseHeader(file, header);
   const start = header.byteLength + 1;

@@ -6,7 +6,7 @@ export { presentBuild } from "./builds/build.ts";
 export type { Build, SimulatedNode } from "./builds/build.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./failure.ts";
-export { parseScenario, PLAYGROUND_URL, playgroundLink, readPlaygroundLink, scenarioText } from "./scenario.ts";
+export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./scenario.ts";
 export type { SimulationResult } from "./result.ts";
 export type { ReachedCounters } from "./reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options.ts";

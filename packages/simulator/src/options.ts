@@ -5,6 +5,7 @@ import type { StateMachine } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
 import { expandFaults, type FaultChoice, faultKinds, type FaultOptions } from "./faults/fault-options.ts";
+import { invalidOption } from "./invalid-option.ts";
 import type { SimulationStep } from "./step.ts";
 import type { Workload } from "./workload/operation.ts";
 import type { SeededRandom } from "./world/random.ts";
@@ -82,7 +83,7 @@ export type Settings = {
   readonly maxMessageBytes: number;
 };
 
-/** Fills in the defaults. Throws a `RangeError` that names the invalid option. */
+/** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` with the invalid option. */
 export function expandOptions(
   options: Omit<
     SimulationOptions<never, unknown, unknown>,
@@ -102,9 +103,9 @@ export function expandOptions(
   const { seed, thinkMs = 200, maxMessageBytes = drawnSnapshots.maxMessageBytes } = options;
   const check = (name: string, value: number, [min, max]: readonly [number, number]): void => {
     if (!(value >= min && value <= max))
-      throw new RangeError(`${name} is ${value}: give a number from ${min} to ${max}`);
+      throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
   };
-  if (!Number.isSafeInteger(seed)) throw new RangeError(`seed is ${seed}: give a safe integer`);
+  if (!Number.isSafeInteger(seed)) throw invalidOption(`seed is ${seed}: give a safe integer`);
   check("nodes", nodes, [1, 9]);
   check("spares", spares, [0, 4]);
   check("durationMs", durationMs, [0, 1e9]);
@@ -135,10 +136,10 @@ export function expandOptions(
 /** Validates a script, which may come from a file or a link. */
 function checkScript(script: unknown): void {
   if (script === undefined) return;
-  if (!Array.isArray(script)) throw new RangeError("script is not a list of actions");
+  if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
     const isAction = faultKinds.some((kind) => kind === action?.fault) && Number(action?.atMs) >= 0;
-    if (!isAction) throw new RangeError(`script has ${JSON.stringify(action)}: give actions with a fault and atMs`);
+    if (!isAction) throw invalidOption(`script has ${JSON.stringify(action)}: give actions with a fault and atMs`);
   }
 }
 

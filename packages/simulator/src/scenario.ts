@@ -1,5 +1,7 @@
 // Converts the options of a run to a file and to a link, and back.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { invalidOption } from "./invalid-option.ts";
 import type { Settings } from "./options.ts";
 
 /** The default address of the playground, where `apps/playground` of Quorate's repository serves it. */
@@ -17,15 +19,15 @@ export function scenarioText(settings: Settings): string {
   return JSON.stringify({ version: VERSION, settings });
 }
 
-/** The settings in such a text. Throws a `RangeError` on anything else; `simulate` checks the values. */
+/** The settings in such a text. Throws `QUORATE_OPTIONS_INVALID` on anything else; `simulate` checks the values. */
 export function parseScenario(text: string): Settings {
   const parsed: unknown = parse(text);
   if (typeof parsed !== "object" || parsed === null || !("version" in parsed) || !("settings" in parsed)) {
-    throw new RangeError('not a scenario: expected {"version":1,"settings":{…}}');
+    throw invalidOption('not a scenario: expected {"version":1,"settings":{…}}');
   }
-  if (parsed.version !== VERSION) throw new RangeError(`a scenario of version ${String(parsed.version)}: expected 1`);
+  if (parsed.version !== VERSION) throw invalidOption(`a scenario of version ${String(parsed.version)}: expected 1`);
   if (typeof parsed.settings !== "object" || parsed.settings === null || !("seed" in parsed.settings)) {
-    throw new RangeError("a scenario without settings or without a seed");
+    throw invalidOption("a scenario without settings or without a seed");
   }
   // The options of `simulate` are checked where they are used, each with a message of its own.
   return parsed.settings as Settings;
@@ -33,6 +35,8 @@ export function parseScenario(text: string): Settings {
 
 /** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
 export async function playgroundLink(settings: Settings, base: string = PLAYGROUND_URL): Promise<string> {
+  checkArgument(shape.object({ seed: shape.number }), "settings", settings);
+  checkArgument(shape.string, "base", base);
   const bytes = new TextEncoder().encode(scenarioText(settings));
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const compressed = new Uint8Array(await new Response(packed).arrayBuffer());
@@ -45,12 +49,13 @@ export function isPlaygroundLink(text: string): boolean {
   return /#v\d+\./.test(text);
 }
 
-/** Returns the settings in a link or its fragment. Throws a `RangeError` with the problem. */
+/** Returns the settings in a link or its fragment. Throws `QUORATE_OPTIONS_INVALID` with the problem. */
 export async function readPlaygroundLink(link: string): Promise<Settings> {
+  checkArgument(shape.string, "link", link);
   const fragment = link.slice(link.indexOf("#") + 1);
   const [, version, content] = /^v(\d+)\.(.*)$/.exec(fragment) ?? [];
-  if (version === undefined || content === undefined) throw new RangeError("not a playground link: expected #v1.…");
-  if (version !== String(VERSION)) throw new RangeError(`a playground link of version ${version}: expected ${VERSION}`);
+  if (version === undefined || content === undefined) throw invalidOption("not a playground link: expected #v1.…");
+  if (version !== String(VERSION)) throw invalidOption(`a playground link of version ${version}: expected ${VERSION}`);
   return parseScenario(await unpack(content));
 }
 
@@ -61,7 +66,7 @@ async function unpack(base64url: string): Promise<string> {
     const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     return await new Response(unpacked.pipeThrough(atMost(MAX_SCENARIO_BYTES))).text();
   } catch (cause) {
-    throw new RangeError("a damaged playground link: was it copied whole?", { cause });
+    throw invalidOption("a damaged playground link: was it copied whole?", cause);
   }
 }
 
@@ -71,7 +76,7 @@ function atMost(maxBytes: number): TransformStream<Uint8Array<ArrayBuffer>, Uint
   return new TransformStream({
     transform: (chunk, controller) => {
       bytes += chunk.byteLength;
-      if (bytes > maxBytes) controller.error(new RangeError(`a scenario of more than ${maxBytes} bytes`));
+      if (bytes > maxBytes) controller.error(invalidOption(`a scenario of more than ${maxBytes} bytes`));
       else controller.enqueue(chunk);
     },
   });
@@ -81,6 +86,6 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new RangeError(`not a scenario: ${String(error)}`, { cause: error });
+    throw invalidOption(`not a scenario: ${String(error)}`, error);
   }
 }

@@ -23,7 +23,7 @@ const code = shape.object<Pick<SimulationOptions<never, unknown, unknown>, "stat
  * serve all clients again within `recoveryMs` and end with equal replicas.
  *
  * The same options give the same run, event for event, as long as the state machine and the workload use nothing but their
- * arguments. Rejects with a `SimulationFailure` if a property is violated, and with a `RangeError` on invalid options.
+ * arguments. Rejects with a `SimulationFailure` if a property is violated, and with `QUORATE_OPTIONS_INVALID` on invalid options.
  */
 export async function simulate<Query, Answer, Result>(
   options: SimulationOptions<Query, Answer, Result>,

@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { playgroundLink, registers, scenarioText, simulate } from "../src/index.ts";
+import { playgroundLink, registers, simulate } from "../src/index.ts";
+import { scenarioText } from "../src/scenario.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli-totals.ts";
 import { type Ended, runProgram } from "./support/run-program.ts";
 

@@ -2,15 +2,14 @@
 import { describe, expect, test } from "vitest";
 import {
   noFaults,
-  parseScenario,
   playgroundLink,
   readPlaygroundLink,
   registers,
   Registers,
-  scenarioText,
   simulate,
   SimulationFailure,
 } from "../src/index.ts";
+import { parseScenario, scenarioText } from "../src/scenario.ts";
 
 /** Throws as soon as it is restored from a snapshot or started again with a log. */
 class Forgetful extends Registers {
@@ -95,7 +94,7 @@ describe("a scenario", () => {
     { link: "#v1.", words: "damaged" },
   ])("is not read from a link that holds none: $link", async ({ link, words }) => {
     const error: unknown = await readPlaygroundLink(link).catch((reason: unknown) => reason);
-    expect(error).toBeInstanceOf(RangeError);
+    expect(error).toMatchObject({ code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
     expect(String(error)).toContain(words);
   });
 

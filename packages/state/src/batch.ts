@@ -2,6 +2,7 @@
 // stored, repeated and sent like any other answer. For each call it holds: the code of the refusal, or undefined · answer or facts
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Batch, PlannedCalls } from "./definition.ts";
 import { DataReader, DataWriter } from "./encoding.ts";
 import { type Call, maxBatchCalls } from "./entry.ts";
@@ -22,6 +23,8 @@ export function batchCaller<S, Options>(
   planned: PlannedCalls<S>,
   submit: (calls: readonly Call[], options: Options | undefined) => Promise<CallResult>,
 ): Batch<S, Options> {
+  checkArgument(shape.anyObject, "planned", planned);
+  checkArgument(shape.callback, "submit", submit);
   const batch = async (plan: (call: PlannedCalls<S>) => unknown, options?: Options) => {
     const calls = checkedCalls(typeof plan === "function" ? plan(planned) : undefined);
     return calls.length === 0 ? [] : readResults(await submit(calls, options), calls);

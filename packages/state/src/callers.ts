@@ -1,7 +1,16 @@
 // Creates the functions for callers from the names of a state: `call.counters.add(input)`. The caller provides `invoke`,
 // which sends the call.
 
-import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import {
+  type Calls,
+  definitionShape,
+  type PlannedCalls,
+  type Reads,
+  type State,
+  type Watches,
+  type WatchOptions,
+} from "./definition.ts";
 import type { Call } from "./entry.ts";
 
 /** Carries a call out. */
@@ -35,6 +44,8 @@ function callers<Options, Result>(
   kind: "commands" | "queries",
   invoke: Invoke<Options, Result>,
 ): unknown {
+  checkArgument(shape.recordOf(definitionShape), "state", state);
+  checkArgument(shape.callback, "invoke", invoke);
   const definitions = Object.entries(state).map(([name, definition]) => {
     const functions = Object.keys(definition[kind]).map((each) => {
       const path = `${name}.${each}`;

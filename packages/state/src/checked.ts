@@ -1,6 +1,7 @@
 // Checks the input of a command with a schema of any library that follows Standard Schema (valibot, zod, arktype and others).
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Data } from "./data.ts";
 import type { Answer, Context } from "./definition.ts";
 import { plainData } from "./encoding.ts";
@@ -40,6 +41,8 @@ export function checked<T, Result extends Answer, S extends StandardSchema>(
   command: (tables: T, input: SchemaOutput<S>, context: Context) => Result,
   // The last parameter is never passed. It carries the type that callers give, where the schema has defaults.
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {
+  checkArgument(shape.object({ "~standard": shape.port("a Standard Schema", "validate") }), "schema", schema);
+  checkArgument(shape.callback, "command", command);
   const run = (tables: T, input: SchemaOutput<S>, context: Context) => command(tables, input, context);
   schemas.set(run, schema);
   return run;

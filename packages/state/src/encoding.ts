@@ -2,6 +2,7 @@
 // own because the log depends on it: the bound on depth, the treatment of text and the order of members are part of it.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Data, DataCopier, maxDataDepth, setMember } from "./data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 
@@ -174,6 +175,7 @@ export class DataReader {
   #offset = 0;
 
   constructor(bytes: Uint8Array) {
+    checkArgument(shape.bytes, "bytes", bytes);
     this.#bytes = bytes;
   }
 

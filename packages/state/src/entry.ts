@@ -3,6 +3,7 @@
 //   kind (one byte) · the name of the call, if it has one · definition.command · input
 //   kind of a batch · its name, if it has one · the number of calls · command and input of each
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Data } from "./data.ts";
 import { bytesOf, DataReader, plainData } from "./encoding.ts";
 
@@ -52,8 +53,19 @@ const BATCH = 8;
 /** Kinds of later versions: a server that does not know one must stop, not refuse what others apply. */
 const reserved = { from: 0x10, to: 0x1f };
 
+const callShape = shape.is(
+  "a call or an array of calls",
+  (call) => typeof call === "object" && call !== null && ("path" in call || Array.isArray(call)),
+);
+const nameShape = shape.is(
+  "the name of a call",
+  (name) => name === undefined || (typeof name === "object" && name !== null && ("session" in name || "key" in name)),
+);
+
 /** Returns the bytes of a call, or of a batch of calls. Without a name, a repetition takes effect again. Throws `QUORATE_DATA_INVALID`. */
 export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8Array {
+  checkArgument(callShape, "call", call);
+  checkArgument(nameShape, "name", name);
   const batch = "path" in call ? 0 : BATCH;
   const calls = ("path" in call ? [call] : call).map(({ path, input }) => ({ path, input: plainData(input) }));
   return bytesOf((writer) => {
@@ -98,6 +110,8 @@ export function encodeOpenSession(): Uint8Array {
 
 /** Returns the bytes that keep a session which has nothing to send, and acknowledge answers. */
 export function encodeKeepSession(session: number, acknowledgedBelow: number): Uint8Array {
+  checkArgument(shape.number, "session", session);
+  checkArgument(shape.number, "acknowledgedBelow", acknowledgedBelow);
   return bytesOf((writer) => {
     writer.byte(kind.keep);
     writer.value(session);
@@ -107,6 +121,7 @@ export function encodeKeepSession(session: number, acknowledgedBelow: number): U
 
 /** Returns the bytes that end a session and discard its answers. */
 export function encodeCloseSession(session: number): Uint8Array {
+  checkArgument(shape.number, "session", session);
   return bytesOf((writer) => {
     writer.byte(kind.close);
     writer.value(session);

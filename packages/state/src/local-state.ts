@@ -1,5 +1,6 @@
 // A state without a cluster: for tests of commands, and for pages that show what a state does.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./batch.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";
 import type { Batch, Calls, Reads, State } from "./definition.ts";
@@ -28,10 +29,9 @@ export type LocalState<S extends State> = {
  * const { call } = localState({ counters });
  * expect(await call.counters.add({ name: "hits", by: 1 })).toBe(1);
  */
-export function localState<S extends State>(
-  state: S,
-  { now = Date.now, ...options }: LocalStateOptions = {},
-): LocalState<S> {
+export function localState<S extends State>(state: S, given: LocalStateOptions = {}): LocalState<S> {
+  checkArgument(shape.object({ now: shape.optional(shape.callback) }), "options", given);
+  const { now = Date.now, ...options } = given;
   const machine = new ReplicatedState(state, options);
   const startedAt = now();
   let index = 0;

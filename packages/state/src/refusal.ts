@@ -2,6 +2,7 @@
 // are the same on every server, and their codes and facts are part of a command's type.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 // A registered symbol: a definition may come from a package with its own copy of this one.
 const mark: unique symbol = Symbol.for("quorate.refusal") as never;
@@ -24,6 +25,7 @@ export type Refusal<Code extends string = string, Facts = unknown> = {
 export function refusal<const Code extends string>(code: Code): Refusal<Code, undefined>;
 export function refusal<const Code extends string, Facts>(code: Code, facts: Facts): Refusal<Code, Facts>;
 export function refusal(code: string, facts?: unknown): Refusal {
+  checkArgument(shape.text, "code", code);
   return { [mark]: true, code, facts };
 }
 

@@ -1,6 +1,7 @@
 // A state as the state machine that a Raft node drives: applies the calls of the log, answers queries, takes snapshots.
 
 import { type CommittedCommand, QuorateError, type StateMachine } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type ApplyObserver, applyEntry, type CommandFailure } from "./apply.ts";
 import { checkInput } from "./checked.ts";
 import { checkState, Contents } from "./contents.ts";
@@ -66,7 +67,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   #proposedTermMs = 0;
 
   /** Throws `QUORATE_STATE_INVALID` for names that clash, and `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
-  constructor(state: State, { limits, onCommandFailed = () => {} }: ReplicatedStateOptions = {}) {
+  constructor(state: State, options: ReplicatedStateOptions = {}) {
+    checkArgument(shape.object({ onCommandFailed: shape.optional(shape.callback) }), "options", options);
+    const { limits, onCommandFailed = () => {} } = options;
     checkState(state);
     this.#state = state;
     this.#ownRules = rulesOf(state, limits);

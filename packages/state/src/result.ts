@@ -1,6 +1,7 @@
 // The result of an entry, its bytes on the way to a caller, and the error that a caller gets for it.
 
 import { codeOf, errorCatalogue, isQuorateError, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Data, detached } from "./data.ts";
 import { bytesOf, DataReader, type DataWriter, plainData } from "./encoding.ts";
 import { refusalError } from "./refusal.ts";
@@ -28,6 +29,8 @@ export function refused({ index, term }: Place, code: string, facts?: Data): Cal
   return { type: "refused", index, term, replayed: false, code, facts };
 }
 
+const resultShape = shape.is("a result", (result) => typeof result === "object" && result !== null && "type" in result);
+
 /** The first byte of a failure; those of results are smaller. */
 const FAILURE = 4;
 
@@ -50,6 +53,7 @@ const rejections: readonly string[] = [
  * no effect.
  */
 export function answerOf(result: CallResult): unknown {
+  checkArgument(resultShape, "result", result);
   if (result.type === "answered") return detached(result.answer);
   throw errorOf(result);
 }
@@ -70,6 +74,7 @@ export function errorOf({
 
 /** Returns the bytes of a result, for a caller on another machine. */
 export function encodeResult(result: CallResult): Uint8Array {
+  checkArgument(resultShape, "result", result);
   return bytesOf((writer) => writeResult(writer, result));
 }
 

@@ -1,5 +1,7 @@
 // Tables as a definition declares them and as its functions see them: by name, with the type of their values.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+
 declare const valueType: unique symbol;
 
 /** Every value that a table can hold. Absence is expressed by deleting the key. */
@@ -83,5 +85,6 @@ type ValueOf<T> = T extends Table<infer Value> ? Value : never;
  * const stock = table<{ readonly count: number }>("stock");
  */
 export function table<Value extends Storable>(name: string): Table<Value> {
+  checkArgument(shape.string, "name", name);
   return Object.freeze({ name });
 }

@@ -2,6 +2,7 @@
 // from it kills the child.
 
 import { type ChildProcess, spawn } from "node:child_process";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** A line calls the guard off; the end of its input without one means that the parent is gone. */
 const guardScript = 'read -r line || kill -KILL "$1"';
@@ -14,6 +15,7 @@ process.on("exit", () => {
 
 /** Lets a child that was just started be killed when this process ends, however that happens. */
 export function killWithParent(child: ChildProcess): void {
+  checkArgument(shape.port("a child process", "kill"), "child", child);
   if (child.pid === undefined) return;
   living.add(child);
   // In a session of its own: a Ctrl-C at the terminal is not for the guard.

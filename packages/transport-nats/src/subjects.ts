@@ -2,6 +2,7 @@
 // add a token, be a wildcard, or be read as another name, because brokers grant permissions by subject.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;
@@ -52,6 +53,7 @@ export class Subjects {
  * digits. Different names have different tokens. Undefined for the empty name and for text that UTF-8 cannot express.
  */
 export function tokenOf(name: string): string | undefined {
+  checkArgument(shape.string, "name", name);
   if (name === "" || !name.isWellFormed()) return undefined;
   return name.replaceAll(/[^A-Za-z0-9_-]/gu, (character) =>
     [...new TextEncoder().encode(character)]

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { killWithParent } from "./kill-with-parent.ts";
 
 export { killWithParent } from "./kill-with-parent.ts";
@@ -43,6 +44,7 @@ export class NatsServer {
    * accepts connections; rejects with `QUORATE_NATS_SERVER_MISSING` if it cannot be started.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
+    checkArgument(shape.object({ config: shape.optional(shape.string) }), "options", options);
     const server = new NatsServer(await mkdtemp(join(tmpdir(), "quorate-nats-")));
     try {
       await server.configure(options.config ?? "");

@@ -1,6 +1,7 @@
 // The short form for programs whose members have their addresses in one place, such as those of `startNode`.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { parseAddress, type TcpAddress, type TcpTransportOptions } from "./options.ts";
 import { type TcpTransport, tcpTransport } from "./tcp-transport.ts";
 
@@ -20,6 +21,7 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
  * await startNode({ members: { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" }, transport: tcp({ codec }), … });
  */
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
+  checkArgument(shape.object({ codec: shape.anyObject }), "options", options);
   return (address) => {
     const listen = options.listen ?? parseAddress(address);
     if (listen === undefined) {

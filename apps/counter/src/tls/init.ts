@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { writeOutputFile } from "../output-file.ts";
 import { createAuthority, isPair, issueCertificate, type Pair } from "./authority.ts";
 
@@ -45,6 +46,16 @@ const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
  * authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
+  checkArgument(
+    shape.object({
+      directory: shape.text,
+      cluster: shape.string,
+      nodes: shape.listOf(shape.string),
+      validDays: shape.number,
+    }),
+    "options",
+    options,
+  );
   const { cluster, validDays, clients = [], hostsOf } = options;
   for (const name of [cluster, ...options.nodes, ...clients]) checkName(name);
   const path = (name: string): string => join(options.directory, name);

@@ -1,6 +1,7 @@
 // Builds the chain of a certificate. Verifies each signature, because names alone prove nothing.
 
 import type { X509Certificate } from "node:crypto";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** More links than any real chain has. */
 export const maxChainLength = 8;
@@ -18,6 +19,9 @@ export function chainOf(
   intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): Chain {
+  checkArgument(shape.port("an X509Certificate", "checkIssued"), "own", own);
+  checkArgument(shape.listOf(shape.anyObject), "intermediates", intermediates);
+  checkArgument(shape.listOf(shape.anyObject), "authorities", authorities);
   const links = [own];
   for (let current = own; links.length < maxChainLength; ) {
     const signed = current;
@@ -32,7 +36,9 @@ export function chainOf(
 }
 
 /** The link whose validity ends first, and the time when it ends, in ms since 1970. */
-export function firstToExpire({ links }: Chain): { readonly subject: string; readonly validUntilMs: number } {
+export function firstToExpire(chain: Chain): { readonly subject: string; readonly validUntilMs: number } {
+  checkArgument(shape.object({ links: shape.listOf(shape.anyObject) }), "chain", chain);
+  const { links } = chain;
   const ends = links.map(({ subject, validTo }) => ({ subject: oneLine(subject), validUntilMs: Date.parse(validTo) }));
   return ends.reduce((first, next) => (next.validUntilMs < first.validUntilMs ? next : first));
 }

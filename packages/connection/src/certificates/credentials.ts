@@ -3,6 +3,7 @@
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { certificatesIn, privateKeyIn, unusable } from "../pem.ts";
 import { chainOf, firstToExpire, oneLine } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
@@ -59,6 +60,8 @@ export function makeCredentials(
   texts: CertificateSet,
   facts: { readonly sources: CertificateSet; readonly uses: readonly CertificateUse[] },
 ): Credentials {
+  checkArgument(shape.object({ cert: shape.string, key: shape.string }), "texts", texts);
+  checkArgument(shape.object({ sources: shape.anyObject, uses: shape.listOf(shape.text) }), "facts", facts);
   const { sources, uses } = facts;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const [own, ...intermediates] = readAll(texts.cert, sources.cert);

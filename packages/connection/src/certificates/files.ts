@@ -3,6 +3,7 @@
 
 import { readFile } from "node:fs/promises";
 import { type Clock, codeOf, systemClock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { unusable } from "../pem.ts";
 import { type CertificateSet, type CertificateUse, type Credentials, makeCredentials } from "./credentials.ts";
 
@@ -55,6 +56,8 @@ export class CertificateFiles {
   #suspected: string | undefined;
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
+    checkArgument(shape.object({ files: shape.object({ cert: shape.string, key: shape.string }) }), "options", options);
+    checkArgument(shape.port("an object", "onLoaded", "onWarning"), "events", events);
     this.#options = {
       name: "tls",
       uses: ["serverAuth", "clientAuth"],

@@ -3,6 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 const scheme = "quorate://";
 
@@ -13,11 +14,13 @@ const scheme = "quorate://";
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not text.
  */
 export function certificateIdentity(server: { readonly clusterId: string; readonly nodeId: string }): string {
+  checkArgument(shape.object({ clusterId: shape.string, nodeId: shape.string }), "server", server);
   return `${scheme}${segment(server.clusterId)}/${segment(server.nodeId)}`;
 }
 
 /** The servers that a certificate names, as URIs. */
 export function identitiesOf(certificate: X509Certificate): readonly string[] {
+  checkArgument(shape.port("an X509Certificate", "checkIssued"), "certificate", certificate);
   // Node writes a value that has a comma in it with an escape instead, so no value can look like two.
   const names = (certificate.subjectAltName ?? "").split(", ");
   return names.filter((name) => name.startsWith(`URI:${scheme}`)).map((name) => name.slice("URI:".length));

@@ -3,6 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Chain, chainOf, maxChainLength, oneLine } from "./chain.ts";
 
 type Presented = {
@@ -20,6 +21,7 @@ export class PeerTrust {
 
   /** `wallClock`: milliseconds since 1970. */
   constructor(wallClock: () => number) {
+    checkArgument(shape.callback, "wallClock", wallClock);
     this.#wallClock = wallClock;
   }
 

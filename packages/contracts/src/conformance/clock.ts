@@ -1,6 +1,8 @@
 // The conformance suite for clocks.
 
 import type { Clock } from "../clock.ts";
+import { checkArgument } from "../shape.ts";
+import * as shape from "../shape.ts";
 import { assertEqual, assertThat, type TestFramework, withDeadline } from "./harness.ts";
 
 export type ClockConformance = {
@@ -12,7 +14,10 @@ export type ClockConformance = {
 };
 
 /** Declares the tests that every `Clock` must pass. */
-export function clockConformance(framework: TestFramework, { name, clock, advance }: ClockConformance): void {
+export function clockConformance(framework: TestFramework, options: ClockConformance): void {
+  checkArgument(shape.port("a test framework", "describe", "test"), "framework", framework);
+  checkArgument(shape.object({ name: shape.text, clock: shape.anyObject }), "options", options);
+  const { name, clock, advance } = options;
   /** Resolves with the clock's time at the moment of the callback. */
   const scheduled = (atMs: number) =>
     new Promise<number>((resolve) => void clock.schedule(atMs, () => resolve(clock.now())));

@@ -4,6 +4,8 @@
 import type { Codec } from "../codec.ts";
 import { codeOf } from "../errors.ts";
 import { findMalformed } from "../message.ts";
+import { checkArgument } from "../shape.ts";
+import * as shape from "../shape.ts";
 import { sampleEnvelopes } from "./envelopes.ts";
 import { assertEqual, SeededRandom } from "./harness.ts";
 
@@ -34,7 +36,17 @@ const edges: readonly number[] = [0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc
  * @throws Error with the seed and the bytes of the first input that is neither rejected with `QUORATE_DECODE_FAILED` nor
  * decoded to a well-formed message.
  */
-export function fuzzCodec({ codec, runs, seed }: CodecFuzz, nowMs: () => number = () => 0): CodecFuzzReport {
+export function fuzzCodec(options: CodecFuzz, nowMs: () => number = () => 0): CodecFuzzReport {
+  checkArgument(
+    shape.object<CodecFuzz>({
+      codec: shape.port("a codec", "encode", "decode"),
+      runs: shape.number,
+      seed: shape.number,
+    }),
+    "options",
+    options,
+  );
+  const { codec, runs, seed } = options;
   const valid = sampleEnvelopes().map((envelope) => codec.encode(envelope));
   let [refused, understood, slowestMs] = [0, 0, 0];
   for (let run = seed; run < seed + runs; run += 1) {

@@ -8,6 +8,7 @@ import {
   assertEqual,
   assertThat,
   assertThrows,
+  declareSuite,
   forEachSeed,
   type SeededRandom,
   type TestFramework,
@@ -39,7 +40,7 @@ const refused = "QUORATE_DECODE_FAILED";
  * });
  */
 export function codecConformance(framework: TestFramework, options: CodecConformance): void {
-  framework.describe(`${options.name} satisfies the codec contract`, () => {
+  declareSuite(framework, { port: "codec", options }, () => {
     declareRoundTrips(framework, options);
     declareOwnership(framework, options);
     declareRefusals(framework, options);

@@ -2,6 +2,7 @@
 // They are implemented here because this package has no dependencies.
 
 import { codeOf } from "../errors.ts";
+import { checkArgument, object, port, text } from "../shape.ts";
 
 /** The body of a test. The test fails if it throws or rejects. */
 export type TestBody = () => Promise<void> | void;
@@ -17,6 +18,17 @@ export type TestFramework = {
   readonly describe: (title: string, body: () => void) => unknown;
   readonly test: TestFunction;
 };
+
+/** Declares the suite of a port for the adapter in `options`. Throws `QUORATE_ARGUMENT_INVALID`. */
+export function declareSuite(
+  framework: TestFramework,
+  suite: { readonly port: string; readonly options: { readonly name: string } },
+  body: () => void,
+): void {
+  checkArgument(port("a test framework", "describe", "test"), "framework", framework);
+  checkArgument(object({ name: text }), "options", suite.options);
+  framework.describe(`${suite.options.name} satisfies the ${suite.port} contract`, body);
+}
 
 /** Declares a test that is skipped, with the reason, so that an unchecked guarantee does not look like a verified one. */
 export function skipTest(framework: TestFramework, facts: { readonly title: string; readonly reason: string }): void {

@@ -3,12 +3,19 @@
 import type { Codec } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
 import type { Envelope } from "../message.ts";
+import { checkArgument } from "../shape.ts";
+import * as shape from "../shape.ts";
 
 /**
  * Creates a codec for tests of transports. Handshakes compare `name` and `version`. The codec does not validate its input, so
  * do not use it elsewhere.
  */
 export function plainCodec(facts: { readonly name?: string; readonly version?: number } = {}): Codec {
+  checkArgument(
+    shape.object({ name: shape.optional(shape.text), version: shape.optional(shape.number) }),
+    "facts",
+    facts,
+  );
   return { name: facts.name ?? "plain", version: facts.version ?? 1, encode, decode };
 }
 

@@ -2,7 +2,7 @@
 // disks.
 
 import { crc32 } from "../crc32.ts";
-import { assertEqual, assertRejects, inFlight, type TestFramework } from "./harness.ts";
+import { assertEqual, assertRejects, declareSuite, inFlight, type TestFramework } from "./harness.ts";
 import { declareSnapshotHazardLaws } from "./snapshot-hazards.ts";
 import {
   assertLatest,
@@ -29,7 +29,7 @@ export function snapshotStoreConformance<Location>(
   framework: TestFramework,
   options: SnapshotStoreConformance<Location>,
 ): void {
-  framework.describe(`${options.name} satisfies the snapshot store contract`, () => {
+  declareSuite(framework, { port: "snapshot store", options }, () => {
     framework.describe("a snapshot", () => declareContentLaws(framework, options));
     framework.describe("commit", () => declareCommitLaws(framework, options));
     framework.describe("readers", () => declareReaderLaws(framework, options));

@@ -2,7 +2,14 @@
 
 import { snapshotBytes, snapshotPieces } from "../snapshot-content.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
-import { assertEqual, assertThat, forEachSeed, type SeededRandom, type TestFramework } from "./harness.ts";
+import {
+  assertEqual,
+  assertThat,
+  declareSuite,
+  forEachSeed,
+  type SeededRandom,
+  type TestFramework,
+} from "./harness.ts";
 
 export type StateMachineConformance<Query, Answer, Result> = {
   /** Shown in the titles of the tests. */
@@ -40,7 +47,7 @@ export function stateMachineConformance<Query, Answer, Result>(
   framework: TestFramework,
   options: StateMachineConformance<Query, Answer, Result>,
 ): void {
-  framework.describe(`${options.name} satisfies the state machine contract`, () => {
+  declareSuite(framework, { port: "state machine", options }, () => {
     declareLogLaws(framework, options);
     declareSnapshotLaws(framework, options);
   });

@@ -2,6 +2,8 @@
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
 import type { LogStorage, LogWrite, StoreIdentity } from "../log-storage.ts";
+import { checkArgument } from "../shape.ts";
+import * as shape from "../shape.ts";
 import { entries, entry, type LogContent, someIdentity } from "./storage-session.ts";
 
 /** A call that changes the stored data. */
@@ -12,6 +14,8 @@ export type StorageCall =
 
 /** Makes the call. */
 export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
+  checkArgument(shape.port("a log storage", "write"), "store", store);
+  checkArgument(shape.object({ type: shape.text }), "call", call);
   switch (call.type) {
     case "write":
       return store.write(call.write);

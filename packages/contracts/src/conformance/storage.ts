@@ -1,7 +1,7 @@
 // The conformance suite for log storages: the guarantees that Raft's safety depends on. If the setup provides faults, it also
 // tests crashes, damaged files and full disks.
 
-import type { TestFramework } from "./harness.ts";
+import { declareSuite, type TestFramework } from "./harness.ts";
 import { declareCompactLaws } from "./storage-compact.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
@@ -22,7 +22,7 @@ import { declareWriteLaws } from "./storage-write.ts";
  * });
  */
 export function storageConformance<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  framework.describe(`${options.name} satisfies the log storage contract`, () => {
+  declareSuite(framework, { port: "log storage", options }, () => {
     framework.describe("identity and lifetime", () => declareLifecycleLaws(framework, options));
     framework.describe("writes", () => declareWriteLaws(framework, options));
     framework.describe("reads", () => declareReadLaws(framework, options));

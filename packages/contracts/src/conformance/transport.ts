@@ -2,7 +2,15 @@
 // messages while there are no failures, and never alters or misdelivers one.
 
 import { laneOf } from "../transport.ts";
-import { assertEqual, assertThat, eventually, skipTest, type TestFramework, withDeadline } from "./harness.ts";
+import {
+  assertEqual,
+  assertThat,
+  declareSuite,
+  eventually,
+  skipTest,
+  type TestFramework,
+  withDeadline,
+} from "./harness.ts";
 import { declareMembership } from "./transport-peers.ts";
 import {
   append,
@@ -27,7 +35,7 @@ import { declareStress } from "./transport-stress.ts";
  * });
  */
 export function transportConformance(framework: TestFramework, options: TransportConformance): void {
-  framework.describe(`${options.name} satisfies the transport contract`, () => {
+  declareSuite(framework, { port: "transport", options }, () => {
     framework.describe("delivery", () => declareDelivery(framework, options));
     framework.describe("size", () => declareSize(framework, options));
     framework.describe("lifetime", () => declareLifetime(framework, options));

@@ -1,6 +1,7 @@
 // A counter: fetch-and-add and read. Adds of known outcome are nearly ordered by the values they returned; adds of unknown
 // outcome are taken only where their sum leads to a value that an operation observed.
 
+import { checkArgument } from "../arguments.ts";
 import type { Action, Operation } from "../history.ts";
 import { canonicalText, isList, type Json } from "../json.ts";
 import type { Hints, Model } from "../model.ts";
@@ -12,6 +13,7 @@ import { subsetsWithSum } from "./subset-sums.ts";
  * `add` means that nothing was added. `initial` is the value before the first add; default 0.
  */
 export function counter(initial = 0): Model<number> {
+  checkArgument(typeof initial === "number", "the initial value must be a number");
   return {
     name: "counter",
     initial,

@@ -1,5 +1,6 @@
 // A lock with fencing tokens, one name at a time: acquire, check and release.
 
+import { checkArgument, isObject } from "../arguments.ts";
 import type { Action } from "../history.ts";
 import type { Json } from "../json.ts";
 import type { Model } from "../model.ts";
@@ -13,7 +14,9 @@ export type LockState = { readonly holder: string | null; readonly token: number
  *
  * With `expires`, the lock may pass on at any moment, and failures prove nothing. A former holder must still never pass a check.
  */
-export function lock({ expires = false }: { readonly expires?: boolean } = {}): Model<LockState> {
+export function lock(options: { readonly expires?: boolean } = {}): Model<LockState> {
+  checkArgument(isObject(options), "options must be an object");
+  const { expires = false } = options;
   const step = (state: LockState, { f, input, outcome }: Action): LockState | undefined => {
     const holds = state.holder === input;
     if (f === "release") return holds ? { ...state, holder: null } : state;

@@ -1,6 +1,7 @@
 // Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
 
 import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../loop.ts";
@@ -58,7 +59,9 @@ export class NodeMonitor {
   /** Two earlier commit indexes, at least a second apart. */
   #checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
 
-  constructor({ id, clock = systemClock, wallClock = Date.now }: MonitorOptions) {
+  constructor(options: MonitorOptions) {
+    checkArgument(shape.object({ id: shape.text, wallClock: shape.optional(shape.callback) }), "options", options);
+    const { id, clock = systemClock, wallClock = Date.now } = options;
     this.#clock = clock;
     this.wallClock = wallClock;
     this.#leaderlessSinceMs = clock.now();

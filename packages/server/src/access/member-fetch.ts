@@ -2,6 +2,7 @@
 
 import { fetchWith, type FetchFunction } from "@quorate/client/protocol";
 import type { CertificateSet } from "@quorate/connection/certificates";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { memberToken } from "./access-control.ts";
 import type { Access } from "./rules.ts";
 
@@ -14,6 +15,11 @@ export function memberFetch(node: {
   readonly tls: CertificateSet | undefined;
   readonly fetch?: FetchFunction | undefined;
 }): FetchFunction {
+  checkArgument(
+    shape.object({ tls: shape.optional(shape.anyObject), fetch: shape.optional(shape.callback) }),
+    "node",
+    node,
+  );
   const { access, tls, fetch } = node;
   return fetchWith({
     token: memberToken(access),

@@ -2,7 +2,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { isLoopback } from "../addresses.ts";
 
 /** All roles, the weakest first. */
@@ -47,6 +47,7 @@ export function createToken(): { readonly token: string; readonly hash: string }
 
 /** Returns `sha256:` and 64 hexadecimal digits. A fast hash is sufficient for random tokens, but not for passwords. */
 export function hashToken(token: string): string {
+  checkArgument(shape.string, "token", token);
   return `sha256:${hash("sha256", token)}`;
 }
 

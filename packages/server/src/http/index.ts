@@ -3,22 +3,22 @@
 export type { Exchange } from "./exchange.ts";
 export { routesOf } from "./routes.ts";
 export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./routes.ts";
-export { invalidField, storableJson } from "./body.ts";
+export { storableJson } from "./body.ts";
 export type { JsonObject } from "./body.ts";
 export { checkName } from "./names.ts";
 export { requestError } from "./problem.ts";
-export { describeProblem, problemType } from "./problem-catalogue.ts";
+export { describeProblem } from "./problem-catalogue.ts";
 export type { ProblemDescription } from "./problem-catalogue.ts";
 export { decimal, optional } from "./operation.ts";
 export type { Fields, InputOf, Operation } from "./operation.ts";
 export { pageQuery } from "./request-headers.ts";
 export { answerSchema } from "./responses.ts";
-export { defaultHttpLimits, httpLimitNames } from "./limits.ts";
+export { defaultHttpLimits } from "./limits.ts";
 export type { HttpLimits } from "./limits.ts";
 // Configurations list the limits of both ports.
 export { defaultClientLimits } from "../limits.ts";
 
-export { accessMistake, createToken, hashToken, roles } from "../access/rules.ts";
+export { accessMistake, createToken, roles } from "../access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "../access/rules.ts";
 
 export type { JsonValue } from "./json-value.ts";

@@ -1,8 +1,11 @@
 // Where a text stops being JSON. JavaScript's own messages name the place only sometimes, and their wording changes
 // between versions. Only called for texts that JSON.parse has refused.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+
 /** The position (in UTF-16 code units, from 0) of the first character that cannot belong to a JSON text. */
 export function jsonErrorPosition(text: string): number {
+  checkArgument(shape.string, "text", text);
   return new Scanner(text).errorPosition();
 }
 

@@ -6,6 +6,7 @@ import type { Socket } from "node:net";
 import { listenError } from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener } from "@hono/node-server";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../access/port-tls.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
@@ -42,6 +43,11 @@ type ListenOptions = {
 
 /** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`. */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
+  checkArgument(
+    shape.object({ listen: shape.anyObject, handler: shape.callback, onDefect: shape.callback }),
+    "options",
+    options,
+  );
   const { listen, clusterId } = options;
   const limits = { ...defaultHttpLimits, ...options.limits };
   const serverOptions = {

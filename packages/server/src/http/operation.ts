@@ -1,5 +1,6 @@
 // The declaration of a route's input. The same schemas check each request and generate the OpenAPI document.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 import * as v from "valibot";
 import type { Role } from "../access/rules.ts";
@@ -101,11 +102,15 @@ export function optional<Input, Output>(
   schema: v.GenericSchema<Input, Output>,
   description: string,
 ): v.GenericSchema<Input | undefined, Output | undefined> {
+  checkArgument(shape.object({ "~standard": shape.anyObject }), "schema", schema);
+  checkArgument(shape.string, "description", description);
   return v.optional(v.pipe(schema, v.description(description)));
 }
 
 /** Returns the schema of a whole number in a query parameter or header. Both bounds are inclusive. */
 export function decimal(from: number, to: number = Number.MAX_SAFE_INTEGER): v.GenericSchema<string, number> {
+  checkArgument(shape.number, "from", from);
+  checkArgument(shape.number, "to", to);
   const rule = `must be a whole number from ${from} to ${to}`;
   const bounded = v.pipe(v.number(), v.integer(rule), v.minValue(from, rule), v.maxValue(to, rule));
   return v.pipe(v.string(), v.digits(rule), v.transform(Number), bounded);

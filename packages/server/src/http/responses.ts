@@ -1,5 +1,6 @@
 // The schemas of the responses that every service has, for the OpenAPI document. Later versions may add members.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import * as v from "valibot";
 
 const text = v.string();
@@ -10,6 +11,7 @@ const progress = { matchIndex: v.optional(whole), lastContactMs: v.optional(whol
 
 /** Returns the schema of what `exchange.answer` sends: these members, with `index` and `term`. */
 export function answerSchema(members: v.ObjectEntries): v.GenericSchema {
+  checkArgument(shape.anyObject, "members", members);
   return v.object({ ...members, index: whole, term: whole });
 }
 

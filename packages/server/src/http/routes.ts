@@ -1,5 +1,6 @@
 // How applications declare routes of their own, with the commands and queries of their state.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
 import type { Exchange } from "./exchange.ts";
@@ -41,6 +42,8 @@ export type DeclareRoutes<S extends State> = (
 
 /** Returns the routes that an application declares. */
 export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): readonly Route[] {
+  checkArgument(shape.anyObject, "state", state);
+  checkArgument(shape.callback, "declare", declare);
   const routes: Route[] = [];
   const takers = methods.map((name) => {
     const method = name.toUpperCase();

@@ -2,6 +2,7 @@
 
 import type { Codec, Random, StateMachine } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions } from "@quorate/node";
+import { invalidOption } from "../invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { World } from "../world/world.ts";
@@ -44,14 +45,12 @@ export type Build = {
 /** The version that this package depends on. */
 export const presentBuild: Build = { name: "present", start: (options) => RaftNode.start(options) };
 
-/** Throws a `RangeError` if these cannot be the builds of one cluster. */
+/** Throws `QUORATE_OPTIONS_INVALID` if these cannot be the builds of one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
-  if (builds.length === 0) throw new RangeError("builds is empty: give at least one, or leave it out");
+  if (builds.length === 0) throw invalidOption("builds is empty: give at least one, or leave it out");
   const names = builds.map(({ name }) => name);
-  if (new Set(names).size < names.length) throw new RangeError(`builds has a name twice: ${names.join(", ")}`);
+  if (new Set(names).size < names.length) throw invalidOption(`builds has a name twice: ${names.join(", ")}`);
   const mute = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
   if (mute.length === 0 || mute.length === builds.length) return;
-  throw new RangeError(
-    `builds has some with a codec and some without (${mute.join(", ")}): give one to all or to none`,
-  );
+  throw invalidOption(`builds has some with a codec and some without (${mute.join(", ")}): give one to all or to none`);
 }

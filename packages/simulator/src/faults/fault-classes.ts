@@ -1,6 +1,7 @@
 // The fault classes that clusters must survive, each with the counters that prove its injection. A seed run is complete when
 // every counter is above 0.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { SimulationResult } from "../result.ts";
 import type { ReachedCounters } from "../reached.ts";
 import type { FaultKind } from "./fault-options.ts";
@@ -104,12 +105,15 @@ export const faultClasses: readonly FaultClass[] = [
 export type Counts = Readonly<Partial<Record<string, number>>>;
 
 /** Returns the counters of a run. */
-export function countsOf({ faults, reached }: Pick<SimulationResult, "faults" | "reached">): Counts {
+export function countsOf(result: Pick<SimulationResult, "faults" | "reached">): Counts {
+  checkArgument(shape.object({ faults: shape.anyObject, reached: shape.anyObject }), "result", result);
+  const { faults, reached } = result;
   return { ...faults, ...reached };
 }
 
 /** Returns a line for each class: its counters and its name. */
 export function describeClasses(counts: Counts): readonly string[] {
+  checkArgument(shape.anyObject, "counts", counts);
   return faultClasses.map(({ area, name, shownBy }) => {
     const shown = shownBy.map((counter) => `${counter} ${counts[counter] ?? 0}`).join(", ");
     return `${area.padEnd(10)}  ${name}: ${shown}`;

@@ -1,5 +1,6 @@
 // The kinds of faults with their strengths, and how a seed chooses them.
 
+import { invalidOption } from "../invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**
@@ -103,7 +104,7 @@ export const allFaults: FaultOptions = strengths((kind) => kinds[kind].usual);
 /** The option `faults` of `simulate`: a preset, or values for some kinds with the rest off. */
 export type FaultChoice = "swarm" | "all" | "none" | Partial<FaultOptions>;
 
-/** Returns the strengths of all faults. Throws a `RangeError` on invalid values. */
+/** Returns the strengths of all faults. Throws `QUORATE_OPTIONS_INVALID` on invalid values. */
 export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOptions {
   if (choice === "none") return noFaults;
   if (choice === "all") return allFaults;
@@ -111,7 +112,7 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
   for (const kind of faultKinds) {
     const value = choice[kind] ?? 0;
     if (value >= 0 && value <= kinds[kind].max) continue;
-    throw new RangeError(`faults.${kind} is ${value}: give a number from 0 to ${kinds[kind].max}`);
+    throw invalidOption(`faults.${kind} is ${value}: give a number from 0 to ${kinds[kind].max}`);
   }
   return { ...noFaults, ...choice };
 }

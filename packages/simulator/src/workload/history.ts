@@ -1,5 +1,6 @@
 // The history of all clients in the order of events, in the format of history checkers.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Json } from "./operation.ts";
 
 /** One event of a history. `info`: the outcome is unknown, the operation may take effect at any later time or never. */
@@ -36,5 +37,6 @@ export class HistoryRecorder {
 
 /** The history as JSON lines. */
 export function historyText(history: readonly HistoryEvent[]): string {
+  checkArgument(shape.listOf(shape.anyObject), "history", history);
   return history.map((event) => `${JSON.stringify(event)}\n`).join("");
 }

@@ -1,6 +1,7 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { CommandOperation, Json, Workload } from "./operation.ts";
 
 type RegisterCommand =
@@ -51,10 +52,12 @@ export type RegisterOptions = {
 };
 
 /** The state machine and the workload for `simulate({ …, ...registers() })`. Histories fit the model `register`. */
-export function registers({ keys = 3, reads = 0.4, compareAndSets = 0.2, damaged = 0.02 }: RegisterOptions = {}): {
+export function registers(options: RegisterOptions = {}): {
   readonly stateMachine: () => Registers;
   readonly workload: Workload<string, Json, RegisterResult>;
 } {
+  checkArgument(shape.recordOf(shape.optional(shape.number)), "options", options);
+  const { keys = 3, reads = 0.4, compareAndSets = 0.2, damaged = 0.02 } = options;
   return {
     stateMachine: () => new Registers(),
     workload: ({ random, operation }) => {

@@ -1,0 +1,144 @@
+// Callers without a type checker. Calls every function, class and static method that a published package exports with wrong
+// arguments. Each must reject some of them, and only with an error that has a code and the outcome "none".
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { beforeAll, expect, test } from "vitest";
+import { publishedPackages, root } from "../../checks/src/workspace.ts";
+import { expectNone } from "../src/report.ts";
+
+/** Entry points and exports that are not called. */
+const exceptions: readonly { readonly reason: string; readonly names: readonly string[] }[] = [
+  {
+    reason:
+      "Only other packages of this workspace call them, for each message. They validate what arrives from the network.",
+    names: [
+      "client/protocol",
+      "core/message-fields",
+      "contracts/adapter-kit isRaftMessage",
+      "contracts/adapter-kit visitFields",
+    ],
+  },
+  {
+    reason:
+      "Parts of the cluster page, which the server and the demo call. The page is bundled without other packages.",
+    names: ["dashboard listOf", "dashboard nodeOf", "dashboard whyLine"],
+  },
+  {
+    reason: "They start or end a process, so a test cannot call them.",
+    names: [
+      "counter/process runProcess",
+      "transport-nats/test-server NatsServer",
+      "transport-nats/test-server NatsServer.start",
+    ],
+  },
+  {
+    reason: "They are the checks of all others, and run for each call.",
+    names: ["check", "checkArgument", "checkWholeNumber"].map((name) => `contracts/adapter-kit ${name}`),
+  },
+  {
+    reason: "They create the error for another failure. An error about their arguments would hide that failure.",
+    names: [
+      "connection listenError",
+      "contracts QuorateError",
+      "core InvariantViolation",
+      "core RaftOptionsError",
+      "linearizability HistoryError",
+      "server/http requestError",
+      "simulator SimulationFailure",
+      ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt queueFull
+        snapshotCorrupt storageFailed storeClosed writeRefused writeTooLarge`
+        .split(/\s+/)
+        .map((name) => `contracts/adapter-kit ${name}`),
+    ],
+  },
+];
+
+/** They answer a question about any value, so they reject none. */
+const acceptingAnything = [
+  "contracts codeOf",
+  "contracts isQuorateError",
+  "contracts rootCauseOf",
+  "node decodeAddress",
+  "server/http accessMistake",
+  "state encodeFailure",
+  "state isSameData",
+  "state refusalOf",
+];
+
+const values = [undefined, null, 5, "text", true, {}, [], () => {}];
+const argumentLists = values.flatMap((first) => values.map((others) => [first, others, others]));
+
+type Export = { readonly entry: string; readonly name: string; readonly arity: number; call(list: unknown[]): unknown };
+
+const all = (await Promise.all(entryPoints().map(exportsOf))).flat();
+const excepted = exceptions.flatMap(({ names }) => names);
+
+// Some functions take "text" for a path.
+beforeAll(() => {
+  const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), "quorate-arguments-"))];
+  process.chdir(folder);
+  return () => {
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  };
+});
+
+test.each(all.filter(({ entry, name }) => !excepted.includes(entry) && !excepted.includes(name)))(
+  "$name rejects wrong arguments with a coded error",
+  async (each) => {
+    const rejections = await rejectionsOf(each);
+    const uncoded = rejections.filter(({ error }) => !isCoded(error));
+    expectNone(uncoded.slice(0, 1).map(({ list, error }) => `${each.name} of ${inspect(list)}: ${String(error)}`));
+    const mayAcceptAll = each.arity === 0 || acceptingAnything.includes(each.name);
+    expect(rejections.length > 0 || mayAcceptAll, "it accepts all arguments").toBe(true);
+  },
+);
+
+test("every exception names an entry point or an export", () => {
+  const known = all.flatMap(({ entry, name }) => [entry, name]);
+  expectNone([...excepted, ...acceptingAnything].filter((name) => !known.includes(name)));
+});
+
+/** Entry points without a built file are not published. */
+function entryPoints(): readonly { readonly entry: string; readonly file: string }[] {
+  return publishedPackages().flatMap(({ folder, manifest }) =>
+    Object.entries(manifest.exports ?? {}).flatMap(([path, target]) => {
+      if (typeof target === "string" || target["default"] === undefined) return [];
+      const entry = join(manifest.name.replace("@quorate/", ""), path);
+      return [{ entry, file: join(root, folder, target["quorate-source"] ?? "") }];
+    }),
+  );
+}
+
+async function exportsOf({ entry, file }: { readonly entry: string; readonly file: string }): Promise<Export[]> {
+  const functionsOf = (owner: object, prefix: string): Export[] =>
+    Object.getOwnPropertyNames(owner).flatMap((key) => {
+      const value: unknown = Reflect.get(owner, key);
+      if (typeof value !== "function") return [];
+      const isClass = String(value).startsWith("class");
+      const name = `${prefix}${key}`;
+      const call = (list: unknown[]): unknown =>
+        isClass ? Reflect.construct(value, list) : Reflect.apply(value, owner, list);
+      return [{ entry, name, arity: value.length, call }, ...(isClass ? functionsOf(value, `${name}.`) : [])];
+    });
+  const module: object = await import(file);
+  return functionsOf(module, `${entry} `);
+}
+
+async function rejectionsOf(each: Export): Promise<readonly { readonly list: unknown[]; readonly error: unknown }[]> {
+  const rejections = [];
+  for (const list of argumentLists) {
+    try {
+      await each.call(list);
+    } catch (error) {
+      rejections.push({ list, error });
+    }
+  }
+  return rejections;
+}
+
+function isCoded(error: unknown): boolean {
+  return error instanceof Error && "code" in error && "outcome" in error && error.outcome === "none";
+}
