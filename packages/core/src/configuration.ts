@@ -2,6 +2,7 @@
 // uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
 
 import { InvariantViolation, RaftOptionsError, required } from "./errors.ts";
+import { isId, maxNameLength } from "./message-fields.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
 /** True between the two steps of a change that replaces more than one voter at once. Thesis 4.3. */
@@ -69,16 +70,10 @@ function isIdList(value: unknown): value is readonly NodeId[] {
   return Array.isArray(value) && value.every(isId);
 }
 
-/** True for the id of a server or an incarnation that fits in a message. */
-export function isId(value: unknown): value is string {
-  return typeof value === "string" && value !== "" && value.length <= MAX_ID_LENGTH;
-}
-
 /** Highest priority of a member. */
 const MAX_PRIORITY = 100;
 /** Longest address of a member, in UTF-16 units. */
 export const MAX_ADDRESS_LENGTH = 1024;
-const MAX_ID_LENGTH = 256;
 
 /** Returns the record of a member; undefined if there is none. */
 export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRecord | undefined {
@@ -152,7 +147,7 @@ export function isRecord(value: unknown): value is ServerRecord {
   const promotes = "promotes" in value ? value.promotes : undefined;
   const priority = "priority" in value ? value.priority : undefined;
   return (
-    isTextUpTo(incarnation, MAX_ID_LENGTH) &&
+    isTextUpTo(incarnation, maxNameLength) &&
     isTextUpTo(address, MAX_ADDRESS_LENGTH) &&
     (promotes === undefined || typeof promotes === "boolean") &&
     (priority === undefined || isPriority(priority))

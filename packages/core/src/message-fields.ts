@@ -102,7 +102,8 @@ export function visitFields(fields: Fields, visit: (field: string, kind: FieldKi
 /** The first invalid field of a message, for example `{ field: "entries[2].term", problem: "is 5 after term 6" }`. */
 export type Malformed = { readonly field: string; readonly problem: string };
 
-const maxNameLength = 256;
+/** Longest id, in UTF-16 units. */
+export const maxNameLength = 256;
 const expectations: Readonly<Record<FieldKind, string>> = {
   name: `text of 1 to ${maxNameLength} characters`,
   count: "a whole number from 0 to 2^53 - 1",
@@ -158,7 +159,7 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
     case "count?":
       return value === undefined || isCount(value);
     case "name":
-      return typeof value === "string" && value !== "" && value.length <= maxNameLength && value.isWellFormed();
+      return isId(value);
     case "flag":
       return typeof value === "boolean";
     case "bytes":
@@ -168,6 +169,11 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
     case "refusal?":
       return value === undefined || voteRefusals.some((refusal) => refusal === value);
   }
+}
+
+/** True for the id of a server, cluster or incarnation that fits in a message. */
+export function isId(value: unknown): value is string {
+  return typeof value === "string" && value !== "" && value.length <= maxNameLength && value.isWellFormed();
 }
 
 function isCount(value: unknown): value is number {

@@ -1,7 +1,8 @@
 // All options of the core with units, defaults and bounds, and their validation.
 
-import { isConfiguration, isId, MAX_ADDRESS_LENGTH } from "./configuration.ts";
+import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { RaftOptionsError } from "./errors.ts";
+import { isId } from "./message-fields.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
 /** Timeouts and intervals, in milliseconds of the caller's monotonic time. */

@@ -127,7 +127,7 @@ export type InvalidChangeReason =
   | "noVotersLeft"
   /** The server has not contacted the leader yet, so the leader does not know its incarnation. */
   | "noContactYet"
-  /** A field has the wrong type, or the id or incarnation is empty or too long. */
+  /** A field has the wrong type, the id does not fit in a message, or the incarnation or address is too long. */
   | "malformed"
   | "addressTooLong"
   | "notAPriority";

@@ -82,6 +82,7 @@ test("a candidate that has lost explains that it cannot win", () => {
 test.each([
   undefined,
   { id: 5 },
+  { incarnation: "half a pair: \ud800" },
   { incarnation: "x".repeat(257) },
   { random: 0.5 },
   { configuration: undefined },

@@ -139,6 +139,7 @@ type Arguments = readonly (readonly [name: string, shape: shape.Shape])[];
 
 type Call =
   | "call"
+  | "read"
   | "ready"
   | "watch"
   | "propose"
@@ -158,6 +159,8 @@ type Call =
 /** The arguments of each call, in their order. */
 const calls: Readonly<Record<Call, Arguments>> = {
   call: [["options", object({ ...callOptions, idempotencyKey: optional(text) })]],
+  // Each attempt gets a timeout of its own. `query` checks the other options.
+  read: [["options", object({ timeoutMs: callOptions.timeoutMs })]],
   ready: [["options", object<CallOptions>(callOptions)]],
   watch: [["options", object({ signal: optional(signal) })]],
   propose: [

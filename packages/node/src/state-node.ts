@@ -250,7 +250,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   async #read(call: Call, options: QueryOptions): Promise<unknown> {
-    checkArguments("query", call, options);
+    checkArguments("read", options);
     const query = async (attempt: CallOptions) =>
       (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
     return repeat(this.#repeatOptions(options), query);

@@ -1,6 +1,7 @@
 // Watches of clients on the state of one node. For each, only the latest answer waits for a client that reads slowly.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
+import type { NodeStatus } from "@quorate/node";
 import { type Call, decodeCall, encodeResult } from "@quorate/state";
 import { answered, type NodeAnswers, type ServedNode } from "./node-answers.ts";
 
@@ -18,7 +19,13 @@ export type Watcher = {
 
 /** A node that may have missed commits for longer ends its watches, so that clients continue at another one. */
 const MAX_AGE_MS = 5000;
-const CHECK_MS = 1000;
+/** Interval at which a node with watches calls `isTooOld`. */
+export const AGE_CHECK_MS = 1000;
+
+/** Returns true if a node must end its watches. A leader's slow heartbeats are no reason. */
+export function isTooOld({ stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs }: NodeStatus): boolean {
+  return stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs);
+}
 
 /** All watches of one node. */
 export class Watches {
@@ -57,10 +64,9 @@ export class Watches {
   }
 
   #checkLater(): void {
-    this.#cancelCheck = this.#clock.schedule(this.#clock.now() + CHECK_MS, () => {
+    this.#cancelCheck = this.#clock.schedule(this.#clock.now() + AGE_CHECK_MS, () => {
       this.#cancelCheck = undefined;
-      const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = this.#node.raft.currentStatus();
-      if (stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs))
+      if (isTooOld(this.#node.raft.currentStatus()))
         this.#endAll(`the server had no contact to a leader for over ${MAX_AGE_MS} ms`);
       if (this.#all.size > 0) this.#checkLater();
     });

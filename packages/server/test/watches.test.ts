@@ -1,6 +1,9 @@
 // Watches of clients over both wires, through failures of members.
+import { encodeCall, encodeFailure } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/event-streams.ts";
+import type { NodeAnswers } from "../src/node-answers.ts";
+import { Watches } from "../src/watches.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
@@ -97,15 +100,26 @@ describe.each(wires)("over %s", (wire) => {
 test.each([
   { stateAgeMs: 6000, contactTimeoutMs: 300, ends: true },
   { stateAgeMs: 6000, contactTimeoutMs: 12_000, ends: false },
-])("event streams end without a leader, but not between its slow heartbeats: %j", async ({ ends, ...contact }) => {
-  cluster = await Cluster.start();
-  const [id = ""] = cluster.followers;
-  const { raft, machine } = cluster.member(id).node;
-  const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1 });
-  const stream = streams.open({ path: "counters.all" }, { minIndex: 0, membersOf: () => ({}), route: "/" });
-  const close = vi.fn<() => void>();
-  void stream.pipeTo(new WritableStream({ close }));
-  vi.spyOn(raft, "currentStatus").mockReturnValue({ ...raft.currentStatus(), ...contact });
-  await cluster.clock.run(3000);
-  expect(close.mock.calls.length > 0).toBe(ends);
-});
+])(
+  "watches and event streams end without a leader, but not between its slow heartbeats: %j",
+  async ({ ends, ...contact }) => {
+    cluster = await Cluster.start();
+    const [id = ""] = cluster.followers;
+    const { node } = cluster.member(id);
+    const { raft, machine } = node;
+    const call = { path: "counters.all" };
+    const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1 });
+    const stream = streams.open(call, { minIndex: 0, membersOf: () => ({}), route: "/" });
+    const close = vi.fn<() => void>();
+    void stream.pipeTo(new WritableStream({ close }));
+    const onEnd = vi.fn<() => void>();
+    const answers = { failure: encodeFailure } as NodeAnswers; // all that a watch uses
+    const watcher = { isReady: () => true, onAnswer: () => {}, onEnd };
+    new Watches({ node, answers, clock: cluster.clock }).begin({ call: encodeCall(call), minIndex: 0 }, watcher);
+    await cluster.clock.run(10);
+    vi.spyOn(raft, "currentStatus").mockReturnValue({ ...raft.currentStatus(), ...contact });
+    await cluster.clock.run(3000);
+    expect(close.mock.calls.length > 0).toBe(ends);
+    expect(onEnd.mock.calls.length > 0).toBe(ends);
+  },
+);

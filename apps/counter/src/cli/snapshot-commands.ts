@@ -27,7 +27,7 @@ export function addSnapshotCommands(program: Command, io: CliIo): void {
       const values = valuesOf(command);
       // One after the other: each takes disk and time from its node.
       for (const endpoint of endpointsOf(io, values)) {
-        const response = await repeatWhileLimited(() => request(io, values, { method: "POST", endpoint }));
+        const response = await request(io, values, { method: "POST", endpoint });
         const taken = (await response.json()) as TakenSnapshot; // the body of this route
         const { node, index, sizeBytes, firstIndex } = taken;
         const text = `${node}: the state after entry ${index}, ${sizeBytes} bytes; its log begins at entry ${firstIndex}\n`;
@@ -59,17 +59,15 @@ export function addSnapshotCommands(program: Command, io: CliIo): void {
 async function save(io: CliIo, values: SharedValues, file: string): Promise<{ index: number; from: string }> {
   const problems: string[] = [];
   for (const endpoint of endpointsOf(io, values)) {
-    const response = await repeatWhileLimited(() => request(io, values, { method: "GET", endpoint })).catch(
-      (error: unknown) => {
-        // Every node would refuse the same token.
-        if (
-          !(error instanceof QuorateError) ||
-          /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/.test(error.code)
-        )
-          throw error;
-        problems.push(`${error.code}: ${error.message}`);
-      },
-    );
+    const response = await request(io, values, { method: "GET", endpoint }).catch((error: unknown) => {
+      // Every node would refuse the same token.
+      if (
+        !(error instanceof QuorateError) ||
+        /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/.test(error.code)
+      )
+        throw error;
+      problems.push(`${error.code}: ${error.message}`);
+    });
     if (response === undefined) continue;
     await writeOutputFile(file, completeBody(response), 0o600);
     return { index: Number(response.headers.get("raft-index")), from: endpoint };
@@ -79,11 +77,17 @@ async function save(io: CliIo, values: SharedValues, file: string): Promise<{ in
   throw new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint });
 }
 
+type Target = { readonly method: "GET" | "POST"; readonly endpoint: string };
+
 /** Resolves with a successful response. Both requests are safe to repeat, so no error has an unknown outcome. */
-async function request(
+function request(io: CliIo, values: SharedValues, target: Target): Promise<Response> {
+  return repeatWhileLimited(() => requestOnce(io, values, target));
+}
+
+async function requestOnce(
   io: CliIo,
   { timeoutMs = defaultTimeoutMs }: SharedValues,
-  { method, endpoint }: { readonly method: "GET" | "POST"; readonly endpoint: string },
+  { method, endpoint }: Target,
 ): Promise<Response> {
   // With `forward`, a follower responds too, which spares the leader.
   const url = `${endpoint.replace(/\/$/, "")}/v1/cluster/snapshot${method === "GET" ? "?forward=true" : ""}`;

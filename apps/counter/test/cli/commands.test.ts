@@ -151,6 +151,17 @@ test("nodes that cannot be reached end with 6", async () => {
   expect(ended.stderr).toContain("QUORATE_UNREACHABLE");
 });
 
+test.each([
+  { endpoint: "http://127.0.0.1:9", code: "UND_ERR_SOCKET", suggestsHttps: true },
+  { endpoint: "https://127.0.0.1:9", code: "UND_ERR_SOCKET", suggestsHttps: false },
+  { endpoint: "http://127.0.0.1:9", code: "ECONNREFUSED", suggestsHttps: false },
+])("https:// is suggested only if a plain connection is closed without a response: %j", async (given) => {
+  const fetch = () => Promise.reject(new TypeError("fetch failed", { cause: { code: given.code } }));
+  const { stderr } = await run(["members", "list", "--endpoints", given.endpoint, "--timeout-ms", "50"], {}, { fetch });
+  expect(stderr).toContain("QUORATE_UNREACHABLE");
+  expect(stderr.includes("With TLS, they begin with https://.")).toBe(given.suggestsHttps);
+});
+
 test("-o json prints failures as data too", async () => {
   const { nodes } = oneNode();
   const missing = await run(["counter", "get", "none", "-o", "json"], nodes);

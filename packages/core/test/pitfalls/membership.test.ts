@@ -296,6 +296,7 @@ test("a server whose connection has closed does not count for that majority unti
 test.each([
   [addLearner("n2"), "alreadyMember"],
   [addLearner(""), "malformed"],
+  [addLearner("\ud800"), "malformed"],
   [{ type: "move", id: "n2", address: 7100 as never }, "malformed"],
   [{ type: "readmit", id: "n2", incarnation: "x".repeat(257) }, "malformed"],
   [promote("n2"), "notALearner"],

@@ -4,6 +4,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { Call, ReplicatedState } from "@quorate/state";
 import type { ServiceNode } from "../service-node.ts";
+import { AGE_CHECK_MS, isTooOld } from "../watches.ts";
 
 export type EventStreamsParts = {
   readonly node: Pick<ServiceNode, "query" | "currentStatus">;
@@ -30,9 +31,6 @@ type SentEvent = { readonly query: string; readonly index: number; readonly byte
 
 /** Interval of comments on a quiet stream: proxies close one that is silent for a minute, and lost clients are noticed. */
 const KEEP_ALIVE_MS = 15_000;
-/** A node that may have missed commits for longer ends its streams, so that clients continue at another one. */
-const MAX_AGE_MS = 5000;
-const CHECK_MS = 1000;
 
 const encoder = new TextEncoder();
 const comment = encoder.encode(":\n\n");
@@ -81,10 +79,9 @@ export class EventStreams {
   /** A node that is cut off from the leader would show its clients an old value without limit. */
   #checkLater(): void {
     const { clock, node } = this.#parts;
-    this.#cancelCheck = clock.schedule(clock.now() + CHECK_MS, () => {
+    this.#cancelCheck = clock.schedule(clock.now() + AGE_CHECK_MS, () => {
       this.#cancelCheck = undefined;
-      const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = node.currentStatus();
-      if (stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs)) for (const stream of this.#open) stream.end();
+      if (isTooOld(node.currentStatus())) for (const stream of this.#open) stream.end();
       if (this.#open.size > 0) this.#checkLater();
     });
   }
