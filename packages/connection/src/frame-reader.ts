@@ -40,11 +40,6 @@ export class FrameReader {
     return this.#framesRead;
   }
 
-  /** Memory that is held for a frame that is not complete. */
-  get bufferBytes(): number {
-    return this.#partial.length + this.#filledBytes - this.#copiedBytes;
-  }
-
   /** Ignores everything from now on, also the rest of the chunk that is being read. */
   stop(): void {
     this.#isStopped = true;

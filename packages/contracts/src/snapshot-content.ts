@@ -1,5 +1,6 @@
 // Converts a state machine's snapshot to pieces, or to one array of bytes.
 
+import { joined } from "./joined.ts";
 import { checkArgument, is } from "./shape.ts";
 import type { SnapshotContent } from "./state-machine.ts";
 
@@ -20,12 +21,5 @@ export function snapshotBytes(content: SnapshotContent): Uint8Array {
   if (content instanceof Uint8Array) return content;
   const pieces = [...content];
   const [first] = pieces;
-  if (first !== undefined && pieces.length === 1) return first;
-  const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.byteLength, 0));
-  let offset = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, offset);
-    offset += piece.byteLength;
-  }
-  return bytes;
+  return first !== undefined && pieces.length === 1 ? first : joined(pieces);
 }

@@ -17,7 +17,7 @@ export type Data =
 /** Levels of nesting that data may have. Deeper data could exhaust the stack of one server and not of another. */
 export const maxDataDepth = 128;
 /** The size of the largest value, as measured by `DataCopier`. */
-export const maxDataBytes: number = 16 * 1024 * 1024;
+const maxDataBytes: number = 16 * 1024 * 1024;
 
 const HEADER_BYTES = 24;
 const NUMBER_BYTES = 8;

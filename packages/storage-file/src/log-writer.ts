@@ -26,7 +26,7 @@ import { GroupBuffer, WriteGroup } from "./write-group.ts";
 const reservedBytes = 2 * BATCH_HEADER_BYTES;
 const segmentGranuleBytes = 4096;
 /** Offsets in a segment are 32-bit numbers. This limit leaves a wide margin. */
-export const MAX_WRITE_BYTES: number = 1024 * 1024 * 1024;
+const MAX_WRITE_BYTES: number = 1024 * 1024 * 1024;
 
 /** The end of the log, and the values that the next batch refers to. */
 export type LogEnd = {

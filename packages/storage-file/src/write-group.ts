@@ -13,7 +13,7 @@ import {
 import type { LogSegment } from "./segment-files.ts";
 
 /** A group accepts no further batch above this size. */
-export const GROUP_FULL_BYTES: number = 4 * 1024 * 1024;
+const GROUP_FULL_BYTES: number = 4 * 1024 * 1024;
 const smallestBufferBytes = 64 * 1024;
 /** Buffers up to this size are reused for the next group. */
 const largestKeptBytes = 2 * GROUP_FULL_BYTES;

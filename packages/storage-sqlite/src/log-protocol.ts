@@ -1,7 +1,7 @@
 // The messages between the log storage and its worker. The bytes of entries are joined in one buffer that is transferred.
 // This avoids copying larger buffers of which entries may be views.
 
-import type { Entry, EntryId, EntryKind, HardState, LogSummary, StoreIdentity } from "@quorate/contracts";
+import type { Entry, EntryId, EntryKind, HardState, StoreIdentity, StoredState } from "@quorate/contracts";
 
 /**
  * Entries in a message. `bytes` contains their data in sequence; `heads` has four numbers for each entry: index, term, kind,
@@ -34,14 +34,7 @@ export type LogAnswer = {
 };
 
 /** The result of `load`. */
-export type LogFound = {
-  readonly identity: StoreIdentity | undefined;
-  readonly hardState: HardState;
-  readonly log: LogSummary;
-  readonly configurations: readonly Entry[];
-  readonly notes: string | undefined;
-  readonly hasLeftovers: boolean;
-};
+export type LogFound = StoredState & { readonly hasLeftovers: boolean };
 
 const headNumbers = 4;
 const kinds: readonly EntryKind[] = ["empty", "command", "configuration"];

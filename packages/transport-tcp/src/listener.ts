@@ -27,11 +27,6 @@ export class Listener {
     });
   }
 
-  /** Connections that are open now. */
-  get connectionCount(): number {
-    return this.#guests.size;
-  }
-
   /** Resolves with the address in use; rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. */
   listen(): Promise<TcpAddress> {
     const { listen } = this.#facts.settings;

@@ -3,6 +3,7 @@
 
 import type { Codec } from "../codec.ts";
 import { codeOf } from "../errors.ts";
+import { joined } from "../joined.ts";
 import { findMalformed } from "../message.ts";
 import { checkArgument } from "../shape.ts";
 import * as shape from "../shape.ts";
@@ -86,15 +87,15 @@ function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {
     case 0: // a part is missing
-      return joined(original.subarray(0, position), original.subarray(position + random.integer(0, 16)));
+      return joined([original.subarray(0, position), original.subarray(position + random.integer(0, 16))]);
     case 1: // the end of another message
-      return joined(original.subarray(0, position), pick().subarray(random.integer(0, position)));
+      return joined([original.subarray(0, position), pick().subarray(random.integer(0, position))]);
     case 2: // a part is repeated
-      return joined(original.subarray(0, position), original.subarray(random.integer(0, position)));
+      return joined([original.subarray(0, position), original.subarray(random.integer(0, position))]);
     case 3: // random bytes are inserted
-      return joined(original.subarray(0, position), random.bytes(random.integer(1, 12)), original.subarray(position));
+      return joined([original.subarray(0, position), random.bytes(random.integer(1, 12)), original.subarray(position)]);
     case 4: // only random bytes after a valid prefix
-      return joined(original.subarray(0, random.integer(0, 4)), random.bytes(random.integer(0, 120)));
+      return joined([original.subarray(0, random.integer(0, 4)), random.bytes(random.integer(0, 120))]);
     default:
       return withChangedBytes(random, original);
   }
@@ -109,16 +110,6 @@ function withChangedBytes(random: SeededRandom, original: Uint8Array): Uint8Arra
     const first = random.integer(0, bytes.length - 1);
     if (random.chance(0.5)) bytes.fill(edge, first, first + width);
     else bytes[first] = random.integer(0, 255);
-  }
-  return bytes;
-}
-
-function joined(...parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let offset = 0;
-  for (const part of parts) {
-    bytes.set(part, offset);
-    offset += part.length;
   }
   return bytes;
 }

@@ -2,6 +2,7 @@
 
 import type { Codec } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
+import { joined } from "../joined.ts";
 import type { Envelope } from "../message.ts";
 import { checkArgument } from "../shape.ts";
 import * as shape from "../shape.ts";
@@ -57,14 +58,4 @@ function wrapBytes(_key: string, value: unknown): unknown {
 
 function unwrapBytes(_key: string, value: { readonly bytes?: readonly number[] } | null): unknown {
   return value?.bytes === undefined ? value : Uint8Array.from(value.bytes);
-}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let offset = 0;
-  for (const part of parts) {
-    whole.set(part, offset);
-    offset += part.length;
-  }
-  return whole;
 }

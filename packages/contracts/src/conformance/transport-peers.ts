@@ -1,6 +1,6 @@
 // Tests of `setPeers`: a transport exchanges messages only with the current peers, which may change at any time.
 
-import { assertEqual, assertThat, eventually, skipTest, type TestFramework } from "./harness.ts";
+import { assertEqual, assertThat, eventually, type TestFramework } from "./harness.ts";
 import { heartbeat, sessionTest, type TestServer, type TransportConformance } from "./transport-session.ts";
 
 /** Declares the tests of `setPeers`. */
@@ -56,13 +56,9 @@ export function declareMembership(framework: TestFramework, options: TransportCo
 }
 
 function declareRefusals(framework: TestFramework, options: TransportConformance): void {
-  const title = "reports to a refused server the index as of which it is not a peer";
-  if (options.hasNoRefusals !== undefined) {
-    skipTest(framework, { title, reason: options.hasNoRefusals });
-    return;
-  }
   sessionTest(framework, options, {
-    title,
+    title: "reports to a refused server the index as of which it is not a peer",
+    skipReason: options.hasNoRefusals,
     body: async (session) => {
       const [n1, n2] = [await session.start("n1"), await session.start("n2")];
       n2.transport.setPeers(peers("n1", "n2"), 3);

@@ -3,7 +3,7 @@
 import type { Entry } from "@quorate/core";
 import type { Message } from "../message.ts";
 import type { Transport, TransportEvent, TransportIdentity, TransportReceiver } from "../transport.ts";
-import { assertThat, eventually, type TestFramework } from "./harness.ts";
+import { assertThat, eventually, skipTest, type TestFramework } from "./harness.ts";
 
 /** A network in which transports find each other by node id. */
 export type TransportNetwork = {
@@ -109,8 +109,13 @@ export class TransportSession {
 export function sessionTest(
   framework: TestFramework,
   options: TransportConformance,
-  law: { readonly title: string; readonly body: (session: TransportSession) => Promise<void> },
+  law: {
+    readonly title: string;
+    readonly skipReason?: string | undefined;
+    readonly body: (session: TransportSession) => Promise<void>;
+  },
 ): void {
+  if (law.skipReason !== undefined) return skipTest(framework, { title: law.title, reason: law.skipReason });
   framework.test(law.title, async () => {
     const session = new TransportSession(await options.newNetwork());
     try {

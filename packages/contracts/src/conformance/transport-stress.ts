@@ -18,13 +18,9 @@ export function declareStress(framework: TestFramework, options: TransportConfor
 }
 
 function declareBackPressure(framework: TestFramework, options: TransportConformance): void {
-  const title = "drops and counts messages that exceed its queue, and continues";
-  if (options.hasNoSizeLimit !== undefined) {
-    skipTest(framework, { title, reason: options.hasNoSizeLimit });
-    return;
-  }
   sessionTest(framework, options, {
-    title,
+    title: "drops and counts messages that exceed its queue, and continues",
+    skipReason: options.hasNoSizeLimit,
     body: async (session) => {
       const [n1, n2] = [await session.start("n1"), await session.start("n2")];
       await session.untilDelivered(n1, n2);

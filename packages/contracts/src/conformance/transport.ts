@@ -2,15 +2,7 @@
 // messages while there are no failures, and never alters or misdelivers one.
 
 import { laneOf } from "../transport.ts";
-import {
-  assertEqual,
-  assertThat,
-  declareSuite,
-  eventually,
-  skipTest,
-  type TestFramework,
-  withDeadline,
-} from "./harness.ts";
+import { assertEqual, assertThat, declareSuite, eventually, type TestFramework, withDeadline } from "./harness.ts";
 import { declareMembership } from "./transport-peers.ts";
 import {
   append,
@@ -148,13 +140,9 @@ function declareSize(framework: TestFramework, options: TransportConformance): v
       assertEqual(arrived(), large, "the large message");
     },
   });
-  const title = "drops and reports a message that is too large, and delivers the next one";
-  if (options.hasNoSizeLimit !== undefined) {
-    skipTest(framework, { title, reason: options.hasNoSizeLimit });
-    return;
-  }
   sessionTest(framework, options, {
-    title,
+    title: "drops and reports a message that is too large, and delivers the next one",
+    skipReason: options.hasNoSizeLimit,
     body: async (session) => {
       const [n1, n2] = [await session.start("n1"), await session.start("n2")];
       await openBothLanes(session, { from: n1, to: n2 });

@@ -103,7 +103,7 @@ export function aboutPeer(peer: string, error: string): string {
 }
 
 /** Explains an election in one line. */
-export function describeElection(election: ElectionCompleted): string {
+function describeElection(election: ElectionCompleted): string {
   const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } = election;
   const cause = {
     start: `it found no leader for ${silentMs} ms after its start`,

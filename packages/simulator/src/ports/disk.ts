@@ -1,7 +1,7 @@
 // A disk that outlives processes. Writes are visible at once and become durable later, in order, one flush at a time. After a
 // crash, any prefix of the pending writes is left, and nothing of a torn write.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
 import type { Planned } from "../world/event-queue.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
@@ -260,9 +260,4 @@ function storageFailed(kind: DiskFailure): QuorateError {
     hint: "Part of the simulation: the node must stop, and may come back when the disk works again.",
     details: { cause },
   });
-}
-
-/** True for the failures that {@link Disk} injects. */
-export function isInjectedFailure(error: unknown): boolean {
-  return codeOf(error) === "QUORATE_STORAGE_FAILED";
 }
