@@ -1,7 +1,8 @@
-// The error for an option, a scenario or a link that cannot be simulated.
+// The error for an option, a scenario or a link that cannot be simulated. It is no `QuorateError`, so that the page of the
+// playground does not load the catalogue of errors.
 
-import { QuorateError } from "@quorate/contracts";
-
-export function invalidOption(message: string, cause?: unknown): QuorateError {
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, cause });
+/** Returns a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
+export function invalidOption(message: string, cause?: unknown): RangeError {
+  const error = new RangeError(message, cause === undefined ? undefined : { cause });
+  return Object.assign(error, { code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
 }

@@ -1,6 +1,5 @@
 // Converts the options of a run to a file and to a link, and back.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { invalidOption } from "./invalid-option.ts";
 import type { Settings } from "./options.ts";
 
@@ -35,8 +34,8 @@ export function parseScenario(text: string): Settings {
 
 /** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
 export async function playgroundLink(settings: Settings, base: string = PLAYGROUND_URL): Promise<string> {
-  checkArgument(shape.object({ seed: shape.number }), "settings", settings);
-  checkArgument(shape.string, "base", base);
+  if (typeof settings?.seed !== "number") throw invalidOption("settings must have a seed");
+  if (typeof base !== "string") throw invalidOption("base must be a string");
   const bytes = new TextEncoder().encode(scenarioText(settings));
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const compressed = new Uint8Array(await new Response(packed).arrayBuffer());
@@ -51,7 +50,7 @@ export function isPlaygroundLink(text: string): boolean {
 
 /** Returns the settings in a link or its fragment. Throws `QUORATE_OPTIONS_INVALID` with the problem. */
 export async function readPlaygroundLink(link: string): Promise<Settings> {
-  checkArgument(shape.string, "link", link);
+  if (typeof link !== "string") throw invalidOption("link must be a string");
   const fragment = link.slice(link.indexOf("#") + 1);
   const [, version, content] = /^v(\d+)\.(.*)$/.exec(fragment) ?? [];
   if (version === undefined || content === undefined) throw invalidOption("not a playground link: expected #v1.…");

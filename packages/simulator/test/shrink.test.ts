@@ -94,6 +94,7 @@ describe("a scenario", () => {
     { link: "#v1.", words: "damaged" },
   ])("is not read from a link that holds none: $link", async ({ link, words }) => {
     const error: unknown = await readPlaygroundLink(link).catch((reason: unknown) => reason);
+    expect(error).toBeInstanceOf(RangeError);
     expect(error).toMatchObject({ code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
     expect(String(error)).toContain(words);
   });

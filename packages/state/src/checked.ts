@@ -41,7 +41,8 @@ export function checked<T, Result extends Answer, S extends StandardSchema>(
   command: (tables: T, input: SchemaOutput<S>, context: Context) => Result,
   // The last parameter is never passed. It carries the type that callers give, where the schema has defaults.
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {
-  checkArgument(shape.object({ "~standard": shape.port("a Standard Schema", "validate") }), "schema", schema);
+  // Some libraries make schemas that are functions.
+  checkArgument(shape.port("a Standard Schema", "validate"), 'schema["~standard"]', schema?.["~standard"]);
   checkArgument(shape.callback, "command", command);
   const run = (tables: T, input: SchemaOutput<S>, context: Context) => command(tables, input, context);
   schemas.set(run, schema);

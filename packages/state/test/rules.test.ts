@@ -146,3 +146,9 @@ test.each([
 ])("%s does not enter the log", (_problem, data, code) => {
   expect(() => new ReplicatedState({ stock }).admit(data)).toThrow(expect.objectContaining({ code }));
 });
+
+test("a schema may be a function, as those of ArkType are", () => {
+  const standard = { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } as const;
+  const schema = Object.assign(() => {}, { "~standard": standard });
+  expect(() => checked(schema, () => 1)).not.toThrow();
+});

@@ -1,7 +1,6 @@
 // The state of the page: which run it shows and where in it the reader is. Views read its signals and call its methods.
 
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import { isQuorateError } from "@quorate/contracts";
 import { playgroundLink, readPlaygroundLink } from "@quorate/simulator";
 import { isLandmark, isRoutine } from "../run/narrate.ts";
 import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "../run/report.ts";
@@ -42,7 +41,7 @@ export class Playground {
     try {
       this.start(await readPlaygroundLink(fragment));
     } catch (error) {
-      this.#end({ type: "refused", message: isQuorateError(error) ? error.message : String(error) });
+      this.#end({ type: "refused", message: error instanceof RangeError ? error.message : String(error) });
     }
   }
 

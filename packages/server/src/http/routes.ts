@@ -1,5 +1,6 @@
 // How applications declare routes of their own, with the commands and queries of their state.
 
+import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
@@ -52,7 +53,11 @@ export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): 
         routes.push({ ...second, method, path, answer: first });
       else if (typeof first === "object" && typeof second === "function")
         routes.push(checkedRoute([method, path], first, second));
-      else throw new Error(`the route ${method} ${path} needs one function that answers it`);
+      else
+        throw new QuorateError({
+          code: "QUORATE_ARGUMENT_INVALID",
+          message: `the route ${method} ${path} needs one function that answers it`,
+        });
     };
     return [name, take];
   });
