@@ -13,6 +13,7 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import {
   type Configuration,
   decodeConfiguration,
@@ -22,7 +23,7 @@ import {
   type NodeId,
 } from "@quorate/core";
 import { encodeRestore } from "@quorate/state";
-import { checkArguments } from "./options.ts";
+import { configurationShape, storesShape } from "./options.ts";
 import { newIncarnation, refuseGap, termAt } from "./recovery.ts";
 
 /** Log and snapshots of one server. The caller opens and closes both. */
@@ -69,7 +70,7 @@ const BATCH_BYTES = 1024 * 1024;
  * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT`, also if there is nothing.
  */
 export async function readBeginning(stores: Stores): Promise<Beginning> {
-  checkArguments("readBeginning", stores);
+  checkArgument(storesShape, "stores", stores);
   const { storage, snapshots } = stores;
   const stored = await storage.load();
   const snapshot = await snapshots.load();
@@ -95,7 +96,8 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
 
 /** A new cluster from a snapshot alone. */
 export function beginFromSnapshot(source: SnapshotSource): Beginning {
-  checkArguments("beginFromSnapshot", source);
+  const snapshotShape = shape.object({ configuration: configurationShape });
+  checkArgument(shape.object({ snapshot: snapshotShape, chunks: shape.callback }), "source", source);
   const { index, term, configuration } = source.snapshot;
   const base = { index, term };
   return { identity: undefined, term, base, last: base, configuration, entries: noEntries, source };
@@ -107,7 +109,9 @@ export function beginFromSnapshot(source: SnapshotSource): Beginning {
  * durable, with the place of the new configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not fresh.
  */
 export async function writeNewCluster(beginning: Beginning, founder: Founder, stores: Stores): Promise<EntryId> {
-  checkArguments("writeNewCluster", beginning, founder, stores);
+  checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
+  checkArgument(founderShape(), "founder", founder);
+  checkArgument(storesShape, "stores", stores);
   const { storage, snapshots } = stores;
   const { clusterId, nodeId, address, commands = [encodeRestore(Date.now())], random = Math.random } = founder;
   const incarnation = newIncarnation(random);
@@ -140,14 +144,13 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
  * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable. Never start a server from the original afterwards: its votes
  * would be outdated. Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty.
  */
-export async function copyStores({
-  from,
-  to,
-}: {
+export async function copyStores(stores: {
   readonly from: Stores & { readonly stored: StoredState };
   readonly to: Stores;
 }): Promise<void> {
-  checkArguments("copyStores", from, to);
+  checkArgument(shape.object({ from: storesShape, to: storesShape }), "stores", stores);
+  const { from, to } = stores;
+  checkArgument(shape.anyObject, "stores.from.stored", from.stored);
   const { identity, hardState, log, notes } = from.stored;
   const snapshot = await from.snapshots.load();
   if (identity === undefined) throw unusedStore();
@@ -211,3 +214,9 @@ function unusedStore(): QuorateError {
 }
 
 async function* noEntries(): AsyncIterable<readonly Entry[]> {}
+
+function founderShape(): shape.Shape {
+  const { bytes, callback, listOf, object, optional, text } = shape;
+  const rest = { address: optional(text), commands: optional(listOf(bytes)), random: optional(callback) };
+  return object<Founder>({ clusterId: text, nodeId: text, ...rest });
+}

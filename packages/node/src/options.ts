@@ -19,7 +19,6 @@ import type {
   RaftTuning,
   SnapshotOptions,
 } from "./api.ts";
-import type { Beginning, Founder, Stores } from "./new-cluster.ts";
 
 const { callback, duration, flag, is, listOf, object, oneOf, optional, port, recordOf, signal, text, wholeNumber } =
   shape;
@@ -30,6 +29,9 @@ const count = optional(wholeNumber({ from: 1 }));
 const storage = port("a log storage", "load", "initialise", "write", "writeNotes", "read", "compact", "close");
 const snapshotStore = port("a snapshot store", "load", "create", "openLatest", "close");
 
+/** A log storage and a snapshot store. */
+export const storesShape: shape.Shape = object({ storage, snapshots: snapshotStore });
+
 const snapshots = object<SnapshotOptions>({
   store: snapshotStore,
   everyEntries: count,
@@ -38,7 +40,7 @@ const snapshots = object<SnapshotOptions>({
   pinnedBytes: optional(wholeNumber({ from: 0 })),
 });
 
-const configuration = object<Configuration>({
+export const configurationShape: shape.Shape = object<Configuration>({
   voters: listOf(text),
   learners: listOf(text),
   outgoing: optional(listOf(text)),
@@ -87,7 +89,7 @@ const commonOptions = {
 const nodeOptions = object<RaftNodeOptions<unknown, unknown, unknown>>({
   clusterId: text,
   nodeId: text,
-  configuration,
+  configuration: configurationShape,
   ...commonOptions,
   transport,
   stateMachine: port("a state machine", "apply", "query", "snapshot", "restore"),
@@ -133,7 +135,6 @@ const change: shape.Shape = (value, path) =>
   anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path);
 
 const node = object({ raft: port("a RaftNode", "currentStatus"), monitor: object({}) });
-const stores = object<Stores>({ storage, snapshots: snapshotStore });
 
 type Arguments = readonly (readonly [name: string, shape: shape.Shape])[];
 
@@ -150,11 +151,7 @@ type Call =
   | "new RaftNode"
   | "healthOf"
   | "metricsOf"
-  | "registerMetrics"
-  | "beginFromSnapshot"
-  | "copyStores"
-  | "readBeginning"
-  | "writeNewCluster";
+  | "registerMetrics";
 
 /** The arguments of each call, in their order. */
 const calls: Readonly<Record<Call, Arguments>> = {
@@ -209,26 +206,6 @@ const calls: Readonly<Record<Call, Arguments>> = {
   registerMetrics: [
     ["node", node],
     ["registry", port("a registry", "registerMetric")],
-  ],
-  beginFromSnapshot: [["source", object({ snapshot: object({ configuration }), chunks: callback })]],
-  copyStores: [
-    ["from", object({ storage, snapshots: snapshotStore, stored: object({}) })],
-    ["to", stores],
-  ],
-  readBeginning: [["stores", stores]],
-  writeNewCluster: [
-    ["beginning", object<Pick<Beginning, "entries">>({ entries: callback })],
-    [
-      "founder",
-      object<Founder>({
-        clusterId: text,
-        nodeId: text,
-        address: optional(text),
-        commands: optional(listOf(shape.bytes)),
-        random: optional(callback),
-      }),
-    ],
-    ["stores", stores],
   ],
 };
 

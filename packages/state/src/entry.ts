@@ -143,6 +143,7 @@ export function encodeConditions(
 
 /** Returns the entry that runs `onRestore` of all definitions. `restoredAt` counts ms since 1970. Callers cannot propose it. */
 export function encodeRestore(restoredAt: number): Uint8Array {
+  checkArgument(shape.number, "restoredAt", restoredAt);
   return bytesOf((writer) => {
     writer.byte(RESTORE);
     writer.value(Math.max(0, Math.floor(restoredAt)));

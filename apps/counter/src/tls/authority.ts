@@ -9,6 +9,9 @@ import forge from "node-forge";
 const { pki, md } = forge;
 const makeKeys = promisify(generateKeyPair);
 
+/** An authority is valid this many times as long as the certificates that it signs. */
+export const authorityLifetimes = 10;
+
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 

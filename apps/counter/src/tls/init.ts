@@ -1,12 +1,12 @@
 // A folder of certificates for a cluster: the authority's, and one per node. Run again, it adds what is missing.
 
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { writeOutputFile } from "../output-file.ts";
-import { createAuthority, isPair, issueCertificate, type Pair } from "./authority.ts";
+import { authorityLifetimes, createAuthority, issueCertificate } from "./authority.ts";
+import { readAuthority, writePair } from "./pair-files.ts";
 
 export type InitOptions = {
   readonly directory: string;
@@ -33,9 +33,6 @@ export type InitResult = {
   readonly nodes: readonly NodeFiles[];
   readonly clients: readonly NodeFiles[];
 };
-
-/** An authority is valid this many times as long as the certificates that it signs. */
-export const authorityLifetimes = 10;
 
 const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
@@ -87,26 +84,6 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
     nodes,
     clients: await Promise.all([...new Set(clients)].map((name) => issue(name, `client-${name}`, { subject: name }))),
   };
-}
-
-/** Returns undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if they are no pair. */
-export function readAuthority(cert: string, key: string): Pair | undefined {
-  if (!existsSync(cert) && !existsSync(key)) return undefined;
-  if (existsSync(cert) && existsSync(key)) {
-    const pair = { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
-    if (isPair(pair)) return pair;
-  }
-  throw new QuorateError({
-    code: "QUORATE_TLS_UNUSABLE",
-    message: `${cert} and ${key} do not belong together, or one of them is missing.`,
-    hint: "Restore the missing file, or choose another folder: with a new authority, all nodes need new certificates.",
-  });
-}
-
-/** The key first, so that a running node never sees a new certificate without it for long; each file appears whole. */
-export async function writePair(paths: Pair, pair: Pair): Promise<void> {
-  await writeOutputFile(paths.key, [pair.key], 0o600);
-  await writeOutputFile(paths.cert, [pair.cert], 0o644);
 }
 
 function checkName(name: string): void {

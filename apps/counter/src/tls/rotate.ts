@@ -8,8 +8,8 @@ import { certificatesIn } from "@quorate/connection";
 import { identitiesOf, oneLine } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../output-file.ts";
-import { createAuthority, issueCertificate, type Pair } from "./authority.ts";
-import { authorityLifetimes, readAuthority, writePair } from "./init.ts";
+import { authorityLifetimes, createAuthority, issueCertificate, type Pair } from "./authority.ts";
+import { readAuthority, writePair } from "./pair-files.ts";
 
 /** A change of the files, and how to recognise a node that has loaded it. */
 export type RotationStep = {

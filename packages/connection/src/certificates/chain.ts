@@ -45,6 +45,7 @@ export function firstToExpire(chain: Chain): { readonly subject: string; readonl
 
 /** A subject as Node gives it has a line for each part. */
 export function oneLine(name: string): string {
+  checkArgument(shape.string, "name", name);
   return name.replaceAll("\n", ", ");
 }
 
