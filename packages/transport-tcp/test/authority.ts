@@ -10,6 +10,8 @@ import { certificateIdentity, type CertificateUse, type TlsFiles } from "@quorat
 export type Wish = {
   readonly nodeId?: string;
   readonly clusterId?: string;
+  /** The common name. Default: the id of the server. */
+  readonly name?: string;
   /** Default: the identity of that server. */
   readonly uris?: readonly string[];
   readonly dnsNames?: readonly string[];

@@ -48,6 +48,14 @@ describe("servers with certificates", () => {
     expect(n2.messages).toContainEqual(append("n1", "n2", 300_000));
   });
 
+  test("accept certificates that have alternative names and no subject", async () => {
+    await using stage = new Stage();
+    const n1 = await stage.start("n1", { tls: filesOf({ nodeId: "n1", name: "" }).paths });
+    const n2 = await stage.start("n2", { tls: filesOf({ nodeId: "n2", name: "" }).paths });
+    n1.transport.send(beat("n1", "n2"));
+    await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
+  });
+
   test("believe certificates of an authority between that one of theirs has signed", async () => {
     await using stage = new Stage();
     const between = new Authority("Department", authority);

@@ -12,7 +12,7 @@ export type CertificateAndKey = { readonly cert: string; readonly key: string };
 
 /** The content of a certificate. */
 export type Wish = {
-  /** The common name of its subject. */
+  /** The common name of its subject. Empty for a certificate without a subject. */
   readonly name: string;
   readonly uris?: readonly string[];
   readonly dnsNames?: readonly string[];
@@ -79,7 +79,7 @@ function makePair(
   certificate.serialNumber = `01${randomBytes(8).toString("hex")}`;
   certificate.validity.notBefore = new Date(Date.now() + facts.validDays[0] * dayMs);
   certificate.validity.notAfter = new Date(Date.now() + facts.validDays[1] * dayMs);
-  certificate.setSubject([{ name: "commonName", value: facts.name }]);
+  certificate.setSubject(facts.name === "" ? [] : [{ name: "commonName", value: facts.name }]);
   certificate.setIssuer((issuer?.certificate ?? certificate).subject.attributes);
   certificate.setExtensions(facts.extensions);
   certificate.sign(pki.privateKeyFromPem(issuer?.privateKey ?? privateKey), forge.md.sha256.create());

@@ -89,7 +89,7 @@ async function reissue({ path, next, old, validDays }: Rotation, keyName: string
   const [identity] = identitiesOf(certificate);
   const names = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];
   const facts = {
-    subject: certificate.subject.replace(/^CN=/, ""),
+    subject: oneLine(certificate.subject).replace(/^CN=/, ""),
     hosts: Array.from(names, ([, host = ""]) => host),
     ...(identity !== undefined && { identity }),
   };

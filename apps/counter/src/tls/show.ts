@@ -2,7 +2,7 @@
 
 import { X509Certificate } from "node:crypto";
 import { certificatesIn } from "@quorate/connection";
-import { chainOf, firstToExpire, identitiesOf } from "@quorate/connection/certificates";
+import { chainOf, firstToExpire, identitiesOf, oneLine } from "@quorate/connection/certificates";
 
 /** One certificate in words. */
 export type CertificateFacts = {
@@ -23,8 +23,8 @@ export function describeCertificates(text: string, file: string): readonly Certi
     const identities = identitiesOf(certificate);
     const others = all.filter((other) => other !== certificate);
     return {
-      name: identities.length === 0 ? certificate.subject : identities.join(", "),
-      signedBy: certificate.issuer,
+      name: identities.length === 0 ? oneLine(certificate.subject) : identities.join(", "),
+      signedBy: oneLine(certificate.issuer),
       validUntil: new Date(certificate.validTo).toISOString(),
       usableUntil: new Date(firstToExpire(chainOf(certificate, others, [])).validUntilMs).toISOString(),
       fingerprint: certificate.fingerprint256,

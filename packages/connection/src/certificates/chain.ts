@@ -43,10 +43,10 @@ export function firstToExpire(chain: Chain): { readonly subject: string; readonl
   return ends.reduce((first, next) => (next.validUntilMs < first.validUntilMs ? next : first));
 }
 
-/** A subject as Node gives it has a line for each part. */
-export function oneLine(name: string): string {
-  checkArgument(shape.string, "name", name);
-  return name.replaceAll("\n", ", ");
+/** Returns a subject or issuer as one line. Node gives a line for each part, and undefined for an empty name, contrary to its types. */
+export function oneLine(name: string | undefined): string {
+  checkArgument(shape.optional(shape.string), "name", name);
+  return name?.replaceAll("\n", ", ") ?? "without a subject";
 }
 
 function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
