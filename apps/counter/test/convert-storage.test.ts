@@ -1,6 +1,7 @@
 // The conversion of a data directory to another storage, also when it stops at any change of the directory.
 
-import { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import fs, { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -8,15 +9,14 @@ import { filesOfStorage, type StorageType, storesIn } from "../src/compose.ts";
 import { convertStorage } from "../src/convert-storage.ts";
 
 /** The conversion flushes the directory after each change. It stops at the flush that finds `remaining` at 0. */
-const flushes = vi.hoisted(() => ({ remaining: Infinity }));
-vi.mock(import("../src/output-file.ts"), async (original) => {
-  const real = await original();
-  const flush = (): void => {
-    flushes.remaining -= 1;
-    if (flushes.remaining < 0) throw new Error("stopped");
-  };
-  return { ...real, syncDirectory: flush, renameDurably: (from, to) => real.renameDurably(from, to).then(flush) };
+const flushes = { remaining: Infinity };
+const { fsyncSync } = fs;
+vi.spyOn(fs, "fsyncSync").mockImplementation((file) => {
+  fsyncSync(file);
+  flushes.remaining -= 1;
+  if (flushes.remaining < 0) throw new Error("stopped");
 });
+syncBuiltinESMExports();
 
 function temporary(): string {
   const directory = mkdtempSync(join(tmpdir(), "quorate-convert-"));
@@ -77,6 +77,7 @@ test.each([
       flushes.remaining = stopAt;
       isStopped = await convert(data, to).then(() => false, Boolean);
       flushes.remaining = Infinity;
+      expect(isStopped || stopAt > 3, "each of the first flushes stops it").toBe(true);
       // A storage that opens the directory now must find everything.
       for (const type of [from, to]) {
         const found = await contentOf(type, data).catch((error: unknown) => error);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { Chaos, type ChaosReport } from "./support/chaos.ts";
 
-const seedCount = process.env["CI"] === "true" ? 60 : 10;
+const seedCount = process.env["CI"] === "true" ? 60 : 25;
 
 /** What all runs together have seen; throws with the seed if one of them broke a law. */
 function runAll(size: number): ChaosReport {

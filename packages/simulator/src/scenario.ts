@@ -34,7 +34,7 @@ export function parseScenario(text: string): Settings {
 
 /** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
 export async function playgroundLink(settings: Settings, base: string = PLAYGROUND_URL): Promise<string> {
-  if (typeof settings?.seed !== "number") throw invalidOption("settings must have a seed");
+  if (settings?.seed === undefined) throw invalidOption("settings must have a seed");
   if (typeof base !== "string") throw invalidOption("base must be a string");
   const bytes = new TextEncoder().encode(scenarioText(settings));
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("deflate-raw"));

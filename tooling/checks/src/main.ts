@@ -24,7 +24,7 @@ const steps: readonly Step[] = [
     : []),
 ];
 // Tests with clusters of real processes mostly wait, and take the longest. They begin at once, beside all others.
-const waiting = ["@quorate/demo", "@quorate/faults"];
+const waiting = ["@quorate/counter", "@quorate/demo"];
 const testSteps: readonly Step[] = [
   {
     title: "tests of clusters",
