@@ -1,7 +1,6 @@
 // The checksum of snapshots: CRC-32 as in zlib, PNG and Ethernet. Implemented here because this package uses no platform
 // APIs; an adapter may use the implementation of its platform, which returns the same values.
 
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 
 const polynomial = 0xedb88320;
@@ -17,7 +16,7 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
  * @param previous The checksum of the preceding bytes: `crc32(b, crc32(a))` is the checksum of `a` followed by `b`.
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
-  checkArgument(shape.bytes, "bytes", bytes);
+  shape.checkArgument(shape.bytes, "bytes", bytes);
   let value = ~previous;
   for (const byte of bytes) value = (value >>> 8) ^ (table[(value ^ byte) & 0xff] ?? 0);
   return ~value >>> 0;

@@ -5,7 +5,6 @@ import type { Entry, EntryId } from "@quorate/core";
 import { isQuorateError, QuorateError } from "./errors.ts";
 import { changeLog, emptyLog, type LogChange, type LogContent, readLog, storedStateOf } from "./log-content.ts";
 import type { LogRange, LogStorage, LogStorageSupports, LogWrite, StoredState, StoreIdentity } from "./log-storage.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 
 /** The disk behind a log storage. Errors without a `QUORATE_…` code are reported as `QUORATE_STORAGE_FAILED`. */
@@ -24,8 +23,8 @@ export type LogDisk = {
 
 /** Makes a log storage that keeps the contract of `LogStorage` if the disk keeps that of `LogDisk`. Joins waiting writes. */
 export function createLogStorage(disk: LogDisk, supports: LogStorageSupports = { durable: true }): LogStorage {
-  checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
-  checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
+  shape.checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
+  shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
   return new DiskLogStorage(disk, supports);
 }
 

@@ -3,7 +3,6 @@
 
 import { crc32 } from "./crc32.ts";
 import { codeOf, QuorateError } from "./errors.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 import type {
   SnapshotPosition,
@@ -48,8 +47,8 @@ export type SnapshotDraft = {
 
 /** Makes a store that keeps the contract of `SnapshotStore` if the disk keeps that of `SnapshotDisk`. `path` names it in errors. */
 export function createSnapshotStore(path: string, load: () => Promise<SnapshotDisk>): SnapshotStore {
-  checkArgument(shape.string, "path", path);
-  checkArgument(shape.callback, "load", load);
+  shape.checkArgument(shape.string, "path", path);
+  shape.checkArgument(shape.callback, "load", load);
   return new DiskSnapshotStore(path, load);
 }
 

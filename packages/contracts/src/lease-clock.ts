@@ -3,7 +3,6 @@
 
 import type { CompleteOptions } from "@quorate/core";
 import type { Clock } from "./clock.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 
 /** The smallest margin, in ms: wall clocks count whole milliseconds. */
@@ -20,8 +19,8 @@ export class LeaseClock {
 
   /** The margin is what leases leave unused: the share `maxClockDrift` of the minimum election timeout. */
   constructor(clock: Clock, options: Pick<CompleteOptions, "timing" | "reads">) {
-    checkArgument(shape.port("a clock", "now", "wallTime"), "clock", clock);
-    checkArgument(shape.object({ timing: shape.anyObject, reads: shape.anyObject }), "options", options);
+    shape.checkArgument(shape.port("a clock", "now", "wallTime"), "clock", clock);
+    shape.checkArgument(shape.object({ timing: shape.anyObject, reads: shape.anyObject }), "options", options);
     const { timing, reads } = options;
     const [minTimeoutMs] = timing.electionTimeoutMs;
     this.#clock = clock;

@@ -2,7 +2,6 @@
 
 import type { EntryId } from "@quorate/core";
 import type { LogRange, LogWrite } from "./log-storage.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 import { outOfRange, writeRefused } from "./store-errors.ts";
 import { isCount } from "./whole-number.ts";
@@ -21,8 +20,8 @@ const boundsShape = shape.port("the bounds of a log", "termAt");
 
 /** Throws `QUORATE_WRITE_REFUSED` unless the write continues the log. */
 export function checkWrite(log: LogBounds, write: LogWrite): void {
-  checkArgument(boundsShape, "log", log);
-  checkArgument(shape.anyObject, "write", write);
+  shape.checkArgument(boundsShape, "log", log);
+  shape.checkArgument(shape.anyObject, "write", write);
   const { hardState, entries, truncateFrom = log.lastIndex + 1 } = write;
   if (!isCount(truncateFrom) || truncateFrom <= log.base.index || truncateFrom > log.lastIndex + 1) {
     throw writeRefused(`a truncation from ${truncateFrom} in ${describe(log)}`);
@@ -43,15 +42,15 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
 
 /** Throws `QUORATE_WRITE_REFUSED` unless the base of a compaction is a position of a log. */
 export function checkBase(base: EntryId): void {
-  checkArgument(shape.anyObject, "base", base);
+  shape.checkArgument(shape.anyObject, "base", base);
   const { index, term } = base;
   if (!isCount(index) || !isCount(term)) throw writeRefused(`a base of index ${index} and term ${term}`);
 }
 
 /** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */
 export function checkRange(log: LogBounds, range: LogRange): void {
-  checkArgument(boundsShape, "log", log);
-  checkArgument(shape.anyObject, "range", range);
+  shape.checkArgument(boundsShape, "log", log);
+  shape.checkArgument(shape.anyObject, "range", range);
   const { firstIndex, lastIndex } = range;
   const isInside = firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;
   if (isInside && isCount(firstIndex) && isCount(lastIndex)) return;

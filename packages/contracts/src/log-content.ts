@@ -3,7 +3,6 @@
 import type { Entry, EntryId, HardState } from "@quorate/core";
 import { checkBase, checkRange, checkWrite, type LogBounds } from "./log-checks.ts";
 import type { LogRange, LogWrite, StoredState, StoreIdentity } from "./log-storage.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 import { alreadyInitialised } from "./store-errors.ts";
 
@@ -38,8 +37,8 @@ export function emptyLog(): LogContent {
  * @throws QuorateError `QUORATE_WRITE_REFUSED` or `QUORATE_ALREADY_INITIALISED`. The content is unchanged then.
  */
 export function changeLog(content: LogContent, change: LogChange): void {
-  checkArgument(contentShape, "content", content);
-  checkArgument(shape.anyObject, "change", change);
+  shape.checkArgument(contentShape, "content", content);
+  shape.checkArgument(shape.anyObject, "change", change);
   if ("write" in change) write(content, change.write);
   else if ("compact" in change) compact(content, change.compact);
   else if ("writeNotes" in change) content.notes = change.writeNotes;
@@ -53,8 +52,8 @@ export function changeLog(content: LogContent, change: LogChange): void {
  * @throws QuorateError `QUORATE_OUT_OF_RANGE`
  */
 export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
-  checkArgument(contentShape, "content", content);
-  checkArgument(shape.anyObject, "range", range);
+  shape.checkArgument(contentShape, "content", content);
+  shape.checkArgument(shape.anyObject, "range", range);
   const { base, entries } = content;
   const { firstIndex, lastIndex, maxBytes } = range;
   checkRange(boundsOf(content), range);
@@ -70,7 +69,7 @@ export function readLog(content: LogContent, range: LogRange): readonly Entry[] 
 
 /** Returns the result of `load`. */
 export function storedStateOf(content: LogContent): StoredState {
-  checkArgument(contentShape, "content", content);
+  shape.checkArgument(contentShape, "content", content);
   const { identity, hardState, base, entries, notes } = content;
   const termRuns = entries
     .filter((entry, position) => entry.term !== entries[position - 1]?.term)

@@ -2,7 +2,6 @@
 // directory looks empty to it, and a server that started with an empty log would have lost its votes and entries.
 
 import { QuorateError } from "./errors.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 
 /** The file that each storage adapter creates at its first start, by the package that writes it. */
@@ -20,7 +19,7 @@ export function refuseOtherLogStorage(facts: {
   readonly names: readonly string[];
   readonly own?: string;
 }): void {
-  checkArgument(shape.object({ directory: shape.text, names: shape.listOf(shape.text) }), "facts", facts);
+  shape.checkArgument(shape.object({ directory: shape.text, names: shape.listOf(shape.text) }), "facts", facts);
   const { directory, names, own } = facts;
   const file = names.find((name) => name !== own && Object.hasOwn(logStorageFiles, name));
   if (file === undefined) return;

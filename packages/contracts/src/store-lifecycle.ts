@@ -2,7 +2,6 @@
 // again, because it cannot know which writes have reached the disk.
 
 import { isQuorateError, QuorateError } from "./errors.ts";
-import { checkArgument } from "./shape.ts";
 import * as shape from "./shape.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
@@ -16,7 +15,7 @@ export class StoreLifecycle<Loaded> {
 
   /** @param path Names the store in errors. */
   constructor(path: string) {
-    checkArgument(shape.string, "path", path);
+    shape.checkArgument(shape.string, "path", path);
     this.#path = path;
   }
 

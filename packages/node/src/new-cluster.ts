@@ -141,8 +141,10 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
 
 /**
  * Copies everything that a stopped server has stored, so that the same member can continue with other adapters. `stored` is the
- * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable. Never start a server from the original afterwards: its votes
- * would be outdated. Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty.
+ * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable.
+ *
+ * Never start a server from the original afterwards: its votes would be outdated.
+ * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty.
  */
 export async function copyStores(stores: {
   readonly from: Stores & { readonly stored: StoredState };
