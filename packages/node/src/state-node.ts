@@ -36,7 +36,7 @@ import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { respondingVoters } from "./status.ts";
 import { DEFAULT_TIMEOUT_MS, repeat, type RepeatOptions } from "./waiting.ts";
-import { watchQuery } from "./watch.ts";
+import { queryWatcher } from "./watch.ts";
 
 /** The parts of a node for replicated state. */
 export type StateNodeParts<S extends State> = {
@@ -125,15 +125,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.call = commandCallers(parts.state, (call, options) => this.#call(call, options ?? {}).then(answerOf));
     this.batch = batchCaller(commandPlanners(parts.state), (calls, options) => this.#call(calls, options ?? {}));
     this.read = queryCallers(parts.state, (call, options) => this.#read(call, options ?? {}));
-    const { machine, clock, ending } = parts;
+    const watch = queryWatcher({ machine: parts.machine, clock: parts.clock, closing: parts.ending.signal });
     this.watch = queryWatchers(parts.state, (call, options = {}) => {
       checkArguments("watch", options);
-      const { signal } = options;
-      return watchQuery(call, {
-        machine,
-        clock,
-        signals: signal === undefined ? [ending.signal] : [ending.signal, signal],
-      });
+      return watch(call, options.signal);
     });
   }
 

@@ -6,12 +6,21 @@ import type { Call, ReplicatedState } from "@quorate/state";
 type WatchParts = {
   readonly machine: ReplicatedState;
   readonly clock: Clock;
-  /** End the watch. A reason that is a `QuorateError` is thrown; with any other one, the watch just ends. */
-  readonly signals: readonly AbortSignal[];
+  /** Ends all watches. If its reason, or that of a watch's own signal, is a `QuorateError`, the watch throws it. */
+  readonly closing: AbortSignal;
 };
 
-/** Returns the present answer of a query, and every later one that differs. */
-export async function* watchQuery(call: Call, { machine, clock, signals }: WatchParts): AsyncGenerator {
+type Watched = { readonly call: Call; readonly signal: AbortSignal | undefined; readonly open: Set<() => void> };
+
+/** Returns the function that watches a query: it yields the present answer, and every later one that differs. */
+export function queryWatcher(parts: WatchParts): (call: Call, signal: AbortSignal | undefined) => AsyncGenerator {
+  // Not `AbortSignal.any`: Node keeps its listeners, and so the whole node, until it aborts. A simulated crash never aborts it.
+  const open = new Set<() => void>();
+  parts.closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
+  return (call, signal) => watchQuery(parts, { call, signal, open });
+}
+
+async function* watchQuery({ machine, clock, closing }: WatchParts, { call, signal, open }: Watched): AsyncGenerator {
   let latest: { readonly answer: unknown } | undefined;
   let ending: { readonly error: unknown } | undefined;
   let news = Promise.withResolvers<void>();
@@ -27,10 +36,13 @@ export async function* watchQuery(call: Call, { machine, clock, signals }: Watch
     },
     onError: end,
   });
-  const signal = AbortSignal.any([...signals]);
-  const onAbort = (): void => end(isQuorateError(signal.reason) ? signal.reason : undefined);
-  signal.addEventListener("abort", onAbort, { once: true });
-  if (signal.aborted) onAbort();
+  const onAbort = (): void => {
+    const reason: unknown = closing.aborted ? closing.reason : signal?.reason;
+    end(isQuorateError(reason) ? reason : undefined);
+  };
+  open.add(onAbort);
+  signal?.addEventListener("abort", onAbort, { once: true });
+  if (closing.aborted || signal?.aborted === true) onAbort();
   try {
     for (;;) {
       await news.promise;
@@ -41,6 +53,7 @@ export async function* watchQuery(call: Call, { machine, clock, signals }: Watch
     }
   } finally {
     stop();
-    signal.removeEventListener("abort", onAbort);
+    open.delete(onAbort);
+    signal?.removeEventListener("abort", onAbort);
   }
 }
