@@ -118,9 +118,9 @@ function readTable(reader: DataReader, contents: Contents): void {
   for (let at = 0; at < size; at += 1) {
     const key = reader.text();
     const value = reader.value();
+    if (table.has(key)) reader.fail(`a key of table "${name}" is there twice`);
     table.load(key, value === undefined ? reader.fail("no value") : value);
   }
-  if (table.size !== size) reader.fail(`a key of table "${name}" is there twice`);
 }
 
 function readSession(reader: DataReader): SessionView {

@@ -6,14 +6,14 @@ import { type Data, detached } from "./data.ts";
 import { hashOf } from "./data-hash.ts";
 import type { Journal, Write } from "./journal.ts";
 import { KeyIndex } from "./key-index.ts";
+import { type Chained, KeyTable } from "./key-table.ts";
 import { maxPageEntries, type Page, type PageRequest, type WritableTable } from "./table.ts";
 
 /** One key. Its value is undefined when the key was deleted. */
-export type Cell = {
-  readonly key: string;
+export interface Cell extends Chained<Cell> {
   value: Data | undefined;
   sizeBytes: number;
-};
+}
 
 /** The contents of a table at one moment. */
 export type TableView = {
@@ -33,7 +33,7 @@ export class TableStore implements WritableTable<Data> {
   readonly name: string;
   readonly #journal: Journal;
   readonly #nameHash: number;
-  readonly #cells = new Map<string, Cell>();
+  readonly #cells = new KeyTable<Cell>();
   readonly #index = new KeyIndex<Cell>();
   /** Includes deleted cells until the next tidying, so that undoing a deletion restores the key's place. */
   #order: Cell[] = [];
@@ -116,7 +116,9 @@ export class TableStore implements WritableTable<Data> {
   /** Adds a key of a snapshot. The hash stays as it is: a snapshot carries its own. */
   load(key: string, value: Data): void {
     const { copier } = this.#journal;
-    const cell: Cell = { key, value: copier.copy(value), sizeBytes: CELL_BYTES + key.length + copier.sizeBytes };
+    const cell = newCell(key);
+    cell.value = copier.copy(value);
+    cell.sizeBytes = CELL_BYTES + key.length + copier.sizeBytes;
     this.#journal.sizeBytes += cell.sizeBytes;
     this.#mayHoldBytes ||= copier.holdsBytes;
     this.#add(cell);
@@ -128,7 +130,7 @@ export class TableStore implements WritableTable<Data> {
       this.#remove(cell);
       this.#order.pop();
     } else if (cell.value === undefined) {
-      this.#cells.set(cell.key, cell);
+      this.#cells.add(cell);
       this.#index.add(cell);
     }
     this.#lastKey = undefined;
@@ -164,6 +166,8 @@ export class TableStore implements WritableTable<Data> {
   }
 
   #find(key: string): Cell | undefined {
+    // The input of a query may be anything.
+    if (typeof key !== "string") return undefined;
     if (key !== this.#lastKey) {
       this.#lastKey = key;
       this.#lastCell = this.#cells.get(key);
@@ -178,7 +182,7 @@ export class TableStore implements WritableTable<Data> {
   }
 
   #add(cell: Cell): void {
-    this.#cells.set(cell.key, cell);
+    this.#cells.add(cell);
     this.#index.add(cell);
     this.#order.push(cell);
     this.#lastKey = cell.key;
@@ -186,7 +190,7 @@ export class TableStore implements WritableTable<Data> {
   }
 
   #remove(cell: Cell): void {
-    this.#cells.delete(cell.key);
+    this.#cells.remove(cell);
     this.#index.remove(cell);
     this.#lastKey = undefined;
   }
@@ -211,7 +215,8 @@ function invalidPage(problem: string): QuorateError {
 }
 
 function newCell(key: string): Cell {
-  if (typeof key === "string" && key.isWellFormed()) return { key, value: undefined, sizeBytes: 0 };
+  if (typeof key === "string" && key.isWellFormed())
+    return { key, hash: 0, next: undefined, value: undefined, sizeBytes: 0 };
   throw new QuorateError({
     code: "QUORATE_DATA_INVALID",
     message: `the key ${JSON.stringify(key)} is not text, or holds half a surrogate pair`,
