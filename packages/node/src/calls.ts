@@ -33,7 +33,7 @@ export class PendingCalls<Query, Answer, Result> {
     const result = raft.proposeConfiguration({ ...options, changes });
     if (!result.accepted) {
       if (result.reason === "notLeader") throw notLeader(raft.status());
-      if (result.reason === "transferring") throw transferring(raft.options.id, result.leaderId);
+      if (result.reason === "transferring") throw transferring(raft.options.id, raft.status().transferringTo);
       throw changeRefused(result.reason, result.id);
     }
     this.#change = new Waiting(clock.now(), options, "unknown");

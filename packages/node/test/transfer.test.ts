@@ -27,6 +27,20 @@ test("proposals during a transfer are refused as certainly without effect", asyn
   expect(await aborted).toMatchObject({ outcome: expect.stringMatching(/none|unknown/) });
 });
 
+test("a change of members during a transfer is refused with the name of the next leader", async () => {
+  cluster = await TestCluster.started(3);
+  const id = await cluster.elect();
+  const target = cluster.ids.find((other) => other !== id) ?? "";
+  const transferred = cluster.node(id).transferLeadership(target);
+  expect(await rejectionOf(cluster.node(id).changeMembership([{ type: "addLearner", id: "n4" }]))).toMatchObject({
+    code: "QUORATE_NO_LEADER",
+    message: `${id} is handing its leadership to ${target}`,
+    details: { transferringTo: target },
+  });
+  await cluster.clock.run(100);
+  await transferred;
+});
+
 test("a transfer that cannot be is refused with the reason", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
