@@ -18,12 +18,8 @@ export const addressShape: shape.Shape = shape.object<MemberAddress>({ peer: pla
 
 /** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
-  check(addressShape, {
-    name: "address",
-    value: address,
-    hint: 'pass { peer: "HOST:PORT" }',
-    code: "QUORATE_ARGUMENT_INVALID",
-  });
+  const hint = 'pass { peer: "HOST:PORT" }';
+  check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
   const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });
 }
@@ -42,57 +38,51 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
+type AddressSources = {
+  /** The members that the options of this node name. */
+  readonly members: ReadonlyMap<NodeId, MemberAddress>;
+  /** False if the options take precedence over the log. */
+  readonly trustsLog: boolean;
+  readonly configuration: () => Configuration;
+};
+
 /** The addresses that one node knows. */
 export class AddressBook {
-  readonly #atStart: ReadonlyMap<NodeId, MemberAddress>;
-  readonly #trustsLog: boolean;
-  readonly #configuration: () => Configuration;
+  readonly #known: AddressSources;
 
-  constructor(known: {
-    /** The members that the options of this node name. */
-    readonly members: ReadonlyMap<NodeId, MemberAddress>;
-    /** False if the options take precedence over the log. */
-    readonly trustsLog: boolean;
-    readonly configuration: () => Configuration;
-  }) {
-    checkArgument(
-      shape.object({ members: shape.anyObject, trustsLog: shape.flag, configuration: shape.callback }),
-      "known",
-      known,
-    );
-    this.#atStart = known.members;
-    this.#trustsLog = known.trustsLog;
-    this.#configuration = known.configuration;
+  constructor(known: AddressSources) {
+    const expected = shape.object({ members: shape.anyObject, trustsLog: shape.flag, configuration: shape.callback });
+    checkArgument(expected, "known", known);
+    this.#known = known;
   }
 
   /** Returns the addresses of a member, or of a server that the options name; undefined if they are unknown. */
   of(id: NodeId): MemberAddress | undefined {
-    const given = this.#atStart.get(id);
-    return this.#trustsLog ? (this.#inLog(id) ?? given) : (given ?? this.#inLog(id));
+    const given = this.#known.members.get(id);
+    return this.#known.trustsLog ? (this.#inLog(id) ?? given) : (given ?? this.#inLog(id));
   }
 
   /** Returns both addresses of a member if the log and the options differ. */
   differenceOf(id: NodeId): { readonly given: MemberAddress; readonly inLog: MemberAddress } | undefined {
-    const given = this.#atStart.get(id);
+    const given = this.#known.members.get(id);
     const inLog = this.#inLog(id);
     if (given === undefined || inLog === undefined || encodeAddress(given) === encodeAddress(inLog)) return undefined;
     return { given, inLog };
   }
 
-  #inLog(id: NodeId): MemberAddress | undefined {
-    const text = this.#configuration().records?.find((record) => record.id === id)?.address;
-    return text === undefined ? undefined : decodeAddress(text);
-  }
-
   /** Returns the members of the latest configuration and all others that the options name, with their addresses. */
   all(): ReadonlyMap<NodeId, MemberAddress> {
-    const { voters, learners, outgoing = [] } = this.#configuration();
-    const ids = new Set([...voters, ...learners, ...outgoing, ...this.#atStart.keys()]);
-    return new Map(
-      [...ids].flatMap((id) => {
-        const address = this.of(id);
-        return address === undefined ? [] : [[id, address] as const];
-      }),
-    );
+    const { voters, learners, outgoing = [] } = this.#known.configuration();
+    const all = new Map<NodeId, MemberAddress>();
+    for (const id of [...voters, ...learners, ...outgoing, ...this.#known.members.keys()]) {
+      const address = this.of(id);
+      if (address !== undefined) all.set(id, address);
+    }
+    return all;
+  }
+
+  #inLog(id: NodeId): MemberAddress | undefined {
+    const text = this.#known.configuration().records?.find((record) => record.id === id)?.address;
+    return text === undefined ? undefined : decodeAddress(text);
   }
 }

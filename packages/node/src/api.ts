@@ -234,7 +234,5 @@ export type SnapshotOptions = {
   readonly pinnedBytes?: number;
 };
 
-/**
- * Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options.
- */
+/** Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options. */
 export type PeerAddress = (address: string) => string | undefined;

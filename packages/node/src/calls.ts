@@ -1,9 +1,9 @@
 // The pending calls of a node: proposals, reads, a membership change, a transfer. Every call ends by its deadline.
 
-import type { QuorateError } from "@quorate/contracts";
-import type { MembershipChange, NodeId, RaftEvent, Ready } from "@quorate/core";
+import { type Outcome, QuorateError } from "@quorate/contracts";
+import type { ChangeResult, MembershipChange, NodeId, RaftEvent, Ready, TransferResult } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "./api.ts";
-import { changeRefused, notLeader, outcomeUnknown, transferAborted, transferRefused, transferring } from "./errors.ts";
+import { notLeader, outcomeUnknown, transferring } from "./errors.ts";
 import type { Loop } from "./loop.ts";
 import { Proposals } from "./proposals.ts";
 import { PendingReads } from "./reads.ts";
@@ -33,7 +33,7 @@ export class PendingCalls<Query, Answer, Result> {
     const result = raft.proposeConfiguration({ ...options, changes });
     if (!result.accepted) {
       if (result.reason === "notLeader") throw notLeader(raft.status());
-      if (result.reason === "transferring") throw transferring(raft.options.id, raft.status().transferringTo);
+      if (result.reason === "transferring") throw transferring(raft.status());
       throw changeRefused(result.reason, result.id);
     }
     this.#change = new Waiting(clock.now(), options, "unknown");
@@ -79,7 +79,7 @@ export class PendingCalls<Query, Answer, Result> {
   }
 
   /** Rejects all pending calls. `outcome` is `unknown` if a call may have taken effect. */
-  rejectAll(error: (outcome: "none" | "unknown") => QuorateError): void {
+  rejectAll(error: (outcome: Outcome) => QuorateError): void {
     this.reads.rejectAll(() => error("none"));
     this.proposals.rejectAll(error);
     for (const call of [this.#transfer, this.#change]) call?.reject(error("unknown"));
@@ -87,7 +87,12 @@ export class PendingCalls<Query, Answer, Result> {
 
   #onEvent(event: RaftEvent, nowMs: number): void {
     const { raft } = this.#loop;
-    if (event.type === "transferAborted") this.#transfer?.reject(transferAborted(event.to));
+    if (event.type === "transferAborted") {
+      const message = `${event.to} did not take over within an election timeout`;
+      this.#transfer?.reject(
+        new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, details: { to: event.to } }),
+      );
+    }
     if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== raft.options.id) {
       this.#transfer?.resolve({ leaderId: event.leaderId, term: event.term });
     }
@@ -99,4 +104,67 @@ export class PendingCalls<Query, Answer, Result> {
     if (event.reason === "higherTerm") return;
     this.#transfer?.reject(outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`));
   }
+}
+
+/** The reasons for which a leader refuses a call, although it accepts others. */
+type Refusal<Result> = Result extends { reason: infer Reason } ? Exclude<Reason, "notLeader" | "transferring"> : never;
+
+const transferRefusals: Readonly<Record<Refusal<TransferResult>, string>> = {
+  inProgress: "another transfer is under way",
+  alreadyLeader: "it leads already",
+  notAVoter: "it is not a voter of the configuration",
+  noOtherVoter: "there is no other voter",
+};
+
+function transferRefused(reason: Refusal<TransferResult>, to: NodeId | undefined): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_TRANSFER_REFUSED",
+    message: `leadership cannot be handed to ${to ?? "another server"}: ${transferRefusals[reason]}`,
+    hint: "choose another voter of the cluster, or wait for the transfer that is under way",
+    retryable: reason === "inProgress",
+    details: { to, reason },
+  });
+}
+
+const changeRefusals: Readonly<Record<Refusal<ChangeResult>, [problem: string, hint?: string, code?: string]>> = {
+  notYetCommitted: ["the leader has not committed an entry of its own term yet", "retry in a moment"],
+  changeInProgress: ["another change is not finished", "wait until it is committed", "QUORATE_CHANGE_IN_PROGRESS"],
+  configurationChanged: [
+    "the configuration is no longer the expected one",
+    "read the status again before you repeat the change",
+  ],
+  notCaughtUp: ["lacks too much of the log to vote", "wait until it has caught up, or force the change"],
+  wouldLoseQuorum: [
+    "the voters that answer now would be no majority afterwards",
+    "bring the other servers back first, or force the change if they are gone for good",
+    "QUORATE_WOULD_LOSE_QUORUM",
+  ],
+  alreadyMember: ["is a member already"],
+  contradictory: ["is named by changes that contradict each other"],
+  unknownServer: ["is not a member"],
+  notALearner: ["is not a learner"],
+  notAVoter: ["is not a voter"],
+  noVotersLeft: ["no voter would be left"],
+  noContactYet: [
+    "has not responded yet, so it is unknown which store would have the vote",
+    "start it and wait until it has responded to the leader",
+  ],
+  notAPriority: ["was to get a priority that is not a whole number from 0 to 100"],
+  addressTooLong: ["would have an address of more than 1024 characters"],
+  malformed: ["would have an invalid id or address, or an incarnation of more than 256 characters"],
+  readmitAlone: [
+    "comes back with another store, and several voters would change at once",
+    "readmit it in a change of its own",
+  ],
+};
+
+function changeRefused(reason: Refusal<ChangeResult>, id: NodeId | undefined): QuorateError {
+  const [problem, hint, code] = changeRefusals[reason];
+  return new QuorateError({
+    code: code ?? "QUORATE_CHANGE_REFUSED",
+    message: `the membership was not changed: ${id === undefined ? "" : `${id} `}${problem}`,
+    hint: hint ?? "compare the change with the members that the status shows",
+    retryable: reason === "notYetCommitted" || reason === "changeInProgress",
+    details: { reason, id },
+  });
 }

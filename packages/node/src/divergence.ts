@@ -2,31 +2,17 @@
 // same entries differ if a command used chance, a clock or a variable outside of the tables, or if a memory or a disk is faulty.
 // It asks for hashes only when there is an index that was not compared, so an idle cluster sends nothing.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { ReplicatedState, StateHash } from "@quorate/state";
-import type { NodeWarning } from "./api.ts";
-import { parseAnswer, type PeerCalls } from "./peer-calls.ts";
-import type { RaftNode } from "./raft-node.ts";
+import type { StateHash } from "@quorate/state";
+import { decodeJson, encodeJson } from "./json.ts";
+import { callTypes } from "./peer-calls.ts";
+import type { Member } from "./state-node.ts";
 import { respondingVoters } from "./status.ts";
-
-type StateComparisonParts = {
-  readonly id: NodeId;
-  readonly machine: Pick<ReplicatedState, "hashes">;
-  readonly raft: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "transferLeadership" | "fail">;
-  readonly peers: Pick<PeerCalls, "call">;
-  readonly clock: Clock;
-  /** Aborted when the node ends. */
-  readonly ending: Pick<AbortController, "signal">;
-  readonly onWarning: (warning: NodeWarning) => void;
-};
 
 const INTERVAL_MS = 1000;
 const TIMEOUT_MS = 1000;
-
-/** The first byte of a message: no entry of the log begins with it. */
-const messageType = { hashes: 0x01, diverged: 0x02 };
 
 const { listOf, object, optional, text, wholeNumber } = shape;
 const logIndex = wholeNumber({ from: 1 });
@@ -43,14 +29,14 @@ const divergenceShape = object<Divergence>({
 
 /** Compares the state of one node with those of its peers, as leader and as follower. */
 export class StateComparison {
-  readonly #parts: StateComparisonParts;
+  readonly #parts: Member;
   /** The last index at which the state of each voter was correct. */
   readonly #equalUntil = new Map<NodeId, number>();
   /** The members of the last warning. */
   #warnedOf = "";
   #cancelTimer = (): void => {};
 
-  constructor(parts: StateComparisonParts) {
+  constructor(parts: Member) {
     this.#parts = parts;
     parts.ending.signal.addEventListener("abort", () => this.#cancelTimer(), { once: true });
     this.#schedule();
@@ -59,10 +45,10 @@ export class StateComparison {
   /** Answers a message of the leader. Returns undefined for the messages of others. */
   answer(data: Uint8Array): Uint8Array | undefined {
     const { machine, raft } = this.#parts;
-    if (data[0] === messageType.hashes) return new TextEncoder().encode(JSON.stringify(machine.hashes));
-    if (data[0] !== messageType.diverged) return undefined;
+    if (data[0] === callTypes.hashes) return encodeJson(machine.hashes);
+    if (data[0] !== callTypes.diverged) return undefined;
     // The shape was checked.
-    const divergence = parseAnswer(data.subarray(1), divergenceShape) as Divergence | undefined;
+    const divergence = decodeJson(data.subarray(1), divergenceShape) as Divergence | undefined;
     // The state may have been replaced by a snapshot since.
     const isCurrent = machine.hashes.some((one) => one.index === divergence?.index && one.hash === divergence.hash);
     if (divergence !== undefined && isCurrent) raft.fail(stateDiverged(divergence));
@@ -97,27 +83,29 @@ export class StateComparison {
     } else if (comparison.type === "diverged") await this.#stop(comparison.members);
     else if (this.#warnedOf !== String(comparison.ids)) {
       this.#warnedOf = String(comparison.ids);
-      this.#parts.onWarning(undecidedDivergence(comparison));
+      this.#parts.onWarning({
+        type: "nodeWarning",
+        code: "QUORATE_STATE_DIVERGED",
+        detail: `the states of ${comparison.ids.join(", ")} differ at index ${comparison.index}, and no majority of the voters has the same state`,
+        hint: "start the voters that are down: a majority decides which state is correct. If all are up, remove one of those named from the cluster, and add it again with an empty directory",
+      });
     }
   }
 
   /** Asks a voter for its hashes. Without an answer there are none to compare. */
   async #reportOf(id: NodeId): Promise<StateReport> {
-    const question = Uint8Array.of(messageType.hashes);
-    const answer = await this.#parts.peers.call(id, question, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
+    const question = { type: callTypes.hashes, expected: hashesShape, timeoutMs: TIMEOUT_MS };
     // The shape was checked.
-    const hashes = answer && (parseAnswer(answer, hashesShape) as readonly StateHash[] | undefined);
+    const hashes = (await this.#parts.peers.ask(id, question)) as readonly StateHash[] | undefined;
     return { id, hashes: hashes ?? [] };
   }
 
   async #stop(members: readonly Divergence[]): Promise<void> {
     const { id, peers, raft } = this.#parts;
     for (const divergence of members.filter(({ nodeId }) => nodeId !== id)) {
-      const body = new TextEncoder().encode(JSON.stringify(divergence));
+      const message = Uint8Array.of(callTypes.diverged, ...encodeJson(divergence));
       // A member that has stopped does not answer. One that has not received this is found again.
-      peers
-        .call(divergence.nodeId, Uint8Array.of(messageType.diverged, ...body), { timeoutMs: TIMEOUT_MS })
-        .catch(() => {});
+      peers.call(divergence.nodeId, message, { timeoutMs: TIMEOUT_MS }).catch(() => {});
     }
     const own = members.find(({ nodeId }) => nodeId === id);
     if (own === undefined) return;
@@ -211,14 +199,4 @@ function stateDiverged(divergence: Divergence): QuorateError {
     message: `the state of ${nodeId} is wrong: its hash at index ${index} is ${hash}, but that of ${others.join(", ")} is ${expectedHash}; the difference began with an entry ${cause}`,
     details: divergence,
   });
-}
-
-/** The states of these voters differ, and no majority of them agrees. */
-function undecidedDivergence({ index, ids }: { readonly index: number; readonly ids: readonly NodeId[] }): NodeWarning {
-  return {
-    type: "nodeWarning",
-    code: "QUORATE_STATE_DIVERGED",
-    detail: `the states of ${ids.join(", ")} differ at index ${index}, and no majority of the voters has the same state`,
-    hint: "start the voters that are down: a majority decides which state is correct. If all are up, remove one of those named from the cluster, and add it again with an empty directory",
-  };
 }

@@ -1,34 +1,23 @@
 // How events reach their readers, and a default output of problems if no program listens.
 
-import { type QuorateError, rootCauseOf } from "@quorate/contracts";
 import type { CommandFailure } from "@quorate/state";
-import type { NodeEvent, NodeFailed, NodeWarning } from "./api.ts";
+import type { NodeEvent, NodeWarning } from "./api.ts";
 
 /** How many values wait for one reader before the oldest are dropped. */
 const MAX_BUFFERED = 10_000;
 
-type Reader<T> = {
-  buffer: T[];
-  wake: (() => void) | undefined;
-};
+type Reader<T> = { readonly buffer: T[]; wake?: () => void };
 
 /** Sends values to any number of `for await` loops. A slow reader loses its oldest values and does not delay the node. */
 export class Broadcast<T> {
   readonly #readers = new Set<Reader<T>>();
-  readonly #listener: ((value: T) => void) | undefined;
   #isClosed = false;
-
-  /** `listener` receives every value immediately, before all readers. */
-  constructor(listener?: (value: T) => void) {
-    this.#listener = listener;
-  }
 
   get hasReaders(): boolean {
     return this.#readers.size > 0;
   }
 
   publish(value: T): void {
-    this.#listener?.(value);
     for (const reader of this.#readers) {
       if (reader.buffer.length >= MAX_BUFFERED) reader.buffer.shift();
       reader.buffer.push(value);
@@ -44,7 +33,7 @@ export class Broadcast<T> {
 
   /** Values from now on, after `first` if given. Reading begins at the call, not at the first `next()`. */
   read(first: readonly T[] = []): AsyncIterableIterator<T> {
-    const reader: Reader<T> = { buffer: [...first], wake: undefined };
+    const reader: Reader<T> = { buffer: [...first] };
     this.#readers.add(reader);
     return this.#drain(reader);
   }
@@ -61,12 +50,6 @@ export class Broadcast<T> {
       this.#readers.delete(reader);
     }
   }
-}
-
-/** The event of a failure that has stopped the node. */
-export function failedEvent(failure: QuorateError): NodeFailed {
-  const { code, message, hint, details } = failure;
-  return { type: "failed", code, detail: message, hint, details, stack: rootCauseOf(failure).stack };
 }
 
 /** Nothing ever shortens the log of this node. */
@@ -91,8 +74,6 @@ export function printProblem(event: NodeEvent): void {
 
 /** The listener of a replicated state that was given none: the caller gets a code alone. */
 export function printCommandFailure({ path, index, error }: CommandFailure): void {
-  console.error(
-    `QUORATE_COMMAND_FAILED: ${path} at index ${index} threw an error, and its changes were undone:`,
-    error,
-  );
+  const problem = `${path} at index ${index} threw an error, and its changes were undone`;
+  console.error(`QUORATE_COMMAND_FAILED: ${problem}:`, error);
 }

@@ -1,7 +1,7 @@
 // Runs the log operations that the core requests, outside of the loop: writes in order, compactions between them, and reads
 // of old entries. Each completion is an input.
 
-import { codeOf, type LogStorage } from "@quorate/contracts";
+import { codeOf } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
 import type { Loop } from "./loop.ts";
 
@@ -11,14 +11,12 @@ const TRANSFER_EVERY_MS = 60_000;
 /** The storage work of one node. */
 export class LogWork {
   readonly #loop: Loop;
-  readonly #storage: LogStorage;
   #writesInFlight = 0;
   #wasShort = false;
   #nextTransferMs = Number.NEGATIVE_INFINITY;
 
-  constructor(loop: Loop, storage: LogStorage) {
+  constructor(loop: Loop) {
     this.#loop = loop;
-    this.#storage = storage;
   }
 
   get isWriting(): boolean {
@@ -27,25 +25,22 @@ export class LogWork {
 
   /** True if new commands must be refused. Elections, reads and writes in flight continue with the remaining space. */
   get isShortOfSpace(): boolean {
-    return this.#storage.isShortOfSpace === true;
+    return this.#loop.storage.isShortOfSpace === true;
   }
 
   /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
-    const { input } = this.#loop;
-    const onError = (error: unknown) => input({ type: "storageFailed", error });
-    if (compactTo !== undefined) this.#storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
+    const { storage, input, onStorageFailed: onError } = this.#loop;
+    if (compactTo !== undefined) storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
     if (write !== undefined) {
       const { sequence, hardState, truncateFrom, entries } = write;
       this.#writesInFlight += 1;
-      this.#storage
-        .write({ hardState, truncateFrom, entries })
-        .then(() => input({ type: "persisted", sequence }), onError);
+      storage.write({ hardState, truncateFrom, entries }).then(() => input({ type: "persisted", sequence }), onError);
     }
     for (const { logReadId, ...range } of logReads) {
       const onRead = (entries: readonly Entry[]) => input({ type: "logRead", logReadId, entries });
       // If the log was compacted while the read waited, the core requests what is there now.
-      this.#storage
+      storage
         .read(range)
         .then(onRead, (error: unknown) => (codeOf(error) === "QUORATE_OUT_OF_RANGE" ? onRead([]) : onError(error)));
     }

@@ -1,6 +1,6 @@
 // The inputs of a node's loop, and the timing of its turns.
 
-import type { Clock, StoredSnapshot, TransportEvent } from "@quorate/contracts";
+import type { Clock, LogStorage, StoredSnapshot, Transport, TransportEvent } from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "./api.ts";
 import type { KnownStore, StoreHistory } from "./store-history.ts";
@@ -23,8 +23,12 @@ export type Input =
 export type Loop = {
   readonly raft: Raft;
   readonly clock: Clock;
+  readonly storage: LogStorage;
+  readonly transport: Transport;
   /** Handles an input, unless the node has stopped. */
   readonly input: (input: Input) => void;
+  /** Makes the error of a store an input. */
+  readonly onStorageFailed: (error: unknown) => void;
   /** Requests a turn, in which the outputs of the core are performed. */
   readonly scheduleTurn: () => void;
   readonly publish: (event: NodeEvent) => void;
@@ -36,7 +40,8 @@ export class Turns {
   readonly #turn: () => void;
   #isDeferred = false;
   #isStopped = false;
-  #cancelTimer: (() => void) | undefined;
+  #cancelTimer = (): void => {};
+  /** Infinity while no timer is set. */
   #timerDueMs = Number.POSITIVE_INFINITY;
 
   constructor(loop: Loop, turn: () => void) {
@@ -57,10 +62,8 @@ export class Turns {
   /** A turn at `dueMs` or a little earlier; Infinity for none. */
   at(dueMs: number): void {
     // A timer that fires early costs one idle turn; moving it at every turn would cost more.
-    if (this.#isStopped || (this.#cancelTimer !== undefined && this.#timerDueMs <= dueMs)) return;
-    this.#cancelTimer?.();
-    this.#cancelTimer = undefined;
-    if (dueMs === Number.POSITIVE_INFINITY) return;
+    if (this.#isStopped || this.#timerDueMs <= dueMs) return;
+    this.#cancelTimer();
     this.#timerDueMs = dueMs;
     this.#cancelTimer = this.#loop.clock.schedule(dueMs, () => this.#onTimer());
   }
@@ -68,17 +71,16 @@ export class Turns {
   /** No more turns. */
   stop(): void {
     this.#isStopped = true;
-    this.#cancelTimer?.();
-    this.#cancelTimer = undefined;
+    this.#cancelTimer();
   }
 
   #onTimer(): void {
-    this.#cancelTimer = undefined;
     const { raft, clock, publish } = this.#loop;
     const lateMs = clock.now() - this.#timerDueMs;
-    if (lateMs > raft.options.timing.electionTimeoutMs[0])
-      publish({ type: "loopStalled", stalledMs: Math.round(lateMs) });
     this.#timerDueMs = Number.POSITIVE_INFINITY;
+    this.#cancelTimer = () => {};
+    const [minTimeoutMs] = raft.options.timing.electionTimeoutMs;
+    if (lateMs > minTimeoutMs) publish({ type: "loopStalled", stalledMs: Math.round(lateMs) });
     // Deferred, so that messages that arrived while this process was suspended are handled before timeouts.
     this.scheduleTurn();
   }

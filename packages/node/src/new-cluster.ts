@@ -3,28 +3,15 @@
 // operator starts explicitly. It writes a new store with another cluster id and does not change the old one.
 // `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
 
-import {
-  type LogStorage,
-  QuorateError,
-  type Random,
-  type SnapshotReader,
-  type SnapshotStore,
-  type StoredSnapshot,
-  type StoredState,
-  type StoreIdentity,
-} from "@quorate/contracts";
+import { QuorateError, type Random } from "@quorate/contracts";
+import type { LogStorage, SnapshotStore, StoredSnapshot, StoredState, StoreIdentity } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import {
-  type Configuration,
-  decodeConfiguration,
-  type Entry,
-  type EntryId,
-  encodeConfiguration,
-  type NodeId,
-} from "@quorate/core";
+import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
+import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
 import { encodeRestore } from "@quorate/state";
 import { configurationShape, storesShape } from "./options.ts";
-import { newIncarnation, refuseGap, termAt } from "./recovery.ts";
+import { logBehind, newIncarnation, refuseGap, termAt } from "./recovery.ts";
+import { chunksOf } from "./snapshot-bytes.ts";
 
 /** Log and snapshots of one server. The caller opens and closes both. */
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
@@ -62,7 +49,6 @@ export type Founder = {
   readonly random?: Random;
 };
 
-const CHUNK_BYTES = 256 * 1024;
 const BATCH_BYTES = 1024 * 1024;
 
 /**
@@ -77,20 +63,18 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
   const { identity, hardState, configurations } = stored;
   if (identity === undefined) throw unusedStore();
   refuseGap(stored.log.base.index, snapshot?.index ?? 0);
-  const joins = snapshot === undefined || termAt(stored.log, snapshot.index) === snapshot.term;
-  // A snapshot that the log does not reach replaces the log, as at a start.
-  const base = joins || snapshot === undefined ? stored.log.base : { index: snapshot.index, term: snapshot.term };
-  const lastIndex = joins ? stored.log.lastIndex : base.index;
-  const latest = joins ? configurations.at(-1) : undefined;
+  const log = snapshot === undefined ? stored.log : logBehind(snapshot, stored.log);
+  const { base, lastIndex } = log;
+  const latest = log === stored.log ? configurations.at(-1) : undefined;
   const known = latest === undefined ? snapshot?.configuration : decodeConfiguration(latest);
   return {
     identity,
     term: hardState.term,
     base,
-    last: { index: lastIndex, term: (joins ? termAt(stored.log, lastIndex) : undefined) ?? base.term },
+    last: { index: lastIndex, term: termAt(log, lastIndex) ?? base.term },
     configuration: known ?? identity.configuration,
     entries: () => entriesOf(storage, base.index + 1, lastIndex),
-    source: snapshot && { snapshot, chunks: () => latestOf(snapshots) },
+    source: snapshot && sourceOf(snapshot, snapshots),
   };
 }
 
@@ -112,30 +96,22 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
   checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
   checkArgument(founderShape(), "founder", founder);
   checkArgument(storesShape, "stores", stores);
-  const { storage, snapshots } = stores;
+  const { storage } = stores;
   const { clusterId, nodeId, address, commands = [encodeRestore(Date.now())], random = Math.random } = founder;
   const incarnation = newIncarnation(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
-  const formed = { voters: [nodeId], learners: [] };
-  await storage.load();
-  await snapshots.load();
-  await storage.initialise({ clusterId, nodeId, incarnation, configuration: formed });
-  if (beginning.source !== undefined) await copySnapshot(beginning.source, snapshots);
+  const identity = { clusterId, nodeId, incarnation, configuration: { voters: [nodeId], learners: [] } };
+  await initialise(stores, identity, beginning.source);
   if (beginning.base.index > 0) await storage.compact(beginning.base);
   // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
   const term = Math.max(beginning.term, beginning.last.term) + 1;
-  for await (const entries of beginning.entries()) {
-    await storage.write({ hardState: { term, votedFor: undefined }, entries });
-  }
+  const hardState = { term, votedFor: undefined };
+  for await (const entries of beginning.entries()) await storage.write({ hardState, entries });
   const index = beginning.last.index + 1;
-  await storage.write({
-    hardState: { term, votedFor: undefined },
-    entries: [
-      { index, term, kind: "configuration", data: encodeConfiguration(configuration) },
-      ...commands.map((data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data })),
-    ],
-  });
+  const founding: Entry = { index, term, kind: "configuration", data: encodeConfiguration(configuration) };
+  const first = commands.map((data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }));
+  await storage.write({ hardState, entries: [founding, ...first] });
   return { index, term };
 }
 
@@ -156,10 +132,7 @@ export async function copyStores(stores: {
   const { identity, hardState, log, notes } = from.stored;
   const snapshot = await from.snapshots.load();
   if (identity === undefined) throw unusedStore();
-  await to.storage.load();
-  await to.snapshots.load();
-  await to.storage.initialise(identity);
-  if (snapshot !== undefined) await copySnapshot({ snapshot, chunks: () => latestOf(from.snapshots) }, to.snapshots);
+  await initialise(to, identity, snapshot && sourceOf(snapshot, from.snapshots));
   await to.storage.write({ hardState, entries: [] });
   if (log.base.index > 0) await to.storage.compact(log.base);
   for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
@@ -168,35 +141,29 @@ export async function copyStores(stores: {
   if (notes !== undefined) await to.storage.writeNotes(notes);
 }
 
-/** The bytes of an open snapshot, piece by piece; closes it at the end, however that comes. */
-export async function* chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {
-  try {
-    const { sizeBytes } = reader.snapshot;
-    for (let offset = 0; offset < sizeBytes; ) {
-      const chunk = await reader.read(offset, CHUNK_BYTES);
-      yield chunk;
-      offset += chunk.byteLength;
-    }
-  } finally {
-    await reader.close();
-  }
-}
-
-async function* latestOf(snapshots: SnapshotStore): AsyncIterable<Uint8Array> {
-  const reader = await snapshots.openLatest();
-  if (reader !== undefined) yield* chunksOf(reader);
-}
-
-async function copySnapshot({ snapshot, chunks }: SnapshotSource, snapshots: SnapshotStore): Promise<void> {
-  const { index, term, configuration, sizeBytes, checksum } = snapshot;
+/** Gives fresh stores their identity and their snapshot. */
+async function initialise({ storage, snapshots }: Stores, identity: StoreIdentity, source: SnapshotSource | undefined) {
+  await storage.load();
+  await snapshots.load();
+  await storage.initialise(identity);
+  if (source === undefined) return;
+  const { index, term, configuration, sizeBytes, checksum } = source.snapshot;
   const writer = await snapshots.create({ index, term, configuration });
   try {
-    for await (const chunk of chunks()) await writer.write(chunk);
+    for await (const chunk of source.chunks()) await writer.write(chunk);
     await writer.commit({ sizeBytes, checksum });
   } catch (error) {
     await writer.abort();
     throw error;
   }
+}
+
+function sourceOf(latest: StoredSnapshot, snapshots: SnapshotStore): SnapshotSource {
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    const reader = await snapshots.openLatest();
+    if (reader !== undefined) yield* chunksOf(reader);
+  }
+  return { snapshot: latest, chunks };
 }
 
 async function* entriesOf(storage: LogStorage, firstIndex: number, lastIndex: number): AsyncIterable<readonly Entry[]> {

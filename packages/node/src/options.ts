@@ -2,28 +2,14 @@
 // values are rejected before they have any effect, with an error that names them.
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import {
-  type Configuration,
-  defaultLimits,
-  type MembershipChange,
-  type RaftOptions,
-  type ServerRecord,
-} from "@quorate/core";
+import { type Configuration, defaultLimits, type MembershipChange, type RaftOptions } from "@quorate/core";
 import { addressShape } from "./addresses.ts";
-import type {
-  CallOptions,
-  ChangeOptions,
-  NodeLimits,
-  QueryOptions,
-  RaftNodeOptions,
-  RaftTuning,
-  SnapshotOptions,
-} from "./api.ts";
+import type * as api from "./api.ts";
 
 const { callback, duration, flag, is, listOf, object, oneOf, optional, port, recordOf, signal, text, wholeNumber } =
   shape;
 
-const anything = is("anything", () => true);
+const fromZero = optional(wholeNumber({ from: 0 }));
 const count = optional(wholeNumber({ from: 1 }));
 
 const storage = port("a log storage", "load", "initialise", "write", "writeNotes", "read", "compact", "close");
@@ -32,23 +18,23 @@ const snapshotStore = port("a snapshot store", "load", "create", "openLatest", "
 /** A log storage and a snapshot store. */
 export const storesShape: shape.Shape = object({ storage, snapshots: snapshotStore });
 
-const snapshots = object<SnapshotOptions>({
+const snapshots = object<api.SnapshotOptions>({
   store: snapshotStore,
   everyEntries: count,
-  retainEntries: optional(wholeNumber({ from: 0 })),
-  retainBytes: optional(wholeNumber({ from: 0 })),
-  pinnedBytes: optional(wholeNumber({ from: 0 })),
+  retainEntries: fromZero,
+  retainBytes: fromZero,
+  pinnedBytes: fromZero,
 });
 
 export const configurationShape: shape.Shape = object<Configuration>({
   voters: listOf(text),
   learners: listOf(text),
   outgoing: optional(listOf(text)),
-  records: optional(listOf(object<Pick<ServerRecord, "id">>({ id: text }))),
+  records: optional(listOf(object({ id: text }))),
 });
 
 /** Types alone: bounds, and which values go together, are checked by the core. */
-const raft = object<RaftTuning>({
+const raft = object<api.RaftTuning>({
   electionTimeoutMs: optional(
     is("[minimum, maximum] in milliseconds", (value) => Array.isArray(value) && value.length === 2),
   ),
@@ -63,7 +49,7 @@ const raft = object<RaftTuning>({
   readmission: optional(oneOf("automatic", "manual")),
 });
 
-const limits = object<NodeLimits>({
+const limits = object<api.NodeLimits>({
   maxCommandBytes: count,
   maxUncommittedBytes: count,
   maxPendingReads: count,
@@ -86,7 +72,7 @@ const commonOptions = {
   random: optional(callback),
 };
 
-const nodeOptions = object<RaftNodeOptions<unknown, unknown, unknown>>({
+const nodeOptions = object<api.RaftNodeOptions<unknown, unknown, unknown>>({
   clusterId: text,
   nodeId: text,
   configuration: configurationShape,
@@ -119,124 +105,58 @@ export function checkNodeOptions(options: unknown): void {
   check(nodeOptions, { name: "", value: options, hint: "correct this option of RaftNode.start" });
 }
 
-const callOptions = { timeoutMs: optional(duration), signal: optional(signal) };
+const callFields = { timeoutMs: optional(duration), signal: optional(signal) };
 const changeFields: Readonly<Record<MembershipChange["type"], shape.Shape>> = {
   addLearner: object({ address: optional(text), promotes: optional(flag) }),
-  promote: anything,
-  demote: anything,
-  remove: anything,
+  promote: object({}),
+  demote: object({}),
+  remove: object({}),
   readmit: object({ incarnation: text }),
   move: object({ address: text }),
-  prioritize: object({ priority: is("a number", (value) => typeof value === "number") }),
+  prioritize: object({ priority: shape.number }),
 };
 const anyChange = object({ type: oneOf(...Object.keys(changeFields)), id: text });
-// The first shape has checked the type.
-const change: shape.Shape = (value, path) =>
-  anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path);
 
-const node = object({ raft: port("a RaftNode", "currentStatus"), monitor: object({}) });
+export const changesShape: shape.Shape = listOf(
+  // The first shape has checked the type.
+  (value, path) => anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path),
+);
 
-type Arguments = readonly (readonly [name: string, shape: shape.Shape])[];
-
-type Call =
-  | "call"
-  | "read"
-  | "ready"
-  | "watch"
-  | "propose"
-  | "query"
-  | "changeMembership"
-  | "transferLeadership"
-  | "introduce"
-  | "new RaftNode"
-  | "healthOf"
-  | "metricsOf"
-  | "registerMetrics";
-
-/** The arguments of each call, in their order. */
-const calls: Readonly<Record<Call, Arguments>> = {
-  call: [["options", object({ ...callOptions, idempotencyKey: optional(text) })]],
-  // Each attempt gets a timeout of its own. `query` checks the other options.
-  read: [["options", object({ timeoutMs: callOptions.timeoutMs })]],
-  ready: [["options", object<CallOptions>(callOptions)]],
-  watch: [["options", object({ signal: optional(signal) })]],
-  propose: [
-    ["data", shape.bytes],
-    ["options", optional(object<CallOptions>(callOptions))],
-  ],
-  query: [
-    ["query", anything],
-    [
-      "options",
-      optional(
-        object<QueryOptions>({
-          ...callOptions,
-          consistency: optional(oneOf("linearizable", "lease", "stale")),
-          forward: optional(flag),
-          minIndex: optional(wholeNumber({ from: 0 })),
-          maxAgeMs: optional(duration),
-        }),
-      ),
-    ],
-  ],
-  changeMembership: [
-    ["changes", listOf(change)],
-    [
-      "options",
-      optional(
-        object<ChangeOptions>({
-          ...callOptions,
-          expectedIndex: optional(wholeNumber({ from: 0 })),
-          force: optional(flag),
-        }),
-      ),
-    ],
-  ],
-  transferLeadership: [
-    ["to", optional(text)],
-    ["options", optional(object<CallOptions>(callOptions))],
-  ],
-  introduce: [["peers", is("a Map from node ids to addresses", (value) => value instanceof Map)]],
-  "new RaftNode": [
-    ["options", shape.anyObject],
-    ["recovered", object({ restored: shape.anyObject })],
-  ],
-  healthOf: [["node", node]],
-  metricsOf: [["node", node]],
-  registerMetrics: [
-    ["node", node],
-    ["registry", port("a registry", "registerMetric")],
-  ],
+/** The options of each kind of call. */
+export const optionsOf: Readonly<Record<"call" | "stateCall" | "query" | "change", shape.Shape>> = {
+  call: optional(object<api.CallOptions>(callFields)),
+  stateCall: object({ ...callFields, idempotencyKey: optional(text) }),
+  query: object<api.QueryOptions>({
+    ...callFields,
+    consistency: optional(oneOf("linearizable", "lease", "stale")),
+    forward: optional(flag),
+    minIndex: fromZero,
+    maxAgeMs: optional(duration),
+  }),
+  change: object<api.ChangeOptions>({ ...callFields, expectedIndex: fromZero, force: optional(flag) }),
 };
 
-const hints: Readonly<Partial<Record<Call, string>>> = {
-  "new RaftNode": "create a node with RaftNode.start(options)",
-  propose: "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))",
-};
+/** Throws `QUORATE_ARGUMENT_INVALID` unless a command consists of bytes. */
+export function checkCommand(data: unknown): void {
+  const hint = "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))";
+  check(shape.bytes, { name: "data", value: data, hint, code: "QUORATE_ARGUMENT_INVALID" });
+}
 
-/** Throws `QUORATE_ARGUMENT_INVALID` for the first argument of a wrong type. Nothing has happened then. */
-export function checkArguments(call: Call, ...values: readonly unknown[]): void {
-  const hint = hints[call] ?? `correct this argument of ${call}`;
-  for (const [position, [name, expected]] of calls[call].entries()) {
-    check(expected, { name, value: values[position], hint, code: "QUORATE_ARGUMENT_INVALID" });
-  }
+/** Throws `QUORATE_ARGUMENT_INVALID` if a program calls the constructor of `RaftNode` itself. */
+export function checkConstruction(options: unknown, recovered: unknown): void {
+  const error = { hint: "create a node with RaftNode.start(options)", code: "QUORATE_ARGUMENT_INVALID" };
+  check(shape.anyObject, { name: "options", value: options, ...error });
+  check(object({ restored: shape.anyObject }), { name: "recovered", value: recovered, ...error });
 }
 
 /** Room that a message needs around the entries that it carries. */
 const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
 
-type AnyNodeOptions = Omit<RaftNodeOptions<never, unknown, unknown>, "stateMachine">;
-
 /** The options for the core of a node. */
-export function coreOptions(options: AnyNodeOptions, incarnation: string): RaftOptions {
-  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...rest } = options.raft ?? {};
-  const {
-    electionTimeoutMs,
-    heartbeatMs,
-    diskStallMs,
-    adaptive = electionTimeoutMs === undefined && heartbeatMs === undefined,
-    ...unplaced
-  } = rest;
+export function coreOptions(options: api.RaftNodeOptions<never, unknown, unknown>, incarnation: string): RaftOptions {
+  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...timing } = options.raft ?? {};
+  const { electionTimeoutMs, heartbeatMs, diskStallMs, adaptive, ...unplaced } = timing;
+  const hasDefaultTimeouts = electionTimeoutMs === undefined && heartbeatMs === undefined;
   // The compiler reports an option that is in none of the groups below.
   unplaced satisfies Record<string, never>;
   const { maxCommandBytes = defaultLimits.maxCommandBytes, ...otherLimits } = options.limits ?? {};
@@ -246,7 +166,7 @@ export function coreOptions(options: AnyNodeOptions, incarnation: string): RaftO
     incarnation,
     configuration: options.configuration,
     random: options.random ?? Math.random,
-    timing: defined({ electionTimeoutMs, heartbeatMs, diskStallMs, adaptive }),
+    timing: defined({ electionTimeoutMs, heartbeatMs, diskStallMs, adaptive: adaptive ?? hasDefaultTimeouts }),
     protection: defined({ preVote, leaderLease, checkQuorum }),
     reads: defined({ lease: leaseReads, maxClockDrift }),
     membership: defined({ readmission }),

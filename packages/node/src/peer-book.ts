@@ -2,26 +2,29 @@
 // server's log may not contain the newest members, one of which may lead. Such members can be introduced by a trusted server
 // until the log contains them. Thesis 4.1.
 
-import type { PeerDirectory, Transport, TransportEvent } from "@quorate/contracts";
+import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { Configuration, NodeId, Ready } from "@quorate/core";
-import type { NodeWarning, PeerAddress } from "./api.ts";
+import type { PeerAddress } from "./api.ts";
 import type { Loop } from "./loop.ts";
+
+const consequences = {
+  prevented: "has no data, does not form a new cluster, and waits for a leader",
+  tooLate: "leads a new cluster without the data of the existing one",
+};
 
 /** The peers of one node. */
 export class PeerBook {
-  readonly #transport: Transport;
+  readonly #loop: Loop;
   readonly #peerAddress: PeerAddress;
   #members: PeerDirectory = new Map();
   #introduced: PeerDirectory = new Map();
   #committedIndex = 0;
-  readonly #loop: Loop;
   readonly #disconnected = new Set<NodeId>();
   #isChanging = false;
   #settlesAt = Number.POSITIVE_INFINITY;
 
-  constructor(loop: Loop, transport: Transport, peerAddress: PeerAddress = (address) => address) {
+  constructor(loop: Loop, peerAddress: PeerAddress = (address) => address) {
     this.#loop = loop;
-    this.#transport = transport;
     this.#peerAddress = peerAddress;
   }
 
@@ -46,8 +49,15 @@ export class PeerBook {
       scheduleTurn();
     }
     if (event.type !== "peerRefused" || event.code !== "QUORATE_PEER_UNKNOWN" || (event.term ?? 0) === 0) return;
+    // A server outside the initial members has been in a term: their disks were probably lost.
     const outcome = raft.reportExistingCluster(event.peer);
-    if (outcome !== undefined) publish(clusterExists({ nodeId: raft.options.id, member: event.peer, outcome }));
+    if (outcome === undefined) return;
+    publish({
+      type: "nodeWarning",
+      code: "QUORATE_CLUSTER_EXISTS",
+      detail: `${event.peer} is a member of an existing cluster of the same name: ${raft.options.id} ${consequences[outcome]}`,
+      hint: "if all initial members lost their disks, empty their data directories and restart them with joins: true and a configuration of the remaining members",
+    });
   }
 
   /** Reports closed connections to the core. Called after the messages of a turn, which the peers sent before. */
@@ -81,33 +91,13 @@ export class PeerBook {
   }
 
   #membersOf({ voters, learners, outgoing = [], records = [] }: Configuration): [NodeId, string | undefined][] {
-    const addresses = new Map(records.map(({ id, address }) => [id, address]));
     return [...voters, ...outgoing, ...learners].map((id) => {
-      const address = addresses.get(id);
+      const address = records.find((record) => record.id === id)?.address;
       return [id, address === undefined ? undefined : this.#peerAddress(address)];
     });
   }
 
   #updatePeers(): void {
-    this.#transport.setPeers(new Map([...this.#introduced, ...this.#members]), this.#committedIndex);
+    this.#loop.transport.setPeers(new Map([...this.#introduced, ...this.#members]), this.#committedIndex);
   }
-}
-
-/** A server outside the initial members has been in a term: their disks were probably lost. */
-function clusterExists(facts: {
-  readonly nodeId: NodeId;
-  readonly member: NodeId;
-  readonly outcome: "prevented" | "tooLate";
-}): NodeWarning {
-  const { nodeId, member, outcome } = facts;
-  const consequence = {
-    prevented: `${nodeId} has no data, does not form a new cluster, and waits for a leader`,
-    tooLate: `${nodeId} leads a new cluster without the data of the existing one`,
-  };
-  return {
-    type: "nodeWarning",
-    code: "QUORATE_CLUSTER_EXISTS",
-    detail: `${member} is a member of an existing cluster of the same name: ${consequence[outcome]}`,
-    hint: "if all initial members lost their disks, empty their data directories and restart them with joins: true and a configuration of the remaining members",
-  };
 }

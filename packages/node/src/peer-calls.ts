@@ -5,7 +5,8 @@ import type { CallRequest, Clock, PeerDirectory, Random, Transport, TransportRec
 import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
-import { busy, closed, outcomeUnknown } from "./errors.ts";
+import { busy, outcomeUnknown, stopped } from "./errors.ts";
+import { decodeJson } from "./json.ts";
 import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
@@ -15,6 +16,11 @@ type PeerCallsParts = {
   /** Answers the call of another member. Must not reject: errors are answers too. */
   readonly onCall: (data: Uint8Array) => Promise<Uint8Array>;
 };
+
+type Question = { readonly type: number; readonly expected: shape.Shape; readonly timeoutMs: number };
+
+/** The first byte of each call that is no entry of the log. No entry begins with one of them. */
+export const callTypes = { hashes: 0x01, diverged: 0x02, leaderReport: 0x03 } as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
@@ -41,8 +47,7 @@ export class PeerCalls implements Transport {
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));
     const { clock, transport } = this.#parts;
-    const requestId = this.#nextId;
-    this.#nextId += 1;
+    const requestId = this.#nextId++;
     const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
     const cancel = clock.schedule(caller.deadlineMs, () => {
       caller.reject(outcomeUnknown(`${to} did not answer a call within ${caller.timeoutMs} ms`));
@@ -53,6 +58,12 @@ export class PeerCalls implements Transport {
       cancel();
       this.#waiting.delete(requestId);
     });
+  }
+
+  /** Sends a question of one byte. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
+  async ask(to: NodeId, { type, expected, timeoutMs }: Question): Promise<unknown> {
+    const answer = await this.call(to, Uint8Array.of(type), { timeoutMs }).catch(() => undefined);
+    return answer && decodeJson(answer, expected);
   }
 
   start(receiver: TransportReceiver): Promise<void> {
@@ -77,7 +88,7 @@ export class PeerCalls implements Transport {
   }
 
   close(): Promise<void> {
-    for (const caller of this.#waiting.values()) caller.reject(closed(this.#nodeId, "unknown"));
+    for (const caller of this.#waiting.values()) caller.reject(stopped(this.#nodeId, "unknown"));
     return this.#parts.transport.close();
   }
 
@@ -88,15 +99,5 @@ export class PeerCalls implements Transport {
     const data = await this.#parts.onCall(request);
     this.#serving -= 1;
     this.#parts.transport.send({ type: "callResponse", from: this.#nodeId, to: from, term: 0, requestId, data });
-  }
-}
-
-/** Reads the JSON of another member. Returns undefined if it does not have the expected shape. */
-export function parseAnswer(bytes: Uint8Array, expected: shape.Shape): unknown {
-  try {
-    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    return expected(value, "") === undefined ? value : undefined;
-  } catch {
-    return undefined;
   }
 }

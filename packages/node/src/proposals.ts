@@ -1,10 +1,11 @@
 // Proposals that are not decided yet. Each one ends as committed, dropped, or with an unknown outcome. Thesis 6.3 explains
 // why unknown outcomes cannot be avoided.
 
+import { type Outcome, QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { Entry, Raft } from "@quorate/core";
 import type { Proposed } from "./api.ts";
-import { busy, outcomeUnknown, proposalDropped, proposalRefused } from "./errors.ts";
+import { busy, notLeader, outcomeUnknown, transferring } from "./errors.ts";
 import type { Waiting } from "./waiting.ts";
 
 /** A command that the core has not received yet. */
@@ -42,8 +43,7 @@ export class Proposals<Result> {
     const result = this.#raft.propose(data);
     if (!result.accepted) {
       this.#isFull = result.reason === "busy";
-      const size = { sizeBytes: data.byteLength, limitBytes: this.#raft.options.limits.maxCommandBytes };
-      return caller.reject(proposalRefused(result.reason, this.#raft.status(), size));
+      return caller.reject(this.#refusal(result.reason, data.byteLength));
     }
     const { index, term } = result;
     const others = this.#byIndex.get(index);
@@ -77,16 +77,13 @@ export class Proposals<Result> {
     if (waiting === undefined) return;
     this.#byIndex.delete(entry.index);
     for (const { term, caller } of waiting) {
-      if (term !== entry.term) caller.reject(proposalDropped(entry.index, term, entry.term));
+      if (term !== entry.term) caller.reject(dropped(entry, term));
       // The index and term identify the entry, so this is the very command that the caller proposed.
       else caller.resolve({ index: entry.index, term, result: result as Result });
     }
   }
 
-  /**
-   * Shortens the deadlines after a loss of leadership. Proposals that the next leader does not decide by then have an unknown
-   * outcome.
-   */
+  /** After a loss of leadership: proposals that the next leader does not decide by `deadlineMs` have an unknown outcome. */
   shortenDeadlines(deadlineMs: number): void {
     for (const waiting of this.#byIndex.values()) {
       for (const { caller } of waiting) caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
@@ -100,23 +97,28 @@ export class Proposals<Result> {
       else proposal.caller.reject(busy("proposals"));
     }
     for (const [index, waiting] of this.#byIndex.entries()) {
-      // Most have time left: this is asked often, and of every proposal that is under way.
-      if (waiting.every(({ caller }) => !caller.isSettled && nowMs < caller.deadlineMs)) continue;
-      const open = waiting.filter(({ term, caller }) => {
-        if (caller.isSettled) return false;
-        if (nowMs < caller.deadlineMs) return true;
+      for (const { term, caller } of waiting) {
+        if (caller.isSettled || nowMs < caller.deadlineMs) continue;
         caller.reject(outcomeUnknown(`index ${index} (term ${term}) was not committed in time`, { index, term }));
-        return false;
-      });
-      if (open.length === 0) this.#byIndex.delete(index);
-      else this.#byIndex.set(index, open);
+      }
+      if (waiting.every(({ caller }) => caller.isSettled)) this.#byIndex.delete(index);
     }
   }
 
-  rejectAll(error: (outcome: "none" | "unknown") => Error): void {
+  rejectAll(error: (outcome: Outcome) => Error): void {
     for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
     for (const waiting of this.#byIndex.values()) for (const { caller } of waiting) caller.reject(error("unknown"));
     this.#byIndex.clear();
+  }
+
+  #refusal(reason: "notLeader" | "transferring" | "busy" | "tooLarge", sizeBytes: number): QuorateError {
+    if (reason === "notLeader") return notLeader(this.#raft.status());
+    if (reason === "transferring") return transferring(this.#raft.status());
+    if (reason === "busy") return busy("uncommitted proposals");
+    const limitBytes = this.#raft.options.limits.maxCommandBytes;
+    const message = `the command has ${sizeBytes} bytes, the limit is ${limitBytes}`;
+    const hint = "split the command, or raise maxCommandBytes on every server";
+    return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint, details: { sizeBytes, limitBytes } });
   }
 
   #keep(proposal: Proposal<Result>): void {
@@ -130,6 +132,12 @@ export class Proposals<Result> {
     this.#queuedBytes = 0;
     return queued.filter(({ caller }) => !caller.isSettled);
   }
+}
+
+/** A proposal of `term` was removed from the log, and another entry is committed in its place. */
+function dropped({ index, term: committedTerm }: Entry, term: number): QuorateError {
+  const message = `the proposal at index ${index} (term ${term}) was lost: that index is now committed in term ${committedTerm}`;
+  return new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message, details: { index, term, committedTerm } });
 }
 
 /** Copies of small commands share buffers of this size: a new buffer costs ten times as much as the copy. */

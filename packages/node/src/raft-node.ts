@@ -2,40 +2,33 @@
 // writes, reads and sends run concurrently, and their completions are inputs. Proposals that arrive during a disk write form the
 // next batch, so throughput rises with load and a single write is not delayed.
 
-import { type PeerDirectory, type QuorateError, type StoreIdentity, systemClock } from "@quorate/contracts";
+import {
+  type PeerDirectory,
+  type QuorateError,
+  rootCauseOf,
+  type StoreIdentity,
+  systemClock,
+} from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Entry, type MembershipChange, type NodeId, Raft, type Ready } from "@quorate/core";
-import type {
-  CallOptions,
-  Changed,
-  ChangeOptions,
-  LogPosition,
-  NodeEvent,
-  NodeStatus,
-  Proposed,
-  Queried,
-  QueryOptions,
-  RaftNodeOptions,
-  Transferred,
-} from "./api.ts";
+import type { CallOptions, ChangeOptions, NodeEvent, NodeStatus, QueryOptions, RaftNodeOptions } from "./api.ts";
+import type { Changed, LogPosition, Proposed, Queried, Transferred } from "./api.ts";
 import { PendingCalls } from "./calls.ts";
 import {
   aborted,
-  BROKEN_STORAGE,
   closeAfter,
   closeAll,
-  closed,
   contradiction,
-  DEFECT,
   failureOf,
   lostEntries,
-  nodeFailed,
+  stopped,
   storageFull,
 } from "./errors.ts";
-import { Broadcast, endlessLog, failedEvent, printProblem } from "./events.ts";
+import { Broadcast, endlessLog, printProblem } from "./events.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
 import { measure, type Measurements } from "./monitor/measurements.ts";
-import { checkArguments, checkNodeOptions, coreOptions } from "./options.ts";
+import { changesShape, checkCommand, checkConstruction, checkNodeOptions, coreOptions, optionsOf } from "./options.ts";
 import { PeerBook } from "./peer-book.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
@@ -49,7 +42,7 @@ import { Waiting } from "./waiting.ts";
 export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #options: RaftNodeOptions<Query, Answer, Result>;
   readonly #identity: StoreIdentity;
-  readonly #events: Broadcast<NodeEvent>;
+  readonly #events = new Broadcast<NodeEvent>();
   readonly #statuses = new StatusFeed(() => this.currentStatus());
   readonly #raft: Raft;
   readonly #loop: Loop;
@@ -69,32 +62,35 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Use {@link RaftNode.start}. */
   constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
-    checkArguments("new RaftNode", options, recovered);
+    checkConstruction(options, recovered);
     const { storage, transport, snapshots, monitor, onEvent = printProblem, clock = systemClock } = options;
     const { identity, restored, lastApplied, snapshotBytes } = recovered;
     const replica = new Replica(options.stateMachine, lastApplied);
     const loop: Loop = {
       raft: new Raft(coreOptions(options, identity.incarnation), restored),
       clock,
+      storage,
+      transport,
       input: (input) => this.#input(input),
+      onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),
       scheduleTurn: () => this.#turns.scheduleTurn(),
-      publish: (event) => this.#events.publish(event),
+      publish: (event) => {
+        monitor?.onEvent(event);
+        onEvent(event);
+        this.#events.publish(event);
+      },
     };
     this.#options = options;
     this.#identity = identity;
-    this.#events = new Broadcast((event) => {
-      monitor?.onEvent(event);
-      onEvent(event);
-    });
     this.#raft = loop.raft;
     this.#loop = loop;
     this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
     this.#replica = replica;
     this.#calls = new PendingCalls(loop, replica);
-    this.#peers = new PeerBook(loop, transport, options.peerAddress);
-    this.#log = new LogWork(loop, storage);
-    this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica, transport, snapshotBytes });
-    this.#storeCheck = new StoreCheck({ ...loop, recovered, storage, transport, peers: this.#peers });
+    this.#peers = new PeerBook(loop, options.peerAddress);
+    this.#log = new LogWork(loop);
+    this.#snapshots = snapshots && new SnapshotWork({ ...snapshots, ...loop, replica }, snapshotBytes);
+    this.#storeCheck = new StoreCheck(loop, this.#peers, recovered);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
   }
 
@@ -131,7 +127,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    */
   propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<Result>> {
     try {
-      checkArguments("propose", data, options);
+      checkCommand(data);
+      checkArgument(optionsOf.call, "options", options);
       this.#admit(options);
       if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
@@ -156,7 +153,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    */
   query(query: Query, options: QueryOptions = {}): Promise<Queried<Answer>> {
     try {
-      checkArguments("query", query, options);
+      checkArgument(optionsOf.query, "options", options);
       this.#admit(options);
     } catch (error) {
       return Promise.reject(error);
@@ -183,7 +180,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * `QUORATE_CHANGE_REFUSED` (all: nothing has changed), or with an error of `outcome: "unknown"`.
    */
   async changeMembership(changes: readonly MembershipChange[], options: ChangeOptions = {}): Promise<Changed> {
-    checkArguments("changeMembership", changes, options);
+    checkArgument(changesShape, "changes", changes);
+    checkArgument(optionsOf.change, "options", options);
     this.#admit(options);
     return measure(this.#operations?.membership, () => this.#calls.changeMembership(changes, options));
   }
@@ -196,7 +194,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * target has not taken over within an election timeout: then this node goes on leading.
    */
   async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
-    checkArguments("transferLeadership", to, options);
+    checkArgument(shape.optional(shape.text), "to", to);
+    checkArgument(optionsOf.call, "options", options);
     this.#admit(options);
     return measure(this.#operations?.transfer, () => this.#calls.transferLeadership(to, options));
   }
@@ -206,7 +205,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * was offline (`peerRefused` with `QUORATE_PEER_UNKNOWN`). Forgotten when the log has another configuration.
    */
   introduce(peers: PeerDirectory): void {
-    checkArguments("introduce", peers);
+    const directory = shape.is("a Map from node ids to addresses", (value) => value instanceof Map);
+    checkArgument(directory, "peers", peers);
     if (this.#state === "running") this.#peers.introduce(peers);
   }
 
@@ -234,7 +234,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Explains why there is no leader, or why writes do not commit. */
   explain(): string {
-    if (this.#state !== "running") return this.#stopError("none").message;
+    if (this.#state !== "running") return stopped(this.#identity.nodeId, "none", this.#failure).message;
     const explanation = this.#raft.explain(this.#loop.clock.now());
     return this.#log.isShortOfSpace ? `${explanation}; ${storageFull(this.#identity.nodeId).message}` : explanation;
   }
@@ -247,7 +247,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     if (this.#state !== "running") return;
     this.#failure = failure;
     this.#stop("failed");
-    this.#events.publish(failedEvent(failure));
+    const { code, message: detail, hint, details } = failure;
+    this.#loop.publish({ type: "failed", code, detail, hint, details, stack: rootCauseOf(failure).stack });
     // `close` reports the errors of this.
     void closeAll([this.#options.transport]);
   }
@@ -274,8 +275,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });
     const { term, lastIndex } = this.#raft.status();
-    this.#events.publish({ type: "started", term, lastIndex, incarnation });
-    if (storage.supports.durable && snapshots === undefined) this.#events.publish(endlessLog(nodeId));
+    this.#loop.publish({ type: "started", term, lastIndex, incarnation });
+    if (storage.supports.durable && snapshots === undefined) this.#loop.publish(endlessLog(nodeId));
     this.#turns.scheduleTurn();
   }
 
@@ -310,7 +311,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "transportEvent":
         return this.#peers.onTransportEvent(input.event);
       case "storageFailed":
-        return this.fail(failureOf(input.error, BROKEN_STORAGE));
+        return this.fail(failureOf(input.error, "storage"));
     }
   }
 
@@ -325,9 +326,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#storeCheck.tick(now);
     this.#perform(this.#raft.ready(now), now);
     this.#calls.expire(now);
-    this.#snapshots?.tick(now);
+    const resendAtMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     const deadline = Math.min(this.#raft.nextDeadline(), this.#calls.nextDeadline(), this.#storeCheck.nextDeadline());
-    this.#turns.at(Math.min(deadline, this.#snapshots?.nextDeadline() ?? deadline));
+    this.#turns.at(Math.min(deadline, resendAtMs));
   }
 
   #perform(ready: Ready, now: number): void {
@@ -335,7 +336,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#log.perform(ready);
     this.#peers.perform(ready, now);
     for (const message of ready.messages) this.#storeCheck.send(message);
-    for (const event of ready.events) this.#events.publish(event);
+    for (const event of ready.events) this.#loop.publish(event);
     this.#calls.perform(ready, now);
     this.#committed = ready.committed;
     // Writes and messages leave first, so that disk and peers work while the entries are applied.
@@ -362,14 +363,14 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#apply();
       if (this.#state === "running") work?.();
     } catch (error) {
-      this.fail(failureOf(error, DEFECT));
+      this.fail(failureOf(error, "defect"));
     }
   }
 
   /** Throws if a call cannot begin. */
   #admit(options?: CallOptions): void {
     this.#run();
-    if (this.#state !== "running") throw this.#stopError("none");
+    if (this.#state !== "running") throw stopped(this.#identity.nodeId, "none", this.#failure);
     if (options?.signal?.aborted === true) throw aborted(options.signal.reason, "none");
   }
 
@@ -385,11 +386,6 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#state = state;
     this.#turns.stop();
     this.#statuses.close();
-    this.#calls.rejectAll((outcome) => this.#stopError(outcome));
-  }
-
-  #stopError(outcome: "none" | "unknown"): QuorateError {
-    const { nodeId } = this.#identity;
-    return this.#failure === undefined ? closed(nodeId, outcome) : nodeFailed(nodeId, this.#failure, outcome);
+    this.#calls.rejectAll((outcome) => stopped(this.#identity.nodeId, outcome, this.#failure));
   }
 }

@@ -1,10 +1,11 @@
 // Answers queries by their consistency level. A linearizable read waits until a majority has confirmed the leader, and then until
 // the state machine has applied the index that was committed at its arrival. Thesis 6.4.
 
+import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/adapter-kit";
 import type { Ready } from "@quorate/core";
 import type { Consistency, Queried, QueryOptions } from "./api.ts";
-import { busy, indexNotReached, notLeader, readLost, readTimeout, staleTooOld } from "./errors.ts";
+import { busy, notLeader } from "./errors.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";
@@ -15,6 +16,12 @@ type PendingRead<Query, Answer> = {
   /** The index that the caller requires to be applied; 0 by default. */
   readonly minIndex: number;
   readonly caller: Waiting<Queried<Answer>>;
+};
+
+const rejections = {
+  leadershipLost: "lost its leadership before it could confirm the read",
+  leaderChanged: "follows another leader now than the one that it asked about the read",
+  unanswered: "asked its leader about the read and got no answer",
 };
 
 /** The reads of one node. */
@@ -51,7 +58,9 @@ export class PendingReads<Query, Answer> {
       if (read !== undefined) this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
     }
     for (const { readId, reason } of rejectedReads) {
-      this.#unconfirmed.get(readId)?.caller.reject(readLost(this.#loop.raft.options.id, reason));
+      const message = `${this.#loop.raft.options.id} ${rejections[reason]}`;
+      const hint = "retry with backoff: another server may be on its way to be elected";
+      this.#unconfirmed.get(readId)?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
       this.#unconfirmed.delete(readId);
     }
     if (this.#confirmed.length === 0) return;
@@ -62,17 +71,14 @@ export class PendingReads<Query, Answer> {
   /** Rejects reads whose time is over, and forgets aborted ones. */
   expire(nowMs: number): void {
     for (const [readId, { caller }] of this.#unconfirmed.entries()) {
-      if (nowMs >= caller.deadlineMs) caller.reject(readTimeout(caller.timeoutMs));
+      if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs));
       if (caller.isSettled) this.#unconfirmed.delete(readId);
     }
-    const lastApplied = this.#replica.last.index;
-    this.#confirmed = this.#confirmed.filter(({ read: { caller, minIndex } }) => {
-      const { timeoutMs, deadlineMs } = caller;
-      if (nowMs < deadlineMs) return true;
-      if (minIndex <= lastApplied) caller.reject(readTimeout(timeoutMs));
-      else caller.reject(indexNotReached(this.#loop.raft.options.id, { minIndex, lastApplied, timeoutMs }));
-      return false;
-    });
+    for (const { read } of this.#confirmed) {
+      const { caller, minIndex } = read;
+      if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs, minIndex));
+    }
+    this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
   }
 
   rejectAll(error: () => Error): void {
@@ -121,11 +127,8 @@ export class PendingReads<Query, Answer> {
   #needsHeartbeat(maxAgeMs: number): boolean {
     const { raft, clock } = this.#loop;
     const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = raft.status(clock.now());
-    return (
-      stateAgeMs > maxAgeMs &&
-      stateAgeMs < contactTimeoutMs &&
-      contactTimeoutMs > raft.options.timing.electionTimeoutMs[1]
-    );
+    const isSlowed = contactTimeoutMs > raft.options.timing.electionTimeoutMs[1];
+    return isSlowed && stateAgeMs > maxAgeMs && stateAgeMs < contactTimeoutMs;
   }
 
   /** Answers a stale read after the leader has confirmed the state. Waits at most an election timeout for that. */
@@ -158,7 +161,20 @@ export class PendingReads<Query, Answer> {
   #refuseIfOlder(maxAgeMs: number | undefined): void {
     if (maxAgeMs === undefined) return;
     const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(this.#loop.clock.now());
-    if (stateAgeMs > maxAgeMs) throw staleTooOld(id, stateAgeMs, maxAgeMs);
+    if (stateAgeMs <= maxAgeMs) return;
+    const age = Number.isFinite(stateAgeMs) ? `${Math.round(stateAgeMs)} ms` : "an unknown time";
+    const message = `${id} may have missed what was committed for ${age}, the limit is ${maxAgeMs} ms`;
+    throw new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details: { ageMs: stateAgeMs, maxAgeMs } });
+  }
+
+  #timeout(timeoutMs: number, minIndex = 0): QuorateError {
+    const lastApplied = this.#replica.last.index;
+    if (minIndex <= lastApplied) {
+      const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
+      return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
+    }
+    const message = `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; index ${minIndex} was not reached within ${timeoutMs} ms`;
+    return new QuorateError({ code: "QUORATE_INDEX_NOT_REACHED", message, details: { minIndex, lastApplied } });
   }
 
   /** The core bounds the reads that wait for confirmation; this bounds those that wait for the state machine too. */

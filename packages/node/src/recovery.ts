@@ -2,7 +2,6 @@
 // cluster must not vote, so its identity is checked before the node sends any message.
 
 import {
-  type LogStorage,
   QuorateError,
   type Random,
   type StoredSnapshot,
@@ -14,11 +13,10 @@ import {
   decodeConfiguration,
   type EntryId,
   type LogSummary,
-  type NodeId,
   type RestoredState,
 } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
-import { readSnapshot } from "./snapshots.ts";
+import { readSnapshot } from "./snapshot-bytes.ts";
 import { type StoreNotes, withNewRun } from "./store-history.ts";
 
 /** Where a node goes on. */
@@ -36,48 +34,35 @@ export type Recovered = {
 type Options = RaftNodeOptions<never, unknown, unknown>;
 
 /** Reads log and snapshot, checks whose they are and that they fit together, and restores the state machine. */
-export async function recover<Query, Answer, Result>(
-  options: RaftNodeOptions<Query, Answer, Result>,
-): Promise<Recovered> {
-  const stored = await options.storage.load();
+export async function recover(options: Options): Promise<Recovered> {
+  const { storage, snapshots, stateMachine, random = Math.random } = options;
+  const stored = await storage.load();
+  const { hardState, configurations } = stored;
   refuseForgottenTerm(stored);
-  const snapshot = await options.snapshots?.store.load();
-  const identity = await claimIdentity(stored, { ...options, snapshotConfiguration: snapshot?.configuration });
-  const notes = await beginRun(stored, options);
-  if (snapshot === undefined || options.snapshots === undefined) {
+  const snapshot = await snapshots?.store.load();
+  const identity = await claimIdentity(stored, snapshot, options);
+  // The storage vouches that the notes are those that a node wrote.
+  const notes = withNewRun(stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes), random);
+  // The new run is durable before peers learn of it, so that they can distinguish it from a start on an older copy of the store.
+  await storage.writeNotes(JSON.stringify(notes));
+  if (snapshot === undefined || snapshots === undefined) {
     refuseGap(stored.log.base.index, 0);
-    const { hardState, log, configurations } = stored;
-    const { configuration } = identity;
-    const restored = { hardState, log, configuration, configurations, applied: 0 };
-    return { identity, restored, lastApplied: log.base, snapshotBytes: 0, notes };
+    const restored = { hardState, log: stored.log, configuration: identity.configuration, configurations, applied: 0 };
+    return { identity, restored, lastApplied: stored.log.base, snapshotBytes: 0, notes };
   }
-  refuseGap(stored.log.base.index, snapshot.index);
-  const log = await logBehind(snapshot, stored, options.storage);
-  options.stateMachine.restore(await readSnapshot(options.snapshots.store));
-  const { index, term, configuration } = snapshot;
-  const configurations = stored.configurations.filter((entry) => entry.index > log.base.index);
-  const kept = configurations.filter((entry) => entry.index <= log.lastIndex);
-  const restored = { hardState: stored.hardState, log, configuration, configurations: kept, applied: index };
-  return { identity, restored, lastApplied: { index, term }, snapshotBytes: snapshot.sizeBytes, notes };
-}
-
-/** Stores a new run before peers learn of it, so that they can distinguish it from a start on an older copy of the store. */
-async function beginRun({ notes }: StoredState, { storage, random = Math.random }: Options): Promise<StoreNotes> {
-  // The storage vouches that this is what a node wrote.
-  const begun = withNewRun(notes === undefined ? undefined : (JSON.parse(notes) as StoreNotes), random);
-  await storage.writeNotes(JSON.stringify(begun));
-  return begun;
+  const { index, term, configuration, sizeBytes } = snapshot;
+  refuseGap(stored.log.base.index, index);
+  const log = logBehind(snapshot, stored.log);
+  if (log !== stored.log) await storage.compact(log.base);
+  stateMachine.restore(await readSnapshot(snapshots.store));
+  const kept = configurations.filter((entry) => entry.index > log.base.index && entry.index <= log.lastIndex);
+  const restored = { hardState, log, configuration, configurations: kept, applied: index };
+  return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
 }
 
 /** A snapshot that the log does not reach replaces the log: the node stopped between storing it and cutting the log. */
-async function logBehind(
-  { index, term }: StoredSnapshot,
-  { log }: StoredState,
-  storage: Options["storage"],
-): Promise<LogSummary> {
-  if (termAt(log, index) === term) return log;
-  await storage.compact({ index, term });
-  return { base: { index, term }, lastIndex: index, termRuns: [] };
+export function logBehind({ index, term }: EntryId, log: LogSummary): LogSummary {
+  return termAt(log, index) === term ? log : { base: { index, term }, lastIndex: index, termRuns: [] };
 }
 
 /** The term of an entry that is in the log, or of its base; undefined for others. */
@@ -111,47 +96,29 @@ export function refuseGap(baseIndex: number, snapshotIndex: number): void {
   });
 }
 
-type Claim = {
-  readonly clusterId: string;
-  readonly nodeId: NodeId;
-  readonly configuration: Configuration;
-  readonly joins?: boolean;
-};
-
-type Context = {
-  readonly storage: LogStorage;
-  readonly random?: Random;
-  /** The configuration of the latest snapshot, if there is one. */
-  readonly snapshotConfiguration: Configuration | undefined;
-};
-
 /** Returns the identity of a loaded store. Initialises a new store, and rejects the store of another server or cluster. */
-async function claimIdentity(stored: StoredState, claim: Claim & Context): Promise<StoreIdentity> {
-  if (stored.identity !== undefined) {
-    checkIdentity(stored.identity, claim);
-    checkMembers(stored, claim);
-    return stored.identity;
+async function claimIdentity(stored: StoredState, snapshot: StoredSnapshot | undefined, options: Options) {
+  const { clusterId, nodeId, configuration, storage, random = Math.random } = options;
+  if (stored.identity === undefined) {
+    checkFresh(stored);
+    const identity = { clusterId, nodeId, configuration, incarnation: newIncarnation(random) };
+    await storage.initialise(identity);
+    return identity;
   }
-  checkFresh(stored);
-  const identity = newIdentity(claim, claim.random ?? Math.random);
-  await claim.storage.initialise(identity);
-  return identity;
-}
-
-function newIdentity({ clusterId, nodeId, configuration }: Claim, random: Random): StoreIdentity {
-  return { clusterId, nodeId, configuration, incarnation: newIncarnation(random) };
+  checkIdentity(stored.identity, options);
+  const lastEntry = stored.configurations.at(-1);
+  const latest = lastEntry === undefined ? snapshot?.configuration : decodeConfiguration(lastEntry);
+  if (options.joins !== true) checkMembers({ founders: stored.identity.configuration, latest }, configuration);
+  return stored.identity;
 }
 
 /** A name for a store that no other store has. */
 export function newIncarnation(random: Random): string {
-  const digits = () =>
-    Math.floor(random() * 2 ** 32)
-      .toString(16)
-      .padStart(8, "0");
-  return digits() + digits();
+  const hex = (value: number) => value.toString(16).padStart(8, "0");
+  return hex(Math.floor(random() * 2 ** 32)) + hex(Math.floor(random() * 2 ** 32));
 }
 
-function checkIdentity(stored: StoreIdentity, claimed: Claim): void {
+function checkIdentity(stored: StoreIdentity, claimed: Options): void {
   if (stored.clusterId !== claimed.clusterId) {
     throw new QuorateError({
       code: "QUORATE_CLUSTER_MISMATCH",
@@ -171,24 +138,20 @@ function checkIdentity(stored: StoreIdentity, claimed: Claim): void {
 }
 
 /** The options may name the founders, as ever, or the members that the log has come to. */
-function checkMembers({ identity, configurations }: StoredState, claim: Claim & Context): void {
-  if (identity === undefined || claim.joins === true) return;
-  const lastEntry = configurations.at(-1);
-  const latest = lastEntry === undefined ? claim.snapshotConfiguration : decodeConfiguration(lastEntry);
-  const inStore = members(identity.configuration);
-  const inOptions = members(claim.configuration);
-  if (inStore === inOptions || (latest !== undefined && members(latest) === inOptions)) return;
-  const now = latest === undefined || members(latest) === inStore ? "" : ` and has ${members(latest)} now`;
+function checkMembers(stored: { founders: Configuration; latest: Configuration | undefined }, named: Configuration) {
+  const { founders, latest = founders } = stored;
+  if (members(named) === members(founders) || members(named) === members(latest)) return;
+  const now = members(latest) === members(founders) ? "" : ` and has ${members(latest)} now`;
   throw new QuorateError({
     code: "QUORATE_MEMBERS_MISMATCH",
-    message: `the cluster was formed with ${inStore}${now}, but the configuration names ${inOptions}`,
+    message: `the cluster was formed with ${members(founders)}${now}, but the configuration names ${members(named)}`,
     hint: "name the same members as at the first start: those of a running cluster are changed through its leader, not here",
-    details: { stored: identity.configuration, configured: claim.configuration },
+    details: { stored: founders, configured: named },
   });
 }
 
 function members({ voters, learners }: Configuration): string {
-  const list = (ids: readonly NodeId[]) => ids.toSorted().join(", ");
+  const list = (ids: readonly string[]) => ids.toSorted().join(", ");
   return learners.length === 0 ? list(voters) : `${list(voters)} and learners ${list(learners)}`;
 }
 

@@ -2,24 +2,20 @@
 // chunk, so a slow peer needs the memory of one chunk. The receiver accepts chunks in order, ignores repeated ones, and reports the
 // snapshot when its checksum is correct and it is durable. Thesis figure 5.3.
 
-import {
-  codeOf,
-  type SnapshotReader,
-  type SnapshotStore,
-  type SnapshotWriter,
-  type StoredSnapshot,
-} from "@quorate/contracts";
-import {
-  decodeConfiguration,
-  encodeConfiguration,
-  type NodeId,
-  type SnapshotRequest,
-  type SnapshotResponse,
-} from "@quorate/core";
+import { codeOf, type SnapshotReader, type SnapshotStore, type SnapshotWriter } from "@quorate/contracts";
+import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
+import type { NodeId, SnapshotRequest, SnapshotResponse } from "@quorate/core";
 import type { IncomingSnapshot } from "./api.ts";
+import type { Loop } from "./loop.ts";
+import { readSnapshot } from "./snapshot-bytes.ts";
 
-type Header = Pick<SnapshotRequest, "from" | "to" | "term">;
-type Chunk = Omit<SnapshotRequest, keyof Header>;
+/** Room that a message needs around a chunk. */
+const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
+const MAX_CHUNK_BYTES = 256 * 1024;
+/** How long a chunk may stay unanswered before it is sent again. */
+const RESEND_MS = 500;
+/** Chunks that wait while one is being written; a leader has one under way, so more are repetitions. */
+const MAX_WAITING = 4;
 
 type Transfer = {
   readonly reader: SnapshotReader;
@@ -30,50 +26,38 @@ type Transfer = {
   isReading: boolean;
 };
 
-type SenderParts = {
-  readonly store: SnapshotStore;
-  readonly chunkBytes: number;
-  readonly resendMs: number;
-  readonly now: () => number;
-  readonly send: (to: NodeId, chunk: Chunk) => void;
-  readonly onError: (error: unknown) => void;
-};
-
 /** The transfers of one leader, one per peer. */
 export class SnapshotSender {
-  readonly #parts: SenderParts;
+  readonly #loop: Loop;
+  readonly #store: SnapshotStore;
+  readonly #chunkBytes: number;
   readonly #transfers = new Map<NodeId, Transfer>();
   readonly #opening = new Set<NodeId>();
 
-  constructor(parts: SenderParts) {
-    this.#parts = parts;
+  constructor(loop: Loop, store: SnapshotStore) {
+    this.#loop = loop;
+    this.#store = store;
+    // A chunk gets a message without the other fields, but at least half of it.
+    const { maxMessageBytes } = loop.transport;
+    const room = Math.max(maxMessageBytes - MESSAGE_OVERHEAD_BYTES, Math.floor(maxMessageBytes / 2));
+    this.#chunkBytes = Math.min(MAX_CHUNK_BYTES, room);
   }
 
   /** Index of the oldest snapshot that is being sent. The log after it is still needed. Infinity without transfers. */
   get oldestIndex(): number {
-    const indexes = [...this.#transfers.values()].map(({ reader }) => reader.snapshot.index);
-    return Math.min(Number.POSITIVE_INFINITY, ...indexes);
+    return Math.min(...[...this.#transfers.values()].map(({ reader }) => reader.snapshot.index));
+  }
+
+  /** When {@link tick} has something to do; Infinity without transfers. */
+  nextDeadline(): number {
+    return Math.min(...[...this.#transfers.values()].map(({ resendAtMs }) => resendAtMs));
   }
 
   /** Begins with the latest snapshot. */
   begin(peer: NodeId): void {
     if (this.#transfers.has(peer) || this.#opening.has(peer)) return;
     this.#opening.add(peer);
-    void this.#open(peer);
-  }
-
-  async #open(peer: NodeId): Promise<void> {
-    try {
-      const reader = await this.#parts.store.openLatest();
-      const isStillWanted = this.#opening.delete(peer);
-      if (reader === undefined) return;
-      if (!isStillWanted) return await reader.close();
-      const transfer = { reader, offsetBytes: 0, resendAtMs: 0, isReading: false };
-      this.#transfers.set(peer, transfer);
-      this.#sendNext(peer, transfer);
-    } catch (error) {
-      this.#parts.onError(error);
-    }
+    this.#open(peer).catch(this.#loop.onStorageFailed);
   }
 
   /** The peer has `receivedBytes` of the snapshot and wants to go on from there. */
@@ -83,27 +67,19 @@ export class SnapshotSender {
     // An answer that was overtaken by its own repetition asks for nothing new.
     if (receivedBytes === transfer.offsetBytes && receivedBytes > 0) return;
     transfer.offsetBytes = receivedBytes;
-    this.#sendNext(from, transfer);
+    void this.#sendChunk(from, transfer);
   }
 
-  /**
-   * Resends unacknowledged chunks, and ends transfers to peers that no longer need a snapshot. `waiting` contains the peers
-   * that do, with the last index at which each matches the log.
-   */
-  tick(nowMs: number, waiting: ReadonlyMap<NodeId, number>): void {
+  /** Resends unacknowledged chunks, and ends transfers to peers that no longer need a snapshot. */
+  tick(nowMs: number): void {
+    const waiting = this.#loop.raft.status().peers.filter(({ mode }) => mode === "snapshot");
     for (const [peer, transfer] of this.#transfers) {
-      const matchIndex = waiting.get(peer);
       // A peer that has what it is being sent and waits all the same needs a newer one: the log behind this one is gone.
-      const isOver = matchIndex === undefined || matchIndex >= transfer.reader.snapshot.index;
-      if (isOver) this.#end(peer, transfer);
-      else if (nowMs >= transfer.resendAtMs) this.#sendNext(peer, transfer);
+      const isNeeded = waiting.some(({ id, matchIndex }) => id === peer && matchIndex < transfer.reader.snapshot.index);
+      if (!isNeeded) this.#end(peer, transfer);
+      else if (nowMs >= transfer.resendAtMs) void this.#sendChunk(peer, transfer);
     }
-    for (const peer of waiting.keys()) this.begin(peer);
-  }
-
-  /** When {@link tick} has something to do; Infinity if nothing is under way. */
-  nextDeadline(): number {
-    return Math.min(Number.POSITIVE_INFINITY, ...[...this.#transfers.values()].map(({ resendAtMs }) => resendAtMs));
+    for (const { id } of waiting) this.begin(id);
   }
 
   /** Ends all transfers. */
@@ -113,27 +89,32 @@ export class SnapshotSender {
     for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);
   }
 
-  #sendNext(peer: NodeId, transfer: Transfer): void {
-    const { now, resendMs } = this.#parts;
-    transfer.resendAtMs = now() + resendMs;
-    if (transfer.isReading) return;
-    transfer.isReading = true;
+  async #open(peer: NodeId): Promise<void> {
+    const reader = await this.#store.openLatest();
+    const isStillWanted = this.#opening.delete(peer);
+    if (reader === undefined || !isStillWanted) return reader?.close();
+    const transfer = { reader, offsetBytes: 0, resendAtMs: 0, isReading: false };
+    this.#transfers.set(peer, transfer);
     void this.#sendChunk(peer, transfer);
   }
 
   async #sendChunk(peer: NodeId, transfer: Transfer): Promise<void> {
-    const { chunkBytes, send, onError } = this.#parts;
+    const { raft, clock, transport, onStorageFailed } = this.#loop;
+    transfer.resendAtMs = clock.now() + RESEND_MS;
+    if (transfer.isReading) return;
+    transfer.isReading = true;
     const { reader, offsetBytes } = transfer;
     try {
-      const data = await reader.read(offsetBytes, chunkBytes);
+      const data = await reader.read(offsetBytes, this.#chunkBytes);
       if (this.#transfers.get(peer) !== transfer) return;
       const { index, term, configuration, sizeBytes, checksum } = reader.snapshot;
+      const header = { from: raft.options.id, to: peer, term: raft.status().term };
       const place = { lastIncludedIndex: index, lastIncludedTerm: term };
       const whole = { configuration: encodeConfiguration(configuration), sizeBytes, checksum };
-      send(peer, { type: "snapshotRequest", ...place, ...whole, offsetBytes, data });
+      transport.send({ ...header, type: "snapshotRequest", ...place, ...whole, offsetBytes, data });
     } catch (error) {
       // A reader that was closed because the transfer has ended may refuse what was asked of it before.
-      if (this.#transfers.get(peer) === transfer) onError(error);
+      if (this.#transfers.get(peer) === transfer) onStorageFailed(error);
     } finally {
       transfer.isReading = false;
     }
@@ -141,71 +122,61 @@ export class SnapshotSender {
 
   #end(peer: NodeId, { reader }: Transfer): void {
     this.#transfers.delete(peer);
-    reader.close().catch((error: unknown) => this.#parts.onError(error));
+    reader.close().catch(this.#loop.onStorageFailed);
   }
 }
 
-type ReceiverParts = {
-  readonly store: SnapshotStore;
-  /** Reports to the leader how many bytes of its snapshot were received. */
-  readonly answer: (chunk: SnapshotRequest, receivedBytes: number) => void;
-  /** A snapshot is durable. */
-  readonly onComplete: (snapshot: StoredSnapshot) => Promise<void>;
-  readonly onError: (error: unknown) => void;
-};
-
-/** Chunks that wait while one is being written; a leader has one under way, so more are repetitions. */
-const MAX_WAITING = 4;
-
 /** The snapshot that is being received. */
 export class SnapshotReceiver {
-  readonly #parts: ReceiverParts;
+  /** The snapshot whose chunks arrived last. It may be installed already, or the log may have overtaken it. */
+  latest: IncomingSnapshot | undefined;
+  readonly #loop: Loop;
+  readonly #store: SnapshotStore;
+  readonly #onError: (error: unknown) => void;
   #current: { readonly name: string; readonly writer: SnapshotWriter } | undefined;
   #waiting: SnapshotRequest[] = [];
   #isBusy = false;
-  #latest: IncomingSnapshot | undefined;
 
-  constructor(parts: ReceiverParts) {
-    this.#parts = parts;
-  }
-
-  /** The snapshot whose chunks arrived last. It may be installed already, or the log may have overtaken it. */
-  get latest(): IncomingSnapshot | undefined {
-    return this.#latest;
+  constructor(loop: Loop, store: SnapshotStore, onError: (error: unknown) => void) {
+    this.#loop = loop;
+    this.#store = store;
+    this.#onError = onError;
   }
 
   /** Handles a chunk. If it does not continue the received bytes, the answer contains the expected offset. */
   take(chunk: SnapshotRequest): void {
     if (this.#waiting.length >= MAX_WAITING) return;
     this.#waiting.push(chunk);
-    void this.#drain();
+    if (!this.#isBusy) void this.#drain();
   }
 
   async #drain(): Promise<void> {
-    if (this.#isBusy) return;
     this.#isBusy = true;
     try {
       for (let chunk = this.#waiting.shift(); chunk !== undefined; chunk = this.#waiting.shift())
-        await this.#store(chunk);
+        await this.#write(chunk);
     } catch (error) {
-      await this.#fail(error);
+      await this.#discard(error).catch(this.#onError);
     } finally {
       this.#isBusy = false;
     }
   }
 
-  async #store(chunk: SnapshotRequest): Promise<void> {
+  async #write(chunk: SnapshotRequest): Promise<void> {
+    const { raft, transport, input } = this.#loop;
+    const { from, lastIncludedIndex, sizeBytes, checksum, offsetBytes, data } = chunk;
     const writer = await this.#writerFor(chunk);
     if (writer === undefined) return;
-    if (chunk.offsetBytes === writer.sizeBytes && chunk.data.byteLength > 0) await writer.write(chunk.data);
-    const { lastIncludedIndex: index, sizeBytes } = chunk;
-    this.#latest = { index, receivedBytes: writer.sizeBytes, sizeBytes };
-    if (writer.sizeBytes < chunk.sizeBytes) {
-      this.#parts.answer(chunk, writer.sizeBytes);
-      return;
+    if (offsetBytes === writer.sizeBytes && data.byteLength > 0) await writer.write(data);
+    const receivedBytes = writer.sizeBytes;
+    this.latest = { index: lastIncludedIndex, receivedBytes, sizeBytes };
+    if (receivedBytes < sizeBytes) {
+      const header = { from: raft.options.id, to: from, term: raft.status().term };
+      return transport.send({ type: "snapshotResponse", ...header, lastIncludedIndex, receivedBytes });
     }
     this.#current = undefined;
-    await this.#parts.onComplete(await writer.commit({ sizeBytes: chunk.sizeBytes, checksum: chunk.checksum }));
+    const snapshot = await writer.commit({ sizeBytes, checksum });
+    input({ type: "snapshotReceived", snapshot, content: await readSnapshot(this.#store) });
   }
 
   /** The writer of the snapshot that the chunk belongs to; a newer snapshot takes the place of an unfinished one. */
@@ -217,27 +188,19 @@ export class SnapshotReceiver {
     if (configuration === undefined) return undefined;
     await this.#current?.writer.abort();
     this.#current = undefined;
-    const writer = await this.#parts.store.create({ index, term, configuration });
-    this.#current = { name, writer };
-    return writer;
+    this.#current = { name, writer: await this.#store.create({ index, term, configuration }) };
+    return this.#current.writer;
   }
 
-  /**
-   * Handles a failed write. If the snapshot is damaged or stale, or the disk is full, discards it; the leader begins again.
-   * Other errors are disk failures.
-   */
-  async #fail(error: unknown): Promise<void> {
+  /** Discards the snapshot after a failed write; the leader begins again. Rejects if this disk is the cause. */
+  async #discard(error: unknown): Promise<void> {
     const current = this.#current;
     this.#current = undefined;
-    this.#latest = undefined;
+    this.latest = undefined;
     this.#waiting = [];
-    const code = codeOf(error) ?? "";
-    const isOurFault = !["QUORATE_SNAPSHOT_CORRUPT", "QUORATE_SNAPSHOT_STALE"].includes(code);
-    try {
-      if (!isOurFault || code === "QUORATE_STORAGE_FULL") await current?.writer.abort();
-      if (isOurFault) throw error;
-    } catch (failure) {
-      this.#parts.onError(failure);
-    }
+    const code = codeOf(error);
+    const isUnusable = code === "QUORATE_SNAPSHOT_CORRUPT" || code === "QUORATE_SNAPSHOT_STALE";
+    if (isUnusable || code === "QUORATE_STORAGE_FULL") await current?.writer.abort();
+    if (!isUnusable) throw error;
   }
 }

@@ -1,44 +1,31 @@
 // The snapshots of a node: takes, sends, receives and installs them, and compacts the log behind them. Thesis chapter 5.
 
-import {
-  codeOf,
-  QuorateError,
-  type SnapshotReader,
-  type SnapshotStore,
-  type StoredSnapshot,
-  type Transport,
-} from "@quorate/contracts";
-import type { Entry, NodeId, Ready } from "@quorate/core";
+import { codeOf, type SnapshotContent, type StoredSnapshot } from "@quorate/contracts";
+import type { Entry, Ready } from "@quorate/core";
 import type { IncomingSnapshot, SnapshotOptions } from "./api.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
-import { type LogExtent, LogVolume, SnapshotTaker } from "./snapshot-taker.ts";
+import { SLICE_BYTES, slicesOf, snapshotFailed } from "./snapshot-bytes.ts";
 import { SnapshotReceiver, SnapshotSender } from "./snapshot-transfer.ts";
 
-const KiB = 1024;
+const MiB = 2 ** 20;
 
-/** Room that a message needs around a chunk. */
-const MESSAGE_OVERHEAD_BYTES = 8 * KiB;
-const MAX_CHUNK_BYTES = 256 * KiB;
-/** How long a chunk may stay unanswered before it is sent again. */
-const RESEND_MS = 500;
+/** A snapshot is due when the log since the latest one has this many times its size, within the limits below. */
+const GROWTH_FACTOR = 2;
+/** Prevents constant snapshots of a small state. */
+const MIN_GROWTH_BYTES = 16 * MiB;
+/** Limits the log that is applied again after a restart. */
+const MAX_GROWTH_BYTES = 1024 * MiB;
+/** Counted for each entry besides its data, so that the limits in bytes also limit the number of small entries. */
+const ENTRY_OVERHEAD_BYTES = 64;
 /** How long after the disk had no space for a snapshot the next attempt is made. */
 const RETRY_WHEN_FULL_MS = 10_000;
-const DEFAULT_RETAIN_ENTRIES = 10_000;
-const DEFAULT_RETAIN_BYTES = 32 * KiB * KiB;
-const DEFAULT_PINNED_BYTES = 256 * KiB * KiB;
 
-type SnapshotWorkParts = Loop & {
-  readonly options: SnapshotOptions;
-  readonly replica: Pick<Replica<never, unknown, unknown>, "last" | "snapshot" | "restore">;
-  readonly transport: Transport;
-  /** Size of the snapshot that the node started from; 0 without one. */
-  readonly snapshotBytes: number;
-};
+type Parts = Loop & SnapshotOptions & { readonly replica: Replica<never, unknown, unknown> };
 
 /** The snapshot work of one node. */
 export class SnapshotWork {
-  readonly #parts: SnapshotWorkParts;
+  readonly #parts: Parts;
   readonly #volume = new LogVolume();
   readonly #taker: SnapshotTaker;
   readonly #sender: SnapshotSender;
@@ -46,33 +33,12 @@ export class SnapshotWork {
   /** No snapshot is taken or received before: the disk was full. */
   #retryAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: SnapshotWorkParts) {
-    const { options, transport, raft, replica, input, clock } = parts;
-    const { store, everyEntries } = options;
-    const header = (to: NodeId) => ({ from: raft.options.id, to, term: raft.status().term });
+  /** `sizeBytes` is the size of the snapshot that the node started from; 0 without one. */
+  constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
-    const capture = () => {
-      const { index, term } = replica.last;
-      const position = { index, term, configuration: raft.configurationAt(index) };
-      return { position, totalBytes: this.#volume.totalBytes, content: replica.snapshot() };
-    };
-    const latest = { index: replica.last.index, sizeBytes: parts.snapshotBytes };
-    this.#taker = new SnapshotTaker({ store, clock, everyEntries, capture }, latest);
-    this.#sender = new SnapshotSender({
-      store,
-      chunkBytes: chunkBytesFor(transport.maxMessageBytes),
-      resendMs: RESEND_MS,
-      now: () => clock.now(),
-      send: (to, chunk) => transport.send({ ...header(to), ...chunk }),
-      onError: (error) => input({ type: "storageFailed", error }),
-    });
-    this.#receiver = new SnapshotReceiver({
-      store,
-      answer: ({ from, lastIncludedIndex }, receivedBytes) =>
-        transport.send({ type: "snapshotResponse", ...header(from), lastIncludedIndex, receivedBytes }),
-      onComplete: async (snapshot) => input({ type: "snapshotReceived", snapshot, content: await readSnapshot(store) }),
-      onError: (error) => this.#failed(error),
-    });
+    this.#taker = new SnapshotTaker(parts, this.#volume, sizeBytes);
+    this.#sender = new SnapshotSender(parts, parts.store);
+    this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
   }
 
   /** The snapshot that is being received or installed. */
@@ -89,18 +55,10 @@ export class SnapshotWork {
     for (const chunk of snapshotChunks) this.#receiver.take(chunk);
   }
 
-  /** Looks at the time and at who still waits for a snapshot. */
-  tick(nowMs: number): void {
-    const { raft } = this.#parts;
-    if (!raft.isLeader) this.#sender.close();
-    else if (nowMs >= this.#sender.nextDeadline()) {
-      const waiting = raft.status().peers.filter(({ mode }) => mode === "snapshot");
-      this.#sender.tick(nowMs, new Map(waiting.map(({ id, matchIndex }) => [id, matchIndex])));
-    }
-  }
-
-  /** When {@link tick} has something to do; Infinity for never. */
-  nextDeadline(): number {
+  /** Continues or ends the transfers to peers. Returns when it must be called again; Infinity for never. */
+  tick(nowMs: number): number {
+    if (!this.#parts.raft.isLeader) this.#sender.close();
+    else if (nowMs >= this.#sender.nextDeadline()) this.#sender.tick(nowMs);
     return this.#sender.nextDeadline();
   }
 
@@ -123,49 +81,19 @@ export class SnapshotWork {
     }
   }
 
-  #takeIfDue(): void {
-    if (this.#isPostponed || !this.#taker.isDue(this.#extent())) return;
-    this.take().catch((error: unknown) => this.#failed(error));
-  }
-
-  get #isPostponed(): boolean {
-    return this.#parts.clock.now() < this.#retryAtMs;
-  }
-
-  /** Without space for a snapshot a node goes on as it is; whatever else is wrong with the store ends it. */
-  #failed(error: unknown): void {
-    const { clock, input, publish } = this.#parts;
-    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) {
-      input({ type: "storageFailed", error });
-      return;
-    }
-    this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
-    publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
-  }
-
-  #extent(): LogExtent {
-    return { index: this.#parts.replica.last.index, totalBytes: this.#volume.totalBytes };
-  }
-
   /** Compacts the log behind a durable snapshot. */
   onStored(snapshotIndex: number): void {
-    const { raft, replica, options, publish } = this.#parts;
-    const { retainEntries = DEFAULT_RETAIN_ENTRIES, retainBytes = DEFAULT_RETAIN_BYTES } = options;
-    const { pinnedBytes = DEFAULT_PINNED_BYTES } = options;
+    const { raft, replica, publish } = this.#parts;
+    const { retainEntries = 10_000, retainBytes = 32 * MiB, pinnedBytes = 256 * MiB } = this.#parts;
     const tail = Math.max(snapshotIndex - retainEntries, this.#volume.reach(snapshotIndex, retainBytes));
     // A peer that is being sent an older snapshot will need the log right behind it, unless that has become too much: then
     // it will be sent the latest one as well.
-    const pinned = Math.max(this.#sender.oldestIndex, this.#volume.reach(replica.last.index, pinnedBytes));
-    const firstIndex = raft.compact(Math.min(tail, pinned)).index + 1;
-    this.#volume.forget(firstIndex - 1);
     const sendingIndex = this.#sender.oldestIndex;
-    if (sendingIndex + 1 < firstIndex) publish({ type: "snapshotOutrun", sendingIndex, firstIndex, pinnedBytes });
+    const pinned = Math.max(sendingIndex, this.#volume.reach(replica.last.index, pinnedBytes));
+    const { index } = raft.compact(Math.min(tail, pinned));
+    this.#volume.forget(index);
+    if (sendingIndex < index) publish({ type: "snapshotOutrun", sendingIndex, firstIndex: index + 1, pinnedBytes });
     this.#takeIfDue();
-  }
-
-  close(): Promise<void> {
-    this.#sender.close();
-    return this.#parts.options.store.close();
   }
 
   /** Installs a snapshot from the leader, unless the log has overtaken it while it was stored. */
@@ -175,44 +103,142 @@ export class SnapshotWork {
     this.#taker.noteLatest(snapshot, this.#volume.totalBytes);
     if (raft.snapshotInstalled({ index, term, configuration })) replica.restore(content, { index, term });
   }
-}
 
-/** Returns the size of a chunk: the maximum message size without the other fields, but at least half of it. */
-function chunkBytesFor(maxMessageBytes: number): number {
-  const room = Math.max(maxMessageBytes - MESSAGE_OVERHEAD_BYTES, Math.floor(maxMessageBytes / 2));
-  return Math.min(MAX_CHUNK_BYTES, room);
-}
+  close(): Promise<void> {
+    this.#sender.close();
+    return this.#parts.store.close();
+  }
 
-/** Bytes asked of the store at once. */
-const READ_BYTES = 256 * 1024;
+  get #isPostponed(): boolean {
+    return this.#parts.clock.now() < this.#retryAtMs;
+  }
 
-/** The whole content of the latest snapshot. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
-export async function readSnapshot(store: SnapshotStore): Promise<Uint8Array> {
-  const reader = await store.openLatest();
-  if (reader === undefined) throw missing();
-  try {
-    return await readAll(reader);
-  } finally {
-    await reader.close();
+  #takeIfDue(): void {
+    if (!this.#isPostponed && this.#taker.isDue) this.take().catch((error: unknown) => this.#onFailed(error));
+  }
+
+  /** Without space for a snapshot a node goes on as it is; whatever else is wrong with the store ends it. */
+  #onFailed(error: unknown): void {
+    const { clock, onStorageFailed, publish } = this.#parts;
+    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) return onStorageFailed(error);
+    this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
+    publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
   }
 }
 
-async function readAll(reader: SnapshotReader): Promise<Uint8Array> {
-  const { sizeBytes } = reader.snapshot;
-  const content = new Uint8Array(sizeBytes);
-  for (let offset = 0; offset < sizeBytes; ) {
-    const chunk = await reader.read(offset, READ_BYTES);
-    if (chunk.byteLength === 0) throw missing();
-    content.set(chunk, offset);
-    offset += chunk.byteLength;
+/** Takes snapshots of the state machine, one at a time. Between two slices of one, the node continues to work. Thesis 5.1. */
+class SnapshotTaker {
+  readonly #parts: Parts;
+  readonly #volume: LogVolume;
+  /** The latest snapshot, and the volume of the log up to it. */
+  #latest: Mark & { readonly sizeBytes: number };
+  #pending = 0;
+  #previous: Promise<unknown> = Promise.resolve();
+
+  constructor(parts: Parts, volume: LogVolume, sizeBytes: number) {
+    this.#parts = parts;
+    this.#volume = volume;
+    this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
   }
-  return content;
+
+  /** True if the log has grown enough for a snapshot, and none is under way. */
+  get isDue(): boolean {
+    const { replica, everyEntries = Number.POSITIVE_INFINITY } = this.#parts;
+    const entries = replica.last.index - this.#latest.index;
+    if (this.#pending > 0 || entries <= 0) return false;
+    const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
+    return entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
+  }
+
+  /** Records a snapshot that was taken here or received, with the volume of the log up to it. */
+  noteLatest({ index, sizeBytes }: StoredSnapshot, totalBytes: number): void {
+    if (index > this.#latest.index) this.#latest = { index, sizeBytes, totalBytes };
+  }
+
+  /** Stores the state of this moment, or of the moment when the snapshot under way is finished; resolves when durable. */
+  take(): Promise<StoredSnapshot> {
+    this.#pending += 1;
+    const taken = this.#pending === 1 ? this.#take() : this.#previous.then(() => this.#take());
+    const onSettled = () => (this.#pending -= 1);
+    this.#previous = taken.then(onSettled, onSettled);
+    return taken;
+  }
+
+  async #take(): Promise<StoredSnapshot> {
+    const { raft, replica, store, clock } = this.#parts;
+    const { index, term } = replica.last;
+    const { totalBytes } = this.#volume;
+    const position = { index, term, configuration: raft.configurationAt(index) };
+    let content: SnapshotContent;
+    try {
+      content = replica.machine.snapshot();
+    } catch (cause) {
+      throw snapshotFailed(cause);
+    }
+    const writer = await store.create(position);
+    try {
+      for (const slice of slicesOf(content)) {
+        await writer.write(slice);
+        // Only yield to the event loop after a full slice. A shorter one is the last one or the rest of a split piece.
+        if (slice.byteLength === SLICE_BYTES) await new Promise<void>((resolve) => clock.defer(resolve));
+      }
+      const stored = await writer.commit();
+      this.noteLatest(stored, totalBytes);
+      return stored;
+    } catch (error) {
+      await writer.abort();
+      throw error;
+    }
+  }
 }
 
-function missing(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: "the latest snapshot ends before its end",
-    hint: "remove the data directory and let the other servers bring this one up to date",
-  });
+/** True if the log since a snapshot of `sizeBytes` is large enough for the next one. Thesis 5.1.2. */
+export function hasOutgrown(log: { readonly entries: number; readonly bytes: number }, sizeBytes: number): boolean {
+  const wantedBytes = Math.min(MAX_GROWTH_BYTES, Math.max(MIN_GROWTH_BYTES, GROWTH_FACTOR * sizeBytes));
+  return log.bytes + log.entries * ENTRY_OVERHEAD_BYTES >= wantedBytes;
+}
+
+/** An index, and the bytes of all entries that were applied up to it since the start. */
+type Mark = { readonly index: number; readonly totalBytes: number };
+
+/** Marks lie this far apart, so that their number is bounded by the length of the log in bytes. */
+const MARK_BYTES = 64 * 1024;
+
+/** Counts the bytes of the entries applied since the start, to find the index from which the log has a given size. */
+export class LogVolume {
+  #totalBytes = 0;
+  /** Measurements for earlier entries, oldest first. */
+  #marks: Mark[] = [];
+
+  get totalBytes(): number {
+    return this.#totalBytes;
+  }
+
+  /** Entries were applied. */
+  add(entries: readonly Entry[]): void {
+    for (const { index, data } of entries) {
+      const { totalBytes = Number.NEGATIVE_INFINITY } = this.#marks.at(-1) ?? {};
+      if (this.#totalBytes - totalBytes >= MARK_BYTES) {
+        this.#marks.push({ index: index - 1, totalBytes: this.#totalBytes });
+      }
+      this.#totalBytes += data.byteLength;
+    }
+  }
+
+  /**
+   * The lowest index behind which, up to `upTo`, there are known to be at most `bytes`; 0 if they are not known to be more.
+   * Off by one mark at most, to the side of fewer bytes.
+   */
+  reach(upTo: number, bytes: number): number {
+    const end = this.#marks.find(({ index }) => index >= upTo)?.totalBytes ?? this.#totalBytes;
+    const place = this.#marks.findIndex(({ totalBytes }) => end - totalBytes <= bytes);
+    if (place === 0) return 0;
+    return Math.min(upTo, this.#marks[place]?.index ?? upTo);
+  }
+
+  /** The log begins behind `index` now. */
+  forget(index: number): void {
+    const place = this.#marks.findLastIndex((mark) => mark.index <= index);
+    this.#marks = this.#marks.slice(Math.max(0, place));
+  }
 }

@@ -1,6 +1,7 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
 import { type Clock, isQuorateError, QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import {
   answerOf,
@@ -27,39 +28,30 @@ import {
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { StateComparison } from "./divergence.ts";
-import { busy, closed } from "./errors.ts";
+import { busy, stopped } from "./errors.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
-import { chunksOf, type SnapshotSource } from "./new-cluster.ts";
-import { checkArguments } from "./options.ts";
+import type { SnapshotSource } from "./new-cluster.ts";
+import { checkCommand, optionsOf } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
+import { chunksOf } from "./snapshot-bytes.ts";
 import { respondingVoters } from "./status.ts";
-import { DEFAULT_TIMEOUT_MS, repeat, type RepeatOptions } from "./waiting.ts";
+import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
 
-/** The parts of a node for replicated state. */
-export type StateNodeParts<S extends State> = {
-  readonly id: NodeId;
-  readonly cluster: string;
-  readonly state: S;
-  readonly machine: ReplicatedState;
-  readonly raft: RaftNode<Call, unknown, CallResult>;
-  readonly addresses: AddressBook;
+/** The parts of a node for replicated state, whatever its definitions are. */
+export type Member = Pick<StateNode<State>, "id" | "cluster" | "raft" | "machine" | "addresses" | "monitor"> & {
   readonly snapshots: SnapshotStore | undefined;
   readonly peers: PeerCalls;
-  readonly monitor: NodeMonitor;
   readonly clock: Clock;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
-  /** How long this member has led, in ms; 0 unless it leads. */
-  readonly termMs: () => number;
-  readonly leaderId: () => NodeId | undefined;
+  /** The member that leads, and since when if it is this one. Follows the events of the node. */
+  readonly leadership: { leaderId?: NodeId | undefined; sinceMs?: number | undefined };
   /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
   readonly ending: AbortController;
   readonly onWarning: (warning: NodeWarning) => void;
-  /** How long a session may be idle before a new one is opened. */
-  readonly maxIdleMs: number;
 };
 
 /** Options of a call. */
@@ -74,6 +66,10 @@ export type StateCallOptions = CallOptions & {
 /** The question for the program that a member runs. No entry of the log is empty. */
 const programQuestion = new Uint8Array(0);
 const PROGRAM_TIMEOUT_MS = 1000;
+
+/** Each attempt of a read gets a timeout of its own, so `RaftNode.query` checks all options but this one. */
+const readOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
+const watchOptions = shape.object({ signal: shape.optional(shape.signal) });
 
 /** A running member of a cluster with a replicated state. Made by `startNode`. */
 export class StateNode<S extends State> implements AsyncDisposable {
@@ -102,7 +98,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Recent events, connection errors and measurements. See also `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
   readonly #reports: LeaderReports;
-  readonly #parts: StateNodeParts<S>;
+  readonly #parts: Member;
   readonly #comparison: StateComparison;
   /** The session of this member, in which its calls are numbered. */
   #session: CallerSession | undefined;
@@ -111,23 +107,23 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #isAsking = false;
   #isUpgraded = false;
 
-  constructor(parts: StateNodeParts<S>) {
+  constructor(state: S, parts: Member) {
     this.#parts = parts;
     this.#comparison = new StateComparison(parts);
     this.#reports = new LeaderReports(parts);
     this.monitor = parts.monitor;
     this.id = parts.id;
     this.cluster = parts.cluster;
-    this.state = parts.state;
+    this.state = state;
     this.raft = parts.raft;
     this.machine = parts.machine;
     this.addresses = parts.addresses;
-    this.call = commandCallers(parts.state, (call, options) => this.#call(call, options ?? {}).then(answerOf));
-    this.batch = batchCaller(commandPlanners(parts.state), (calls, options) => this.#call(calls, options ?? {}));
-    this.read = queryCallers(parts.state, (call, options) => this.#read(call, options ?? {}));
+    this.call = commandCallers(state, (call, options) => this.#call(call, options ?? {}).then(answerOf));
+    this.batch = batchCaller(commandPlanners(state), (calls, options) => this.#call(calls, options ?? {}));
+    this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
     const watch = queryWatcher({ machine: parts.machine, clock: parts.clock, closing: parts.ending.signal });
-    this.watch = queryWatchers(parts.state, (call, options = {}) => {
-      checkArguments("watch", options);
+    this.watch = queryWatchers(state, (call, options = {}) => {
+      checkArgument(watchOptions, "options", options);
       return watch(call, options.signal);
     });
   }
@@ -139,7 +135,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /** Resolves when the cluster takes calls from this member. Waits without limit, unless `timeoutMs` is given. */
   async ready(options: CallOptions = {}): Promise<void> {
-    checkArguments("ready", options);
+    checkArgument(optionsOf.call, "options", options);
     await this.#openSession({ timeoutMs: Number.POSITIVE_INFINITY, ...options });
   }
 
@@ -158,12 +154,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
       const isOwnDisk = configuration.records?.some((each) => each.id === this.id && each.incarnation === incarnation);
       if (isOwnDisk === true && configuration.voters.includes(this.id) && configurationIndex <= commitIndex) return;
     }
-    throw closed(this.id, "none");
+    throw stopped(this.id, "none");
   }
 
   /** Answers a call of another member. Does not reject: errors are answers too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
-    if (data.byteLength === 0) return new TextEncoder().encode(this.#parts.machine.program);
+    if (data.byteLength === 0) return new TextEncoder().encode(this.machine.program);
     const answer = this.#comparison.answer(data) ?? this.#reports.answer(data);
     if (answer !== undefined) return answer;
     try {
@@ -181,9 +177,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `ReplicatedState.admit`. `answerOf` reads the result.
    */
   async propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
-    const { machine, wallClock, termMs } = this.#parts;
+    const { machine, clock, wallClock, leadership } = this.#parts;
     const admitted = this.#admit(data);
-    const due = machine.due(wallClock(), this.#isUpgraded, termMs());
+    const termMs = leadership.sinceMs === undefined ? 0 : clock.now() - leadership.sinceMs;
+    const due = machine.due(wallClock(), this.#isUpgraded, termMs);
     if (due !== undefined) {
       // The calls behind it depend on its time, so it must not expire before them. If it is rejected, so are they.
       this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
@@ -222,7 +219,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   async #call(call: Call | readonly Call[], given: StateCallOptions): Promise<CallResult> {
-    checkArguments("call", given);
+    checkArgument(optionsOf.stateCall, "options", given);
     const { idempotencyKey, ...options } = given;
     if (idempotencyKey !== undefined) return this.#send(encodeCall(call, { key: idempotencyKey }), options);
     const { clock } = this.#parts;
@@ -241,20 +238,20 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /** Sends a call that has a name until it is answered: the name lets it take effect once. */
   #send(data: Uint8Array, options: CallOptions): Promise<CallResult> {
-    return repeat(this.#repeatOptions(options), (attempt) => this.#deliver(data, attempt));
+    return this.#repeat(options, (attempt) => this.#deliver(data, attempt));
   }
 
   async #read(call: Call, options: QueryOptions): Promise<unknown> {
-    checkArguments("read", options);
+    checkArgument(readOptions, "options", options);
     const query = async (attempt: CallOptions) =>
       (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
-    return repeat(this.#repeatOptions(options), query);
+    return this.#repeat(options, query);
   }
 
   /** The session, unless it was idle for so long that the cluster may have ended it. */
   #openedSession(): CallerSession | undefined {
     const now = this.#parts.clock.now();
-    if (now - this.#usedAt > this.#parts.maxIdleMs) this.#session = undefined;
+    if (now - this.#usedAt > this.machine.limits.sessionTimeoutMs / 2) this.#session = undefined;
     this.#usedAt = now;
     return this.#session;
   }
@@ -262,23 +259,27 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #openSession(options: CallOptions): Promise<CallerSession> {
     const open = async (attempt: CallOptions): Promise<CallerSession> => {
       const result = await this.#deliver(encodeOpenSession(), attempt);
-      this.#session = new CallerSession(Number(answerOf(result)), this.#parts.machine.limits.maxInFlight);
+      this.#session = new CallerSession(Number(answerOf(result)), this.machine.limits.maxInFlight);
       return this.#session;
     };
     try {
-      return await repeat(this.#repeatOptions(options), ({ timeoutMs = DEFAULT_TIMEOUT_MS }) => {
+      return await this.#repeat(options, ({ timeoutMs = DEFAULT_TIMEOUT_MS }) => {
         // All calls that wait for the session share an attempt, which no caller's signal may end.
         this.#opening ??= open({ timeoutMs }).finally(() => (this.#opening = undefined));
         return this.#opening;
       });
     } catch (error) {
-      throw isQuorateError(error) && error.outcome === "unknown" ? noAnswer(error) : error;
+      if (!isQuorateError(error) || error.outcome !== "unknown") throw error;
+      // Without a session nothing was called, whatever became of the attempts to open one.
+      const message = `no leader answered in time: ${error.message}`;
+      const hint = "retry with backoff; if it lasts, check that a majority of the members is up and connected";
+      throw new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, cause: error });
     }
   }
 
   /** Brings an entry to the leader. */
   async #deliver(data: Uint8Array, options: CallOptions): Promise<CallResult> {
-    const leader = this.#parts.leaderId() ?? this.id;
+    const leader = this.#parts.leadership.leaderId ?? this.id;
     // Without another leader, and after its end, this node reports the reason.
     if (leader === this.id || this.signal.aborted) return (await this.propose(data, options)).result;
     return decodeResult(await this.#parts.peers.call(leader, data, options));
@@ -287,9 +288,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Only the leader decides what may enter the log. Elsewhere the proposal is refused anyway, with the name of the leader. */
   #admit(data: Uint8Array): Uint8Array {
     try {
-      return this.#parts.machine.admit(data);
+      return this.machine.admit(data);
     } catch (error) {
-      checkArguments("propose", data);
+      checkCommand(data);
       if (this.raft.currentStatus().role === "leader") throw error;
       return data;
     }
@@ -302,34 +303,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #comparePrograms(): Promise<void> {
     if (this.#isAsking) return;
     this.#isAsking = true;
-    const { peers, machine } = this.#parts;
     const status = this.raft.currentStatus();
-    const { voters } = status.configuration;
-    const asked = respondingVoters(status, PROGRAM_TIMEOUT_MS);
-    const isSame = await Promise.all(
-      asked.map((id) =>
-        peers.call(id, programQuestion, { timeoutMs: PROGRAM_TIMEOUT_MS }).then(
-          (program) => new TextDecoder().decode(program) === machine.program,
-          () => false,
-        ),
-      ),
-    );
-    this.#isUpgraded = isSame.every(Boolean) && 2 * (asked.length + 1) > voters.length;
+    const runsThisProgram = (id: NodeId) =>
+      this.#parts.peers.call(id, programQuestion, { timeoutMs: PROGRAM_TIMEOUT_MS }).then(
+        (program) => new TextDecoder().decode(program) === this.machine.program,
+        () => false,
+      );
+    const answers = await Promise.all(respondingVoters(status, PROGRAM_TIMEOUT_MS).map(runsThisProgram));
+    this.#isUpgraded = answers.every(Boolean) && 2 * (answers.length + 1) > status.configuration.voters.length;
     this.#isAsking = false;
   }
 
-  #repeatOptions(options: CallOptions): RepeatOptions {
-    return { ...options, clock: this.#parts.clock, isOpen: () => !this.#parts.ending.signal.aborted };
+  #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
+    return repeat({ ...options, clock: this.#parts.clock, isOpen: () => !this.signal.aborted }, attempt);
   }
-}
-
-/** Without a session nothing was called, whatever became of the attempts to open one. */
-function noAnswer(cause: QuorateError): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_NO_LEADER",
-    message: `no leader answered in time: ${cause.message}`,
-    hint: "retry with backoff; if it lasts, check that a majority of the members is up and connected",
-    retryable: true,
-    cause,
-  });
 }

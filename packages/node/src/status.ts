@@ -34,36 +34,18 @@ export class StatusFeed {
 }
 
 /** Returns the status for callers. A node that has stopped, or whose leadership has ended, reports no leader and no peers. */
-export function reportedStatus(status: RaftStatus, isRunning: boolean, options: CompleteOptions): RaftStatus {
-  return isRunning && !isOutdatedLeader(status, options) ? status : withoutLeader(status);
+export function reportedStatus(status: RaftStatus, isRunning: boolean, { protection }: CompleteOptions): RaftStatus {
+  // After its process was suspended, a leader may have had no contact with a majority for so long that another one was elected.
+  // It steps down unless a majority responds to its next heartbeat.
+  const { role, stateAgeMs = 0, contactTimeoutMs } = status;
+  const isOutdatedLeader = role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
+  if (isRunning && !isOutdatedLeader) return status;
+  const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
+  return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
 /** Returns the other voters that have responded to this leader within the last `withinMs` milliseconds. */
 export function respondingVoters({ configuration, peers }: RaftStatus, withinMs: number): readonly NodeId[] {
   const responding = peers.filter(({ lastContactMs }) => lastContactMs < withinMs).map(({ id }) => id);
   return responding.filter((id) => configuration.voters.includes(id));
-}
-
-/**
- * Returns true for a leader without contact to a majority for so long that another one may have been elected. This happens after
- * its process was suspended. It steps down unless a majority responds to its next heartbeat.
- */
-function isOutdatedLeader(
-  { role, stateAgeMs = 0, contactTimeoutMs }: RaftStatus,
-  { protection }: CompleteOptions,
-): boolean {
-  return role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
-}
-
-/** Returns the status without a leader and without information about peers, which is no longer updated. */
-function withoutLeader(status: RaftStatus): RaftStatus {
-  return {
-    ...status,
-    role: "follower",
-    leaderId: undefined,
-    leaderHeardMsAgo: undefined,
-    stateAgeMs: undefined,
-    transferringTo: undefined,
-    peers: [],
-  };
 }

@@ -2,24 +2,15 @@
 // store-history.ts. Until then messages of Raft to and from that peer wait, or are dropped: to Raft that is a slow network.
 // So a node never votes for, follows or acknowledges to a peer that knows more about its store than the store does.
 
-import type { LogStorage, Message, StoreCheckRequest, StoreCheckResponse, Transport } from "@quorate/contracts";
+import { type Message, QuorateError, type StoreCheckRequest, type StoreCheckResponse } from "@quorate/contracts";
 import { isRaftMessage } from "@quorate/contracts/adapter-kit";
 import type { Message as RaftMessage, NodeId } from "@quorate/core";
-import { storeOutdated } from "./errors.ts";
+import { encodeJson } from "./json.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerBook } from "./peer-book.ts";
 import type { Recovered } from "./recovery.ts";
-import {
-  continues,
-  currentRun,
-  type KnownStore,
-  knownStoreOf,
-  readHistory,
-  type StoreHistory,
-  type StoreNotes,
-  withKnownStore,
-  writeHistory,
-} from "./store-history.ts";
+import { continues, currentRun, isSameStore, readHistory, withKnownStore } from "./store-history.ts";
+import type { KnownStore, StoreHistory, StoreNotes } from "./store-history.ts";
 
 /** How often a running node begins a new generation: a copy that is older than this is recognised. */
 const GENERATION_MS = 60_000;
@@ -36,16 +27,11 @@ const MAX_WAITING = 16;
 /** A message with the incarnation from its envelope. */
 type Received = Message & { readonly incarnation: string };
 
-type StoreCheckParts = Loop & {
-  readonly recovered: Recovered;
-  readonly storage: LogStorage;
-  readonly transport: Transport;
-  readonly peers: PeerBook;
-};
-
 /** The checks between one node and its peers, in both directions. */
 export class StoreCheck {
-  readonly #parts: StoreCheckParts;
+  readonly #loop: Loop;
+  readonly #peers: PeerBook;
+  readonly #nodeId: NodeId;
   /** As handed to the storage last. */
   #notes: StoreNotes;
   /** As reported to peers: this much is durable. */
@@ -65,43 +51,36 @@ export class StoreCheck {
   #nextGenerationMs: number;
   #nextTickMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: StoreCheckParts) {
-    this.#parts = parts;
-    const { notes, restored } = parts.recovered;
+  constructor(loop: Loop, peers: PeerBook, { notes, restored }: Recovered) {
+    const { id, timing, configuration } = loop.raft.options;
+    this.#loop = loop;
+    this.#peers = peers;
+    this.#nodeId = id;
     this.#term = restored.hardState.term;
     this.#notes = notes;
     this.#history = notes.history;
-    const { id, timing, configuration } = parts.raft.options;
     this.#startsCluster = timing.adaptive && this.#term === 0 && configuration.voters.toSorted()[0] === id;
-    this.#nextGenerationMs = parts.clock.now() + GENERATION_MS;
-  }
-
-  get #nodeId(): NodeId {
-    return this.#parts.recovered.identity.nodeId;
+    this.#nextGenerationMs = loop.clock.now() + GENERATION_MS;
   }
 
   /** Sends a message of the core, at once or when its receiver has confirmed this store. */
   send(message: RaftMessage): void {
-    const { transport } = this.#parts;
+    const { transport } = this.#loop;
     this.#term = Math.max(this.#term, message.term);
-    if (this.#confirmed.has(message.to)) transport.send(message);
-    else {
-      this.#wait(message.to, () => {
-        // The node may have moved on meanwhile.
-        if (message.term === this.#term) transport.send(message);
-      });
-    }
+    if (this.#confirmed.has(message.to)) return transport.send(message);
+    this.#wait(message.to, () => {
+      // The node may have moved on meanwhile.
+      if (message.term === this.#term) transport.send(message);
+    });
   }
 
   /** Keeps a message for the next turn. */
   receive(message: Message, incarnation: string): void {
     this.#inbox.push({ ...message, incarnation });
-    this.#parts.scheduleTurn();
+    this.#loop.scheduleTurn();
   }
 
-  /**
-   * Returns the messages for the core. Throws `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy.
-   */
+  /** Returns the messages for the core. Throws `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy. */
   takeReceived(): readonly RaftMessage[] {
     const inbox = this.#inbox;
     this.#inbox = [];
@@ -114,7 +93,7 @@ export class StoreCheck {
     if (nowMs < this.#nextTickMs) return;
     if (nowMs >= this.#nextGenerationMs) this.#beginGeneration(nowMs);
     const { generation } = this.#history;
-    const missing = [...this.#parts.peers.ids].filter((peer) => (this.#confirmed.get(peer) ?? 0) < generation);
+    const missing = [...this.#peers.ids].filter((peer) => (this.#confirmed.get(peer) ?? 0) < generation);
     for (const peer of missing) this.#request(peer);
     this.#nextTickMs = missing.length === 0 ? this.#nextGenerationMs : nowMs + RETRY_MS;
   }
@@ -136,7 +115,7 @@ export class StoreCheck {
 
   /** A new cluster has no leader to wait for, so its first election starts as soon as all voters can be reached. */
   #campaignIfComplete(nowMs: number): void {
-    const { raft } = this.#parts;
+    const { raft } = this.#loop;
     if (!raft.options.configuration.voters.every((id) => id === this.#nodeId || this.#confirmed.has(id))) return;
     this.#startsCluster = false;
     if (raft.status().term === 0) raft.campaign(nowMs);
@@ -161,7 +140,7 @@ export class StoreCheck {
   }
 
   #request(to: NodeId): void {
-    const nowMs = this.#parts.clock.now();
+    const nowMs = this.#loop.clock.now();
     if (to === this.#nodeId || nowMs - (this.#requestedAtMs.get(to) ?? Number.NEGATIVE_INFINITY) < MIN_PAUSE_MS) return;
     // Messages that waited since the previous request are too old.
     this.#waiting.delete(to);
@@ -169,9 +148,9 @@ export class StoreCheck {
   }
 
   #sendRequest(to: NodeId): void {
-    this.#requestedAtMs.set(to, this.#parts.clock.now());
-    const history = writeHistory(this.#history);
-    this.#parts.transport.send({ type: "storeCheckRequest", from: this.#nodeId, to, term: this.#term, history });
+    this.#requestedAtMs.set(to, this.#loop.clock.now());
+    const history = encodeJson(this.#history);
+    this.#loop.transport.send({ type: "storeCheckRequest", from: this.#nodeId, to, term: this.#term, history });
   }
 
   /** Stores the report of a peer's store and confirms it when it is durable here: only then can an older copy be detected. */
@@ -179,11 +158,11 @@ export class StoreCheck {
     const history = readHistory(bytes);
     if (history === undefined || this.#storing.has(from)) return;
     const store = { nodeId: from, incarnation, generation: history.generation, run: currentRun(history) };
-    const known = knownStoreOf(this.#notes, store);
+    const known = this.#notes.peers.find((each) => isSameStore(each, store));
     // A new store has forgotten what the peer had confirmed.
     if (known === undefined) this.#confirmed.delete(from);
     // The previous request may have left before the peer listened.
-    if (known === undefined && this.#parts.raft.options.timing.adaptive) this.#sendRequest(from);
+    if (known === undefined && this.#loop.raft.options.timing.adaptive) this.#sendRequest(from);
     else if (!this.#confirmed.has(from)) this.#request(from);
     // A request of this run that was overtaken by a later one has nothing new.
     const isKnown = known?.run === store.run && known.generation >= store.generation;
@@ -197,13 +176,17 @@ export class StoreCheck {
 
   #respond({ nodeId: to, generation, run }: KnownStore, isContinued: boolean): void {
     const header = { from: this.#nodeId, to, term: this.#term };
-    this.#parts.transport.send({ type: "storeCheckResponse", ...header, generation, run, isContinued });
+    this.#loop.transport.send({ type: "storeCheckResponse", ...header, generation, run, isContinued });
   }
 
   #onResponse({ from, generation, run, isContinued }: StoreCheckResponse): void {
     // A response to an earlier run of this node does not apply to the present state of the store.
     if (run !== currentRun(this.#history)) return;
-    if (!isContinued) throw storeOutdated({ nodeId: this.#nodeId, peer: from, generation });
+    if (!isContinued) {
+      const message = `the store of ${this.#nodeId} is an older copy of itself: ${from} has stored a later state of it`;
+      const details = { nodeId: this.#nodeId, peer: from, generation };
+      throw new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
+    }
     this.#confirmed.set(from, Math.max(generation, this.#confirmed.get(from) ?? 0));
     for (const proceed of this.#waiting.get(from) ?? []) proceed();
     this.#waiting.delete(from);
@@ -216,11 +199,8 @@ export class StoreCheck {
   }
 
   #store(notes: StoreNotes, note: StoreHistory | KnownStore): void {
-    const { storage, input } = this.#parts;
+    const { storage, input, onStorageFailed } = this.#loop;
     this.#notes = notes;
-    storage.writeNotes(JSON.stringify(notes)).then(
-      () => input({ type: "noteStored", note }),
-      (error: unknown) => input({ type: "storageFailed", error }),
-    );
+    storage.writeNotes(JSON.stringify(notes)).then(() => input({ type: "noteStored", note }), onStorageFailed);
   }
 }

@@ -5,8 +5,10 @@
 // draws a random run id. Peers store the last generation and run that a node reported to them. A store continues what a peer
 // knows only if the same generation belongs to the same run in its history.
 
-import type { NodeId } from "@quorate/core";
 import type { Random } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import { decodeJson } from "./json.ts";
 
 /** One start of a node: all generations from `firstGeneration` until the next run begins. */
 type StoreRun = { readonly firstGeneration: number; readonly id: number };
@@ -46,18 +48,7 @@ export function withKnownStore(notes: StoreNotes, store: KnownStore): StoreNotes
   return { ...notes, peers: [...others, store].slice(-MAX_KNOWN_STORES) };
 }
 
-/** Returns the latest report of a peer's store; undefined if it never reported to this node. */
-export function knownStoreOf(
-  { peers }: StoreNotes,
-  store: Pick<KnownStore, "nodeId" | "incarnation">,
-): KnownStore | undefined {
-  return peers.find((known) => isSameStore(known, store));
-}
-
-function isSameStore(
-  one: Pick<KnownStore, "nodeId" | "incarnation">,
-  other: Pick<KnownStore, "nodeId" | "incarnation">,
-): boolean {
+export function isSameStore(one: KnownStore, other: KnownStore): boolean {
   return one.nodeId === other.nodeId && one.incarnation === other.incarnation;
 }
 
@@ -74,38 +65,16 @@ export function continues(history: StoreHistory, known: KnownStore): boolean {
   return run === undefined || run.id === known.run;
 }
 
-/** The history as a message carries it. */
-export function writeHistory(history: StoreHistory): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify(history));
-}
+const count = shape.wholeNumber({ from: 0 });
+const runShape = shape.object<StoreRun>({ firstGeneration: count, id: count });
+const historyShape = shape.object<StoreHistory>({ generation: count, runs: shape.listOf(runShape) });
 
 /** The history in a message of a peer; undefined if no correct node could have written it. */
 export function readHistory(bytes: Uint8Array): StoreHistory | undefined {
-  const value = parse(new TextDecoder().decode(bytes));
-  if (typeof value !== "object" || value === null || !("generation" in value) || !("runs" in value)) return undefined;
-  const { generation, runs } = value;
-  if (!isCount(generation) || !Array.isArray(runs) || runs.length === 0 || runs.length > MAX_RUNS) return undefined;
-  const read = runs.flatMap((run: unknown) => readRun(run) ?? []);
-  const isAscending = read.every(({ firstGeneration }, at) => firstGeneration > (read[at - 1]?.firstGeneration ?? 0));
-  const isWhole = read.length === runs.length && isAscending && (read.at(-1)?.firstGeneration ?? 0) <= generation;
-  return isWhole ? { generation, runs: read } : undefined;
-}
-
-function readRun(value: unknown): StoreRun | undefined {
-  if (typeof value !== "object" || value === null || !("firstGeneration" in value) || !("id" in value))
-    return undefined;
-  const { firstGeneration, id } = value;
-  return isCount(firstGeneration) && isCount(id) ? { firstGeneration, id } : undefined;
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && Number(value) >= 0;
+  // The shape was checked.
+  const history = decodeJson(bytes, historyShape) as StoreHistory | undefined;
+  if (history === undefined || history.runs.length === 0 || history.runs.length > MAX_RUNS) return undefined;
+  const starts = history.runs.map(({ firstGeneration }) => firstGeneration);
+  const isAscending = starts.every((start, at) => start > (starts[at - 1] ?? 0) && start <= history.generation);
+  return isAscending ? history : undefined;
 }

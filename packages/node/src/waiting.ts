@@ -1,6 +1,6 @@
 // Calls that wait for an answer until a deadline or an abort, and their repetition after temporary failures.
 
-import { type Clock, isQuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, type Outcome } from "@quorate/contracts";
 import type { CallOptions } from "./api.ts";
 import { aborted, outcomeUnknown } from "./errors.ts";
 import type { Operation } from "./monitor/measurements.ts";
@@ -23,7 +23,7 @@ export class Waiting<T> {
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort: (() => void) | undefined;
 
-  constructor(nowMs: number, options: CallOptions | undefined, outcomeIfAborted: "none" | "unknown") {
+  constructor(nowMs: number, options: CallOptions | undefined, outcomeIfAborted: Outcome) {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     this.promise = promise;
     this.#startMs = nowMs;
@@ -63,12 +63,8 @@ const FIRST_ATTEMPT_MS = 500;
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
 
-/** Where and how long to repeat. */
-export type RepeatOptions = CallOptions & {
-  readonly clock: Clock;
-  /** False when further attempts are useless. */
-  readonly isOpen: () => boolean;
-};
+/** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
+type RepeatOptions = CallOptions & { readonly clock: Clock; readonly isOpen: () => boolean };
 
 /**
  * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the time is over. Rejects with the last

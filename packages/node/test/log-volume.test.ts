@@ -1,6 +1,6 @@
 // How far back a number of bytes reaches in the log.
 import { expect, test } from "vitest";
-import { LogVolume } from "../src/snapshot-taker.ts";
+import { LogVolume } from "../src/snapshots.ts";
 
 const KiB = 1024;
 

@@ -2,7 +2,7 @@
 import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
-import { SnapshotTaker } from "../src/snapshot-taker.ts";
+import { hasOutgrown } from "../src/snapshots.ts";
 import { TestCluster, type TestNode } from "./support/cluster.ts";
 
 const MiB = 2 ** 20;
@@ -89,10 +89,7 @@ test.each([
   { what: "1 GiB of the log, however large the state is", sizeBytes: 2 ** 40, entries: 1024, entryBytes: MiB },
   { what: "262 144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
 ])("a snapshot is due after $what", ({ sizeBytes, entries, entryBytes }) => {
-  const store = memorySnapshotStore();
-  const capture = () => expect.unreachable("nothing is taken");
-  const taker = new SnapshotTaker({ store, clock: { defer: () => {} }, capture }, { index: 7, sizeBytes });
-  const isDueAfter = (count: number) => taker.isDue({ index: 7 + count, totalBytes: count * entryBytes });
+  const isDueAfter = (count: number) => hasOutgrown({ entries: count, bytes: count * entryBytes }, sizeBytes);
   expect(isDueAfter(Math.floor(entries * 0.99))).toBe(false);
   expect(isDueAfter(entries)).toBe(true);
 });

@@ -1,6 +1,7 @@
 // A transfer may end while a piece of it is being read: the peer needs it no more, or somebody else leads.
-import { QuorateError, type SnapshotReader, type SnapshotStore } from "@quorate/contracts";
+import { QuorateError, type SnapshotReader, type SnapshotStore, systemClock } from "@quorate/contracts";
 import { expect, test } from "vitest";
+import type { Loop } from "../src/loop.ts";
 import { SnapshotSender } from "../src/snapshot-transfer.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
@@ -30,9 +31,10 @@ function endlessStore(): { readonly store: SnapshotStore; readonly reading: Prom
 test("a piece that was being read when its transfer ended is no failure of the disk", async () => {
   const { store, reading } = endlessStore();
   const errors: unknown[] = [];
-  const onError = (error: unknown): void => void errors.push(error);
-  const parts = { store, chunkBytes: 10, resendMs: 100, now: () => 0, send: () => undefined, onError };
-  const sender = new SnapshotSender(parts);
+  const onStorageFailed = (error: unknown): void => void errors.push(error);
+  // A sender that never gets a piece uses no other part of the loop.
+  const loop = { clock: systemClock, transport: { maxMessageBytes: 20 }, onStorageFailed } as Loop;
+  const sender = new SnapshotSender(loop, store);
   sender.begin("n2");
   await reading;
   sender.close();

@@ -49,34 +49,29 @@ export class Elections {
     steppedDown: 0,
     transfer: 0,
   };
+  /** The time of the last contact with a leader, or of the start. */
+  contactMs: number;
   readonly #id: NodeId;
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
-  #contactMs: number;
   #campaign: Campaign | undefined;
 
   constructor(id: NodeId, nowMs: number) {
     this.#id = id;
-    this.#contactMs = nowMs;
-  }
-
-  /** The time of the last contact with a leader, or of the start. */
-  get contactMs(): number {
-    return this.#contactMs;
+    this.contactMs = nowMs;
   }
 
   onSent(message: Message): void {
-    if (message.type !== "voteRequest") return;
-    this.#asked.add(message.to);
+    if (message.type === "voteRequest") this.#asked.add(message.to);
   }
 
   onReceived({ type, from }: Message, nowMs: number): void {
     if (this.#campaign !== undefined) return;
-    if (type === "heartbeatResponse") this.#contactMs = nowMs;
+    if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;
     if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
-    this.#contactMs = nowMs;
+    this.contactMs = nowMs;
     if (type === "timeoutNow") this.#reason = "transfer";
   }
 
@@ -96,7 +91,7 @@ export class Elections {
     } else if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== this.#id) {
       this.#follow(event.leaderId, nowMs);
     } else if (event.type === "steppedDown") {
-      this.#follow(this.#id, this.#contactMs);
+      this.#follow(this.#id, this.contactMs);
     }
   }
 
@@ -111,7 +106,7 @@ export class Elections {
       leaderId: this.#id,
       reason: this.#reason,
       previousLeaderId: this.#leaderId,
-      silentMs: Math.round(startedMs - this.#contactMs),
+      silentMs: Math.round(startedMs - this.contactMs),
       rounds,
       asked: [...this.#asked].toSorted(),
       votes: victory.votes,
@@ -119,7 +114,7 @@ export class Elections {
       startedAtMs: Math.round(offsetMs + startedMs),
       wonAtMs: Math.round(offsetMs + victory.atMs),
       committedAtMs: Math.round(offsetMs + nowMs),
-      pauseMs: Math.round(nowMs - this.#contactMs),
+      pauseMs: Math.round(nowMs - this.contactMs),
     };
     this.#follow(this.#id, nowMs);
     return election;
@@ -128,7 +123,7 @@ export class Elections {
   #follow(leaderId: NodeId, contactMs: number): void {
     this.#leaderId = leaderId;
     this.#reason = leaderId === this.#id ? "steppedDown" : "leaderSilent";
-    this.#contactMs = contactMs;
+    this.contactMs = contactMs;
     this.#campaign = undefined;
     this.#asked.clear();
   }

@@ -1,11 +1,11 @@
 // The current problems of a node, and the state of each member as this node sees it.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { ReplicatedState } from "@quorate/state";
 import type { NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
-import { checkArguments } from "../options.ts";
 
 /** A node of `startNode`, or a `RaftNode` with the monitor that it was started with. */
 export type MonitoredNode = {
@@ -13,6 +13,11 @@ export type MonitoredNode = {
   readonly monitor: NodeMonitor;
   readonly machine?: Pick<ReplicatedState, "size" | "limits" | "limitsInForce" | "reachedLimit">;
 };
+
+export const nodeShape: shape.Shape = shape.object({
+  raft: shape.port("a RaftNode", "currentStatus"),
+  monitor: shape.object({}),
+});
 
 /** Something that is wrong now. `refusesWrites`: all or some writes fail while this node leads. */
 export type Problem = {
@@ -52,7 +57,7 @@ const EXPIRY_WARNING_DAYS = 14;
 
 /** Returns the health of this moment. Sends no messages. */
 export function healthOf(node: MonitoredNode): Health {
-  checkArguments("healthOf", node);
+  checkArgument(nodeShape, "node", node);
   const status = node.raft.currentStatus();
   const { voters, learners, outgoing = voters } = status.configuration;
   const members = [...new Set([...voters, ...outgoing, ...learners])].map((id) =>

@@ -1,21 +1,14 @@
 // Followers request two facts that only the leader has: the summary of its election, and why it refuses writes.
 
-import type { Clock } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/adapter-kit";
-import { parseAnswer, type PeerCalls } from "../peer-calls.ts";
+import { encodeJson } from "../json.ts";
+import { callTypes } from "../peer-calls.ts";
+import type { Member } from "../state-node.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
-import { healthOf, type MonitoredNode } from "./health.ts";
-
-type Parts = MonitoredNode & {
-  readonly peers: Pick<PeerCalls, "call">;
-  readonly clock: Clock;
-  readonly ending: Pick<AbortController, "signal">;
-};
+import { healthOf } from "./health.ts";
 
 type Report = { readonly election: ElectionCompleted | undefined; readonly refusals: readonly string[] };
 
-/** The request is this one byte. No entry of the log begins with it. */
-const REQUEST = 0x03;
 const TIMEOUT_MS = 800;
 /** The summary exists after the leader's first commit. The delay doubles with each attempt. */
 const DELAY_MS = { first: 50, last: 6400 };
@@ -42,10 +35,10 @@ const reportShape = object<Report>({ election: optional(electionShape), refusals
 
 /** Requests reports as a follower, and answers as the leader. */
 export class LeaderReports {
-  readonly #parts: Parts;
+  readonly #parts: Member;
   #cancelTimer = (): void => {};
 
-  constructor(parts: Parts) {
+  constructor(parts: Member) {
     this.#parts = parts;
     const unsubscribe = parts.monitor.history.subscribe((event) => {
       if (event.type === "leaderChanged") this.#requestElection(DELAY_MS.first);
@@ -59,7 +52,7 @@ export class LeaderReports {
 
   /** Answers a request for the report. Returns undefined for other calls. */
   answer(data: Uint8Array): Uint8Array | undefined {
-    return data[0] === REQUEST ? new TextEncoder().encode(JSON.stringify(this.#ownReport())) : undefined;
+    return data[0] === callTypes.leaderReport ? encodeJson(this.#ownReport()) : undefined;
   }
 
   /** Returns the leader's report; undefined if no leader answers. */
@@ -68,9 +61,9 @@ export class LeaderReports {
     const { id, leaderId } = raft.currentStatus();
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
-    const answer = await peers.call(leaderId, Uint8Array.of(REQUEST), { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
+    const question = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
     // The shape was checked.
-    const report = answer && (parseAnswer(answer, reportShape) as Report | undefined);
+    const report = (await peers.ask(leaderId, question)) as Report | undefined;
     if (report?.election !== undefined) monitor.record(report.election);
     return report;
   }

@@ -1,9 +1,9 @@
 // The metrics of a node: their names, their meaning, and how they are read when a registry collects them.
 
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "../api.ts";
-import { DAY_MS, healthOf, type MonitoredNode } from "./health.ts";
+import { DAY_MS, healthOf, type MonitoredNode, nodeShape } from "./health.ts";
 import { Histogram } from "./measurements.ts";
-import { checkArguments } from "../options.ts";
 
 /** Undefined omits the series. */
 type Value = number | boolean | Histogram | undefined;
@@ -25,7 +25,7 @@ export type MetricValues = {
 
 /** Returns all metrics of this moment as plain data, for any monitoring system. */
 export function metricsOf(node: MonitoredNode): readonly MetricValues[] {
-  checkArguments("metricsOf", node);
+  checkArgument(nodeShape, "node", node);
   return collectors(node, {}).map((collector) => collector.get());
 }
 
@@ -38,21 +38,16 @@ export function registerMetrics(
   registry: { registerMetric(metric: never): void },
   more: MetricTable = {},
 ): void {
-  checkArguments("registerMetrics", node, registry);
+  checkArgument(nodeShape, "node", node);
+  checkArgument(shape.port("a registry", "registerMetric"), "registry", registry);
   // The registries declare their own classes, but use only `name`, `type`, `get` and `reset`.
   for (const collector of collectors(node, more)) registry.registerMetric(collector as never);
 }
 
 function collectors(node: MonitoredNode, more: MetricTable) {
   const { clusterId, id } = node.raft.currentStatus();
-  const table: MetricTable = {
-    ...raftMetrics(node),
-    ...healthMetrics(node),
-    ...measuredMetrics(node),
-    ...stateMetrics(node),
-    ...more,
-  };
-  return Object.entries(table).map(([name, [help, read, declared]]) => ({
+  const own = { ...raftMetrics(node), ...healthMetrics(node), ...measuredMetrics(node), ...stateMetrics(node) };
+  return Object.entries({ ...own, ...more }).map(([name, [help, read, declared]]) => ({
     name,
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
     reset: () => {},
@@ -84,8 +79,9 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
   ];
 }
 
-function by(label: string, values: Iterable<readonly [string, Value]>): readonly Series[] {
-  return Array.from(values, ([key, value]) => [{ [label]: key }, value]);
+/** Returns one series for each key, which is the value of `label`. */
+function by<T>(label: string, items: Iterable<readonly [string, T]>, read: (item: T) => Value): readonly Series[] {
+  return Array.from(items, ([key, item]) => [{ [label]: key }, read(item)]);
 }
 
 function raftMetrics({ raft }: MonitoredNode): MetricTable {
@@ -115,15 +111,13 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     const peers = healthOf(node).members.filter(({ id }) => id !== raft.currentStatus().id);
     return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
   };
-  const expiries = (): readonly Series[] =>
-    Array.from(monitor.certificates, ([use, { validUntilMs }]) => [
-      { use },
-      (validUntilMs - monitor.wallClock()) / DAY_MS,
-    ]);
+  const daysUntil = (timeMs: number) => (timeMs - monitor.wallClock()) / DAY_MS;
+  const expiries = () => by("use", monitor.certificates, ({ validUntilMs }) => daysUntil(validUntilMs));
   const queues = (): readonly Series[] => {
     const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
     const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
-    return by("queue", Object.entries({ ...monitor.queues(), ...entries, disk: monitor.measurements.writes.size }));
+    const lengths = { ...monitor.queues(), ...entries, disk: monitor.measurements.writes.size };
+    return by("queue", Object.entries(lengths), (length) => length);
   };
   const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
   return {
@@ -138,13 +132,13 @@ function healthMetrics(node: MonitoredNode): MetricTable {
 
 function measuredMetrics({ monitor: { measurements: all, elections, history } }: MonitoredNode): MetricTable {
   const operations = Object.entries(all.operations);
-  const durations = (): readonly Series[] => operations.map(([operation, each]) => [{ operation }, each.durationsMs]);
+  const durations = () => by("operation", operations, (each) => each.durationsMs);
   const errors = () =>
     operations.flatMap(([operation, each]) =>
       Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
     );
-  const trips = (): readonly Series[] => Array.from(all.roundTrips, ([peer, each]) => [{ peer }, each.durationsMs]);
-  const byReason = (counts: Readonly<Record<string, number>>) => () => by("reason", Object.entries(counts));
+  const trips = () => by("peer", all.roundTrips, (each) => each.durationsMs);
+  const byReason = (counts: Readonly<Record<string, number>>) => () => by("reason", Object.entries(counts), Number);
   return {
     quorate_operation_duration_seconds: ["Duration of successful operations", durations, "histogram"],
     quorate_operation_errors_total: ["Operations that ended with an error", errors],

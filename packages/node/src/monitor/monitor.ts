@@ -82,9 +82,8 @@ export class NodeMonitor {
   /** An index that was committed at least a second ago. A member that lacks it is behind. */
   get settledIndex(): number {
     const beforeMs = this.#clock.now() - SETTLE_MS;
-    return (
-      [this.#commit, this.#checkpoint].find(({ atMs }) => atMs <= beforeMs)?.index ?? this.#checkpoint.previousIndex
-    );
+    if (this.#commit.atMs <= beforeMs) return this.#commit.index;
+    return this.#checkpoint.atMs <= beforeMs ? this.#checkpoint.index : this.#checkpoint.previousIndex;
   }
 
   /** How long entries have waited without any commit. */
@@ -117,10 +116,7 @@ export class NodeMonitor {
   /** Called by the node. */
   onEvent(event: NodeEvent): void {
     const nowMs = this.#clock.now();
-    if (event.type === "commitAdvanced") {
-      this.#onCommit(event, nowMs);
-      return;
-    }
+    if (event.type === "commitAdvanced") return this.#onCommit(event, nowMs);
     if (event.type === "leaderChanged") {
       this.#isFirstCommit = true;
       if (this.#written.waitsSinceMs !== undefined) this.#written.waitsSinceMs = nowMs;
@@ -173,55 +169,32 @@ export class NodeMonitor {
   }
 
   #updateLinks(event: NodeEvent): void {
-    const errorOf = ({ code, detail }: Pick<LinkError, "code" | "detail">, current = true): LinkError => ({
-      code,
-      detail,
-      timeMs: this.wallClock(),
-      current,
-    });
-    switch (event.type) {
-      case "peerConnected":
-        resolveError(this.peers.get(event.peer));
-        break;
-      case "peerDisconnected":
-      case "peerUnreachable":
-        this.#peer(event.peer).lastError = errorOf(event);
-        break;
-      case "peerRefused": {
-        // Any host can claim this id, so the refusal does not mark the connection as broken.
-        const peer = this.peers.size < MAX_PEERS ? this.#peer(event.peer) : undefined;
-        if (peer !== undefined && peer.lastError?.current !== true) peer.lastError = errorOf(event, false);
-        break;
+    if (event.type === "peerConnected") resolveError(this.peers.get(event.peer));
+    else if (event.type === "peerDisconnected" || event.type === "peerUnreachable") {
+      this.peers.set(event.peer, { lastError: this.#linkError(event) });
+    } else if (event.type === "peerRefused") {
+      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true) return;
+      // Any host can claim this id, so the refusal does not mark the connection as broken.
+      this.peers.set(event.peer, { lastError: { ...this.#linkError(event), current: false } });
+    } else if (event.type === "brokerConnected") {
+      const last = this.broker?.lastError;
+      this.broker = { name: event.broker, connected: true, lastError: last && { ...last, current: false } };
+    } else if (event.type === "brokerDisconnected" || event.type === "brokerUnreachable") {
+      this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
+    } else if (event.type === "leaderChanged") {
+      // Followers exchange no messages, so over a broker nothing else would resolve their errors.
+      if (this.broker !== undefined && event.leaderId !== undefined) this.peers.forEach(resolveError);
+    } else if (event.type === "configurationChanged") {
+      const { voters, learners, outgoing = [] } = event.configuration;
+      const members = new Set([...voters, ...learners, ...outgoing]);
+      for (const table of [this.peers, this.measurements.roundTrips]) {
+        for (const id of table.keys()) if (!members.has(id)) table.delete(id);
       }
-      case "brokerConnected": {
-        const last = this.broker?.lastError;
-        this.broker = { name: event.broker, connected: true, lastError: last && { ...last, current: false } };
-        break;
-      }
-      case "brokerDisconnected":
-      case "brokerUnreachable":
-        this.broker = { name: event.broker, connected: false, lastError: errorOf(event) };
-        break;
-      case "leaderChanged":
-        // Followers exchange no messages, so over a broker nothing else would resolve their errors.
-        if (this.broker !== undefined && event.leaderId !== undefined) this.peers.forEach(resolveError);
-        break;
-      case "configurationChanged": {
-        const { voters, learners, outgoing = [] } = event.configuration;
-        const members = new Set([...voters, ...learners, ...outgoing]);
-        for (const table of [this.peers, this.measurements.roundTrips]) {
-          for (const id of table.keys()) if (!members.has(id)) table.delete(id);
-        }
-        break;
-      }
-      default:
     }
   }
 
-  #peer(id: NodeId): Peer {
-    const peer = this.peers.get(id) ?? {};
-    this.peers.set(id, peer);
-    return peer;
+  #linkError({ code, detail }: Pick<LinkError, "code" | "detail">): LinkError {
+    return { code, detail, timeMs: this.wallClock(), current: true };
   }
 }
 

@@ -1,0 +1,17 @@
+// JSON in the messages between members. A reader checks the shape, because any bytes may arrive.
+
+import type { shape } from "@quorate/contracts/adapter-kit";
+
+export function encodeJson(value: unknown): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(value));
+}
+
+/** Returns undefined unless the bytes are JSON of the expected shape. */
+export function decodeJson(bytes: Uint8Array, expected: shape.Shape): unknown {
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    return expected(value, "") === undefined ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
