@@ -52,22 +52,16 @@ export function takeCommitted(server: Server): readonly Entry[] {
   const firstIndex = server.handedOver + 1;
   const lastIndex = Math.min(server.commitIndex, server.durability.durableIndex);
   if (firstIndex > lastIndex) return [];
-  const { maxApplyBytes } = server.options.limits;
+  const { maxApplyBytes: maxBytes } = server.options.limits;
   const fetched = server.fetchedForApply;
-  const entries = fetched.length > 0 ? fetched : server.log.slice(firstIndex, lastIndex, maxApplyBytes);
+  const entries = fetched.length > 0 ? fetched : server.log.slice(firstIndex, lastIndex, maxBytes);
   if (entries === undefined) {
-    requestForApply(server, firstIndex, lastIndex);
+    if (!isReadingForApply(server)) requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
     return [];
   }
   server.fetchedForApply = [];
   server.handedOver = required(entries.at(-1), "a committed entry").index;
   return entries;
-}
-
-function requestForApply(server: Server, firstIndex: number, lastIndex: number): void {
-  if (isReadingForApply(server)) return;
-  const { maxApplyBytes: maxBytes } = server.options.limits;
-  requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
 }
 
 /** Receives old entries from storage. Keeps them for the next batch if they are still the next ones to apply. */

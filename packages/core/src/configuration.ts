@@ -1,7 +1,7 @@
 // Configurations: their members, the facts about each member, their encoding as entries, and their history in the log. A server
 // uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
 
-import { InvariantViolation, RaftOptionsError, required } from "./errors.ts";
+import { assert, RaftOptionsError, required } from "./errors.ts";
 import { isId, maxNameLength } from "./message-fields.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
@@ -58,12 +58,14 @@ function textOf(ascii: Uint8Array): string {
 }
 
 export function isConfiguration(value: unknown): value is Configuration {
-  if (typeof value !== "object" || value === null || !("voters" in value) || !("learners" in value)) return false;
-  const outgoing = "outgoing" in value ? value.outgoing : undefined;
-  const hasOutgoing = outgoing === undefined || (isIdList(outgoing) && outgoing.length > 0);
-  if (!isIdList(value.voters) || value.voters.length === 0 || !isIdList(value.learners) || !hasOutgoing) return false;
-  const members = [...value.voters, ...value.learners, ...(isIdList(outgoing) ? outgoing : [])];
-  return !("records" in value) || areRecords(value.records, members);
+  const { voters, learners, outgoing = voters, records = [] } = fieldsOf(value);
+  if (!isIdList(voters) || !isIdList(learners) || !isIdList(outgoing)) return false;
+  return voters.length > 0 && outgoing.length > 0 && areRecords(records, [...voters, ...learners, ...outgoing]);
+}
+
+function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  // Any object can be read as a record of unknown values.
+  return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }
 
 function isIdList(value: unknown): value is readonly NodeId[] {
@@ -105,22 +107,15 @@ export function isFormed({ records = [] }: Configuration): boolean {
   return records.some(({ incarnation }) => incarnation !== undefined);
 }
 
+type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undefined } & { readonly id: NodeId };
+
 /** Returns the configuration with these facts about one member replaced; undefined removes a fact. */
-export function withRecord(
-  configuration: Configuration,
-  {
-    id,
-    ...facts
-  }: { readonly id: NodeId } & {
-    readonly [Fact in Exclude<keyof ServerRecord, "id">]?: ServerRecord[Fact] | undefined;
-  },
-): Configuration {
+export function withRecord(configuration: Configuration, { id, ...facts }: Facts): Configuration {
   const merged = { ...recordOf(configuration, id), ...facts };
   const known = Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== undefined));
   const others = (configuration.records ?? []).filter((record) => record.id !== id);
-  const records: readonly ServerRecord[] = Object.keys(known).some((fact) => fact !== "id")
-    ? [...others, { ...known, id }]
-    : others;
+  const hasFacts = Object.keys(known).some((fact) => fact !== "id");
+  const records = hasFacts ? [...others, { ...known, id }] : others;
   const { records: _replaced, ...rest } = configuration;
   return records.length === 0 ? rest : { ...rest, records };
 }
@@ -141,12 +136,9 @@ function areRecords(value: unknown, members: readonly NodeId[]): value is readon
 
 /** True if a configuration can store these facts about a member. */
 export function isRecord(value: unknown): value is ServerRecord {
-  if (typeof value !== "object" || value === null || !("id" in value) || !isId(value.id)) return false;
-  const incarnation = "incarnation" in value ? value.incarnation : undefined;
-  const address = "address" in value ? value.address : undefined;
-  const promotes = "promotes" in value ? value.promotes : undefined;
-  const priority = "priority" in value ? value.priority : undefined;
+  const { id, incarnation, address, promotes, priority } = fieldsOf(value);
   return (
+    isId(id) &&
     isTextUpTo(incarnation, maxNameLength) &&
     isTextUpTo(address, MAX_ADDRESS_LENGTH) &&
     (promotes === undefined || typeof promotes === "boolean") &&
@@ -224,8 +216,6 @@ export class ConfigurationHistory {
 
 function placed(entry: Entry): PlacedConfiguration {
   const configuration = decodeConfiguration(entry);
-  if (configuration === undefined) {
-    throw new InvariantViolation(`entry ${entry.index} of kind configuration does not contain one`);
-  }
+  assert(configuration !== undefined, () => `entry ${entry.index} of kind configuration does not contain one`);
   return { index: entry.index, configuration };
 }

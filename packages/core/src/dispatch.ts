@@ -4,16 +4,9 @@
 import { decodeConfiguration } from "./configuration.ts";
 import { moveToTerm, onPreVoteRequest, onPreVoteResponse, onVoteRequest, onVoteResponse } from "./election.ts";
 import { onAppendRequest, onHeartbeatRequest } from "./follower.ts";
-import { progressFor } from "./incarnation.ts";
+import { type FollowerResponse, progressFor } from "./incarnation.ts";
 import { onHeartbeatResponse, onPeerContact } from "./leader.ts";
-import type {
-  AppendRequest,
-  AppendResponse,
-  HeartbeatResponse,
-  Message,
-  SnapshotRequest,
-  SnapshotResponse,
-} from "./message.ts";
+import type { AppendRequest, Message, SnapshotRequest } from "./message.ts";
 import { findMalformedField, raftMessageFields } from "./message-fields.ts";
 import { onReadIndexRequest, onReadIndexResponse } from "./reads.ts";
 import type { IgnoredReason } from "./ready.ts";
@@ -55,10 +48,7 @@ export function dispatch(server: Server, message: Message): IgnoredReason | unde
 }
 
 /** Handles responses to a leader. Only those of its own term count. Thesis 3.3. */
-function onFollowerResponse(
-  server: Server,
-  message: HeartbeatResponse | AppendResponse | SnapshotResponse,
-): IgnoredReason | undefined {
+function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredReason | undefined {
   if (message.term > server.term) {
     moveToTerm(server, message.term);
     return undefined;
@@ -68,7 +58,7 @@ function onFollowerResponse(
   const progress = progressFor(server, leader, message);
   if (typeof progress === "string") return progress;
   onPeerContact(server, leader, progress);
-  if (message.type === "snapshotResponse") return onSnapshotResponse(server, leader, progress, message);
+  if (message.type === "snapshotResponse") return onSnapshotResponse(server, progress, message);
   if (message.type === "heartbeatResponse") return onHeartbeatResponse(server, leader, progress, message);
   return onAppendResponse(server, leader, progress, message);
 }

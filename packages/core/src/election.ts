@@ -200,8 +200,7 @@ export function onPreVoteResponse(server: Server, message: PreVoteResponse): Ign
     moveToTerm(server, message.term);
     return undefined;
   }
-  const isMine = server.role.name === "preCandidate" && message.campaignTerm === server.term + 1;
-  if (server.role.name !== "preCandidate" || !isMine) return "staleResponse";
+  if (server.role.name !== "preCandidate" || message.campaignTerm !== server.term + 1) return "staleResponse";
   if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation)) return "incarnationMismatch";
   reportAnswer(server, message, message.campaignTerm, true);
   server.role.votes.set(message.from, message.granted);
@@ -270,11 +269,8 @@ export function electionTally(server: Server, votes: ReadonlyMap<string, boolean
  */
 export function moveToTerm(server: Server, term: number): void {
   if (server.role.name === "leader") {
-    server.stepDown(
-      server.role,
-      "higherTerm",
-      `another server is in term ${term}, this leader was in term ${server.term}`,
-    );
+    const detail = `another server is in term ${term}, this leader was in term ${server.term}`;
+    server.stepDown(server.role, "higherTerm", detail);
   }
   server.enterTerm(term);
   server.becomeFollower(undefined);
@@ -317,12 +313,8 @@ function reportVote(server: Server, to: string, term: number, preVote: boolean, 
   server.emit({ type: "voteRefused", to, term, preVote, reason, ...heard });
 }
 
-function reportAnswer(
-  server: Server,
-  { from, granted, reason }: PreVoteResponse | VoteResponse,
-  term: number,
-  preVote: boolean,
-): void {
+function reportAnswer(server: Server, message: PreVoteResponse | VoteResponse, term: number, preVote: boolean): void {
+  const { from, granted, reason } = message;
   server.emit({ type: "voteReceived", from, term, preVote, granted, reason });
 }
 

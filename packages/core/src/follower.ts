@@ -42,14 +42,8 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
   const prev = { index: message.prevLogIndex, term: message.prevLogTerm };
   // Compacted entries were committed, so a position before the base always matches.
   if (prev.index >= server.log.base.index && !server.log.contains(prev)) {
-    const ownTerm = server.log.termAt(prev.index);
-    server.emit({
-      type: "appendRefused",
-      leaderId: message.from,
-      prevLogIndex: prev.index,
-      prevLogTerm: prev.term,
-      ownTerm,
-    });
+    const { from: leaderId, prevLogIndex, prevLogTerm } = message;
+    server.emit({ type: "appendRefused", leaderId, prevLogIndex, prevLogTerm, ownTerm: server.log.termAt(prev.index) });
     reject(server, message);
     return undefined;
   }
@@ -76,10 +70,8 @@ export function recognizeLeader(
   if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
   server.becomeFollower(from);
   server.failedOffers.delete(from);
-  server.pace.onLeaderContact(
-    { sinceMs: server.now - (server.leaderContactAt ?? server.now), term, graceMs },
-    server.now,
-  );
+  const sinceMs = server.now - (server.leaderContactAt ?? server.now);
+  server.pace.onLeaderContact({ sinceMs, term, graceMs }, server.now);
   server.leaderContactAt = server.now;
   server.restartElectionTimer();
   return undefined;
@@ -101,7 +93,8 @@ function truncate(server: Server, fromIndex: number, leaderId: string): void {
   server.truncateFrom(fromIndex);
 }
 
-function accept(server: Server, message: AppendRequest, matchIndex: number): void {
+/** Acknowledges the leader's log up to `matchIndex` as soon as that is durable here. */
+export function accept(server: Server, message: { readonly from: NodeId }, matchIndex: number): void {
   server.sendWhenDurable({
     type: "appendResponse",
     from: server.id,

@@ -9,13 +9,13 @@ import type { IgnoredReason } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
-type Answer = HeartbeatResponse | AppendResponse | SnapshotResponse;
+export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
 
 /**
  * Returns the progress that a response updates, or the reason to ignore it. A peer that was removed and added again may have
  * lost its disk in between, so responses to its earlier membership are ignored.
  */
-export function progressFor(server: Server, leader: Leader, message: Answer): Progress | IgnoredReason {
+export function progressFor(server: Server, leader: Leader, message: FollowerResponse): Progress | IgnoredReason {
   const { from: peer, incarnation } = message;
   const progress = leader.peers.get(peer);
   if (progress === undefined) return "unknownSender";
@@ -41,7 +41,7 @@ export function progressFor(server: Server, leader: Leader, message: Answer): Pr
 function progressOfNewIncarnation(
   server: Server,
   leader: Leader,
-  { message, progress }: { readonly message: Answer; readonly progress: Progress },
+  { message, progress }: { readonly message: FollowerResponse; readonly progress: Progress },
 ): Progress | undefined {
   if (message.type !== "heartbeatResponse" || message.round <= progress.confirmedRound) return undefined;
   if (message.round > leader.reads.lastRound) return undefined;

@@ -17,62 +17,17 @@ export type { RestoredState } from "./server.ts";
 export { InvariantViolation, RaftOptionsError } from "./errors.ts";
 
 // Data types of Raft
-export type {
-  Configuration,
-  Entry,
-  EntryId,
-  EntryKind,
-  HardState,
-  LogSummary,
-  NodeId,
-  Role,
-  ServerRecord,
-  TermRun,
-} from "./types.ts";
+export type * from "./types.ts";
 export { decodeConfiguration, encodeConfiguration } from "./configuration.ts";
 export type { PlacedConfiguration } from "./configuration.ts";
 export type { ChangeRequest, MembershipChange } from "./membership.ts";
 export type { SnapshotPosition } from "./snapshot.ts";
 
 // Messages between servers
-export type {
-  AppendAccepted,
-  AppendRejected,
-  AppendRequest,
-  AppendResponse,
-  HeartbeatRequest,
-  HeartbeatResponse,
-  Message,
-  MessageType,
-  PreVoteRequest,
-  PreVoteResponse,
-  ReadIndexRequest,
-  ReadIndexResponse,
-  SnapshotRequest,
-  SnapshotResponse,
-  TimeoutNow,
-  VoteRefusal,
-  VoteRequest,
-  VoteResponse,
-} from "./message.ts";
+export type * from "./message.ts";
 
 // Outputs, results and status
 export type { LogWrite } from "./durability.ts";
-export type {
-  ChangeResult,
-  ConfirmedRead,
-  IgnoredReason,
-  InvalidChangeReason,
-  LogRead,
-  ProposalOutcome,
-  ProposeResult,
-  RaftEvent,
-  ReadIndexResult,
-  Ready,
-  RejectedRead,
-  StepDownReason,
-  StepResult,
-  TransferResult,
-} from "./ready.ts";
+export type * from "./ready.ts";
 export type { PeerStatus, RaftStatus } from "./status.ts";
 export type { ReplicationMode } from "./progress.ts";

@@ -68,19 +68,12 @@ function checkOrderOfIndexes(server: Server): void {
 }
 
 function checkRole({ id, role, votedFor, log }: Server): void {
-  switch (role.name) {
-    case "follower":
-    case "preCandidate":
-      return;
-    case "candidate":
-      assert(votedFor === id, () => `candidate ${id} has voted for ${votedFor}`);
-      return;
-    case "leader":
-      assert(votedFor === id, () => `leader ${id} has voted for ${votedFor}`);
-      for (const [peer, { matchIndex, nextIndex }] of role.peers) {
-        assert(matchIndex < nextIndex, () => `${peer}: matchIndex ${matchIndex}, nextIndex ${nextIndex}`);
-        assert(matchIndex <= log.lastIndex, () => `${peer}: matchIndex ${matchIndex}, log ends at ${log.lastIndex}`);
-      }
+  if (role.name === "follower" || role.name === "preCandidate") return;
+  assert(votedFor === id, () => `${role.name} ${id} has voted for ${votedFor}`);
+  if (role.name !== "leader") return;
+  for (const [peer, { matchIndex, nextIndex }] of role.peers) {
+    assert(matchIndex < nextIndex, () => `${peer}: matchIndex ${matchIndex}, nextIndex ${nextIndex}`);
+    assert(matchIndex <= log.lastIndex, () => `${peer}: matchIndex ${matchIndex}, log ends at ${log.lastIndex}`);
   }
 }
 

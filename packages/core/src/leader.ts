@@ -43,13 +43,9 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
   };
   server.emit({ type: "electionWon", term: server.term, votes: voters });
   server.becomeRole(leader);
-  const header = { index: nextIndex, term: server.term };
   // The first entry records the incarnations of all members, so that nothing is committed before they are known.
-  if (isForming)
-    server.append([
-      { ...header, kind: "configuration", data: formedConfiguration(server.configuration, incarnations) },
-    ]);
-  else server.append([{ ...header, kind: "empty", data: NO_DATA }]);
+  const data = isForming ? formedConfiguration(server.configuration, incarnations) : NO_DATA;
+  server.append([{ index: nextIndex, term: server.term, kind: isForming ? "configuration" : "empty", data }]);
   sendHeartbeats(server, leader);
 }
 

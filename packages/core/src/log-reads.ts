@@ -1,6 +1,7 @@
 // Reads of entries that are no longer in memory. The core does not wait for the disk: it requests them from the driver and
 // receives them later as an input.
 
+import type { LogRead } from "./ready.ts";
 import type { LogReadPurpose, Server } from "./server.ts";
 import type { Entry } from "./types.ts";
 
@@ -27,11 +28,7 @@ function lowestMatchIndex({ role }: Server): number {
 }
 
 /** Requests the entries from `firstIndex` to `lastIndex` (inclusive) from the driver. */
-export function requestLogRead(
-  server: Server,
-  purpose: LogReadPurpose,
-  range: { readonly firstIndex: number; readonly lastIndex: number; readonly maxBytes: number },
-): void {
+export function requestLogRead(server: Server, purpose: LogReadPurpose, range: Omit<LogRead, "logReadId">): void {
   server.lastLogReadId += 1;
   server.logReadPurposes.set(server.lastLogReadId, purpose);
   server.output.logReads.push({ logReadId: server.lastLogReadId, ...range });

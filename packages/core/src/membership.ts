@@ -191,21 +191,10 @@ function isLive(server: Server, leader: Leader, id: string): boolean {
 
 type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };
 
-/** Returns the incarnation with which a server last responded to the leader; undefined before the first response. */
-type IncarnationLookup = (id: NodeId) => string | undefined;
-
-/** The order in which the changes of one request are applied, so that the order in which they are listed does not matter. */
-const steps: readonly MembershipChange["type"][] = [
-  "addLearner",
-  "readmit",
-  "promote",
-  "demote",
-  "move",
-  "prioritize",
-  "remove",
-];
-
-/** Which facts about a server a change sets. Two changes of one request must not set the same one. */
+/**
+ * The facts about a server that each change sets. Two changes of one request must not set the same one. Changes are applied in
+ * the order of this table, so that the order in which they are listed does not matter.
+ */
 const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   addLearner: ["presence", "address"],
   readmit: ["vote", "incarnation"],
@@ -215,15 +204,16 @@ const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   prioritize: ["priority"],
   remove: ["presence", "vote", "incarnation", "address", "priority"],
 };
+const steps = Object.keys(factsOf);
 
 /**
- * Returns the configuration after all of these changes, or the first invalid change and the reason. The order of the list
- * does not matter.
+ * Returns the configuration after all of these changes, or the first invalid change and the reason. `lastIncarnation` returns the
+ * incarnation with which a server last responded to the leader; undefined before its first response.
  */
 export function changed(
   configuration: Configuration,
   changes: readonly MembershipChange[],
-  lastIncarnation: IncarnationLookup = () => undefined,
+  lastIncarnation: (id: NodeId) => string | undefined = () => undefined,
 ): Configuration | InvalidChange {
   const sorted = changes.toSorted((a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1));
   const contradicted = sorted.find((change, position) =>
@@ -232,9 +222,10 @@ export function changed(
   if (contradicted !== undefined) return { invalid: "contradictory", id: contradicted.id };
   let result = configuration;
   for (const change of sorted) {
-    const invalid = whyInvalid(change, result, lastIncarnation);
+    const incarnation = incarnationOf(result, change.id) ?? lastIncarnation(change.id);
+    const invalid = whyInvalid(change, result, incarnation);
     if (invalid !== undefined) return { invalid, id: change.id };
-    result = applied(result, change, lastIncarnation);
+    result = applied(result, change, incarnation);
   }
   const last = sorted.at(-1);
   return result.voters.length === 0 && last !== undefined ? { invalid: "noVotersLeft", id: last.id } : result;
@@ -244,25 +235,20 @@ function contradicts(one: MembershipChange, other: MembershipChange): boolean {
   return one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact));
 }
 
+/** Returns the configuration after a valid change. `incarnation` is the one that is known for its server so far. */
 function applied(
   configuration: Configuration,
   change: MembershipChange,
-  lastIncarnation: IncarnationLookup,
+  incarnation: string | undefined,
 ): Configuration {
   const { id } = change;
   switch (change.type) {
     case "addLearner": {
-      const { address, promotes } = change;
-      return withRecord(moved(configuration, id, "learners"), {
-        id,
-        address,
-        promotes: promotes === true || undefined,
-      });
+      const promotes = change.promotes === true || undefined;
+      return withRecord(moved(configuration, id, "learners"), { id, address: change.address, promotes });
     }
-    case "promote": {
-      const incarnation = knownIncarnation(configuration, id, lastIncarnation);
+    case "promote":
       return withRecord(moved(configuration, id, "voters"), { id, incarnation, promotes: undefined });
-    }
     case "demote":
       return moved(configuration, id, "learners");
     case "remove": {
@@ -293,7 +279,7 @@ function moved(configuration: Configuration, id: NodeId, to: "voters" | "learner
 function whyInvalid(
   change: MembershipChange,
   configuration: Configuration,
-  lastIncarnation: IncarnationLookup,
+  incarnation: string | undefined,
 ): InvalidChangeReason | undefined {
   const { id } = change;
   const isVoter = configuration.voters.includes(id);
@@ -310,9 +296,7 @@ function whyInvalid(
     case "promote":
       if (!isLearner) return "notALearner";
       // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
-      return isFormed(configuration) && knownIncarnation(configuration, id, lastIncarnation) === undefined
-        ? "noContactYet"
-        : undefined;
+      return isFormed(configuration) && incarnation === undefined ? "noContactYet" : undefined;
     case "demote":
       return isVoter ? undefined : "notAVoter";
     case "remove":
@@ -323,14 +307,6 @@ function whyInvalid(
       if (!isMember) return "unknownServer";
       return incarnationOf(configuration, id) === change.incarnation ? "alreadyMember" : undefined;
   }
-}
-
-function knownIncarnation(
-  configuration: Configuration,
-  id: NodeId,
-  lastIncarnation: IncarnationLookup,
-): string | undefined {
-  return incarnationOf(configuration, id) ?? lastIncarnation(id);
 }
 
 /**

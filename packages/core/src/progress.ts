@@ -87,7 +87,7 @@ export class Progress {
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     this.#freeUpTo(this.matchIndex);
     // A response below matchIndex is a delayed one, not the response to the current probe.
-    if (this.mode !== "replicate" && matchIndex >= this.matchIndex) this.#startStreaming();
+    if (this.mode !== "replicate" && matchIndex >= this.matchIndex) this.#enter("replicate", this.matchIndex + 1);
     return rose;
   }
 
@@ -99,7 +99,7 @@ export class Progress {
     if (refusedIndex <= this.matchIndex) return false;
     // Only one probe is pending, so a rejection of another position is outdated.
     if (this.mode === "probe" && refusedIndex !== this.nextIndex - 1) return false;
-    this.#probeFrom(Math.max(this.matchIndex, Math.min(resumeAfter, refusedIndex - 1)) + 1);
+    this.#enter("probe", Math.max(this.matchIndex, Math.min(resumeAfter, refusedIndex - 1)) + 1);
     return true;
   }
 
@@ -110,23 +110,17 @@ export class Progress {
 
   /** Stops sending entries until the peer has installed a snapshot. */
   needsSnapshot(): void {
-    this.mode = "snapshot";
-    this.#clearInflight();
+    this.#enter("snapshot", this.nextIndex);
   }
 
-  #startStreaming(): void {
-    this.mode = "replicate";
-    this.nextIndex = this.matchIndex + 1;
-    this.#probeOutstanding = false;
-    this.#clearInflight();
-  }
-
-  #probeFrom(nextIndex: number): void {
+  /** Changes the mode, and forgets the messages that are under way. */
+  #enter(mode: ReplicationMode, nextIndex: number): void {
     assert(nextIndex > this.matchIndex, () => `nextIndex ${nextIndex} is not above matchIndex ${this.matchIndex}`);
-    this.mode = "probe";
+    this.mode = mode;
     this.nextIndex = nextIndex;
     this.#probeOutstanding = false;
-    this.#clearInflight();
+    this.#inflight = [];
+    this.#inflightBytes = 0;
   }
 
   #freeUpTo(index: number): void {
@@ -137,11 +131,6 @@ export class Progress {
       count += 1;
     }
     if (count > 0) this.#inflight.splice(0, count);
-  }
-
-  #clearInflight(): void {
-    this.#inflight = [];
-    this.#inflightBytes = 0;
   }
 }
 

@@ -16,26 +16,18 @@ export function requestRead(
   server: Server,
   { readId, forward }: { readonly readId: number; readonly forward: boolean },
 ): ReadIndexResult {
+  const { maxPendingReads } = server.options.limits;
   const leader = server.role;
-  if (leader.name !== "leader") return forward ? requestForwardedRead(server, readId) : notLeader(server);
-  if (leader.reads.size >= server.options.limits.maxPendingReads) {
-    return { accepted: false, reason: "busy", leaderId: server.id };
+  if (leader.name === "leader") {
+    if (leader.reads.size >= maxPendingReads) return { accepted: false, reason: "busy", leaderId: server.id };
+    leader.reads.add({ readId });
+    return { accepted: true, readId };
   }
-  leader.reads.add({ readId });
-  return { accepted: true, readId };
-}
-
-function requestForwardedRead(server: Server, readId: number): ReadIndexResult {
   const { leaderId, forwardedReads } = server;
-  if (leaderId === undefined) return notLeader(server);
-  if (forwardedReads.size >= server.options.limits.maxPendingReads)
-    return { accepted: false, reason: "busy", leaderId };
+  if (!forward || leaderId === undefined) return { accepted: false, reason: "notLeader", leaderId };
+  if (forwardedReads.size >= maxPendingReads) return { accepted: false, reason: "busy", leaderId };
   forwardedReads.add(readId, leaderId);
   return { accepted: true, readId };
-}
-
-function notLeader({ leaderId }: Server): ReadIndexResult {
-  return { accepted: false, reason: "notLeader", leaderId };
 }
 
 /**
@@ -63,15 +55,7 @@ export function confirmReads(server: Server, leader: Leader): void {
   leader.lease.confirmed(confirmed);
   for (const { readId, from, index } of leader.reads.confirmUpTo(confirmed)) {
     if (from === undefined) server.output.confirmedReads.push({ readId, index });
-    else
-      server.send({
-        type: "readIndexResponse",
-        from: server.id,
-        to: from,
-        term: server.term,
-        requestId: readId,
-        index,
-      });
+    else respond(server, from, { requestId: readId, index });
   }
 }
 
@@ -108,7 +92,7 @@ export function onReadIndexRequest(server: Server, message: ReadIndexRequest): I
   const leader = server.role;
   const isFull = leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads;
   if (isFull) {
-    server.send({ type: "readIndexResponse", from: server.id, to: from, term: server.term, requestId });
+    respond(server, from, { requestId });
     return leader.name === "leader" ? undefined : "staleResponse";
   }
   if (!leader.peers.has(from)) return "unknownSender";
@@ -134,4 +118,8 @@ function reject(server: Server, readIds: readonly number[], reason: RejectedRead
 
 function send(server: Server, to: NodeId, requestId: number): void {
   server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, requestId });
+}
+
+function respond(server: Server, to: NodeId, answer: Pick<ReadIndexResponse, "requestId" | "index">): void {
+  server.send({ type: "readIndexResponse", from: server.id, to, term: server.term, ...answer });
 }

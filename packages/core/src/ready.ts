@@ -56,59 +56,44 @@ export type Ready = {
   readonly events: readonly RaftEvent[];
 };
 
+/** A request that had no effect, with the leader as far as this server knows it. */
+type Refused<Reason> = { readonly accepted: false; readonly reason: Reason; readonly leaderId: NodeId | undefined };
+
 /** The result of a proposal. An accepted command is committed once an entry with this index and term is applied. */
 export type ProposeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
-  | {
-      readonly accepted: false;
-      /**
-       * `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to `leaderId`.
-       * The command is never applied.
-       */
-      readonly reason: "notLeader" | "tooLarge" | "busy" | "transferring";
-      readonly leaderId: NodeId | undefined;
-    };
+  /** `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to `leaderId`. */
+  | Refused<"notLeader" | "tooLarge" | "busy" | "transferring">;
 
 /** The result of a read request. A later {@link Ready} confirms or rejects an accepted one. */
-export type ReadIndexResult =
-  | { readonly accepted: true; readonly readId: number }
-  | { readonly accepted: false; readonly reason: "notLeader" | "busy"; readonly leaderId: NodeId | undefined };
+export type ReadIndexResult = { readonly accepted: true; readonly readId: number } | Refused<"notLeader" | "busy">;
 
-/**
- * The result of a membership change. An accepted one is complete when the configuration in use is committed and not joint.
- */
+/** The result of a membership change. An accepted one is complete when the configuration in use is committed and not joint. */
 export type ChangeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
-  | {
-      readonly accepted: false;
-      readonly reason:
-        | "notLeader"
-        | "transferring"
-        /** The leader has not committed an entry of its own term yet; retry soon. */
-        | "notYetCommitted"
-        | "changeInProgress"
-        /** `expectedIndex` is not the log index of the configuration in use. */
-        | "configurationChanged"
-        /** A promoted learner lags; `id` names it. */
-        | "notCaughtUp"
-        /** The responding voters would be no majority afterwards. */
-        | "wouldLoseQuorum"
-        /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
-        | "readmitAlone"
-        | InvalidChangeReason;
-      readonly leaderId: NodeId | undefined;
-      /** The server that `reason` refers to. */
-      readonly id?: NodeId;
-    };
+  /** `id` is the server that the reason refers to. */
+  | (Refused<ChangeRefusal> & { readonly id?: NodeId });
+
+type ChangeRefusal =
+  | "notLeader"
+  | "transferring"
+  /** The leader has not committed an entry of its own term yet; retry soon. */
+  | "notYetCommitted"
+  | "changeInProgress"
+  /** `expectedIndex` is not the log index of the configuration in use. */
+  | "configurationChanged"
+  /** A promoted learner lags; `id` names it. */
+  | "notCaughtUp"
+  /** The responding voters would be no majority afterwards. */
+  | "wouldLoseQuorum"
+  /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
+  | "readmitAlone"
+  | InvalidChangeReason;
 
 /** The result of a leadership transfer request. An accepted one ends with a new leader or `transferAborted`. */
 export type TransferResult =
   | { readonly accepted: true; readonly to: NodeId }
-  | {
-      readonly accepted: false;
-      readonly reason: "notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter";
-      readonly leaderId: NodeId | undefined;
-    };
+  | Refused<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
 
 /** The result of a message: handled, or ignored with a reason. */
 export type StepResult = { readonly handled: true } | { readonly handled: false; readonly reason: IgnoredReason };

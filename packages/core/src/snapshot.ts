@@ -1,11 +1,11 @@
 // Snapshots and log compaction. The core decides when a snapshot is sent and what a received one replaces. The driver reads,
 // sends, receives and stores the data. Thesis chapter 5.
 
-import { recognizeLeader } from "./follower.ts";
+import { accept, recognizeLeader } from "./follower.ts";
 import type { SnapshotRequest, SnapshotResponse } from "./message.ts";
 import type { Progress } from "./progress.ts";
 import type { IgnoredReason } from "./ready.ts";
-import type { Leader, Server } from "./server.ts";
+import type { Server } from "./server.ts";
 import type { Configuration, EntryId } from "./types.ts";
 
 /** The last entry that a snapshot includes, with the configuration as of that entry. */
@@ -14,35 +14,32 @@ export type SnapshotPosition = EntryId & { readonly configuration: Configuration
 /** Handles a snapshot chunk: follows the leader, and passes a useful chunk on to the driver. */
 export function onSnapshotRequest(server: Server, message: SnapshotRequest): IgnoredReason | undefined {
   const refusal = recognizeLeader(server, message);
-  if (refusal === "olderTerm") server.send({ ...answerTo(server, message), receivedBytes: 0 });
+  if (refusal === "olderTerm") {
+    const header = { from: server.id, to: message.from, term: server.term };
+    server.send({
+      type: "snapshotResponse",
+      ...header,
+      lastIncludedIndex: message.lastIncludedIndex,
+      receivedBytes: 0,
+    });
+  }
   if (refusal !== undefined) return refusal;
   if (message.lastIncludedIndex <= server.commitIndex) {
     // This server already has all entries of the snapshot, so the leader can continue with the log.
-    acceptUpTo(server, message.from, server.commitIndex);
+    accept(server, message, server.commitIndex);
     return "staleResponse";
   }
   server.output.snapshotChunks.push(message);
   return undefined;
 }
 
-/** The common fields of all responses to a chunk. */
-function answerTo(server: Server, { from, lastIncludedIndex }: SnapshotRequest) {
-  return { type: "snapshotResponse", from: server.id, to: from, term: server.term, lastIncludedIndex } as const;
-}
-
-function acceptUpTo(server: Server, to: string, matchIndex: number): void {
-  const header = { type: "appendResponse", from: server.id, to, term: server.term } as const;
-  server.sendWhenDurable({ ...header, accepted: true, matchIndex });
-}
-
 /** Passes a peer's response to a chunk on to the driver, which sends the next one. */
 export function onSnapshotResponse(
   server: Server,
-  leader: Leader,
   progress: Progress,
   message: SnapshotResponse,
 ): IgnoredReason | undefined {
-  if (leader.peers.get(message.from) !== progress || progress.mode !== "snapshot") return "staleResponse";
+  if (progress.mode !== "snapshot") return "staleResponse";
   server.output.snapshotAnswers.push(message);
   return undefined;
 }
@@ -68,7 +65,7 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   if (name === "candidate" || name === "preCandidate") server.becomeFollower(undefined);
   server.emit({ type: "snapshotInstalled", index: position.index, term: position.term });
   const { leaderId } = server;
-  if (leaderId !== undefined) acceptUpTo(server, leaderId, position.index);
+  if (leaderId !== undefined) accept(server, { from: leaderId }, position.index);
   return true;
 }
 

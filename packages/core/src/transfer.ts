@@ -14,21 +14,15 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
   const leader = server.role;
   if (leader.name !== "leader") return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
   const target = to ?? mostUpToDateVoter(server, leader);
-  const reason = refusal(server, leader, target);
-  if (reason !== undefined || target === undefined) {
-    return { accepted: false, reason: reason ?? "noOtherVoter", leaderId: server.id };
-  }
+  const refused = { accepted: false, leaderId: server.id } as const;
+  if (leader.transfer !== undefined) return { ...refused, reason: "inProgress" };
+  if (target === undefined) return { ...refused, reason: "noOtherVoter" };
+  if (target === server.id) return { ...refused, reason: "alreadyLeader" };
+  if (!server.configuration.voters.includes(target)) return { ...refused, reason: "notAVoter" };
   const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   leader.transfer = { to: target, deadline: server.now + maxTimeout + server.extensionMs, isTargetTold: false };
   server.emit({ type: "transferStarted", to: target, term: server.term });
   return { accepted: true, to: target };
-}
-
-function refusal(server: Server, leader: Leader, target: NodeId | undefined) {
-  if (leader.transfer !== undefined) return "inProgress";
-  if (target === server.id) return "alreadyLeader";
-  if (target !== undefined && !server.configuration.voters.includes(target)) return "notAVoter";
-  return undefined;
 }
 
 /** Returns the voter with the highest matchIndex; among equals, the one that responded last. */
