@@ -89,7 +89,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#calls = new PendingCalls(loop, replica);
     this.#peers = new PeerBook(loop, options.peerAddress);
     this.#log = new LogWork(loop);
-    this.#snapshots = snapshots && new SnapshotWork({ ...snapshots, ...loop, replica }, snapshotBytes);
+    this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
     this.#storeCheck = new StoreCheck(loop, this.#peers, recovered);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
   }

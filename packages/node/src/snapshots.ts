@@ -21,7 +21,7 @@ const ENTRY_OVERHEAD_BYTES = 64;
 /** How long after the disk had no space for a snapshot the next attempt is made. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
-type Parts = Loop & SnapshotOptions & { readonly replica: Replica<never, unknown, unknown> };
+type Parts = Loop & { readonly options: SnapshotOptions; readonly replica: Replica<never, unknown, unknown> };
 
 /** The snapshot work of one node. */
 export class SnapshotWork {
@@ -37,8 +37,8 @@ export class SnapshotWork {
   constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
     this.#taker = new SnapshotTaker(parts, this.#volume, sizeBytes);
-    this.#sender = new SnapshotSender(parts, parts.store);
-    this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
+    this.#sender = new SnapshotSender(parts, parts.options.store);
+    this.#receiver = new SnapshotReceiver(parts, parts.options.store, (error) => this.#onFailed(error));
   }
 
   /** The snapshot that is being received or installed. */
@@ -83,8 +83,8 @@ export class SnapshotWork {
 
   /** Compacts the log behind a durable snapshot. */
   onStored(snapshotIndex: number): void {
-    const { raft, replica, publish } = this.#parts;
-    const { retainEntries = 10_000, retainBytes = 32 * MiB, pinnedBytes = 256 * MiB } = this.#parts;
+    const { raft, replica, options, publish } = this.#parts;
+    const { retainEntries = 10_000, retainBytes = 32 * MiB, pinnedBytes = 256 * MiB } = options;
     const tail = Math.max(snapshotIndex - retainEntries, this.#volume.reach(snapshotIndex, retainBytes));
     // A peer that is being sent an older snapshot will need the log right behind it, unless that has become too much: then
     // it will be sent the latest one as well.
@@ -106,7 +106,7 @@ export class SnapshotWork {
 
   close(): Promise<void> {
     this.#sender.close();
-    return this.#parts.store.close();
+    return this.#parts.options.store.close();
   }
 
   get #isPostponed(): boolean {
@@ -143,8 +143,8 @@ class SnapshotTaker {
 
   /** True if the log has grown enough for a snapshot, and none is under way. */
   get isDue(): boolean {
-    const { replica, everyEntries = Number.POSITIVE_INFINITY } = this.#parts;
-    const entries = replica.last.index - this.#latest.index;
+    const { everyEntries = Number.POSITIVE_INFINITY } = this.#parts.options;
+    const entries = this.#parts.replica.last.index - this.#latest.index;
     if (this.#pending > 0 || entries <= 0) return false;
     const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
     return entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
@@ -165,7 +165,7 @@ class SnapshotTaker {
   }
 
   async #take(): Promise<StoredSnapshot> {
-    const { raft, replica, store, clock } = this.#parts;
+    const { raft, replica, options, clock } = this.#parts;
     const { index, term } = replica.last;
     const { totalBytes } = this.#volume;
     const position = { index, term, configuration: raft.configurationAt(index) };
@@ -175,7 +175,7 @@ class SnapshotTaker {
     } catch (cause) {
       throw snapshotFailed(cause);
     }
-    const writer = await store.create(position);
+    const writer = await options.store.create(position);
     try {
       for (const slice of slicesOf(content)) {
         await writer.write(slice);

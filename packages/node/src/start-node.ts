@@ -67,7 +67,8 @@ export type StartNodeOptions<S extends State> = Pick<RaftNodeOptions<never, unkn
  */
 export async function startNode<S extends State>(options: StartNodeOptions<S>): Promise<StateNode<S>> {
   checkStartOptions(options);
-  const { cluster, id, members, state, stateLimits, joins = false, addressesFrom = "log" } = options;
+  const { cluster, id, members, state, storage, stateLimits, snapshots, limits, raft: tuning } = options;
+  const { joins = false, addressesFrom = "log" } = options;
   const { onEvent = printProblem, clock = systemClock, random = Math.random, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
   const machine = new ReplicatedState(state, {
@@ -85,15 +86,21 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   const ending = new AbortController();
   const leadership: Member["leadership"] = {};
   const raft = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
-    ...options,
     clusterId: cluster,
     nodeId: id,
     configuration: founding([...known].filter(([member]) => !joins || member !== id)),
+    joins,
     // Without addresses from the log, the transport uses those that it was made with.
     peerAddress: (address) => (trustsLog ? decodeAddress(address)?.peer : undefined),
+    storage,
     transport: peers,
     stateMachine: machine,
     monitor,
+    clock,
+    random,
+    ...(snapshots !== undefined && { snapshots }),
+    ...(limits !== undefined && { limits }),
+    ...(tuning !== undefined && { raft: tuning }),
     onEvent: (event) => {
       if (event.type === "failed") ending.abort(new QuorateError({ ...event, message: event.detail }));
       if (event.type === "leaderChanged") leadership.leaderId = event.leaderId;
@@ -111,7 +118,7 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     onEvent(warning);
   };
   const parts = { id, cluster, machine, raft, addresses, monitor, peers, clock, wallClock, leadership, ending };
-  const stateNode = new StateNode(state, { ...parts, snapshots: options.snapshots?.store, onWarning });
+  const stateNode = new StateNode(state, { ...parts, snapshots: snapshots?.store, onWarning });
   started.resolve(stateNode);
   return stateNode;
 }
