@@ -1,5 +1,5 @@
 // Callers without a type checker: what has the wrong type is refused before it has any effect, with an error that names it.
-import { memoryNetwork, memoryLogStorage } from "@quorate/memory";
+import { memoryNetwork, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { defineState } from "@quorate/state";
 import { afterEach, describe, expect, test } from "vitest";
 import {
@@ -171,6 +171,21 @@ describe("a node for replicated state", () => {
     [{ onEvent: "log" }, "onEvent must be a function"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);
+  });
+
+  test("uses inherited options, such as the getters of a class", async () => {
+    const options = Object.create({ ...correct(), members: { a: "a" }, limits: { maxCommandBytes: 10_000 } });
+    await using node = await startNode(options);
+    await node.ready({ timeoutMs: 5000 });
+    await expect(node.raft.propose(new Uint8Array(10_001))).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE" });
+  });
+
+  test("uses inherited options for snapshots", async () => {
+    const snapshots = Object.create({ store: memorySnapshotStore(), retainEntries: 0 });
+    await using node = await startNode({ ...correct(), members: { a: "a" }, snapshots });
+    await node.ready({ timeoutMs: 5000 });
+    const snapshot = await node.takeSnapshot();
+    expect(node.raft.currentStatus().firstIndex - 1).toBe(snapshot?.index);
   });
 
   test.each([{ timeoutMs: "500" }, { timeoutMs: Number.NaN }, { signal: {} }])(
