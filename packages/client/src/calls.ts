@@ -1,19 +1,11 @@
-// The pending calls of a client, with one timer for all of them.
+// What the calls and watches of a client share: the links, the order in which nodes are asked, and one timer.
 
 import { type Clock, QuorateError, type Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { CallResult } from "@quorate/state";
-import { Endpoints } from "./endpoints.ts";
-import type { Link } from "./links/link.ts";
-import { type CallBounds, type CallContext, type CallKind, PendingCall } from "./pending-call.ts";
-import type { ClientRequest } from "./protocol/requests.ts";
-
-export type ClientCallsParts = {
-  readonly link: Link;
-  readonly endpoints: Endpoints;
-  readonly clock: Clock;
-  readonly random: Random;
-};
+import { Links } from "./links/links.ts";
+import type { ConnectSettings } from "./options.ts";
+import type { CallKind, PendingCall } from "./pending-call.ts";
 
 /** The precision of deadlines and pauses, in ms. */
 const TICK_MS = 25;
@@ -24,101 +16,109 @@ const MAX_SEARCHES = 4;
 
 /** The calls of one client. */
 export class ClientCalls {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly links: Links;
+  readonly endpoints: Endpoints;
+  /** The functions that end the open watches. Not `AbortSignal.any`: Node would keep a dropped client in memory. */
+  readonly watches: Set<() => void> = new Set();
   /** The highest index of the log in any result. */
   lastIndex = 0;
   /** The highest term in any result. */
   lastTerm = 0;
-  readonly #clock: Clock;
-  readonly #context: CallContext;
+  /** Since the last tick, another node than before has answered as the leader. */
+  hasNewLeader = false;
+  isClosed = false;
   readonly #pending = new RecentMap<PendingCall>();
   #nextNumber = 0;
   #searches = 0;
-  #hasNewLeader = false;
   /** Since the last tick. A leader that answers other commands is only slow, and a search would add to the load. */
   #hasLeaderAnswered = false;
   #cancelTick: (() => void) | undefined;
-  #isClosed = false;
 
-  constructor(parts: ClientCallsParts) {
-    this.#clock = parts.clock;
-    this.#context = {
-      ...parts,
-      maySearch: () => !this.#hasLeaderAnswered && (this.#searches += 1) <= MAX_SEARCHES,
-      onLeader: () => (this.#hasNewLeader = true),
-      onResult: ({ index, term }, { effect }) => {
-        if (effect === "once") this.#hasLeaderAnswered = true;
-        if (index > this.lastIndex) this.lastIndex = index;
-        if (term > this.lastTerm) this.lastTerm = term;
-      },
-      add: (call) => {
-        const number = this.#nextNumber;
-        this.#nextNumber += 1;
-        this.#pending.set(number, call);
-        if (this.#cancelTick === undefined) this.#scheduleTick();
-        return number;
-      },
-      remove: (number) => this.#pending.delete(number),
-    };
+  constructor(settings: ConnectSettings) {
+    this.clock = settings.clock;
+    this.random = settings.random;
+    this.links = new Links(settings);
+    this.endpoints = new Endpoints(settings.endpoints);
   }
 
-  /** Sends a request until it has a result. Rejects as `PendingCall`, and with `QUORATE_CLOSED`. */
-  submit(kind: CallKind, request: ClientRequest, bounds: CallBounds): Promise<CallResult> {
-    const call = this.begin(kind, bounds);
-    call.send(request);
-    return call.result;
-  }
-
-  /** Sends a request that only the node at `endpoint` can answer. Rejects as `submit`. */
-  submitTo(
-    endpoint: string,
-    { kind, request }: { readonly kind: CallKind; readonly request: ClientRequest },
-    bounds: CallBounds,
-  ): Promise<CallResult> {
-    const call = new PendingCall({ ...this.#context, endpoints: new Endpoints([endpoint]) }, kind, bounds);
-    call.send(request);
-    return call.result;
-  }
-
-  /** Begins a call, which waits for its request. */
-  begin(kind: CallKind, bounds: CallBounds): PendingCall {
-    const call = new PendingCall(this.#context, kind, bounds);
-    if (this.#isClosed) call.cancel("QUORATE_CLOSED");
+  /** Takes a call that begins, or ends it with `QUORATE_CLOSED` or `QUORATE_BUSY`. */
+  add(call: PendingCall): void {
+    call.number = this.#nextNumber;
+    this.#nextNumber += 1;
+    this.#pending.set(call.number, call);
+    if (this.isClosed) call.cancel("QUORATE_CLOSED");
     else if (this.#pending.size > MAX_CALLS) call.end(tooManyCalls(`${MAX_CALLS} calls of this client are under way`));
-    return call;
+    else this.#scheduleTick();
   }
 
-  /** Ends all calls, also later ones, with `QUORATE_CLOSED`. */
+  remove(call: PendingCall): void {
+    this.#pending.delete(call.number);
+  }
+
+  onResult({ index, term }: CallResult, { effect }: CallKind): void {
+    if (effect === "once") this.#hasLeaderAnswered = true;
+    if (index > this.lastIndex) this.lastIndex = index;
+    if (term > this.lastTerm) this.lastTerm = term;
+  }
+
+  /** Counts a search for the leader. Returns false if there are enough at this moment. */
+  maySearch(): boolean {
+    return !this.#hasLeaderAnswered && (this.#searches += 1) <= MAX_SEARCHES;
+  }
+
+  /** Ends all watches and calls, also later ones. */
   close(): void {
-    this.#isClosed = true;
+    this.isClosed = true;
+    for (const end of this.watches) end();
+    this.links.close();
     for (const call of this.#pending.values()) call.cancel("QUORATE_CLOSED");
     this.#cancelTick?.();
   }
 
   #scheduleTick(): void {
-    this.#cancelTick = this.#clock.schedule(this.#clock.now() + TICK_MS, () => this.#tick());
+    this.#cancelTick ??= this.clock.schedule(this.clock.now() + TICK_MS, () => this.#tick());
   }
 
   #tick(): void {
+    const { hasNewLeader } = this;
+    const nowMs = this.clock.now();
     this.#cancelTick = undefined;
     this.#searches = 0;
-    const hasNewLeader = this.#hasNewLeader;
-    this.#hasNewLeader = false;
-    const nowMs = this.#clock.now();
+    this.hasNewLeader = false;
     for (const call of this.#pending.values()) {
       if (hasNewLeader) call.onLeader();
-      if (nowMs >= call.wakeAtMs) call.wake();
+      if (nowMs >= call.wakeAtMs) call.wake(nowMs);
     }
     this.#hasLeaderAnswered = false;
-    if (this.#pending.size > 0 && this.#cancelTick === undefined) this.#scheduleTick();
+    if (this.#pending.size > 0) this.#scheduleTick();
+  }
+}
+
+/** The order in which nodes are asked. */
+export class Endpoints {
+  /** The configured endpoints, never empty. Those that failed come last. */
+  order: readonly string[];
+  /** The node that answered as the leader. It need not be a configured one. */
+  leader: string | undefined;
+
+  constructor(configured: readonly string[]) {
+    this.order = configured;
+  }
+
+  /** Returns the endpoint at which a request begins. */
+  first(needsLeader: boolean): string {
+    return (needsLeader ? this.leader : undefined) ?? this.order[0] ?? "";
+  }
+
+  /** Puts a configured endpoint behind all others: it has failed, or it is another one's turn. */
+  putLast(endpoint: string): void {
+    if (this.order.includes(endpoint)) this.order = [...this.order.filter((other) => other !== endpoint), endpoint];
   }
 }
 
 /** The error for a caller that does not wait for its earlier calls. */
 export function tooManyCalls(message: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_BUSY",
-    message,
-    hint: "await some calls before you begin more",
-    retryable: true,
-  });
+  return new QuorateError({ code: "QUORATE_BUSY", message, hint: "await some calls before you begin more" });
 }

@@ -1,38 +1,16 @@
 // The client of a replicated state: typed calls, queries and watches from outside the cluster.
 
-import type { Clock } from "@quorate/contracts";
-import {
-  answerOf,
-  type Batch,
-  batchCaller,
-  type Call,
-  type CallResult,
-  type Calls,
-  encodeCall,
-  type PlannedCalls,
-  type Reads,
-  type Watches,
-  type WatchOptions,
-} from "@quorate/state";
-import {
-  boundsFrom,
-  checkArgument,
-  type ClientBounds,
-  type ClientCallOptions,
-  type ClientReadOptions,
-  conditionsOf,
-} from "./call-options.ts";
-import { ClientCalls } from "./calls.ts";
-import { completeConnectOptions, type ConnectOptions, endpointOf, isClientPort } from "./connect-options.ts";
-import { Endpoints } from "./endpoints.ts";
-import { httpLink } from "./links/http.ts";
-import type { Link } from "./links/link.ts";
-import { tcpLink } from "./links/tcp.ts";
-import { namedFunctions } from "./named-functions.ts";
+import { checkArgument } from "@quorate/contracts/adapter-kit";
+import { answerOf, batchCaller, encodeCall } from "@quorate/state";
+import type { Batch, Call, CallResult, Calls, PlannedCalls, Reads, Watches, WatchOptions } from "@quorate/state";
+import { ClientCalls, Endpoints } from "./calls.ts";
+import { isClientPort } from "./links/link.ts";
 import { NumberedCalls } from "./numbered-calls.ts";
-import type { CallKind } from "./pending-call.ts";
+import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts";
+import type { ClientBounds, ClientCallOptions, ClientReadOptions, ConnectOptions } from "./options.ts";
+import { type CallKind, PendingCall } from "./pending-call.ts";
 import type { ServerStatus, Transferred } from "./protocol/status.ts";
-import { watchQuery } from "./watch-query.ts";
+import { QueryWatch } from "./watch-query.ts";
 
 const STATUS_TIMEOUT_MS = 1000;
 /** How long a call with a random key is repeated: the servers recognise it for one minute by default. */
@@ -70,9 +48,7 @@ export class StateClient<S> implements AsyncDisposable {
    * node fails, and ends when the client is closed. A slow reader misses answers, but never the latest one.
    */
   readonly watch: Watches<S>;
-  readonly #clock: Clock;
   readonly #timeoutMs: number;
-  readonly #link: Link;
   readonly #calls: ClientCalls;
   /** Undefined over HTTP alone: pages come and go, and would leave their sessions behind. Their calls have random keys. */
   readonly #numbered: NumberedCalls | undefined;
@@ -80,27 +56,18 @@ export class StateClient<S> implements AsyncDisposable {
 
   /** Use `connect`. */
   constructor(options: ConnectOptions) {
-    const { endpoints: addresses, clock, random, timeoutMs, dial, fetch } = completeConnectOptions(options);
-    const ports = tcpLink({ clock, dial, credentials: options });
-    const http = httpLink({ clock, fetch });
-    this.#clock = clock;
-    this.#timeoutMs = timeoutMs;
-    this.#link = {
-      send: (endpoint, ...request) => (isClientPort(endpoint) ? ports : http).send(endpoint, ...request),
-      close: () => ports.close(),
-    };
-    const parts = { link: this.#link, endpoints: new Endpoints(addresses), clock, random };
-    this.#calls = new ClientCalls(parts);
-    this.#numbered = addresses.some(isClientPort) ? new NumberedCalls(this.#calls, clock) : undefined;
-    const watching = { ...parts, timeoutMs, closing: this.#closing.signal };
+    const settings = completeConnectOptions(options);
+    this.#timeoutMs = settings.timeoutMs;
+    this.#calls = new ClientCalls(settings);
+    this.#numbered = settings.endpoints.some(isClientPort) ? new NumberedCalls(this.#calls) : undefined;
     // The compiler checks names and inputs, and so do the servers.
     this.call = namedFunctions((path) => this.#command(path)) as Calls<S, ClientCallOptions>;
     const planned = namedFunctions((path) => (input?: unknown) => ({ path, input })) as PlannedCalls<S>;
     this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
     this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
     this.watch = namedFunctions((path) => (input?: unknown, { signal }: WatchOptions = {}) => {
-      checkArgument("bounds", "options", { signal });
-      return watchQuery(watching, { call: { path, input }, minIndex: this.lastIndex, signal });
+      checkArgument(argumentShapes.bounds, "options", { signal });
+      return new QueryWatch(this.#calls, { path, input }, { timeoutMs: this.#timeoutMs, signal }).answers();
     }) as Watches<S>;
   }
 
@@ -121,14 +88,12 @@ export class StateClient<S> implements AsyncDisposable {
 
   /** Returns the status of the node at this address. Rejects with `QUORATE_UNREACHABLE` if it does not answer within a second. */
   async status(endpoint: string, options: ClientBounds = {}): Promise<ServerStatus> {
-    checkArgument("bounds", "options", options);
+    checkArgument(argumentShapes.bounds, "options", options);
     const address = endpointOf(endpoint);
-    const question = {
-      kind: { name: `the status of ${address}`, needsLeader: false, effect: "none" },
-      request: { type: "status" },
-    } as const;
-    const bounds = boundsFrom(this.#clock.now(), options, STATUS_TIMEOUT_MS);
-    return answerOf(await this.#calls.submitTo(address, question, bounds)) as ServerStatus; // made by `@quorate/server`
+    const endpoints = new Endpoints([address]);
+    const kind: CallKind = { name: `the status of ${address}`, needsLeader: false, effect: "none", endpoints };
+    const result = await this.#begin(kind, options, STATUS_TIMEOUT_MS).send({ type: "status" });
+    return answerOf(result) as ServerStatus; // made by `@quorate/server`
   }
 
   /**
@@ -139,20 +104,17 @@ export class StateClient<S> implements AsyncDisposable {
    * error of `outcome: "unknown"`: a transfer that may have taken effect is not repeated.
    */
   async transferLeadership(to?: string, options: ClientBounds = {}): Promise<Transferred> {
-    checkArgument("memberId", "to", to);
-    checkArgument("bounds", "options", options);
-    const bounds = boundsFrom(this.#clock.now(), options, this.#timeoutMs);
-    return answerOf(await this.#calls.submit(transferring, { type: "transfer", to }, bounds)) as Transferred; // the same
+    checkArgument(argumentShapes.memberId, "to", to);
+    checkArgument(argumentShapes.bounds, "options", options);
+    return answerOf(await this.#begin(transferring, options).send({ type: "transfer", to })) as Transferred; // the same
   }
 
   /** Ends all calls with `QUORATE_CLOSED`, and all watches. Idempotent. */
-  close(): Promise<void> {
-    if (this.#closing.signal.aborted) return Promise.resolve();
+  async close(): Promise<void> {
+    if (this.#closing.signal.aborted) return;
     this.#closing.abort();
     this.#numbered?.close();
-    this.#link.close();
     this.#calls.close();
-    return Promise.resolve();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -166,26 +128,46 @@ export class StateClient<S> implements AsyncDisposable {
   }
 
   #submit(kind: CallKind, call: Call | readonly Call[], options: ClientCallOptions | undefined): Promise<CallResult> {
-    checkArgument("call", "options", options);
-    const nowMs = this.#clock.now();
-    const bounds = boundsFrom(nowMs, options, this.#timeoutMs);
-    const own = options?.idempotencyKey;
-    if (own === undefined && this.#numbered !== undefined) return this.#numbered.submit(kind, call, bounds);
-    const entry = encodeCall(call, { key: own ?? randomKey() });
-    const deadlineMs = own === undefined ? Math.min(bounds.deadlineMs, nowMs + MAX_KEYED_MS) : bounds.deadlineMs;
-    return this.#calls.submit(kind, { type: "entry", entry }, { ...bounds, deadlineMs });
+    checkArgument(argumentShapes.call, "options", options);
+    const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
+    const isKeyed = idempotencyKey !== undefined;
+    if (!isKeyed && this.#numbered !== undefined) return this.#numbered.submit(kind, call, { timeoutMs, signal });
+    const entry = encodeCall(call, { key: idempotencyKey ?? randomKey() });
+    const bounds = { timeoutMs: isKeyed ? timeoutMs : Math.min(timeoutMs, MAX_KEYED_MS), signal };
+    return new PendingCall(this.#calls, kind, bounds).send({ type: "entry", entry });
   }
 
   #query(path: string) {
-    return async (input?: unknown, options?: ClientReadOptions): Promise<unknown> => {
-      checkArgument("read", "options", options);
-      const conditions = conditionsOf(options, this.#timeoutMs);
-      const needsLeader = conditions.consistency !== "stale" && !conditions.forward;
-      const request = { type: "query", call: encodeCall({ path, input }), conditions } as const;
-      const bounds = boundsFrom(this.#clock.now(), options, this.#timeoutMs);
-      return answerOf(await this.#calls.submit({ name: path, needsLeader, effect: "none" }, request, bounds));
+    return async (input?: unknown, options: ClientReadOptions = {}): Promise<unknown> => {
+      checkArgument(argumentShapes.read, "options", options);
+      const { consistency = "linearizable", forward = false, minIndex = 0, maxAgeMs = Infinity } = options;
+      // A node waits no longer than its client.
+      const conditions = { consistency, forward, minIndex, maxAgeMs, timeoutMs: options.timeoutMs ?? this.#timeoutMs };
+      const kind: CallKind = { name: path, needsLeader: consistency !== "stale" && !forward, effect: "none" };
+      const call = encodeCall({ path, input });
+      return answerOf(await this.#begin(kind, options).send({ type: "query", call, conditions }));
     };
   }
+
+  #begin(kind: CallKind, { timeoutMs, signal }: ClientBounds, defaultMs = this.#timeoutMs): PendingCall {
+    return new PendingCall(this.#calls, kind, { timeoutMs: timeoutMs ?? defaultMs, signal });
+  }
+}
+
+/** Returns `call.counters.add` and the like. A client does not load the state, so each function is made when its name is used. */
+function namedFunctions(make: (path: string) => unknown): unknown {
+  return members((definition) => members((name) => make(`${definition}.${name}`)));
+}
+
+function members(make: (name: string) => unknown): object {
+  const made = new Map<string, unknown>();
+  return new Proxy(Object.freeze({}), {
+    get(_target, name) {
+      // An object with a member `then` would be taken for a promise.
+      if (typeof name !== "string" || name === "then") return undefined;
+      return made.get(name) ?? made.set(name, make(name)).get(name);
+    },
+  });
 }
 
 /** Without the time: the clocks of browsers are wrong too often. */

@@ -1,39 +1,15 @@
 // The session of a client. Numbers its commands, so that each takes effect once. Commands wait until the session is open.
 
-import { type Clock, codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
-import {
-  answerOf,
-  type Call,
-  CallerSession,
-  type CallResult,
-  encodeCall,
-  encodeCloseSession,
-  encodeOpenSession,
-  type NumberedCall,
-} from "@quorate/state";
+import { isQuorateError } from "@quorate/contracts";
+import { answerOf, CallerSession, encodeCall, encodeCloseSession, encodeOpenSession } from "@quorate/state";
+import type { Call, CallResult } from "@quorate/state";
 import { type ClientCalls, tooManyCalls } from "./calls.ts";
-import type { CallBounds, CallKind, PendingCall } from "./pending-call.ts";
+import { type CallBounds, type CallKind, PendingCall } from "./pending-call.ts";
 
-/** A call that waits for its name. A class for the same reason as `Open` of a connection. */
-class UnnamedCall {
-  readonly call: Call | readonly Call[];
-  readonly pending: PendingCall;
-  readonly deadlineMs: number;
-  name: NumberedCall | undefined;
-
-  constructor(call: Call | readonly Call[], pending: PendingCall, deadlineMs: number) {
-    this.call = call;
-    this.pending = pending;
-    this.deadlineMs = deadlineMs;
-  }
-}
-
-type Session = {
-  readonly number: number;
-  readonly caller: CallerSession;
-  /** Calls that have a name and no result. */
-  underWay: number;
-};
+/** One command or a batch. */
+type Command = Call | readonly Call[];
+/** `underWay` counts the calls that have a name and no result. */
+type Session = { readonly number: number; readonly caller: CallerSession; underWay: number };
 
 const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
 const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
@@ -46,36 +22,43 @@ const MAX_LOST_SESSIONS = 3;
 /** The numbered calls of one client. Their session is opened by the first one, and replaced when the servers have ended it. */
 export class NumberedCalls {
   readonly #calls: ClientCalls;
-  readonly #clock: Clock;
   #session: Session | undefined;
-  #isOpening = false;
-  #waiting: UnnamedCall[] = [];
+  #opening: PendingCall | undefined;
+  /** The calls that wait for the session, each with the function that sends it. */
+  readonly #waiting = new Map<PendingCall, () => void>();
   /** Calls named so far: shows whether the session was idle. */
   #named = 0;
   #cancelAcknowledgement: (() => void) | undefined;
 
-  constructor(calls: ClientCalls, clock: Clock) {
+  constructor(calls: ClientCalls) {
     this.#calls = calls;
-    this.#clock = clock;
   }
 
-  /** Resolves with the result of a command, which takes effect once. Rejects as `ClientCalls.submit`. */
-  async submit(kind: CallKind, call: Call | readonly Call[], bounds: CallBounds): Promise<CallResult> {
-    for (let lost = 0; ; lost += 1) {
-      const pending = this.#calls.begin(kind, bounds);
-      const unnamed = new UnnamedCall(call, pending, bounds.deadlineMs);
-      this.#name(unnamed);
+  /** Resolves with the result of a command, which takes effect once. Rejects as `PendingCall`. */
+  submit(kind: CallKind, command: Command, bounds: CallBounds, lostSessions = 0): Promise<CallResult> {
+    const pending = new PendingCall(this.#calls, kind, bounds);
+    const send = (): void => {
+      if (pending.isOver) return;
+      const session = this.#session;
+      if (session === undefined) return this.#waitForSession(pending, send);
+      const name = session.caller.next();
+      if (name === undefined) return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
+      session.underWay += 1;
+      this.#named += 1;
+      const onEnd = (error?: unknown): Promise<CallResult> | undefined => {
+        if (!this.#settle(session, name.sequence, error) || lostSessions === MAX_LOST_SESSIONS) return undefined;
+        return this.submit(kind, command, { ...bounds, ...this.#timeLeft(pending) }, lostSessions + 1);
+      };
+      // V8 allocates a function that is written in such an assignment in its old generation, where it keeps its call alive.
+      pending.onEnd = onEnd;
       try {
-        return await pending.result;
+        void pending.send({ type: "entry", entry: encodeCall(command, name) });
       } catch (error) {
-        if (!isSessionLost(error)) throw error;
-        if (this.#session?.number === unnamed.name?.session) this.#session = undefined;
-        // Without effect in the session that has ended, the call may get a name in another one.
-        if (error.outcome === "unknown" || lost === MAX_LOST_SESSIONS) throw error;
-      } finally {
-        this.#settle(unnamed.name);
+        pending.end(error); // the input is not plain data
       }
-    }
+    };
+    send();
+    return pending.result;
   }
 
   /** Ends the session. */
@@ -85,67 +68,53 @@ export class NumberedCalls {
     this.#session = undefined;
   }
 
-  /** Names and sends a call, at once if the session is open. */
-  #name(unnamed: UnnamedCall): void {
-    const { call, pending } = unnamed;
-    if (pending.isOver) return;
-    const session = this.#session;
-    if (session === undefined) {
-      this.#waiting.push(unnamed);
-      if (!this.#isOpening) void this.#open();
-      return;
-    }
-    const name = session.caller.next();
-    if (name === undefined) return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
-    session.underWay += 1;
-    this.#named += 1;
-    unnamed.name = name;
-    try {
-      pending.send({ type: "entry", entry: encodeCall(call, name) });
-    } catch (error) {
-      pending.end(error); // the input is not plain data
-    }
-  }
-
-  /** The answer has arrived, or is no longer needed. */
-  #settle(name: NumberedCall | undefined): void {
-    const session = this.#session;
-    if (name === undefined || session?.number !== name.session) return;
-    session.caller.settle(name.sequence);
+  /** A call has ended. Returns true if it had no effect because its session was lost: it may get a name in another one. */
+  #settle(session: Session, sequence: number, error: unknown): boolean {
+    const isLost = isQuorateError(error) && error.code === "QUORATE_SESSION_UNKNOWN";
+    if (isLost && session === this.#session) this.#session = undefined;
+    session.caller.settle(sequence);
     session.underWay -= 1;
-    if (session.underWay === 0 && this.#cancelAcknowledgement === undefined) this.#acknowledgeLater(session);
+    if (session === this.#session && session.underWay === 0) this.#acknowledgeLater(session);
+    return isLost && error.outcome === "none";
   }
 
-  async #open(): Promise<void> {
-    this.#isOpening = true;
+  #waitForSession(pending: PendingCall, send: () => void): void {
+    this.#waiting.set(pending, send);
+    if (this.#opening === undefined) {
+      this.#opening = new PendingCall(this.#calls, opening, this.#timeLeft(pending));
+      void this.#open(this.#opening);
+    }
+    pending.waitsFor = this.#opening;
+  }
+
+  async #open(call: PendingCall): Promise<void> {
     let failure: unknown;
     try {
-      const deadlineMs = this.#waiting.reduce(
-        (first, next) => Math.min(first, next.deadlineMs),
-        Number.POSITIVE_INFINITY,
-      );
-      const request = { type: "entry", entry: encodeOpenSession() } as const;
-      const number = Number(answerOf(await this.#calls.submit(opening, request, { deadlineMs })));
+      const number = Number(answerOf(await call.send({ type: "entry", entry: encodeOpenSession() })));
       this.#session = { number, caller: new CallerSession(number), underWay: 0 };
     } catch (error) {
       failure = error;
     }
-    this.#isOpening = false;
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    const nowMs = this.#clock.now();
-    const isFinal = failure !== undefined && !(isQuorateError(failure) && failure.retryable);
-    for (const unnamed of waiting) {
-      // Those that have more time open another session.
-      if (isFinal || (failure !== undefined && nowMs >= unnamed.deadlineMs)) unnamed.pending.end(failure);
-      else this.#name(unnamed);
+    const waiting = [...this.#waiting];
+    this.#waiting.clear();
+    this.#opening = undefined;
+    const hasTime = (each: PendingCall): boolean => this.#timeLeft(each).timeoutMs > 0;
+    for (const [pending, send] of waiting) {
+      // If the time was over, those that have more open another session.
+      if (failure === undefined || (hasTime(pending) && !hasTime(call))) send();
+      else pending.end(failure);
     }
+  }
+
+  #timeLeft({ deadlineMs }: PendingCall): CallBounds {
+    return { timeoutMs: deadlineMs - this.#calls.clock.now() };
   }
 
   /** Each call acknowledges the answers before it. Without a next call, the last ones would be kept until the session ends. */
   #acknowledgeLater(session: Session): void {
+    const { clock } = this.#calls;
     const named = this.#named;
-    this.#cancelAcknowledgement = this.#clock.schedule(this.#clock.now() + ACKNOWLEDGE_AFTER_MS, () => {
+    this.#cancelAcknowledgement ??= clock.schedule(clock.now() + ACKNOWLEDGE_AFTER_MS, () => {
       this.#cancelAcknowledgement = undefined;
       if (session !== this.#session || session.underWay > 0) return;
       if (named === this.#named) this.#post(session.caller.keepAlive());
@@ -155,11 +124,6 @@ export class NumberedCalls {
 
   /** Sends an entry without waiting for its result. If it gets lost, the servers discard the session later. */
   #post(entry: Uint8Array): void {
-    const bounds = { deadlineMs: this.#clock.now() + KEEPING_MS };
-    this.#calls.submit(keeping, { type: "entry", entry }, bounds).catch(() => {});
+    new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS }).send({ type: "entry", entry }).catch(() => {});
   }
-}
-
-function isSessionLost(error: unknown): error is QuorateError {
-  return codeOf(error) === "QUORATE_SESSION_UNKNOWN" && isQuorateError(error);
 }

@@ -2,29 +2,12 @@
 // another node is asked as well: repeated commands have names and take effect once.
 
 import { pauseMs } from "@quorate/connection";
-import { type Clock, isQuorateError, QuorateError, type Random } from "@quorate/contracts";
+import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { answerOf, type CallResult, decodeResult } from "@quorate/state";
-import { aboutLeader, cancelled, givenUp, tooLarge, unreadable, withUnknownOutcome } from "./call-errors.ts";
-import type { Endpoints } from "./endpoints.ts";
-import type { Link, Receiver } from "./links/link.ts";
-import { maxContentBytes } from "./protocol/messages.ts";
-import type { ClientRequest } from "./protocol/requests.ts";
-
-/** What the attempts of all calls share. */
-export type CallContext = {
-  readonly link: Link;
-  readonly endpoints: Endpoints;
-  readonly clock: Clock;
-  readonly random: Random;
-  /** False if enough other calls are searching for a leader at this moment. */
-  readonly maySearch: () => boolean;
-  /** Another node than before has answered as the leader. */
-  readonly onLeader: () => void;
-  readonly onResult: (result: CallResult, kind: CallKind) => void;
-  /** Takes a call that begins. Returns its number, with which it is removed at its end. */
-  readonly add: (call: PendingCall) => number;
-  readonly remove: (number: number) => void;
-};
+import type { ClientCalls, Endpoints } from "./calls.ts";
+import type { Receiver, Sent } from "./links/link.ts";
+import { maxContentBytes } from "./protocol/frames.ts";
+import { type ClientRequest, type EncodedRequest, encodeRequest } from "./protocol/requests.ts";
 
 /** How a request may be sent. */
 export type CallKind = {
@@ -34,132 +17,130 @@ export type CallKind = {
   readonly needsLeader: boolean;
   /** How often it takes effect if it is sent several times. */
   readonly effect: "none" | "once" | "each time";
+  /** The nodes that can answer it. Default: those of the client. */
+  readonly endpoints?: Endpoints;
 };
 
-/** The bounds of a call. */
-export type CallBounds = {
-  /** When to give up, in ms of the clock. */
-  readonly deadlineMs: number;
-  readonly signal?: AbortSignal | undefined;
-};
+/** When a call gives up. */
+export type CallBounds = { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined };
 
-/** When a node has not answered for this long, another one is asked as well. Entries get 1 ms more for each KiB. */
+/** When a node has not answered for this long, another one is asked as well. Requests get 1 ms more for each KiB. */
 const HEDGE_MS = 200;
 /** Pauses after all nodes were asked. Those beside an attempt that is still open are short: an election takes some 300 ms. */
 const PAUSE = { minMs: 25, maxMs: 500 };
 const MAX_SEARCH_PAUSE_MS = 100;
-/** The first rounds of a search follow at the next tick, because the election is about to end. Not for large entries. */
+/** The first rounds of a search follow at the next tick, because the election is about to end. Not for large requests. */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
+/** The node works, but does not lead, or not any longer. */
+const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
 /** The node works, but has too much to do: others cannot help. */
-const overloaded: ReadonlySet<string> = new Set([
-  "QUORATE_BUSY",
-  "QUORATE_RATE_LIMITED",
-  "QUORATE_STORAGE_FULL",
-  "QUORATE_SESSION_WINDOW",
-]);
-
-const nothing = (): void => {};
+const overloaded = new Set(["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL", "QUORATE_SESSION_WINDOW"]);
 
 /** A call from its beginning to its end. */
 export class PendingCall {
   /** Rejects with the error of the node that decided, or with one that describes all attempts. */
   readonly result: Promise<CallResult>;
-  readonly kind: CallKind;
-  /** When `wake` is due, in ms of the clock. Not before `send`. */
-  wakeAtMs: number = Number.POSITIVE_INFINITY;
-  readonly #context: CallContext;
-  readonly #bounds: CallBounds;
-  readonly #startedAtMs: number;
-  readonly #number: number;
-  #resolve: (result: CallResult) => void = nothing;
-  #reject: (error: unknown) => void = nothing;
-  #request: ClientRequest | undefined;
-  /** Attempts without an answer. */
-  #open: Attempt[] = [];
-  #attempts = 0;
-  #sizeBytes = 0;
-  #rounds = 0;
-  #quickRounds = 0;
-  /** Endpoints that were asked in this round. */
-  #tried: string[] = [];
-  #mayHaveEffect = false;
-  /** The last error of each endpoint. */
-  #errors: Map<string, QuorateError> | undefined;
-  #onAbort: (() => void) | undefined;
+  /** When the call gives up, and when `wake` is due, in ms of the clock. */
+  readonly deadlineMs: number;
+  wakeAtMs: number;
+  /** Its key among the calls of the client. */
+  number = 0;
   /** True if the call has a result or an error. */
   isOver = false;
+  /** The call whose result this one needs before it can be sent. */
+  waitsFor: PendingCall | undefined;
+  /** Called at the end. After an error, it may return the result of another call that takes the place of this one. */
+  onEnd: ((error?: unknown) => Promise<CallResult> | undefined) | undefined;
+  readonly #calls: ClientCalls;
+  readonly #endpoints: Endpoints;
+  readonly #kind: CallKind;
+  readonly #startedAtMs: number;
+  readonly #signal: AbortSignal | undefined;
+  #resolve: ((result: CallResult | Promise<CallResult>) => void) | undefined;
+  #reject: ((error: unknown) => void) | undefined;
+  #request: EncodedRequest | undefined;
+  /** Attempts without an answer. */
+  #open: Attempt[] = [];
+  /** Endpoints whose attempts have failed in this round. */
+  #failed: Set<string> | undefined;
+  /** The last error of each endpoint. */
+  #errors: Map<string, QuorateError> | undefined;
+  #attempts = 0;
+  #rounds = 0;
+  #quickRounds = 0;
+  /** True if a failed attempt may have taken effect. */
+  #mayHaveEffect = false;
 
-  constructor(context: CallContext, kind: CallKind, bounds: CallBounds) {
-    this.#context = context;
-    this.kind = kind;
-    this.#bounds = bounds;
-    this.#startedAtMs = context.clock.now();
+  constructor(calls: ClientCalls, kind: CallKind, { timeoutMs, signal }: CallBounds) {
+    this.#calls = calls;
+    this.#endpoints = kind.endpoints ?? calls.endpoints;
+    this.#kind = kind;
+    this.#signal = signal;
+    this.#startedAtMs = calls.clock.now();
+    this.deadlineMs = this.#startedAtMs + timeoutMs;
+    this.wakeAtMs = this.deadlineMs;
     this.result = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    this.#number = context.add(this);
-    const { signal } = bounds;
-    if (signal === undefined) return;
-    this.#onAbort = () => this.cancel("QUORATE_ABORTED", signal.reason);
-    signal.addEventListener("abort", this.#onAbort, { once: true });
-    if (signal.aborted) this.#onAbort();
+    calls.add(this);
+    if (signal?.aborted === true) this.handleEvent();
+    else if (!this.isOver) signal?.addEventListener("abort", this);
   }
 
-  /** Begins to send. Call once. */
-  send(request: ClientRequest): void {
-    if (this.isOver) return;
-    const sizeBytes = "entry" in request ? request.entry.length : 0;
-    if (sizeBytes > maxContentBytes) return this.end(tooLarge(this.kind.name, sizeBytes));
-    this.#request = request;
-    this.#sizeBytes = sizeBytes;
-    if (this.kind.needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
-    const { endpoints } = this.#context;
-    const first = this.kind.needsLeader ? endpoints.first() : endpoints.next(this.#tried);
-    if (first !== undefined) this.#ask(first);
+  /** Begins to send, and returns `result`. Call once. */
+  send(request: ClientRequest): Promise<CallResult> {
+    const { name, needsLeader } = this.#kind;
+    this.#request = encodeRequest(request);
+    const sizeBytes = this.#request.content.length;
+    if (sizeBytes > maxContentBytes) this.end(tooLarge(name, sizeBytes));
+    if (this.isOver) return this.result;
+    if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
+    const first = this.#endpoints.first(needsLeader);
+    this.#ask(first, this.waitsFor === undefined ? this.#startedAtMs : undefined);
+    this.waitsFor = undefined;
     // Queries that any node answers are spread over all.
-    if (first !== undefined && !this.kind.needsLeader) endpoints.putLast(first);
+    if (!needsLeader) this.#endpoints.putLast(first);
+    return this.result;
   }
 
   /** The time of `wakeAtMs` has come. */
-  wake(): void {
-    const nowMs = this.#context.clock.now();
-    if (nowMs >= this.#bounds.deadlineMs) {
-      const waitedMs = nowMs - this.#startedAtMs;
-      const errors = [...(this.#errors?.values() ?? [])];
-      const silent = this.#open.map(({ endpoint }) => endpoint);
-      return this.end(
-        givenUp(this.kind.name, { waitedMs, attempts: this.#attempts, errors, silent, isUnknown: this.#isUnknown }),
-      );
-    }
-    const isOpen = this.#open.length > 0;
-    // Sent once more, it could take effect once more.
-    if (isOpen && this.kind.effect === "each time") this.#wakeIn(Number.POSITIVE_INFINITY);
-    else this.#askNext(isOpen);
+  wake(nowMs: number): void {
+    // Its error is about to reach this call.
+    if (this.waitsFor?.isOver === true) return;
+    if (nowMs >= this.deadlineMs) this.end((this.waitsFor ?? this).#timedOut(nowMs));
+    else if (this.#mayAskAgain) this.#askNext({ isSearch: this.#open.length > 0 });
+    else this.wakeAtMs = this.deadlineMs;
   }
 
   /** Another node leads than before: the call goes there without waiting for the answers of others. */
   onLeader(): void {
-    if (!this.kind.needsLeader || this.#request === undefined) return;
-    if (this.#open.length > 0 && this.kind.effect === "each time") return;
-    const leader = this.#context.endpoints.first();
-    if (leader !== undefined && !this.#open.some(({ endpoint }) => endpoint === leader)) this.#ask(leader);
+    const leader = this.#endpoints.first(true);
+    if (this.#kind.needsLeader && this.#mayAskAgain && !this.#isOpenAt(leader)) this.#ask(leader);
+  }
+
+  /** The signal was aborted. */
+  handleEvent(): void {
+    this.cancel("QUORATE_ABORTED", this.#signal?.reason);
   }
 
   /** Ends the call because its caller does not wait any longer. */
   cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
-    this.end(cancelled(this.kind.name, { code, isUnknown: this.#isUnknown, cause }));
+    const message = `${this.#kind.name} was ${code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted"}`;
+    const hint = this.#isUnknown ? "it may still take effect: read back before you repeat it" : "it has no effect";
+    this.end(new QuorateError({ code, message, hint, outcome: this.#isUnknown ? "unknown" : "none", cause }));
   }
 
   /** Ends the call without a result. */
   end(error: unknown): void {
     if (this.isOver) return;
     this.#release();
-    this.#reject(error);
+    const repeated = this.onEnd?.(error);
+    if (repeated === undefined) this.#reject?.(error);
+    else this.#resolve?.(repeated);
   }
 
-  /** An attempt was answered. */
   onAnswer(attempt: Attempt, answer: Uint8Array): void {
     if (this.isOver) return;
     let result: CallResult;
@@ -167,119 +148,139 @@ export class PendingCall {
       result = decodeResult(answer);
       if (result.type === "refused") this.#checkRefusal(result);
     } catch (error) {
-      return this.onFailure(attempt, error);
+      return this.onFailure(attempt, isQuorateError(error) ? error : unreadable(attempt.endpoint, error));
     }
-    const { endpoints, onLeader, onResult } = this.#context;
-    onResult(result, this.kind);
-    if (this.kind.needsLeader && endpoints.first() !== attempt.endpoint) {
-      endpoints.remember(attempt.endpoint);
-      onLeader();
+    this.#calls.onResult(result, this.#kind);
+    if (this.#kind.needsLeader && this.#endpoints.first(true) !== attempt.endpoint) {
+      this.#endpoints.leader = attempt.endpoint;
+      this.#calls.hasNewLeader = true;
     }
     this.#release();
-    this.#resolve(result);
+    void this.onEnd?.();
+    this.#resolve?.(result);
   }
 
-  /** An attempt has failed. */
-  onFailure(attempt: Attempt, reason: unknown): void {
+  onFailure(attempt: Attempt, error: QuorateError): void {
     if (this.isOver) return;
-    const error = isQuorateError(reason) ? reason : unreadable(attempt.endpoint, reason);
-    const { endpoints } = this.#context;
+    const { endpoint } = attempt;
     this.#open = this.#open.filter((other) => other !== attempt);
-    if (this.kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
-    this.#errors ??= new Map();
-    this.#errors.set(attempt.endpoint, error);
+    (this.#failed ??= new Set()).add(endpoint);
+    (this.#errors ??= new Map()).set(endpoint, error);
+    if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (this.#isFinal(error)) return this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
     if (overloaded.has(error.code)) {
       this.#quickRounds = 0;
       return this.#pause();
     }
-    endpoints.forget(attempt.endpoint);
-    if (error.code === "QUORATE_UNREACHABLE") endpoints.putLast(attempt.endpoint);
-    const leader = leaderIn(error, attempt.endpoint);
-    if (leader !== undefined && !this.#tried.includes(leader)) this.#ask(leader);
-    else this.#askNext(false);
+    // Another call may have found a newer leader meanwhile.
+    if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
+    if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
+    const leader = leaderIn(error, endpoint);
+    if (leader !== undefined && !this.#hasTried(leader)) this.#ask(leader);
+    else this.#askNext({ isSearch: false });
   }
 
   /** True if an attempt without an answer may have taken effect. */
   get #isUnknown(): boolean {
-    return this.#mayHaveEffect || (this.kind.effect !== "none" && this.#open.length > 0);
+    return this.#mayHaveEffect || (this.#kind.effect !== "none" && this.#open.length > 0);
+  }
+
+  /** False if the request could take effect once more beside an open attempt. */
+  get #mayAskAgain(): boolean {
+    return this.#kind.effect !== "each time" || this.#open.length === 0;
+  }
+
+  #isOpenAt(endpoint: string): boolean {
+    return this.#open.some((attempt) => attempt.endpoint === endpoint);
+  }
+
+  #hasTried(endpoint: string): boolean {
+    return this.#isOpenAt(endpoint) || this.#failed?.has(endpoint) === true;
   }
 
   /** True if another attempt would have the same end, or is not permitted. */
-  #isFinal({ code, retryable }: QuorateError): boolean {
-    if (!retryable || this.kind.effect !== "each time") return !retryable;
-    return this.#mayHaveEffect || !(code === "QUORATE_UNREACHABLE" || aboutLeader.has(code));
+  #isFinal(error: QuorateError): boolean {
+    return !error.retryable || (this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error)));
   }
 
-  #ask(endpoint: string): void {
+  #ask(endpoint: string, nowMs?: number): void {
     if (this.#request === undefined) return;
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
     // Most calls have one attempt, and `push` would reserve room for 17.
-    this.#tried = this.#tried.length === 0 ? [endpoint] : [...this.#tried, endpoint];
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
-    this.#wakeIn(HEDGE_MS + Math.floor(this.#sizeBytes / 1024));
+    this.#wakeIn(HEDGE_MS + Math.floor(this.#request.content.length / 1024), nowMs);
     try {
-      attempt.discard = this.#context.link.send(endpoint, this.#request, attempt);
+      attempt.sent = this.#calls.links.send(endpoint, this.#request, attempt);
     } catch (error) {
       this.end(error); // the platform has no sockets
     }
   }
 
   /** Asks the next node. `isSearch`: while another one may still answer. */
-  #askNext(isSearch: boolean): void {
-    const { endpoints, maySearch } = this.#context;
-    const leader = this.kind.needsLeader ? endpoints.first() : undefined;
-    if (leader !== undefined && !this.#tried.includes(leader)) return this.#ask(leader);
-    const next = endpoints.next(this.#tried);
+  #askNext({ isSearch }: { readonly isSearch: boolean }): void {
+    const { needsLeader } = this.#kind;
+    const first = this.#endpoints.first(needsLeader);
+    if (!this.#hasTried(first)) return this.#ask(first);
+    const next = this.#endpoints.order.find((endpoint) => !this.#hasTried(endpoint));
     if (next === undefined) return this.#pause();
     // If all calls to a leader that hangs searched for the next one, they would flood the others. One that finds it wakes all.
-    if (isSearch && this.kind.needsLeader && !maySearch()) return this.#wakeIn(MAX_SEARCH_PAUSE_MS);
+    if (isSearch && needsLeader && !this.#calls.maySearch()) return this.#wakeIn(MAX_SEARCH_PAUSE_MS);
     this.#ask(next);
   }
 
   /** All nodes were asked, or have too much to do. */
   #pause(): void {
-    const { random } = this.#context;
-    const isOpen = this.#open.length > 0;
-    this.#tried = this.#open.map(({ endpoint }) => endpoint);
-    const maxMs = isOpen ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
-    const isQuick = this.#quickRounds > 0 && this.#context.maySearch();
-    this.#wakeIn(isQuick ? 0 : pauseMs(this.#rounds, { minMs: PAUSE.minMs, maxMs, random }));
-    if (isQuick) this.#quickRounds -= 1;
-    else this.#rounds += 1;
+    this.#failed = undefined;
+    if (this.#quickRounds > 0 && this.#calls.maySearch()) {
+      this.#quickRounds -= 1;
+      return this.#wakeIn(0);
+    }
+    const maxMs = this.#open.length > 0 ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
+    this.#wakeIn(pauseMs(this.#rounds, { ...PAUSE, maxMs, random: this.#calls.random }));
+    this.#rounds += 1;
   }
 
-  #wakeIn(ms: number): void {
-    this.wakeAtMs = Math.min(this.#context.clock.now() + ms, this.#bounds.deadlineMs);
+  #wakeIn(ms: number, nowMs = this.#calls.clock.now()): void {
+    this.wakeAtMs = Math.min(nowMs + ms, this.deadlineMs);
   }
 
   #release(): void {
     this.isOver = true;
     // Emptied in place: V8 may have allocated the list in its old generation, where it would keep this call alive.
-    while (this.#open.length > 0) this.#open.pop()?.discard();
-    if (this.#onAbort !== undefined) this.#bounds.signal?.removeEventListener("abort", this.#onAbort);
-    this.#context.remove(this.#number);
+    while (this.#open.length > 0) this.#open.pop()?.sent?.discard();
+    this.#signal?.removeEventListener("abort", this);
+    this.#calls.remove(this);
   }
 
   /** Throws refusals that are temporary, and that of a lost session if the call certainly had no effect. */
   #checkRefusal(result: Extract<CallResult, { type: "refused" }>): void {
     if (overloaded.has(result.code)) answerOf(result);
-    const isOnlyOne = !this.#mayHaveEffect && this.#open.length === 1;
-    if (result.code !== "QUORATE_SESSION_UNKNOWN" || !isOnlyOne) return;
-    throw new QuorateError({
-      code: result.code,
-      message: "the session was closed, or was not used for too long",
-      hint: "repeat the call in a new session: it had no effect in this one",
-      outcome: "none",
-    });
+    if (result.code !== "QUORATE_SESSION_UNKNOWN" || this.#mayHaveEffect || this.#open.length > 1) return;
+    const message = "the session was closed, or was not used for too long";
+    const hint = "repeat the call in a new session: it had no effect in this one";
+    throw new QuorateError({ code: result.code, message, hint, outcome: "none" });
+  }
+
+  /** Returns the error that describes all attempts. */
+  #timedOut(nowMs: number): QuorateError {
+    const errors = [...(this.#errors?.values() ?? [])];
+    const silent = this.#open.map(({ endpoint }) => `${endpoint} has not answered yet`);
+    const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
+    const effort = `${Math.round(nowMs - this.#startedAtMs)} ms and ${this.#attempts} attempts`;
+    const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
+    const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
+    const hint = "read back before you repeat it, or give it an idempotency key";
+    if (this.#isUnknown) return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
+    const code = errors.some((error) => aboutLeader.has(error.code)) ? "QUORATE_NO_LEADER" : "QUORATE_UNREACHABLE";
+    return errors.find(isDecision) ?? new QuorateError({ code, ...facts });
   }
 }
 
 /** One request to one node. */
 class Attempt implements Receiver {
   readonly endpoint: string;
-  discard: () => void = nothing;
+  sent: Sent | undefined;
   readonly #call: PendingCall;
 
   constructor(call: PendingCall, endpoint: string) {
@@ -296,10 +297,33 @@ class Attempt implements Receiver {
   }
 }
 
+/** True for an error that is more precise than a missing node or leader, for example that a limit was reached. */
+function isDecision({ code }: QuorateError): boolean {
+  return code !== "QUORATE_UNREACHABLE" && !aboutLeader.has(code);
+}
+
 /** Returns the endpoint of the leader that a node names, reached in the way in which that node was. */
 function leaderIn({ code, details }: QuorateError, asked: string): string | undefined {
   const address = code === "QUORATE_NOT_LEADER" ? details["address"] : undefined;
-  if (typeof address !== "string") return undefined;
-  const url = URL.parse(`${new URL(asked).protocol}//${address}`);
+  const url = typeof address === "string" ? URL.parse(`${new URL(asked).protocol}//${address}`) : null;
   return url === null ? undefined : `${url.protocol}//${url.host}`;
+}
+
+/** The error of a node for a call that was sent to other nodes as well. */
+function withUnknownOutcome(cause: QuorateError): QuorateError {
+  if (cause.outcome === "unknown") return cause;
+  const { code, hint, details } = cause;
+  const message = `${cause.message}; an earlier attempt of the same call may have taken effect`;
+  return new QuorateError({ code, message, hint, outcome: "unknown", details, cause });
+}
+
+function unreadable(endpoint: string, cause: unknown): QuorateError {
+  const message = `the answer of ${endpoint} cannot be read`;
+  const hint = "use a client and servers of compatible versions";
+  return new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, outcome: "unknown", cause });
+}
+
+function tooLarge(name: string, sizeBytes: number): QuorateError {
+  const message = `${name} has ${sizeBytes} bytes, the limit is ${maxContentBytes}`;
+  return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint: "nothing was sent; use a smaller input" });
 }

@@ -2,179 +2,130 @@
 // answer.
 
 import { pauseMs } from "@quorate/connection";
-import { type Clock, isQuorateError, QuorateError, type Random } from "@quorate/contracts";
+import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type Data, decodeResult, encodeCall, isSameData } from "@quorate/state";
-import type { Endpoints } from "./endpoints.ts";
-import { type Link, lost } from "./links/link.ts";
-import { wait } from "./wait.ts";
-
-export type WatchParts = {
-  readonly link: Link;
-  readonly endpoints: Endpoints;
-  readonly clock: Clock;
-  readonly random: Random;
-  /** How long all nodes may fail until the watch does, in ms. */
-  readonly timeoutMs: number;
-  /** Aborted when the client is closed. */
-  readonly closing: AbortSignal;
-};
-
-/** Which query to watch, from where on. */
-export type Watched = {
-  readonly call: Call;
-  /** The first answer is from this index of the log or later. */
-  readonly minIndex: number;
-  readonly signal: AbortSignal | undefined;
-};
+import type { ClientCalls } from "./calls.ts";
+import { lost, type Receiver, type Sent } from "./links/link.ts";
+import type { CallBounds } from "./pending-call.ts";
+import { encodeRequest } from "./protocol/requests.ts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };
 /** A node that does not send the present answer within this time is replaced by the next one. */
 const FIRST_ANSWER_MS = 2000;
 
-/** Yields the present answer of a query, and every later one that differs. Ends when a signal is aborted. */
-export async function* watchQuery(parts: WatchParts, { call, minIndex, signal }: Watched): AsyncGenerator {
-  const leaving = new AbortController();
-  const signals = [parts.closing, leaving.signal, ...(signal === undefined ? [] : [signal])];
-  const latest = new Latest(minIndex);
-  const following = follow(parts, { call, latest, signal: AbortSignal.any(signals) });
-  try {
-    for (;;) {
-      const news = await latest.take();
-      if (news === undefined) return;
-      yield news.answer;
-    }
-  } finally {
-    leaving.abort();
-    await following;
-  }
-}
+/** One watch. Its answers include all calls that ended before it was created. */
+export class QueryWatch implements Receiver {
+  readonly #calls: ClientCalls;
+  readonly #call: Call;
+  /** `timeoutMs`: how long all nodes may fail until the watch does. */
+  readonly #bounds: CallBounds;
+  #query: Uint8Array = new Uint8Array();
+  /** The index of the latest answer. */
+  #index: number;
+  #latest: { readonly answer: unknown } | undefined;
+  #ending: { readonly error: unknown } | undefined;
+  #news = Promise.withResolvers<void>();
+  #endpoint = "";
+  #sent: Sent | undefined;
+  #cancelTimer = (): void => {};
+  /** Undefined while a node answers. */
+  #failing: { readonly sinceMs: number; rounds: number } | undefined;
 
-type News = { readonly answer: unknown };
-
-/** The latest answer, until it is taken, and the end of the watch. */
-class Latest {
-  /** Of the newest answer. */
-  index: number;
-  #newest: News | undefined;
-  #untaken: News | undefined;
-  #end: { readonly error: unknown } | undefined;
-  #wake: () => void = () => {};
-
-  constructor(index: number) {
-    this.index = index;
+  constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
+    this.#calls = calls;
+    this.#call = call;
+    this.#bounds = bounds;
+    this.#index = calls.lastIndex;
   }
 
-  put(index: number, answer: unknown): void {
-    // This node may be behind the one before.
-    if (index < this.index) return;
-    this.index = index;
-    // The answers come from `decodeResult`.
-    if (this.#newest !== undefined && isSameData(this.#newest.answer as Data, answer as Data)) return;
-    this.#newest = { answer };
-    this.#untaken = this.#newest;
-    this.#wake();
-  }
-
-  end(error: unknown): void {
-    this.#end ??= { error };
-    this.#wake();
-  }
-
-  /** Resolves with the next answer, or with undefined at the end. Rejects with the error that ended the watch. */
-  async take(): Promise<News | undefined> {
-    for (;;) {
-      const news = this.#untaken;
-      this.#untaken = undefined;
-      if (this.#end?.error !== undefined) throw this.#end.error;
-      if (this.#end !== undefined) return undefined;
-      if (news !== undefined) return news;
-      await new Promise<void>((resolve) => (this.#wake = resolve));
-    }
-  }
-}
-
-/** Watches at one node after the other, until a signal is aborted or the watch has failed. */
-async function follow(
-  parts: WatchParts,
-  { call, latest, signal }: { readonly call: Call; readonly latest: Latest; readonly signal: AbortSignal },
-): Promise<void> {
-  const { endpoints, clock, random, timeoutMs } = parts;
-  try {
-    const query = encodeCall(call);
-    let failingSinceMs = clock.now();
-    for (let round = 0; !signal.aborted; round += 1) {
-      const endpoint = endpoints.next([]) ?? "";
-      const request = { type: "watch", call: query, minIndex: latest.index } as const;
-      const { error, hadAnswers } = await listen(parts, { endpoint, request, latest, signal });
-      if (signal.aborted) break;
-      if (!error.retryable) throw error;
-      endpoints.putLast(endpoint);
-      if (hadAnswers) {
-        failingSinceMs = clock.now();
-        round = 0;
+  /** Yields the present answer, and every later one that differs. Ends when the signal is aborted or the client is closed. */
+  async *answers(): AsyncGenerator {
+    const { signal } = this.#bounds;
+    const { watches, clock, isClosed } = this.#calls;
+    this.#query = encodeCall(this.#call);
+    if (isClosed || signal?.aborted === true) return;
+    const end = (): void => this.#end(undefined);
+    watches.add(end);
+    signal?.addEventListener("abort", end);
+    this.#failing = { sinceMs: clock.now(), rounds: 0 };
+    this.#ask();
+    try {
+      for (;;) {
+        await this.#news.promise;
+        this.#news = Promise.withResolvers();
+        if (this.#ending?.error !== undefined) throw this.#ending.error;
+        if (this.#ending !== undefined) return;
+        yield this.#latest?.answer;
       }
-      const ms = pauseMs(round, { ...PAUSE, random });
-      if (clock.now() + ms >= failingSinceMs + timeoutMs) throw watchLost(call, timeoutMs, error);
-      await wait(clock, ms, signal).catch(() => {});
+    } finally {
+      end();
+      watches.delete(end);
+      signal?.removeEventListener("abort", end);
     }
-    latest.end(undefined);
-  } catch (error) {
-    latest.end(error);
   }
-}
 
-type Listening = {
-  readonly endpoint: string;
-  readonly request: Parameters<Link["send"]>[1];
-  readonly latest: Latest;
-  readonly signal: AbortSignal;
-};
+  onAnswer(bytes: Uint8Array): void {
+    try {
+      const result = decodeResult(bytes);
+      const answer = answerOf(result);
+      this.#cancelTimer();
+      this.#failing = undefined;
+      // This node may be behind the one before.
+      if (result.index < this.#index) return;
+      this.#index = result.index;
+      // The answers come from `decodeResult`.
+      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data)) return;
+      this.#latest = { answer };
+      this.#news.resolve();
+    } catch (cause) {
+      const facts = { code: "QUORATE_CLOSED", message: "the watch has ended", hint: "watch again", cause };
+      this.onLost(isQuorateError(cause) ? cause : new QuorateError(facts));
+    }
+  }
 
-/** Passes on the answers of one node. Resolves with the error that ends them. */
-function listen(
-  { link, clock }: Pick<WatchParts, "link" | "clock">,
-  { endpoint, request, latest, signal }: Listening,
-): Promise<{ readonly error: QuorateError; readonly hadAnswers: boolean }> {
-  return new Promise((resolve) => {
-    let hadAnswers = false;
-    let discard = (): void => {};
-    let cancelTimer = (): void => {};
-    const end = (error: QuorateError): void => {
-      signal.removeEventListener("abort", onAbort);
-      cancelTimer();
-      discard();
-      resolve({ error, hadAnswers });
-    };
-    const onAbort = (): void => end(ended());
-    discard = link.send(endpoint, request, {
-      onAnswer(bytes) {
-        try {
-          const result = decodeResult(bytes);
-          latest.put(result.index, answerOf(result));
-          hadAnswers = true;
-        } catch (error) {
-          end(isQuorateError(error) ? error : ended(error));
-        }
-      },
-      onLost: end,
+  /** Continues at the next node after a pause. */
+  onLost(cause: QuorateError): void {
+    if (this.#ending !== undefined) return;
+    if (!cause.retryable) return this.#end(cause);
+    const { clock, endpoints, random } = this.#calls;
+    const { timeoutMs } = this.#bounds;
+    this.#leaveNode();
+    endpoints.putLast(this.#endpoint);
+    this.#failing ??= { sinceMs: clock.now(), rounds: 0 };
+    const nextMs = clock.now() + pauseMs(this.#failing.rounds, { ...PAUSE, random });
+    this.#failing.rounds += 1;
+    if (nextMs >= this.#failing.sinceMs + timeoutMs) return this.#end(watchLost(this.#call, timeoutMs, cause));
+    this.#cancelTimer = clock.schedule(nextMs, () => this.#ask());
+  }
+
+  #ask(): void {
+    const { clock, endpoints, links } = this.#calls;
+    const request = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
+    this.#endpoint = endpoints.first(false);
+    this.#cancelTimer = clock.schedule(clock.now() + FIRST_ANSWER_MS, () => {
+      this.onLost(lost(this.#endpoint, `no answer within ${FIRST_ANSWER_MS} ms`, "none"));
     });
-    cancelTimer = clock.schedule(clock.now() + FIRST_ANSWER_MS, () => {
-      if (!hadAnswers) end(lost(endpoint, `no answer within ${FIRST_ANSWER_MS} ms`, "none"));
-    });
-    signal.addEventListener("abort", onAbort, { once: true });
-  });
-}
+    try {
+      this.#sent = links.send(this.#endpoint, request, this);
+    } catch (error) {
+      this.#end(error); // the platform has no sockets
+    }
+  }
 
-function ended(cause?: unknown): QuorateError {
-  return new QuorateError({ code: "QUORATE_CLOSED", message: "the watch has ended", hint: "watch again", cause });
+  #leaveNode(): void {
+    this.#cancelTimer();
+    this.#sent?.discard();
+  }
+
+  #end(error: unknown): void {
+    this.#ending ??= { error };
+    this.#leaveNode();
+    this.#news.resolve();
+  }
 }
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_UNREACHABLE",
-    message: `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; the last error: ${cause.message}`,
-    hint: "check that the nodes are running and that the endpoints are correct, then watch again",
-    retryable: true,
-    cause,
-  });
+  const message = `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; the last error: ${cause.message}`;
+  const hint = "check that the nodes are running and that the endpoints are correct, then watch again";
+  return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause });
 }

@@ -1,4 +1,7 @@
 // What a client refuses before it sends anything, and what it makes of answers that do not come from a node.
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { QuorateError } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
@@ -52,14 +55,50 @@ test("where there are no sockets, calls reject with the reason", async () => {
   await expect(client.watch.counters.get("hits").next()).rejects.toThrow("no sockets");
 });
 
+/** The channel to a node that never answers. */
+const channel = { write: () => true, end() {}, destroy() {}, pause() {}, resume() {}, bufferedBytes: () => 0 };
+
 test("a client has at most 20,000 calls under way", async () => {
-  const channel = { write: () => true, end() {}, destroy() {}, pause() {}, resume() {}, bufferedBytes: () => 0 };
   const client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock: new VirtualClock() });
   const read = () => client.read.counters.get("hits", { consistency: "stale" }).catch((error: unknown) => error);
   const calls = Array.from({ length: 20_000 }, read);
   expect(await read()).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
   await client.close();
   expect(await calls[0]).toMatchObject({ code: "QUORATE_CLOSED" });
+});
+
+test("a command that waits for the session of an earlier one ends at its own deadline", async () => {
+  const clock = new VirtualClock();
+  await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
+  client.call.counters.add({ name: "hits", by: 1 }).catch(() => {});
+  const hurried = clock.settle(client.call.counters.add({ name: "hits", by: 1 }, { timeoutMs: 100 }));
+  await expect(hurried).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE", outcome: "none" });
+  await expect(hurried).rejects.toThrow("tcp://a:1 has not answered yet");
+  expect(clock.now()).toBeLessThan(200);
+});
+
+test("a command is refused at once if there is no room for the call that opens its session", async () => {
+  await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, timeoutMs: 3000 });
+  for (let count = 1; count < 20_000; count += 1) client.read.counters.get("hits").catch(() => {});
+  const startMs = performance.now();
+  await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject({ code: "QUORATE_BUSY" });
+  expect(performance.now() - startMs).toBeLessThan(2000);
+});
+
+function abandonedClock(): WeakRef<VirtualClock> {
+  const clock = new VirtualClock();
+  const client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
+  void client.watch.counters.get("hits", { signal: new AbortController().signal }).next();
+  return new WeakRef(clock);
+}
+
+test("an open watch does not keep a client in memory that nothing else refers to", async () => {
+  const clock = abandonedClock();
+  // A weak reference keeps its target until the end of the turn.
+  await nextTurn();
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc()");
+  expect(clock.deref()).toBeUndefined();
 });
 
 describe("over HTTP", () => {

@@ -1,47 +1,36 @@
 // One connection to one node. Sends all requests of one turn of the event loop in one frame. Requests beyond the node's
 // limit wait here.
 
-import {
-  type FrameLimits,
-  frameOf,
-  FrameReader,
-  type FrameType,
-  Liveness,
-  maxHandshakeBytes,
-  type Overdue,
-  readRefusal,
-} from "@quorate/connection";
-import { type Clock, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { frameOf, FrameReader, Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection";
+import type { FrameLimits, FrameType, Overdue } from "@quorate/connection";
+import { isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
-import type { ByteChannel, Dial } from "../protocol/channel.ts";
-import { helloFrame, readWelcome } from "../protocol/greeting.ts";
-import { maxFrameBytes, MessageReader, MessageWriter } from "../protocol/messages.ts";
-import { type ClientRequest, type EncodedRequest, encodeRequest } from "../protocol/requests.ts";
-import { type Credentials, tokenFor } from "./credentials.ts";
-import { denied, lost, type Receiver } from "./link.ts";
-
-export type ConnectionParts = {
-  readonly endpoint: string;
-  readonly dial: Dial;
-  readonly credentials: Credentials;
-  readonly clock: Clock;
-  /** The connection has ended and takes no more requests. */
-  readonly onEnd: () => void;
-};
+import type { ConnectSettings } from "../options.ts";
+import type { ByteChannel } from "../protocol/channel.ts";
+import { helloFrame, maxFrameBytes, MessageReader, MessageWriter, readWelcome } from "../protocol/frames.ts";
+import { type EncodedRequest, encodeRequest, watchKind } from "../protocol/requests.ts";
+import { tokenFor } from "./credentials.ts";
+import { denied, lost, type Receiver, type Sent } from "./link.ts";
 
 /** A class, because V8 moves the allocation of literals that often wait to its old generation, where they keep their calls alive. */
-class Open {
-  readonly id: number;
-  /** Undefined when it was discarded before it was sent. */
-  request: EncodedRequest | undefined;
-  readonly receiver: Receiver;
-  readonly isWatch: boolean;
+class Open implements Sent {
+  readonly request: EncodedRequest;
+  /** Undefined when it was answered or discarded. */
+  receiver: Receiver | undefined;
+  /** Undefined until it is sent. */
+  id: number | undefined;
+  readonly #connection: Connection;
 
-  constructor(id: number, request: ClientRequest, receiver: Receiver) {
-    this.id = id;
-    this.request = encodeRequest(request);
+  constructor(connection: Connection, request: EncodedRequest, receiver: Receiver) {
+    this.#connection = connection;
+    this.request = request;
     this.receiver = receiver;
-    this.isWatch = request.type === "watch";
+  }
+
+  discard(): void {
+    // One that waits stays in the queue: when many calls end at once, each would search it.
+    if (this.receiver !== undefined && this.id !== undefined) this.#connection.cancel(this.id);
+    this.receiver = undefined;
   }
 }
 
@@ -54,10 +43,13 @@ const overdue: Readonly<Record<Overdue, string>> = {
 };
 const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes };
 const afterWelcome: FrameLimits = { answers: maxFrameBytes, alive: 0, refusal: maxHandshakeBytes };
+const cancellation = encodeRequest({ type: "cancel" });
 
 /** A connection; dials at once. */
 export class Connection {
-  readonly #parts: ConnectionParts;
+  readonly #settings: ConnectSettings;
+  readonly #endpoint: string;
+  readonly #onEnd: () => void;
   readonly #channel: ByteChannel;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
@@ -74,10 +66,13 @@ export class Connection {
   #watches = 0;
   #nextId = 1;
 
-  constructor(parts: ConnectionParts) {
-    this.#parts = parts;
+  /** After `onEnd`, the connection takes no more requests. */
+  constructor(settings: ConnectSettings, endpoint: string, onEnd: () => void) {
+    this.#settings = settings;
+    this.#endpoint = endpoint;
+    this.#onEnd = onEnd;
     this.#reader = new FrameReader(beforeWelcome, (type, payload) => this.#onFrame(type, payload));
-    this.#channel = parts.dial(parts.endpoint, {
+    this.#channel = settings.dial(endpoint, {
       onOpen: () => this.#sendHello(),
       onData: (bytes) => this.#onData(bytes),
       onDrain: () => {
@@ -87,7 +82,7 @@ export class Connection {
       onClose: (reason) => this.#end(reason),
     });
     this.#liveness = new Liveness({
-      clock: parts.clock,
+      clock: settings.clock,
       timeouts,
       reader: this.#reader,
       onCheck: () => void this.#channel.write(frameOf("ping")),
@@ -95,18 +90,26 @@ export class Connection {
     });
   }
 
-  /** Sends a request at the end of this turn, or when there is room. Returns the function that discards it. */
-  send(request: ClientRequest, receiver: Receiver): () => void {
-    const open = new Open(this.#nextId, request, receiver);
-    this.#nextId += 1;
+  /** Sends a request at the end of this turn, or when there is room. */
+  send(request: EncodedRequest, receiver: Receiver): Sent {
+    const open = new Open(this, request, receiver);
     this.#queue.push(open);
     this.#scheduleFlush();
-    return () => this.#discard(open);
+    return open;
+  }
+
+  /** Gives up a request that was sent. This makes room for another one, and ends a watch. */
+  cancel(id: number): void {
+    if (this.#open.get(id)?.request.kind === watchKind) {
+      this.#watches -= 1;
+      this.#frames.add(id, cancellation.kind, cancellation.content);
+    }
+    this.#open.delete(id);
+    this.#scheduleFlush();
   }
 
   /** Sends what waits, then ends the connection. Answers are discarded. */
   close(): void {
-    if (this.#state === "ended") return;
     if (this.#state === "ready") this.#flush();
     this.#stop();
     this.#channel.end();
@@ -114,37 +117,17 @@ export class Connection {
 
   #sendHello(): void {
     try {
-      this.#channel.write(helloFrame(tokenFor(this.#parts.endpoint, this.#parts.credentials)));
+      this.#channel.write(helloFrame(tokenFor(this.#endpoint, this.#settings.credentials)));
     } catch (error) {
       this.#destroy(String(error), isQuorateError(error) ? error : undefined);
     }
-  }
-
-  #discard(open: Open): void {
-    if (this.#open.get(open.id) !== open) {
-      // Not taken out of the queue: when many calls end at once, each would search it.
-      open.request = undefined;
-      return;
-    }
-    this.#remove(open);
-    if (open.isWatch && this.#state === "ready") {
-      const { kind, content } = encodeRequest({ type: "cancel" });
-      this.#frames.add(open.id, kind, content);
-    }
-    // There may be room for another request, and the cancellation is to leave.
-    this.#scheduleFlush();
-  }
-
-  #remove(open: Open): void {
-    this.#open.delete(open.id);
-    if (open.isWatch) this.#watches -= 1;
   }
 
   #scheduleFlush(): void {
     if (this.#isFlushScheduled || this.#state !== "ready") return;
     if (this.#queue.length === 0 && this.#frames.isEmpty) return;
     this.#isFlushScheduled = true;
-    this.#parts.clock.defer(() => {
+    this.#settings.clock.defer(() => {
       this.#isFlushScheduled = false;
       if (this.#state === "ready") this.#flush();
     });
@@ -155,13 +138,16 @@ export class Connection {
     for (const open of this.#queue) {
       if (this.#isFull || this.#open.size - this.#watches >= this.#maxInFlight) break;
       sent += 1;
-      if (open.request === undefined) continue;
+      if (open.receiver === undefined) continue;
+      const { kind, content } = open.request;
+      open.id = this.#nextId;
+      this.#nextId += 1;
       this.#open.set(open.id, open);
-      if (open.isWatch) this.#watches += 1;
-      this.#frames.add(open.id, open.request.kind, open.request.content);
+      if (kind === watchKind) this.#watches += 1;
+      this.#frames.add(open.id, kind, content);
       if (this.#frames.isFull) this.#write();
     }
-    if (sent > 0) this.#queue = sent === this.#queue.length ? [] : this.#queue.slice(sent);
+    if (sent > 0) this.#queue = this.#queue.slice(sent);
     if (!this.#frames.isEmpty) this.#write();
   }
 
@@ -180,22 +166,13 @@ export class Connection {
   }
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
-    switch (type) {
-      case "welcome":
-        return this.#onWelcome(readWelcome(payload).maxInFlight);
-      case "refusal": {
-        const { code, detail } = readRefusal(payload);
-        // After a revocation, the next connection may have a new token.
-        const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
-        return this.#destroy(
-          `${code}: ${detail}`,
-          isDenied ? denied(this.#parts.endpoint, { code, detail }) : undefined,
-        );
-      }
-      case "answers":
-        return this.#onAnswers(new MessageReader(payload));
-      default:
-        return undefined;
+    if (type === "answers") this.#onAnswers(new MessageReader(payload));
+    else if (type === "welcome") this.#onWelcome(readWelcome(payload).maxInFlight);
+    else if (type === "refusal") {
+      const { code, detail } = readRefusal(payload);
+      // After a revocation, the next connection may have a new token.
+      const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
+      this.#destroy(`${code}: ${detail}`, isDenied ? denied(this.#endpoint, { code, detail }) : undefined);
     }
   }
 
@@ -212,8 +189,12 @@ export class Connection {
       const open = this.#open.get(message.id);
       // Its caller may have given up.
       if (open === undefined) continue;
-      if (!open.isWatch) this.#remove(open);
-      open.receiver.onAnswer(message.content);
+      const { request, receiver } = open;
+      if (request.kind !== watchKind) {
+        this.#open.delete(message.id);
+        open.receiver = undefined;
+      }
+      receiver?.onAnswer(message.content);
     }
     this.#scheduleFlush();
   }
@@ -225,14 +206,12 @@ export class Connection {
 
   #end(reason: string, denial?: QuorateError): void {
     if (this.#state === "ended") return;
-    const sent = this.#open.values();
-    const unsent = this.#queue.filter(({ request }) => request !== undefined);
+    const [sent, unsent] = [this.#open.values(), this.#queue];
     this.#stop();
-    this.#parts.onEnd();
-    const { endpoint } = this.#parts;
-    const [unanswered, unreached] = [lost(endpoint, reason, "unknown"), lost(endpoint, reason, "none")];
-    for (const { receiver } of sent) receiver.onLost(unanswered);
-    for (const { receiver } of unsent) receiver.onLost(denial ?? unreached);
+    const unanswered = lost(this.#endpoint, reason, "unknown");
+    const unreached = denial ?? lost(this.#endpoint, reason, "none");
+    for (const { receiver } of sent) receiver?.onLost(unanswered);
+    for (const { receiver } of unsent) receiver?.onLost(unreached);
   }
 
   #stop(): void {
@@ -241,5 +220,6 @@ export class Connection {
     this.#reader.stop();
     this.#open.clear();
     this.#queue = [];
+    this.#onEnd();
   }
 }

@@ -28,11 +28,8 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   // RFC 6750, section 2.1. The error does not quote the token.
   if (typeof text === "string" && /^[\w.~+/=-]{1,512}$/.test(text)) return text;
   const message = "the token must have 1 to 512 letters, digits and characters of -._~+/=";
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message,
-    hint: "use the token itself, not its hash, and remove line breaks",
-  });
+  const hint = "use the token itself, not its hash, and remove line breaks";
+  throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }
 
 /**
@@ -43,42 +40,38 @@ export function fetchWith(options: Credentials & { readonly fetch?: FetchFunctio
   const https = options.tls && httpsFetch(options.tls);
   return async (url, init) => {
     const token = tokenFor(url, options);
-    const headers =
-      token === undefined
-        ? {}
-        : { headers: { ...Object.fromEntries(new Headers(init.headers)), authorization: `Bearer ${token}` } };
+    const identified = token && { headers: { ...headersOf(init), authorization: `Bearer ${token}` } };
     // Called as a plain function: browsers refuse another `this`.
     const send = options.fetch ?? (url.startsWith("https:") ? https : undefined) ?? fetch;
-    return await send(url, { redirect: "manual", ...init, ...headers });
+    return await send(url, { redirect: "manual", ...init, ...identified });
   };
 }
 
 /** The global `fetch` has no options for certificates. */
 function httpsFetch(tls: TlsOptions): FetchFunction {
   const certificates = { ...tls, ...readTexts(tls) };
-  return (url, { method, headers, body, signal }) =>
+  return (url, init) =>
     new Promise((resolve, reject) => {
-      const options = {
-        ...certificates,
-        method,
-        headers: Object.fromEntries(new Headers(headers)),
-        signal: signal ?? undefined,
-      };
+      const { method, body, signal } = init;
+      const options = { ...certificates, method, headers: headersOf(init), signal: signal ?? undefined };
       const request = platform().getBuiltinModule("node:https").request(url, options);
       request.on("error", (error) => reject(signal?.aborted === true ? signal.reason : error));
       request.once("response", (incoming) => {
         const { statusCode: status = 0 } = incoming;
         if (status < 200 || status > 599) return void request.destroy(new Error(`the status ${status} is not valid`));
-        const init = {
-          status,
-          headers: Object.entries(incoming.headers).map(([name, value]): [string, string] => [name, String(value)]),
-        };
+        const headers = Object.entries(incoming.headers).map(([name, value]): [string, string] => [
+          name,
+          String(value),
+        ]);
         const isEmpty = [204, 205, 304].includes(status);
         if (isEmpty) incoming.resume();
-        resolve(
-          new Response(isEmpty ? null : platform().getBuiltinModule("node:stream").Readable.toWeb(incoming), init),
-        );
+        const { Readable } = platform().getBuiltinModule("node:stream");
+        resolve(new Response(isEmpty ? null : Readable.toWeb(incoming), { status, headers }));
       });
       request.end(body ?? undefined);
     });
+}
+
+function headersOf({ headers }: RequestInit): Record<string, string> {
+  return Object.fromEntries(new Headers(headers));
 }

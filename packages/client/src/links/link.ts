@@ -1,7 +1,6 @@
-// The interface for sending requests to nodes. Its implementations are in `tcp.ts` and `http.ts`.
+// What requests over client ports and over HTTP have in common: their receivers and their errors.
 
-import { errorCatalogue, QuorateError } from "@quorate/contracts";
-import type { ClientRequest } from "../protocol/requests.ts";
+import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 
 /** Receives what becomes of one request. */
 export type Receiver = {
@@ -11,31 +10,36 @@ export type Receiver = {
   onLost(error: QuorateError): void;
 };
 
-/** Sends requests to endpoints such as `tcp://127.0.0.1:8201`. */
-export type Link = {
-  /** Sends a request. Returns the function that discards its answer, and ends a watch. */
-  send(endpoint: string, request: ClientRequest, receiver: Receiver): () => void;
-  /** Sends what waits, then closes all connections. Answers are discarded. */
-  close(): void;
-};
+/** A request under way. After `discard`, which is idempotent and ends a watch, its receiver gets nothing more. */
+export type Sent = { discard(): void };
+
+export function isClientPort(endpoint: string): boolean {
+  return endpoint.startsWith("tcp:") || endpoint.startsWith("tls:");
+}
 
 /** The error for a request that a node has rejected because of the client's credentials or limits. */
-export function denied(
-  endpoint: string,
-  { code, detail }: { readonly code: string; readonly detail: string },
-): QuorateError {
-  const { hint = "", retryable = false } = errorCatalogue[code] ?? {};
-  return new QuorateError({ code, message: `${endpoint}: ${detail}`, hint, retryable, details: { endpoint } });
+export function denied(endpoint: string, { code, detail }: { code: string; detail: unknown }): QuorateError {
+  return new QuorateError({ code, message: `${endpoint}: ${String(detail)}`, details: { endpoint } });
 }
 
 /** The error for a request without an answer. */
-export function lost(endpoint: string, reason: string, outcome: "none" | "unknown"): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_UNREACHABLE",
-    message: `${endpoint} did not answer: ${reason}`,
-    hint: "check that the node is running and that the endpoint is correct",
-    retryable: true,
-    outcome,
-    details: { endpoint },
-  });
+export function lost(endpoint: string, reason: string, outcome: Outcome): QuorateError {
+  const message = `${endpoint} did not answer: ${reason}`;
+  return new QuorateError({ code: "QUORATE_UNREACHABLE", message, outcome, details: { endpoint } });
+}
+
+/** `fetch` wraps the system's error. A connection to several addresses fails with all their errors and no message. */
+export function causesOf(error: unknown): readonly unknown[] {
+  if (!(error instanceof Error)) return [error];
+  const nested = error instanceof AggregateError ? error.errors : [];
+  return [error, ...nested, ...(error.cause === undefined ? [] : causesOf(error.cause))];
+}
+
+/** Returns the code and the message of an error of the network. */
+export function describeFailure(error: unknown): string {
+  const causes = causesOf(error);
+  const code = causes.map(codeOf).find((found) => found !== undefined);
+  const last = causes.at(-1);
+  const message = last instanceof Error && last.message !== "" ? last.message : String(error);
+  return code === undefined || message.includes(code) ? message : `${code}: ${message}`;
 }

@@ -4,6 +4,7 @@
 import { certificatesIn, privateKeyIn } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
+import { describeFailure } from "./link.ts";
 
 /** Certificates and key for `tls://` and `https://` endpoints, as PEM texts. */
 export type TlsOptions = {
@@ -25,7 +26,8 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     const port = Number(url.port);
     const isTls = url.protocol === "tls:";
     const node = platform();
-    const servername = tls.servername ?? serverName(host);
+    // An IP address is no server name.
+    const servername = tls.servername ?? (/^[\d.]+$|:/.test(host) ? "" : host);
     const socket = isTls
       ? node.getBuiltinModule("node:tls").connect({ host, port, minVersion: "TLSv1.3", servername, ...texts })
       : node.getBuiltinModule("node:net").connect({ host, port });
@@ -34,7 +36,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     socket.once(isTls ? "secureConnect" : "connect", () => events.onOpen());
     socket.on("data", (bytes: Uint8Array) => events.onData(bytes));
     socket.on("drain", () => events.onDrain());
-    socket.on("error", (error) => (reason = describe(error)));
+    socket.on("error", (error) => (reason = describeFailure(error)));
     socket.once("close", () => events.onClose(reason));
     return channelOf(socket);
   };
@@ -50,25 +52,8 @@ export function readTexts({ ca, cert, key }: TlsOptions): { ca?: string[]; cert?
 
 /** Node's process, with which its modules are found without an import; browsers have none. */
 export function platform(): NodeJS.Process {
-  const found: Partial<NodeJS.Process> | undefined = globalThis.process;
-  if (found === undefined || !("getBuiltinModule" in found)) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: "Client options: this platform has no sockets for tcp:// and tls:// endpoints, or for the option tls.",
-      hint: "Use the HTTP addresses of the nodes.",
-    });
-  }
-  return globalThis.process;
-}
-
-/** Returns the server name for TLS; it is empty for IP addresses. */
-function serverName(host: string): string {
-  return /^[\d.]+$|:/.test(host) ? "" : host;
-}
-
-function describe(error: Error): string {
-  const code = "code" in error && typeof error.code === "string" ? error.code : undefined;
-  // A connection that several addresses were tried for fails with all their errors and no message.
-  const message = error.message === "" && error instanceof AggregateError ? String(error.errors[0]) : error.message;
-  return code === undefined || message.includes(code) ? message : `${code}: ${message}`;
+  if (typeof globalThis.process?.getBuiltinModule === "function") return globalThis.process;
+  const message =
+    "Client options: this platform has no sockets for tcp:// and tls:// endpoints, or for the option tls.";
+  throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: "Use the HTTP addresses of the nodes." });
 }

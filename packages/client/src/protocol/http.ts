@@ -25,9 +25,8 @@ export class StreamReader {
   readonly #maxBytes: number;
   /** The beginning of a piece. */
   #parts: Uint8Array[] = [];
-  #sizeBytes = 0;
-  /** Until so many bytes are there, nothing is complete. */
-  #neededBytes = lengthBytes;
+  /** Until so many more bytes are there, nothing is complete. */
+  #missingBytes = lengthBytes;
 
   /** `maxBytes`: the largest answer. */
   constructor(maxBytes: number) {
@@ -37,28 +36,25 @@ export class StreamReader {
   /** Returns the answers that are complete now. Throws `QUORATE_DECODE_FAILED` if one is too large. */
   push(bytes: Uint8Array): readonly Uint8Array[] {
     this.#parts.push(bytes);
-    this.#sizeBytes += bytes.length;
-    if (this.#sizeBytes < this.#neededBytes) return [];
+    this.#missingBytes -= bytes.length;
+    if (this.#missingBytes > 0) return [];
     const answers: Uint8Array[] = [];
-    let rest = joined(this.#parts, this.#sizeBytes);
-    this.#neededBytes = lengthBytes;
-    while (rest.length >= lengthBytes) {
-      const answerBytes = new DataView(rest.buffer, rest.byteOffset).getUint32(0);
+    for (let rest = joined(this.#parts); ; ) {
+      const answerBytes = rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
       if (answerBytes > this.#maxBytes) throw notUnderstood(`an answer of ${answerBytes} bytes`);
-      this.#neededBytes = lengthBytes + answerBytes;
-      if (rest.length < this.#neededBytes) break;
-      if (answerBytes > 0) answers.push(rest.subarray(lengthBytes, this.#neededBytes));
-      rest = rest.subarray(this.#neededBytes);
-      this.#neededBytes = lengthBytes;
+      const end = lengthBytes + answerBytes;
+      this.#parts = [rest];
+      this.#missingBytes = end - rest.length;
+      if (this.#missingBytes > 0) return answers;
+      if (answerBytes > 0) answers.push(rest.subarray(lengthBytes, end));
+      rest = rest.subarray(end);
     }
-    this.#parts = [rest];
-    this.#sizeBytes = rest.length;
-    return answers;
   }
 }
 
-function joined(parts: readonly Uint8Array[], sizeBytes: number): Uint8Array {
-  const whole = new Uint8Array(sizeBytes);
+/** Returns a copy of all parts, one after the other. Browsers have no `Buffer.concat`. */
+export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let offset = 0;
   for (const part of parts) {
     whole.set(part, offset);

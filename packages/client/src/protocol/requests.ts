@@ -53,9 +53,11 @@ const forwardFlag = 0x80;
 const scratch = new Uint8Array(conditionBytes);
 const view = new DataView(scratch.buffer);
 const nothing = new Uint8Array(0);
+const anyState = { consistency: "stale", forward: false, maxAgeMs: Number.POSITIVE_INFINITY, timeoutMs: 0 } as const;
 
 /** The kind of a message that answers a request. */
 export const answerKind = 0;
+export const watchKind: number = kinds.indexOf("watch");
 
 /** Returns a request as it is sent. The content of an entry is not copied. */
 export function encodeRequest(request: ClientRequest): EncodedRequest {
@@ -85,10 +87,8 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
       return { type, conditions: readConditions(content), call: content.subarray(conditionBytes) };
     case "watch":
       return { type, minIndex: readConditions(content).minIndex, call: content.subarray(conditionBytes) };
-    case "transfer": {
-      const to = new TextDecoder().decode(content);
-      return { type, to: to === "" ? undefined : to };
-    }
+    case "transfer":
+      return { type, to: new TextDecoder().decode(content) || undefined };
     case "cancel":
     case "status":
       return { type };
@@ -106,14 +106,6 @@ export function notUnderstood(problem: string): QuorateError {
     details: { problem },
   });
 }
-
-const anyState: ReadConditions = {
-  consistency: "stale",
-  forward: false,
-  minIndex: 0,
-  maxAgeMs: Number.POSITIVE_INFINITY,
-  timeoutMs: 0,
-};
 
 function withConditions(conditions: ReadConditions, call: Uint8Array): Uint8Array {
   const { consistency, forward, minIndex, maxAgeMs, timeoutMs } = conditions;
@@ -133,12 +125,7 @@ function readConditions(content: Uint8Array): ReadConditions {
   const first = view.getUint8(0);
   const consistency = consistencies[first & ~forwardFlag];
   const [minIndex, maxAgeMs, timeoutMs] = [view.getFloat64(1), view.getFloat64(9), view.getFloat64(17)];
-  if (
-    consistency === undefined ||
-    !Number.isSafeInteger(minIndex) ||
-    !(minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0)
-  ) {
-    throw notUnderstood("conditions of a query that are out of range");
-  }
+  const isInRange = Number.isSafeInteger(minIndex) && minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0;
+  if (consistency === undefined || !isInRange) throw notUnderstood("conditions of a query that are out of range");
   return { consistency, forward: first >= forwardFlag, minIndex, maxAgeMs, timeoutMs };
 }

@@ -1,11 +1,24 @@
-// Messages in frames: all requests or answers of one turn of the event loop travel in one frame. Each message is
+// The frames between a client and a node: hello and welcome, then all requests or answers of one turn of the event loop in one
+// frame. Each of these messages is
 //
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 
-import { type FrameType, headerBytes, writeHeader } from "@quorate/connection";
+import { HandshakeFields, handshakeFrame, headerBytes, protocolVersion, writeHeader } from "@quorate/connection";
+import type { FrameType } from "@quorate/connection";
 import { notUnderstood } from "./requests.ts";
 
-/** One message. */
+/** The client's first frame. */
+export type Hello = { readonly versions: readonly number[]; readonly token?: string };
+
+/** The node's answer, after which requests may be sent. */
+export type Welcome = {
+  readonly version: number;
+  readonly clusterId: string;
+  readonly nodeId: string;
+  /** Requests that the node processes at once for this connection. It reads further ones later. */
+  readonly maxInFlight: number;
+};
+
 export type Message = { readonly id: number; readonly kind: number; readonly content: Uint8Array };
 
 /** The largest payload of a frame. */
@@ -17,6 +30,33 @@ const startBytes = 9;
 /** The largest content of a message. */
 export const maxContentBytes: number = maxFrameBytes - fullBytes - lengthBytes - startBytes;
 const initialBytes = 4096;
+
+/** Returns the frame with which a client begins. */
+export function helloFrame(token?: string): Uint8Array {
+  return handshakeFrame("hello", { versions: [protocolVersion], token });
+}
+
+/** Throws `QUORATE_DECODE_FAILED`. */
+export function readHello(payload: Uint8Array): Hello {
+  const fields = HandshakeFields.read("hello", payload);
+  // Servers have a hello of their own, for their peer ports.
+  if (fields.has("lane")) throw fields.malformed("lane");
+  return { versions: fields.versions(), ...(fields.has("token") && { token: fields.text("token") }) };
+}
+
+/** Returns the frame after which a client may send requests. */
+export function welcomeFrame(welcome: Welcome): Uint8Array {
+  return handshakeFrame("welcome", welcome);
+}
+
+/** Throws `QUORATE_DECODE_FAILED`. */
+export function readWelcome(payload: Uint8Array): Welcome {
+  const fields = HandshakeFields.read("welcome", payload);
+  const maxInFlight = fields.count("maxInFlight");
+  if (maxInFlight < 1) throw fields.malformed("maxInFlight");
+  const version = fields.count("version");
+  return { version, clusterId: fields.text("clusterId"), nodeId: fields.text("nodeId"), maxInFlight };
+}
 
 /** Collects messages into frames of one type. */
 export class MessageWriter {
@@ -42,7 +82,11 @@ export class MessageWriter {
   add(id: number, kind: number, content: Uint8Array): void {
     const start = this.#length;
     this.#length = start + lengthBytes + startBytes + content.length;
-    if (this.#length > this.#bytes.length) this.#grow(start);
+    if (this.#length > this.#bytes.length) {
+      const filled = this.#bytes.subarray(0, start);
+      this.#allocate(Math.max(this.#length, 2 * this.#bytes.length));
+      this.#bytes.set(filled);
+    }
     this.#view.setUint32(start, startBytes + content.length);
     this.#view.setFloat64(start + lengthBytes, id);
     this.#view.setUint8(start + lengthBytes + 8, kind);
@@ -56,18 +100,13 @@ export class MessageWriter {
     const frame = isLarge ? this.#bytes.subarray(0, this.#length) : this.#bytes.slice(0, this.#length);
     writeHeader(frame, this.#type);
     this.#length = headerBytes;
-    if (isLarge) {
-      this.#bytes = new Uint8Array(initialBytes);
-      this.#view = new DataView(this.#bytes.buffer);
-    }
+    if (isLarge) this.#allocate(initialBytes);
     return frame;
   }
 
-  #grow(filledBytes: number): void {
-    const grown = new Uint8Array(Math.max(this.#length, 2 * this.#bytes.length));
-    grown.set(this.#bytes.subarray(0, filledBytes));
-    this.#bytes = grown;
-    this.#view = new DataView(grown.buffer);
+  #allocate(sizeBytes: number): void {
+    this.#bytes = new Uint8Array(sizeBytes);
+    this.#view = new DataView(this.#bytes.buffer);
   }
 }
 

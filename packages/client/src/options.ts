@@ -1,0 +1,121 @@
+// The options of `connect`, and those of calls and queries. They are checked before anything is sent.
+
+import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
+import type { FetchFunction } from "./links/http.ts";
+import { isClientPort } from "./links/link.ts";
+import { socketDial, type TlsOptions } from "./links/sockets.ts";
+import type { Dial } from "./protocol/channel.ts";
+import type { Consistency } from "./protocol/requests.ts";
+
+/** Options of `connect`. */
+export type ConnectOptions = Credentials & {
+  /**
+   * Addresses of one or more nodes: `tcp://127.0.0.1:8201` or `tls://…` for their client ports, `http://127.0.0.1:8101` or
+   * `https://…` where only HTTP is available, as in browsers.
+   */
+  readonly endpoints: readonly string[];
+  /** Time for a call with all its attempts, in ms. Default 10 000. */
+  readonly timeoutMs?: number;
+  /** Default: the global `fetch`. */
+  readonly fetch?: FetchFunction;
+  /** Opens connections to `tcp://` and `tls://` endpoints. Default: the sockets of Node. */
+  readonly dial?: Dial;
+  /** Default: the system's monotonic clock. */
+  readonly clock?: Clock;
+  /** Default `Math.random`. */
+  readonly random?: Random;
+};
+
+/** Options of `connect` with their defaults. */
+export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials>> & { readonly credentials: Credentials };
+
+/** When a client gives up. */
+export type ClientBounds = {
+  /** Time for the call with all its attempts, in ms. Default: that of the client. */
+  readonly timeoutMs?: number;
+  /** Rejects the call with `QUORATE_ABORTED`. A command may still take effect. */
+  readonly signal?: AbortSignal;
+};
+
+/** Options of a call. */
+export type ClientCallOptions = ClientBounds & {
+  /**
+   * Recognises the call if another process repeats it, for the time `keyWindowMs` of the state's limits: any text, best a UUID of
+   * version 7. A program that repeats its own calls needs none: `call` does that by itself.
+   */
+  readonly idempotencyKey?: string;
+};
+
+/** Options of a query. */
+export type ClientReadOptions = ClientBounds & {
+  /** Default `linearizable`. */
+  readonly consistency?: Consistency;
+  /** For `linearizable` and `lease`: any node answers, after it has asked the leader for the index that its state must reach. */
+  readonly forward?: boolean;
+  /** The answer is from this index of the log or later. With `client.lastIndex`, it includes all earlier calls of the client. */
+  readonly minIndex?: number;
+  /** For `stale`: how long the node may have missed commits, in ms. */
+  readonly maxAgeMs?: number;
+};
+
+const { callback, duration, flag, is, listOf, object, oneOf, optional, port, signal, text, wholeNumber } = shape;
+
+const connectOptions = object<Omit<ConnectOptions, "token">>({
+  insecure: optional(flag),
+  endpoints: listOf(text),
+  timeoutMs: optional(duration),
+  tls: optional(
+    object<TlsOptions>({ ca: optional(text), cert: optional(text), key: optional(text), servername: optional(text) }),
+  ),
+  fetch: optional(callback),
+  dial: optional(callback),
+  clock: optional(port("a clock", "now", "schedule", "defer")),
+  random: optional(callback),
+});
+
+const bounds = { timeoutMs: optional(duration), signal: optional(signal) };
+const readOptions = object<ClientReadOptions>({
+  ...bounds,
+  consistency: optional(oneOf("linearizable", "lease", "stale")),
+  forward: optional(flag),
+  minIndex: optional(wholeNumber({ from: 0 })),
+  maxAgeMs: optional(duration),
+});
+
+/** The arguments of a client's functions. Each may be undefined. */
+export const argumentShapes: Readonly<Record<"call" | "read" | "bounds" | "memberId", shape.Shape>> = {
+  call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(text) })),
+  read: optional(readOptions),
+  bounds: optional(object<ClientBounds>(bounds)),
+  memberId: optional(is("the id of a member", (id) => typeof id === "string" && id !== "" && id.isWellFormed())),
+};
+
+/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`. */
+export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
+  check(connectOptions, { name: "", value: options, hint: "correct this option of connect" });
+  const endpoints = [...new Set(options.endpoints.map(endpointOf))];
+  if (endpoints.length === 0) throw invalid("endpoints is empty", "give the address of at least one node");
+  const { timeoutMs = 10_000, clock = systemClock, random = Math.random, tls, dial = socketDial(tls) } = options;
+  for (const endpoint of endpoints) tokenFor(endpoint, options);
+  return { endpoints, timeoutMs, clock, random, dial, fetch: fetchWith(options), credentials: options };
+}
+
+/** Returns an endpoint in the form in which endpoints are compared. Throws `QUORATE_OPTIONS_INVALID`. */
+export function endpointOf(address: string): string {
+  const url = URL.parse(address);
+  const subject = `the endpoint "${address}"`;
+  if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
+    const hint = "write it as tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
+    throw invalid(`${subject} is no address of a node`, hint);
+  }
+  const endpoint = `${url.protocol}//${url.host}`;
+  if (!/^\/?$/.test(url.pathname + url.search + url.hash)) throw invalid(`${subject} has a path`, `write ${endpoint}`);
+  if (isClientPort(endpoint) && url.port === "") throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
+  return endpoint;
+}
+
+function invalid(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+}
