@@ -1,21 +1,18 @@
 // Requests of clients over HTTP: a function from `Request` to `Response` that any HTTP server can mount.
 
-import {
-  clientPath,
-  type ClientRequest,
-  contentType,
-  decodeRequest,
-  maxSilenceMs,
-  streamPiece,
-} from "@quorate/client/protocol";
+import { clientPath, contentType, decodeRequest, maxSilenceMs, streamPiece } from "@quorate/client/protocol";
+import type { ClientRequest } from "@quorate/client/protocol";
 import { type Clock, systemClock } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { AddressBook } from "@quorate/node";
 import { anonymousCaller, type Caller } from "./access/access-control.ts";
 import { asWatch } from "./access/http-access.ts";
 import { earlyProblem } from "./http/early-problems.ts";
+import { liveStream } from "./http/event-streams.ts";
+import { checkedRoute, type Route } from "./http/routes.ts";
 import { defaultClientLimits } from "./limits.ts";
 import { type AddressOf, authorize, NodeAnswers, type ServedNode } from "./node-answers.ts";
-import { type Watch, Watches, type WatchRequest } from "./watches.ts";
+import { Watches } from "./watches.ts";
 
 /** Options of `clientRequests`. */
 export type ClientRequestsOptions = {
@@ -34,8 +31,7 @@ const requestsOptions = object<ClientRequestsOptions>({
   clock: optional(port("a clock", "now", "schedule", "defer")),
 });
 
-const KEEP_ALIVE_MS = maxSilenceMs / 3;
-const nothing = new Uint8Array(0);
+const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
 
 /**
  * Returns a handler for the requests that `connect` sends to `http://` and `https://` endpoints. They are posted to `/v1/client`; the
@@ -50,13 +46,24 @@ export function clientRequests(
   node: ServedNode,
   options: ClientRequestsOptions = {},
 ): (request: Request) => Promise<Response> {
+  checkArgument(port("a node", "propose"), "node", node);
   check(requestsOptions, { name: "", value: options, hint: "correct this option of clientRequests" });
   const [answer, caller] = [callerRequests(node, options), anonymousCaller()];
   return (request) => answer(request, caller);
 }
 
-/** Returns the same handler for identified clients. It rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
-export function callerRequests(
+/** Returns the same handler as a route. Clients find the leader by the address of its HTTP interface. */
+export function clientRoute(node: ServedNode & { readonly addresses: AddressBook }): Route {
+  const answer = callerRequests(node, {
+    addressOf: (member) => URL.parse(node.addresses.of(member)?.http ?? "")?.host,
+  });
+  const summary = "The binary protocol of @quorate/client";
+  const operation = { summary, role: "read", body: contentType, responses: { 200: contentType } } as const;
+  return checkedRoute(["POST", clientPath], operation, ({ request, caller }) => answer(request, caller));
+}
+
+/** The handler rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
+function callerRequests(
   node: ServedNode,
   options: ClientRequestsOptions,
 ): (request: Request, caller: Caller) => Promise<Response> {
@@ -82,8 +89,16 @@ export function callerRequests(
     if (asked.type === "cancel")
       return earlyProblem("QUORATE_REQUEST_INVALID", "A watch over HTTP ends with its response.");
     const audit = authorize(caller, asked);
-    if (asked.type === "watch") return asWatch(caller, respond(streamOf(watches, asked, clock)));
-    return respond(new Uint8Array(await answers.answer(asked, audit)));
+    if (asked.type !== "watch") return respond(new Uint8Array(await answers.answer(asked, audit)));
+    const watched = asked;
+    const stream = liveStream(clock, emptyPieces, ({ isReady, send, close }) => {
+      const onEnd = (failure: Uint8Array): void => {
+        send(streamPiece(failure));
+        close();
+      };
+      return watches.begin(watched, { isReady, onAnswer: (answer) => send(streamPiece(answer)), onEnd });
+    });
+    return asWatch(caller, respond(stream));
   };
 }
 
@@ -97,35 +112,6 @@ async function bytesOf({ body }: Request, maxBytes: number): Promise<Uint8Array 
     if (sizeBytes > maxBytes) return undefined;
   }
   return Buffer.concat(parts);
-}
-
-/** The answers of a watch. A client that reads slowly misses some, but never the latest one. */
-function streamOf(watches: Watches, request: WatchRequest, clock: Clock): ReadableStream<Uint8Array<ArrayBuffer>> {
-  let watch: Watch | undefined;
-  let cancelTimer = (): void => {};
-  return new ReadableStream({
-    start(controller) {
-      const keepAlive = (): void => {
-        controller.enqueue(streamPiece(nothing));
-        cancelTimer = clock.schedule(clock.now() + KEEP_ALIVE_MS, keepAlive);
-      };
-      keepAlive();
-      watch = watches.begin(request, {
-        isReady: () => (controller.desiredSize ?? 0) > 0,
-        onAnswer: (answer) => controller.enqueue(streamPiece(answer)),
-        onEnd(failure) {
-          cancelTimer();
-          controller.enqueue(streamPiece(failure));
-          controller.close();
-        },
-      });
-    },
-    pull: () => watch?.resume(),
-    cancel() {
-      cancelTimer();
-      watch?.end();
-    },
-  });
 }
 
 function respond(body: ConstructorParameters<typeof Response>[0]): Response {

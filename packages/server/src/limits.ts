@@ -53,16 +53,8 @@ const { object, optional, wholeNumber } = shape;
 const count = optional(wholeNumber({ from: 1 }));
 
 /** Accepts limits that can work. */
-export const clientLimits: shape.Shape = object<ClientLimits>({
-  maxConnections: count,
-  maxInFlight: count,
-  maxWatches: count,
+export const clientLimits: shape.Shape = object({
+  ...Object.fromEntries(Object.keys(defaultClientLimits).map((name) => [name, count])),
   maxRequestBytes: optional(wholeNumber({ from: 1, to: maxContentBytes })),
   maxFrameBytes: optional(wholeNumber({ from: 1, to: 2 ** 32 - 1 })),
-  maxUnreadBytes: count,
-  maxUnreadBytesTotal: count,
-  readingMs: count,
-  handshakeMs: count,
-  frameMs: count,
-  silenceMs: count,
 });

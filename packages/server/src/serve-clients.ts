@@ -1,15 +1,17 @@
 // The client port of a node: its sockets, TCP or TLS.
 
-import { createServer as createTcpServer, type Server, type Socket } from "node:net";
+import { once } from "node:events";
+import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { channelOf } from "@quorate/client/protocol";
 import { listenError } from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { type Clock, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { AccessControl, type AccessOptions, type Remote } from "./access/access-control.ts";
+import { AccessControl, type AccessOptions } from "./access/access-control.ts";
 import { addressOf as remoteAddressOf, PortTls, tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
+import type { HostPort } from "./addresses.ts";
 import { ClientPort, type DisconnectedClient } from "./client-port.ts";
 import { type ClientLimits, clientLimits, defaultClientLimits } from "./limits.ts";
 import type { AddressOf, ServedNode } from "./node-answers.ts";
@@ -17,7 +19,7 @@ import type { AddressOf, ServedNode } from "./node-answers.ts";
 /** Options of `serveClients`. */
 export type ServeClientsOptions = AccessOptions & {
   /** Port 0 lets the system choose. */
-  readonly listen: { readonly host: string; readonly port: number };
+  readonly listen: HostPort;
   /** PEM texts. `ca`: the authorities of client certificates; with open access, clients then need one. Default: plain TCP. */
   readonly tls?: CertificateSet;
   readonly limits?: Partial<ClientLimits>;
@@ -37,7 +39,7 @@ export type ServeClientsOptions = AccessOptions & {
 /** A client port that listens. */
 export type ClientListener = {
   /** Where it listens. */
-  readonly address: { readonly host: string; readonly port: number };
+  readonly address: HostPort;
   /**
    * Replaces certificate and authorities. Open connections stay, unless the authority of the client's certificate was removed. Whether
    * clients need certificates does not change. Throws `QUORATE_TLS_UNUSABLE`, and changes nothing, if the texts cannot be used.
@@ -53,7 +55,7 @@ const { callback, object, optional, port, text, wholeNumber } = shape;
 
 const serveOptions = object<Omit<ServeClientsOptions, "access">>({
   onAudit: optional(callback),
-  listen: object<ServeClientsOptions["listen"]>({ host: text, port: wholeNumber({ from: 0, to: 65_535 }) }),
+  listen: object<HostPort>({ host: text, port: wholeNumber({ from: 0, to: 65_535 }) }),
   tls: tlsShape,
   limits: optional(clientLimits),
   addressOf: optional(callback),
@@ -74,11 +76,8 @@ const DEFAULT_GRACE_MS = 3000;
  */
 export async function serveClients(node: ServedNode, options: ServeClientsOptions): Promise<ClientListener> {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serveClients" });
-  return await listenClients(
-    node,
-    options,
-    new AccessControl({ ...options, state: node.state, ports: [{ ...options.listen, tls: options.tls }] }),
-  );
+  const ports = [{ ...options.listen, tls: options.tls }];
+  return await listenClients(node, options, new AccessControl({ ...options, state: node.state, ports }));
 }
 
 /** Opens the client port with checked options. */
@@ -89,26 +88,30 @@ export async function listenClients(
 ): Promise<ClientListener> {
   const { listen, limits, clock = systemClock, wallClock, addressOf = () => undefined, onDisconnected } = options;
   const { maxConnections, handshakeMs } = { ...defaultClientLimits, ...limits };
-  const tls =
-    options.tls &&
-    new PortTls(options.tls, {
-      createServer: (tlsOptions) => createTlsServer(tlsOptions),
-      maxHandshakes: maxConnections,
-      handshakeMs,
-      wallClock,
-    });
+  const tlsParts = { createServer: createTlsServer, maxHandshakes: maxConnections, handshakeMs, wallClock };
+  const tls = options.tls && new PortTls(options.tls, tlsParts);
   const clients = new ClientPort({ node, addressOf, limits, clock, access, onDisconnected });
   const server: Server = tls?.server ?? createTcpServer();
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
-    attach(socket, clients, tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) });
+    socket.setNoDelay(true);
+    const events = clients.accept(channelOf(socket), tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) });
+    socket.on("data", (bytes: Buffer) => events.onData(bytes));
+    socket.on("drain", () => events.onDrain());
+    // An error is always followed by "close", which is handled.
+    socket.on("error", () => {});
+    socket.once("close", () => events.onClose("closed"));
   });
   // Besides those that are served: connections in the TLS handshake, and those that are being closed in favour of others.
   server.maxConnections = 3 * maxConnections;
-  await start(server, listen);
-  const bound = server.address();
-  let closing: Promise<void> | undefined;
+  const place = { host: listen.host, port: listen.port };
+  await new Promise<void>((resolve, reject) => {
+    server.once("error", (cause) => reject(listenError(cause, place, "listen")));
+    server.listen({ ...place, exclusive: true }, resolve);
+  });
+  const bound = server.address() as AddressInfo; // it listens, and not at a pipe
+  let closing: Promise<unknown> | undefined;
   return {
-    address: { host: listen.host, port: typeof bound === "object" && bound !== null ? bound.port : listen.port },
+    address: { host: listen.host, port: bound.port },
     setTls(next) {
       tls?.replace(next);
       clients.checkClients();
@@ -117,35 +120,9 @@ export async function listenClients(
       access.replace(next);
       clients.checkClients();
     },
-    close(graceMs = DEFAULT_GRACE_MS) {
+    async close(graceMs = DEFAULT_GRACE_MS) {
       tls?.closeHandshakes();
-      closing ??= stop(server, clients, graceMs);
-      return closing;
+      await (closing ??= Promise.all([once(server.close(), "close"), clients.close(graceMs)]));
     },
   };
-}
-
-function attach(socket: Socket, clients: ClientPort, remote: Remote): void {
-  socket.setNoDelay(true);
-  const events = clients.accept(channelOf(socket), remote);
-  socket.on("data", (bytes: Buffer) => events.onData(bytes));
-  socket.on("drain", () => events.onDrain());
-  // An error is always followed by "close", which is handled.
-  socket.on("error", () => {});
-  socket.once("close", () => events.onClose("closed"));
-}
-
-function start(server: Server, { host, port: number }: ServeClientsOptions["listen"]): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once("error", (cause) => reject(listenError(cause, { host, port: number }, "listen")));
-    server.listen({ host, port: number, exclusive: true }, resolve);
-  });
-}
-
-async function stop(server: Server, clients: ClientPort, graceMs: number): Promise<void> {
-  const closed = new Promise<void>((resolve) => {
-    server.close(() => resolve());
-  });
-  await clients.close(graceMs);
-  await closed;
 }

@@ -4,17 +4,15 @@ import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { AccessControl, type AccessOptions } from "./access/access-control.ts";
-import { memberFetch } from "./access/member-fetch.ts";
-import { tlsShape } from "./access/port-tls.ts";
+import { AccessControl, type AccessOptions, memberFetch } from "./access/access-control.ts";
+import { credentialsOf, tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
-import { credentialsOf } from "./access/port-tls.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
 import type { ListedRoute } from "./http/app.ts";
 import { type HttpLimits, httpLimits } from "./http/limits.ts";
 import { type HttpListener, listenHttp } from "./http/listener.ts";
 import { clientLimits } from "./limits.ts";
-import { type AnswerOptions, NodeService } from "./node-service.ts";
+import { type AnswerOptions, nodeService } from "./node-service.ts";
 import { type ClientListener, listenClients, type ServeClientsOptions } from "./serve-clients.ts";
 
 /** The port of the HTTP interface. Port 0 lets the system choose. */
@@ -68,23 +66,16 @@ export type RunningService = AsyncDisposable & {
 
 const { callback, listOf, object, optional, text, wholeNumber } = shape;
 const port = wholeNumber({ from: 0, to: 65_535 });
-
+const place = { host: text, port, tls: tlsShape };
 const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit">>({
   onAudit: optional(callback),
-  http: portOr(
-    object<HttpPort>({ host: text, port, hosts: optional(listOf(text)), limits: optional(httpLimits), tls: tlsShape }),
-  ),
+  http: portOr(object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) })),
   client: portOr(
-    object<ClientPortOptions>({
-      host: text,
-      port,
-      tls: tlsShape,
-      limits: optional(clientLimits),
-      onDisconnected: optional(callback),
-    }),
+    object<ClientPortOptions>({ ...place, limits: optional(clientLimits), onDisconnected: optional(callback) }),
   ),
   routes: optional(callback),
 });
+const aNode = shape.port("a node", "propose", "openSnapshot");
 
 const GRACE_MS = 3000;
 
@@ -101,26 +92,21 @@ export async function serve<S extends State>(
   node: StateNode<S>,
   options: ServeOptions<S> = {},
 ): Promise<RunningService> {
-  checkArguments(node, options);
+  const hint = "pass the result of await startNode(…)";
+  check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
+  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
   const http: HttpPort | undefined = atHost(options.http);
   const client: ClientPortOptions | undefined = atHost(options.client);
-  const { hosts = [], limits } = http ?? {};
+  const { hosts = [], limits = {} } = http ?? {};
   // On loopback, foreign host names are a sign of DNS rebinding; elsewhere the set of valid names is unknown.
   const refusesOtherHosts = http !== undefined && (isLoopback(http.host) || hosts.length > 0);
   const hostRules = { hosts, refusesOtherHosts };
-  const access = new AccessControl({
-    ...options,
-    state: node.state,
-    ports: [http, client].filter((place) => place !== undefined),
-  });
+  const ports = [http, client].filter((each) => each !== undefined);
+  const access = new AccessControl({ ...options, state: node.state, ports });
   let httpTls = http?.tls;
   const fetch = (url: string, init: RequestInit): Promise<Response> =>
     memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);
-  const service = new NodeService(
-    node,
-    { ...options, fetch },
-    { hostRules, access, ...(limits !== undefined && { limits }) },
-  );
+  const service = nodeService(node, { ...options, fetch, hostRules, access, limits });
   let requests: HttpListener | undefined;
   let clients: ClientListener | undefined;
   try {
@@ -133,7 +119,11 @@ export async function serve<S extends State>(
     service.close();
     throw error;
   }
-  recordCertificates(node, { http: http?.tls, client: client?.tls });
+  const record = (use: string, tls: CertificateSet | undefined): void => {
+    if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
+  };
+  record("http", http?.tls);
+  record("client", client?.tls);
   let closing: Promise<void> | undefined;
   const end = async (): Promise<void> => {
     await service.drain();
@@ -153,42 +143,22 @@ export async function serve<S extends State>(
     setHttpTls(tls) {
       requests?.setTls(tls);
       httpTls = tls;
-      recordCertificates(node, { http: requests && tls });
+      record("http", requests && tls);
     },
     setClientTls(tls) {
       clients?.setTls(tls);
-      recordCertificates(node, { client: clients && tls });
+      record("client", clients && tls);
     },
-    drain: () => service.drain(),
+    drain: service.drain,
     close,
     [Symbol.asyncDispose]: close,
   };
-}
-
-function checkArguments(node: unknown, options: unknown): void {
-  const hint = "pass the result of await startNode(…)";
-  check(shape.port("a node", "propose", "openSnapshot"), {
-    name: "node",
-    value: node,
-    hint,
-    code: "QUORATE_ARGUMENT_INVALID",
-  });
-  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
-}
-
-function recordCertificates(
-  { monitor }: Pick<StateNode<State>, "monitor">,
-  ports: Readonly<Record<string, CertificateSet | undefined>>,
-): void {
-  for (const [use, tls] of Object.entries(ports)) {
-    if (tls !== undefined) monitor.certificates.set(use, credentialsOf(tls).loaded);
-  }
 }
 
 function portOr(options: shape.Shape): shape.Shape {
   return optional((value, path) => (typeof value === "number" ? port : options)(value, path));
 }
 
-function atHost<Port extends HostPort>(place: number | Port | undefined): Port | HostPort | undefined {
-  return typeof place === "number" ? { host: "127.0.0.1", port: place } : place;
+function atHost<Port extends HostPort>(given: number | Port | undefined): Port | HostPort | undefined {
+  return typeof given === "number" ? { host: "127.0.0.1", port: given } : given;
 }

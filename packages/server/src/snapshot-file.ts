@@ -62,32 +62,23 @@ async function readHeader(file: string): Promise<{ readonly header: Uint8Array; 
     return { header: buffer.subarray(0, end), sizeBytes: size };
   } catch (cause) {
     if (codeOf(cause) !== "ENOENT") throw cause;
-    throw new QuorateError({
-      code: "QUORATE_CONFIG_INVALID",
-      message: `${file}: there is no such file`,
-      hint: "Use a file that quorate snapshot save has written.",
-      cause,
-    });
+    const hint = "Use a file that quorate snapshot save has written.";
+    throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message: `${file}: there is no such file`, hint, cause });
   }
 }
 
 function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
-  let value: unknown;
+  let saved: SavedSnapshot | null;
   try {
-    value = JSON.parse(new TextDecoder().decode(bytes));
+    saved = JSON.parse(new TextDecoder().decode(bytes)); // the members are checked below
   } catch {
     throw corrupt(file, "its first line is not JSON");
   }
-  if (typeof value !== "object" || value === null || !("format" in value) || value.format !== format) {
-    throw corrupt(file, "it is no snapshot of Quorate");
-  }
-  const saved = value as SavedSnapshot; // the members are checked below
+  if (saved?.format !== format) throw corrupt(file, "it is no snapshot of Quorate");
   if (saved.version !== version) {
-    throw new QuorateError({
-      code: "QUORATE_FORMAT_UNSUPPORTED",
-      message: `${file} has format version ${String(saved.version)}, but this program reads version ${version}`,
-      hint: "Use the version of Quorate that wrote it, or a later one.",
-    });
+    const message = `${file} has format version ${String(saved.version)}, but this program reads version ${version}`;
+    const hint = "Use the version of Quorate that wrote it, or a later one.";
+    throw new QuorateError({ code: "QUORATE_FORMAT_UNSUPPORTED", message, hint });
   }
   const numbers = [saved.index, saved.term, saved.sizeBytes, saved.checksum];
   const isComplete = numbers.every((number) => Number.isSafeInteger(number) && number >= 0);
@@ -97,9 +88,6 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
 }
 
 function corrupt(file: string, why: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `${file} cannot be used: ${why}`,
-    hint: "Use another saved snapshot: this file is incomplete, damaged, or not a snapshot.",
-  });
+  const hint = "Use another saved snapshot: this file is incomplete, damaged, or not a snapshot.";
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: `${file} cannot be used: ${why}`, hint });
 }

@@ -1,59 +1,93 @@
 // Watches of clients on the state of one node. For each, only the latest answer waits for a client that reads slowly.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
-import { type Call, decodeCall, encodeResult } from "@quorate/state";
+import type { QueryOptions } from "@quorate/node";
+import { type Call, decodeCall, encodeResult, type ReplicatedState } from "@quorate/state";
 import { answered, type NodeAnswers, type ServedNode } from "./node-answers.ts";
+import type { ServiceNode } from "./service-node.ts";
+
+export type WatchParts = {
+  readonly node: Pick<ServiceNode, "query" | "currentStatus">;
+  readonly machine: Pick<ReplicatedState, "watch">;
+  readonly clock: Clock;
+};
 
 /** A watch as a client asks for it. */
 export type WatchRequest = { readonly call: Uint8Array; readonly minIndex: number };
 
 /** The client's end of a watch. */
-export type Watcher = {
-  /** Returns false while the client has not read earlier answers. `Watch.resume` is called when it has. */
-  isReady(): boolean;
-  onAnswer(answer: Uint8Array): void;
-  /** The watch has ended with a failure. */
-  onEnd(failure: Uint8Array): void;
+type Follower = {
+  /** Returns false while the client has not read earlier answers. */
+  readonly isReady: () => boolean;
+  readonly onAnswer: (answer: unknown, index: number) => void;
+  /** The node has ended the watch. */
+  readonly onError: (error: unknown) => void;
+};
+
+/** The same in the client protocol, where answers and failures are bytes. */
+type Watcher = Pick<Follower, "isReady"> & Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
+
+export type Watch = {
+  readonly isOver: boolean;
+  /** The client has read the earlier answers. */
+  resume(): void;
+  /** The client does not watch any longer. */
+  end(): void;
 };
 
 /** A node that may have missed commits for longer ends its watches, so that clients continue at another one. */
 const MAX_AGE_MS = 5000;
-/** Interval at which a node with watches calls `isTooOld`. */
-export const AGE_CHECK_MS = 1000;
+const AGE_CHECK_MS = 1000;
 
-/** Returns true if a node must end its watches. A leader's slow heartbeats are no reason. */
-export function isTooOld({ stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs }: NodeStatus): boolean {
-  return stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs);
-}
-
-/** All watches of one node. */
-export class Watches {
-  readonly #node: ServedNode;
-  readonly #answers: NodeAnswers;
-  readonly #clock: Clock;
-  readonly #all = new Set<Watch>();
+/** All watches of one kind. */
+export class OpenWatches {
+  readonly #parts: WatchParts;
+  /** The functions that end the watches with an error. */
+  readonly #open = new Set<(error: unknown) => void>();
   #cancelCheck: (() => void) | undefined;
 
-  constructor(parts: { readonly node: ServedNode; readonly answers: NodeAnswers; readonly clock: Clock }) {
-    this.#node = parts.node;
-    this.#answers = parts.answers;
-    this.#clock = parts.clock;
+  constructor(parts: WatchParts) {
+    this.#parts = parts;
   }
 
-  /** Begins to answer a query again and again. */
-  begin(request: WatchRequest, watcher: Watcher): Watch {
-    const watch: Watch = new Watch(this.#node, this.#clock, {
-      isReady: () => watcher.isReady(),
-      onAnswer: (answer) => watcher.onAnswer(answer),
-      onEnd: (error) => {
-        this.#all.delete(watch);
-        if (error !== undefined) watcher.onEnd(this.#answers.failure(error));
+  get count(): number {
+    return this.#open.size;
+  }
+
+  /** Waits until the state meets the conditions, then follows the answer of a query. */
+  follow(call: Call, conditions: QueryOptions, follower: Follower): Watch {
+    const { node, machine, clock } = this.#parts;
+    let latest: { readonly answer: unknown; readonly index: number } | undefined;
+    let stop: (() => void) | undefined;
+    const watch = {
+      isOver: false,
+      resume: (): void => {
+        if (latest === undefined || watch.isOver || !follower.isReady()) return;
+        const { answer, index } = latest;
+        latest = undefined;
+        follower.onAnswer(answer, index);
       },
-    });
-    this.#all.add(watch);
-    void watch.begin(request);
-    if (this.#cancelCheck === undefined) this.#checkLater();
+      end: (): void => {
+        watch.isOver = true;
+        if (this.#open.delete(onError)) stop?.();
+      },
+    };
+    const onError = (error: unknown): void => {
+      if (watch.isOver) return;
+      watch.end();
+      follower.onError(error);
+    };
+    const onAnswer = (answer: unknown, index: number): void => {
+      latest = { answer, index };
+      watch.resume();
+    };
+    const begin = async (): Promise<void> => {
+      await node.query(call, { consistency: "stale", ...conditions });
+      if (!watch.isOver) stop = machine.watch(call, { clock, onAnswer, onError });
+    };
+    this.#open.add(onError);
+    this.#checkLater();
+    begin().catch(onError);
     return watch;
   }
 
@@ -63,88 +97,51 @@ export class Watches {
     this.#endAll("the server is closing");
   }
 
+  /** A node that is cut off from the leader would show its clients an old answer without limit. Slow heartbeats are no reason. */
   #checkLater(): void {
-    this.#cancelCheck = this.#clock.schedule(this.#clock.now() + AGE_CHECK_MS, () => {
+    const { node, clock } = this.#parts;
+    this.#cancelCheck ??= clock.schedule(clock.now() + AGE_CHECK_MS, () => {
       this.#cancelCheck = undefined;
-      if (isTooOld(this.#node.raft.currentStatus()))
-        this.#endAll(`the server had no contact to a leader for over ${MAX_AGE_MS} ms`);
-      if (this.#all.size > 0) this.#checkLater();
+      const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = node.currentStatus();
+      const isTooOld = stateAgeMs > Math.max(MAX_AGE_MS, contactTimeoutMs);
+      if (isTooOld) this.#endAll(`the server had no contact to a leader for over ${MAX_AGE_MS} ms`);
+      if (this.count > 0) this.#checkLater();
     });
   }
 
   #endAll(reason: string): void {
-    for (const watch of this.#all) {
-      watch.fail(
-        new QuorateError({
-          code: "QUORATE_STALE_TOO_OLD",
-          message: `the watch has ended: ${reason}`,
-          hint: "watch at another server",
-          retryable: true,
-        }),
-      );
-    }
+    const message = `the watch has ended: ${reason}`;
+    const error = new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, hint: "watch at another server" });
+    for (const fail of this.#open) fail(error);
   }
 }
 
-type Listener = Pick<Watcher, "isReady" | "onAnswer"> & {
-  /** Called once. `error`: unless the client has ended the watch. */
-  readonly onEnd: (error: unknown) => void;
-};
-
-/** One watch. */
-export class Watch {
+/** The watches of the client protocol. */
+export class Watches extends OpenWatches {
   readonly #node: ServedNode;
-  readonly #clock: Clock;
-  readonly #listener: Listener;
-  #latest: { readonly index: number; readonly answer: unknown } | undefined;
-  #stop: () => void = () => {};
-  /** True when the watch has ended. */
-  isOver = false;
+  readonly #answers: NodeAnswers;
 
-  constructor(node: ServedNode, clock: Clock, listener: Listener) {
+  constructor({ node, answers, clock }: { node: ServedNode; answers: NodeAnswers; clock: Clock }) {
+    super({ node: node.raft, machine: node.machine, clock });
     this.#node = node;
-    this.#clock = clock;
-    this.#listener = listener;
+    this.#answers = answers;
   }
 
-  /** Waits until the state is as new as the client requires, then follows it. */
-  async begin({ call: bytes, minIndex }: WatchRequest): Promise<void> {
-    try {
-      const call: Call = decodeCall(bytes);
-      await this.#node.raft.query(call, { consistency: "stale", minIndex, maxAgeMs: MAX_AGE_MS });
-      if (this.isOver) return;
-      this.#stop = this.#node.machine.watch(call, {
-        clock: this.#clock,
+  begin({ call, minIndex }: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+    const follower: Follower = {
+      isReady,
+      onAnswer: (answer, index) => {
         // Entries without a command count for `minIndex`, but not for the state.
-        onAnswer: (answer, index) => {
-          this.#latest = { index: Math.max(index, minIndex), answer };
-          this.resume();
-        },
-        onError: (error) => this.fail(error),
-      });
+        const place = { index: Math.max(index, minIndex), term: this.#node.raft.currentStatus().term };
+        onAnswer(encodeResult(answered(place, answer)));
+      },
+      onError: (error) => onEnd(this.#answers.failure(error)),
+    };
+    try {
+      return this.follow(decodeCall(call), { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
     } catch (error) {
-      this.fail(error);
+      follower.onError(error);
+      return { isOver: true, resume() {}, end() {} };
     }
-  }
-
-  /** The client has read the earlier answers. */
-  resume(): void {
-    if (this.#latest === undefined || this.isOver || !this.#listener.isReady()) return;
-    const { index, answer } = this.#latest;
-    this.#latest = undefined;
-    this.#listener.onAnswer(encodeResult(answered({ index, term: this.#node.raft.currentStatus().term }, answer)));
-  }
-
-  /** The client does not watch any longer. */
-  end(): void {
-    this.fail(undefined);
-  }
-
-  /** Ends the watch with an error. */
-  fail(error: unknown): void {
-    if (this.isOver) return;
-    this.isOver = true;
-    this.#stop();
-    this.#listener.onEnd(error);
   }
 }

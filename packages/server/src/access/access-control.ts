@@ -1,20 +1,14 @@
 // Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a node share one instance.
 
 import { createHmac } from "node:crypto";
-import { type Clock, errorCatalogue, QuorateError, systemClock } from "@quorate/contracts";
+import { type FetchFunction, fetchWith } from "@quorate/client/protocol";
+import type { CertificateSet } from "@quorate/connection/certificates";
+import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Call, State } from "@quorate/state";
 import { plainJson } from "../http/plain-json.ts";
-import {
-  type Access,
-  type AccessLimits,
-  checkAccess,
-  type ExposedPort,
-  type Grant,
-  hashToken,
-  invalidAccess,
-  type Role,
-  roles,
-} from "./rules.ts";
+import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
+import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
 
 /** An administrative request that has ended. */
 export type AuditRecord = {
@@ -80,6 +74,21 @@ export function memberToken(access: Access | undefined): string | undefined {
   return tokens.length === 0 ? undefined : memberPrefix + tokens.slice(0, maxProofs).map(proofOf).join(".");
 }
 
+/**
+ * Returns a `fetch` that other nodes accept for `GET /v1/status` and `GET /v1/cluster/members`. `access` and `tls` are the options of
+ * this node's HTTP port. The other nodes need certificates of an authority in `tls.ca`; default: the platform's authorities.
+ */
+export function memberFetch(node: {
+  readonly access: Access | undefined;
+  readonly tls: CertificateSet | undefined;
+  readonly fetch?: FetchFunction | undefined;
+}): FetchFunction {
+  const options = shape.object({ tls: shape.optional(shape.anyObject), fetch: shape.optional(shape.callback) });
+  checkArgument(options, "node", node);
+  const { access, tls, fetch } = node;
+  return fetchWith({ token: memberToken(access), insecure: access !== "open" && access?.insecure, tls, fetch });
+}
+
 /** The rules of one node, and the usage of its clients. */
 export class AccessControl {
   readonly isOpen: boolean;
@@ -101,9 +110,7 @@ export class AccessControl {
     this.clock = clock;
     this.onAudit = onAudit;
     this.adminCommands = new Set(
-      Object.entries(state).flatMap(([name, { adminCommands }]) =>
-        adminCommands.map((command) => `${name}.${command}`),
-      ),
+      Object.entries(state).flatMap(([part, { adminCommands }]) => adminCommands.map((name) => `${part}.${name}`)),
     );
     this.#ports = ports;
     this.replace(access);
@@ -122,9 +129,8 @@ export class AccessControl {
     this.#access = access;
     if (typeof access !== "object") return;
     const { tokens = [], certificates = [] } = access;
-    const usages = new Map(
-      [...this.#tokens.values(), ...this.#certificates.values()].map(({ name, usage }) => [name, usage]),
-    );
+    const accounts = [...this.#tokens.values(), ...this.#certificates.values()];
+    const usages = new Map(accounts.map(({ name, usage }) => [name, usage]));
     const accountOf = ({ name, role, limits }: Grant): Account => {
       const usage = usages.get(name) ?? noUsage();
       usages.set(name, usage);
@@ -197,7 +203,8 @@ export class Caller {
   require(required: RequiredRole): void {
     const { name, role } = this.#account;
     if (ranks.indexOf(role) >= ranks.indexOf(required)) return;
-    throw rejection("QUORATE_FORBIDDEN", `${name} has the role ${role}, but this request needs the role ${required}`);
+    const message = `${name} has the role ${role}, but this request needs the role ${required}`;
+    throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
 
   /** Requires the role `admin`, and records a rejection. Returns the function that records any other result. */
@@ -248,14 +255,8 @@ export class Caller {
   audit({ action, input, result }: Pick<AuditRecord, "action" | "input" | "result">): void {
     // The leader records the request when it arrives there.
     if (result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER") return;
-    const { address } = this.#parts.remote;
-    this.control.onAudit?.({
-      client: this.#account.name,
-      address,
-      action: action.slice(0, 1024),
-      input: input.slice(0, 1024),
-      result,
-    });
+    const request = { action: action.slice(0, 1024), input: input.slice(0, 1024) };
+    this.control.onAudit?.({ client: this.#account.name, address: this.#parts.remote.address, ...request, result });
   }
 
   #currentUsage(): Usage {
@@ -270,7 +271,8 @@ export class Caller {
   }
 
   #limited(limit: string): QuorateError {
-    return rejection("QUORATE_RATE_LIMITED", `${this.#account.name} has reached its limit of ${limit}`);
+    const message = `${this.#account.name} has reached its limit of ${limit}`;
+    return new QuorateError({ code: "QUORATE_RATE_LIMITED", message });
   }
 }
 
@@ -289,9 +291,4 @@ function noUsage(): Usage {
 
 function unauthenticated(detail: string): ClientRefusal {
   return { code: "QUORATE_UNAUTHENTICATED", detail };
-}
-
-function rejection(code: string, message: string): QuorateError {
-  const { hint = "", retryable = false } = errorCatalogue[code] ?? {};
-  return new QuorateError({ code, message, hint, retryable });
 }

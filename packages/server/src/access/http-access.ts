@@ -1,11 +1,14 @@
 // Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
 
+import { codeOf } from "@quorate/contracts";
 import { earlyProblem } from "../http/early-problems.ts";
 import { healthCheckAt } from "../http/probes.ts";
 import { pathOf } from "../http/problem.ts";
 import type { Caller, ClientRefusal, RequiredRole } from "./access-control.ts";
 
 type Respond = (request: Request) => Response | Promise<Response>;
+/** The role that a route needs, and its answer. `fail` returns the problem for an error. */
+type Guarded = { readonly role: RequiredRole; readonly respond: Respond; readonly fail: (error: unknown) => Response };
 
 const auditedBytes = 1024;
 
@@ -34,16 +37,9 @@ export async function answerUnidentified(
   return new Response(body, { status: 401, headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']] });
 }
 
-/** Answers a request to a route that needs `role`. `fail` returns the problem for an error. */
-export async function answerCaller(
-  caller: Caller,
-  request: Request,
-  {
-    role,
-    respond,
-    fail,
-  }: { readonly role: RequiredRole; readonly respond: Respond; readonly fail: (error: unknown) => Response },
-): Promise<Response> {
+/** Answers the request of an identified client. */
+export async function answerCaller(caller: Caller, request: Request, route: Guarded): Promise<Response> {
+  const { role, respond, fail } = route;
   const isAudited = role === "admin" && caller.control.onAudit !== undefined;
   let input = "";
   const onBytes = (bytes: Uint8Array): void => {
@@ -64,9 +60,8 @@ export async function answerCaller(
   }
   if (isAudited)
     caller.audit({ action: `${request.method} ${pathOf(request.url)}`, input, result: await resultOf(response) });
-  return caller.hasByteLimit
-    ? observedResponse(response, { onBytes: ({ length }) => caller.countBytes(length) })
-    : response;
+  if (!caller.hasByteLimit) return response;
+  return observedResponse(response, { onBytes: ({ length }) => caller.countBytes(length) });
 }
 
 /** Counts a stream as a watch of the client, and ends it when the client has lost its access. Throws `QUORATE_RATE_LIMITED`. */
@@ -86,13 +81,8 @@ async function withoutBody({ body, status, headers }: Response): Promise<Respons
 
 async function resultOf(response: Response): Promise<string> {
   if (response.ok) return "ok";
-  const problem: unknown = await response
-    .clone()
-    .json()
-    .catch(() => undefined);
-  return typeof problem === "object" && problem !== null && "code" in problem
-    ? String(problem.code)
-    : `status ${response.status}`;
+  const problem = response.clone().json();
+  return (await problem.then(codeOf, () => undefined)) ?? `status ${response.status}`;
 }
 
 type Observer = {

@@ -3,14 +3,8 @@
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
-import {
-  certificateIdentity,
-  type CertificateSet,
-  type Credentials,
-  identitiesOf,
-  makeCredentials,
-  PeerTrust,
-} from "@quorate/connection/certificates";
+import { certificateIdentity, identitiesOf, makeCredentials, PeerTrust } from "@quorate/connection/certificates";
+import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "./access-control.ts";
 
@@ -39,21 +33,14 @@ export class PortTls<S extends Server> {
   readonly #handshakes = new Map<string, Socket>();
 
   /** Throws `QUORATE_TLS_UNUSABLE`. */
-  constructor(
-    tls: CertificateSet,
-    { createServer, maxHandshakes, handshakeMs, clusterId, wallClock = Date.now }: PortTlsParts<S>,
-  ) {
+  constructor(tls: CertificateSet, parts: PortTlsParts<S>) {
+    const { createServer, maxHandshakes, handshakeMs: handshakeTimeout, clusterId, wallClock = Date.now } = parts;
     const { tlsOptions, authorities } = credentialsOf(tls);
     const requestCert = tls.ca !== undefined;
     this.#clusterId = clusterId;
     this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
     this.#trust?.setAuthorities(authorities);
-    this.server = createServer({
-      ...tlsOptions,
-      requestCert,
-      rejectUnauthorized: false,
-      handshakeTimeout: handshakeMs,
-    });
+    this.server = createServer({ ...tlsOptions, requestCert, rejectUnauthorized: false, handshakeTimeout });
     // Node reports a handshake that has timed out, but leaves its socket open.
     this.server.prependListener("tlsClientError", (_error, socket) => socket.destroy());
     this.server.prependListener("secureConnection", (socket) => this.#handshakes.delete(addressOf(socket)));

@@ -77,9 +77,8 @@ export function accessMistake(value: unknown): { readonly path: string; readonly
   const { tokens = [], certificates = [] } = value as AccessRules; // checked above
   const keys = [...tokens.map((token) => token.hash), ...certificates.map(({ name }) => name)];
   if (keys.length === 0) return { path: "access", message: "must list a token or a certificate" };
-  return new Set(keys).size < keys.length
-    ? { path: "access", message: "lists a token or a certificate twice" }
-    : undefined;
+  if (new Set(keys).size < keys.length) return { path: "access", message: "lists a token or a certificate twice" };
+  return undefined;
 }
 
 /** A port on which a node listens. */
@@ -91,16 +90,12 @@ export function checkAccess(access: Access | undefined, ports: readonly ExposedP
   if (mistake !== undefined) throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
   for (const { host, tls } of ports.filter((port) => !isLoopback(port.host))) {
     if (access === undefined) {
-      throw invalidAccess(
-        `access is missing, and other machines can reach ${host}`,
-        'list tokens, or set access to "open" in a trusted network',
-      );
+      const hint = 'list tokens, or set access to "open" in a trusted network';
+      throw invalidAccess(`access is missing, and other machines can reach ${host}`, hint);
     }
     if (access !== "open" && access.insecure !== true && tls === undefined) {
-      throw invalidAccess(
-        `tokens would travel to ${host} unencrypted`,
-        "set tls for each port, or access.insecure in a trusted network",
-      );
+      const hint = "set tls for each port, or access.insecure in a trusted network";
+      throw invalidAccess(`tokens would travel to ${host} unencrypted`, hint);
     }
   }
 }

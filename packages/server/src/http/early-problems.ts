@@ -3,10 +3,15 @@
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { codeOf } from "@quorate/contracts";
+import { problemHeaders } from "./problem.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
 /** A client that has got its last answer has so long to read it and to close the connection. In ms. */
 const lingerMs = 1000;
+const clientErrorCodes: Readonly<Record<string, string>> = {
+  HPE_HEADER_OVERFLOW: "QUORATE_HEADERS_TOO_LARGE",
+  ERR_HTTP_REQUEST_TIMEOUT: "QUORATE_REQUEST_TIMEOUT",
+};
 
 /** The problem as an answer of a handler. */
 export function earlyProblem(code: string, detail: string): Response {
@@ -22,11 +27,8 @@ export function sendProblem(outgoing: ServerResponse, code: string, detail: stri
 
 /** Answers bytes that are no request, and ends their connection also if the client does not. */
 export function answerClientError(error: Error, socket: Duplex): void {
-  if (codeOf(error) === "ECONNRESET" || !socket.writable) {
-    socket.destroy();
-    return;
-  }
-  const code = clientErrorCode(codeOf(error));
+  if (codeOf(error) === "ECONNRESET" || !socket.writable) return void socket.destroy();
+  const code = clientErrorCodes[codeOf(error) ?? ""] ?? "QUORATE_REQUEST_INVALID";
   // The parser's own explanation, such as "Invalid character in Content-Length".
   const reason = "reason" in error && typeof error.reason === "string" ? `: ${error.reason}` : "";
   endWithProblem(socket, code, `${describeProblem(code).title}${reason}.`);
@@ -45,28 +47,20 @@ export function endWithProblem(socket: Duplex, code: string, detail: string): vo
   setTimeout(() => socket.destroy(), lingerMs).unref();
 }
 
-const problemHeaders = { "content-type": "application/problem+json", "cache-control": "no-store" };
-
-function clientErrorCode(code: string | undefined): string {
-  if (code === "HPE_HEADER_OVERFLOW") return "QUORATE_HEADERS_TOO_LARGE";
-  if (code === "ERR_HTTP_REQUEST_TIMEOUT") return "QUORATE_REQUEST_TIMEOUT";
-  return "QUORATE_REQUEST_INVALID";
-}
-
 function problemText(code: string, detail: string): string {
   const { title, status, hint } = describeProblem(code);
+  const retryable = status === 503 || status === 408;
+  const outcome = code === "QUORATE_INTERNAL" ? "unknown" : "none";
+  const notKnown = { instance: null, leader: null, term: null, node: null };
   return JSON.stringify({
     type: problemType(code),
     title,
     status,
     detail,
-    instance: null,
     code,
     hint,
-    retryable: status === 503 || status === 408,
-    outcome: code === "QUORATE_INTERNAL" ? "unknown" : "none",
-    leader: null,
-    term: null,
-    node: null,
+    retryable,
+    outcome,
+    ...notKnown,
   });
 }

@@ -4,6 +4,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/node";
 import { streamHeaders } from "./answers.ts";
+import { comments, liveStream } from "./event-streams.ts";
 import { flag, optional } from "./operation.ts";
 import { lastEventIdOf } from "./request-headers.ts";
 import * as responses from "./responses.ts";
@@ -17,11 +18,11 @@ type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text
 /** One event of `GET /v1/events`. `id` is the value for `Last-Event-ID`. */
 export type ServiceEvent = (RecordedEvent | EventsDropped) & { readonly id: string; readonly node: string };
 
+/** The last event that a reader has received. */
+type Position = { sequence: number | undefined };
 type Parts = { readonly id: string; readonly monitor: NodeMonitor; readonly clock: Clock };
 
 const MAX_READERS = 64;
-/** Proxies close a stream that is silent for a minute. */
-const KEEP_ALIVE_MS = 15_000;
 
 const operation = {
   summary: "The recent events of this node, then each new one",
@@ -65,44 +66,34 @@ export class EventFeed {
     for (const end of this.#readers) end();
   }
 
-  #open(position: { sequence: number | undefined }): ReadableStream<Uint8Array> {
+  #open(position: Position): ReadableStream<Uint8Array> {
     const { id, monitor, clock } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
       const message = `${id} already sends its events to ${MAX_READERS} readers.`;
       throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "Close a reader, or use ?follow=false." });
     }
-    let stop: (() => void) | undefined;
-    const send = (stream: ReadableStreamDefaultController<Uint8Array>, otherwise = ""): void => {
-      const text = (stream.desiredSize ?? 0) > 0 ? this.#read(position) || otherwise : "";
-      if (text !== "") stream.enqueue(new TextEncoder().encode(text));
-    };
-    return new ReadableStream({
-      start: (stream) => {
-        let cancelTimer: () => void;
-        const keepAlive = (): void => {
-          send(stream, ":\n\n");
-          cancelTimer = clock.schedule(clock.now() + KEEP_ALIVE_MS, keepAlive);
-        };
-        const unsubscribe = monitor.history.subscribe(() => send(stream));
-        const end = (): void => {
-          stop?.();
-          stream.close();
-        };
-        stop = () => {
-          cancelTimer();
-          unsubscribe();
-          this.#readers.delete(end);
-        };
-        this.#readers.add(end);
-        keepAlive();
-      },
-      pull: (stream) => send(stream),
-      cancel: () => stop?.(),
+    return liveStream(clock, comments, ({ isReady, send, close }) => {
+      const resume = (): void => {
+        const text = isReady() ? this.#read(position) : "";
+        if (text !== "") send(new TextEncoder().encode(text));
+      };
+      const unsubscribe = monitor.history.subscribe(resume);
+      const end = (): void => {
+        unsubscribe();
+        this.#readers.delete(finish);
+      };
+      const finish = (): void => {
+        end();
+        close();
+      };
+      this.#readers.add(finish);
+      resume();
+      return { resume, end };
     });
   }
 
   /** Returns the events after the position as text, and advances it. */
-  #read(position: { sequence: number | undefined }): string {
+  #read(position: Position): string {
     const events: (RecordedEvent | EventsDropped)[] = [...this.#parts.monitor.history.after(position.sequence)];
     const [first] = events;
     if (first === undefined) return "";

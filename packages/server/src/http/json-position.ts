@@ -3,92 +3,45 @@
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
+const numberOrWord = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
+const stringPart = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4}/uy;
+const space = /[ \t\n\r]+/y;
+
 /** The position (in UTF-16 code units, from 0) of the first character that cannot belong to a JSON text. */
 export function jsonErrorPosition(text: string): number {
   checkArgument(shape.string, "text", text);
-  return new Scanner(text).errorPosition();
-}
-
-const numberToken = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-const wordToken = /true|false|null/y;
-const plainCharacters = /[^"\\\p{Cc}]+|[\u007f-\u009f]+/uy;
-const escapeSequence = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
-const space = /[ \t\n\r]*/y;
-
-/** Runs over the text once, with a stack of its own: nesting may be deep. */
-class Scanner {
-  readonly #text: string;
-  #position = 0;
-  /** The closing bracket of every open array and object. */
-  readonly #open: string[] = [];
-
-  constructor(text: string) {
-    this.#text = text;
-  }
-
-  errorPosition(): number {
-    for (;;) {
-      this.#match(space);
-      const token = this.#token();
-      if (token === "invalid") return this.#position;
-      if (token === "opened") continue;
-      // After a complete value: close what ends here; then a comma and the next value, or nothing.
-      this.#closeAll();
-      if (this.#open.length === 0 || !this.#character(",")) return this.#position;
-      if (this.#open.at(-1) === "}" && !this.#memberName()) return this.#position;
-    }
-  }
-
-  /** Reads a scalar, or opens an array or object up to where its first value begins. */
-  #token(): "value" | "opened" | "invalid" {
-    if (this.#character("[")) {
-      this.#open.push("]");
-      this.#match(space);
-      return this.#text[this.#position] === "]" ? "value" : "opened";
-    }
-    if (this.#character("{")) {
-      this.#open.push("}");
-      this.#match(space);
-      if (this.#text[this.#position] === "}") return "value";
-      return this.#memberName() ? "opened" : "invalid";
-    }
-    if (this.#text[this.#position] === '"') return this.#string() ? "value" : "invalid";
-    return this.#match(numberToken) || this.#match(wordToken) ? "value" : "invalid";
-  }
-
-  #closeAll(): void {
-    this.#match(space);
-    for (let closing = this.#open.at(-1); closing !== undefined && this.#character(closing); ) {
-      this.#open.pop();
-      this.#match(space);
-      closing = this.#open.at(-1);
-    }
-  }
-
-  #memberName(): boolean {
-    this.#match(space);
-    if (!this.#string()) return false;
-    this.#match(space);
-    return this.#character(":");
-  }
-
-  #string(): boolean {
-    if (!this.#character('"')) return false;
-    while (this.#match(plainCharacters) || this.#match(escapeSequence));
-    return this.#character('"');
-  }
-
-  #character(expected: string): boolean {
-    if (this.#text[this.#position] !== expected) return false;
-    this.#position += 1;
+  let position = 0;
+  // Each of these functions advances over what it names, and returns false if that is not there.
+  const match = (pattern: RegExp): boolean => {
+    pattern.lastIndex = position;
+    if (!pattern.test(text)) return false;
+    position = pattern.lastIndex;
     return true;
-  }
+  };
+  const mark = (character: string | undefined): boolean => {
+    match(space);
+    if (character === undefined || text[position] !== character) return false;
+    position += 1;
+    return true;
+  };
+  const restOfString = (): boolean => {
+    while (match(stringPart));
+    return match(/"/y);
+  };
+  const memberName = (): boolean => mark('"') && restOfString() && mark(":");
+  const scalar = (): boolean => (mark('"') ? restOfString() : match(numberOrWord));
 
-  /** Advances over a match at the current position. Returns false without a match, or if it is empty. */
-  #match(pattern: RegExp): boolean {
-    pattern.lastIndex = this.#position;
-    const matched = pattern.exec(this.#text)?.[0] ?? "";
-    this.#position += matched.length;
-    return matched !== "";
+  // The closing bracket of every open array and object. Not recursive: nesting may be deep.
+  const open: string[] = [];
+  for (;;) {
+    if (open.at(-1) === "}" && !memberName()) return position;
+    const closing = (mark("[") && "]") || (mark("{") && "}");
+    if (closing === false && !scalar()) return position;
+    if (closing !== false && !mark(closing)) open.push(closing);
+    else {
+      // After a complete value: close what ends here; then a comma and the next value, or nothing.
+      while (mark(open.at(-1))) open.pop();
+      if (open.length === 0 || !mark(",")) return position;
+    }
   }
 }

@@ -2,10 +2,8 @@
 
 import { codeOf } from "@quorate/contracts";
 import * as v from "valibot";
-import type { Service } from "../service-node.ts";
 import { transferAnswer } from "./answers.ts";
 import { builtIn, type BuiltInAnswer, optional, refuseHeaders } from "./operation.ts";
-import { failureResponse } from "./calls.ts";
 import { detailOf, leaderOf, problemResponse } from "./problem.ts";
 import { newLeader } from "./responses.ts";
 
@@ -36,28 +34,17 @@ export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (servic
     if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
     return transferAnswer(leader, { index: service.node.currentStatus().lastApplied, term });
   } catch (error) {
-    return transferFailure(service, request, error);
+    if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
+      const hint = "Check the current leader before you repeat the request.";
+      return problemResponse(service, request.url, error, { hint });
+    }
+    if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") throw error;
+    const reason = detailOf(error, "reason");
+    const { voters } = service.node.currentStatus().configuration;
+    const hint =
+      reason === "inProgress"
+        ? "Wait until the other transfer has ended: it takes at most an election timeout."
+        : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
+    return problemResponse(service, request.url, error, { status: impossible.has(reason) ? 422 : 409, hint });
   }
 });
-
-function transferFailure(service: Service, request: Request, error: unknown): Response {
-  switch (codeOf(error)) {
-    case "QUORATE_TRANSFER_REFUSED": {
-      const reason = detailOf(error, "reason");
-      const options = { status: impossible.has(reason) ? 422 : 409, hint: refusalHint(service, reason) };
-      return problemResponse(service, request.url, error, options);
-    }
-    case "QUORATE_PROPOSAL_TIMEOUT":
-      return problemResponse(service, request.url, error, {
-        hint: "Check the current leader before you repeat the request.",
-      });
-    default:
-      return failureResponse(service, request, error);
-  }
-}
-
-function refusalHint(service: Service, reason: unknown): string {
-  if (reason === "inProgress") return "Wait until the other transfer has ended: it takes at most an election timeout.";
-  const { voters } = service.node.currentStatus().configuration;
-  return `The voters are ${voters.join(", ")}: choose one that does not lead.`;
-}

@@ -49,19 +49,6 @@ export const defaultHttpLimits: HttpLimits = {
 const limit = shape.optional(shape.wholeNumber({ from: 0 }));
 
 /** Accepts bounds that can work. */
-export const httpLimits: shape.Shape = shape.object<HttpLimits>({
-  maxConnections: limit,
-  probeConnections: limit,
-  maxPipelined: limit,
-  maxWatches: limit,
-  maxSnapshots: limit,
-  maxBufferedBytes: limit,
-  maxHeaderBytes: limit,
-  headersTimeoutMs: limit,
-  requestTimeoutMs: limit,
-  answerTimeoutMs: limit,
-  keepAliveTimeoutMs: limit,
-});
-
-/** The names of the bounds. */
-export const httpLimitNames = Object.keys(defaultHttpLimits) as readonly (keyof HttpLimits)[]; // it has no other keys
+export const httpLimits: shape.Shape = shape.object(
+  Object.fromEntries(Object.keys(defaultHttpLimits).map((name) => [name, limit])),
+);

@@ -56,32 +56,23 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
       promotes: isLearner && record?.promotes === true,
       priority: record?.priority ?? 0,
       leaving: !isLearner && !voters.includes(id),
-      store: storeOf(status, id),
       peer,
       http,
       client,
-      ...progressOf(service, status, id),
+      ...(status.role === "leader" ? progressOf(service, status, id) : { store: "unknown" }),
     };
   });
 }
 
-function storeOf({ role, id: self, peers }: NodeStatus, id: string): ListedMember["store"] {
-  if (role !== "leader") return "unknown";
-  const isReplaced = id !== self && peers.some((peer) => peer.id === id && peer.mismatchedIncarnation !== undefined);
-  return isReplaced ? "replaced" : "current";
-}
-
-function progressOf(service: Service, status: NodeStatus, id: string): Partial<ListedMember> {
-  if (status.role !== "leader") return {};
-  const peer = status.peers.find((one) => one.id === id);
+/** Returns the facts that only a leader has. */
+function progressOf(service: Service, status: NodeStatus, id: string) {
+  const peer = status.peers.find((each) => each.id === id);
   const isSelf = id === status.id;
-  if (peer === undefined && !isSelf) return {};
+  const store = !isSelf && peer?.mismatchedIncarnation !== undefined ? "replaced" : "current";
+  if (peer === undefined && !isSelf) return { store } as const;
   const matchIndex = peer?.matchIndex ?? status.durableIndex;
+  const lagEntries = Math.max(0, status.lastIndex - matchIndex);
   const lagMs = matchIndex >= status.commitIndex ? 0 : service.committedMsAgo(matchIndex + 1);
-  return {
-    matchIndex,
-    lagEntries: Math.max(0, status.lastIndex - matchIndex),
-    ...(lagMs !== undefined && { lagMs }),
-    lastContactMs: Math.round(peer?.lastContactMs ?? 0),
-  };
+  const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
+  return { store, matchIndex, lagEntries, ...(lagMs !== undefined && { lagMs }), lastContactMs } as const;
 }

@@ -1,17 +1,17 @@
 // The routes of the membership: who belongs to the cluster, and changes of that, answered when they are committed.
 // Thesis chapter 4.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { encodeAddress, type MemberAddress, type MembershipChange } from "@quorate/node";
+import { codeOf } from "@quorate/contracts";
+import { type Consistency, encodeAddress, type MemberAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import * as v from "valibot";
 import { formatHostPort, type HostPort, isWildcard, parseHostPort, parseHttpAddress, urlOf } from "../addresses.ts";
 import type { Service } from "../service-node.ts";
+import { jsonAnswer } from "./answers.ts";
 import { invalidField } from "./body.ts";
-import { failureResponse } from "./calls.ts";
 import { memberList } from "./member-list.ts";
 import { builtIn, type BuiltInAnswer, flag, type InputOf, optional, refuseHeaders } from "./operation.ts";
-import { detailOf, pathOf, problemResponse, requestError } from "./problem.ts";
+import { detailOf, pathOf, type ProblemOptions, problemResponse, requestError } from "./problem.ts";
 import { readRequestOf } from "./request-headers.ts";
 import { members } from "./responses.ts";
 
@@ -36,7 +36,7 @@ const anyChange = {
 type Addresses = { readonly [Purpose in keyof MemberAddress]?: string | undefined };
 
 /** Refusals that hold until the caller asks for something else; the others are about this moment. */
-const impossible: ReadonlySet<unknown> = new Set(["noVotersLeft", "addressTooLong"]);
+const refusalStatuses: Record<string, number> = { unknownServer: 404, noVotersLeft: 422, addressTooLong: 422 };
 
 /** `GET /v1/cluster/members` */
 export const getMembers: BuiltInAnswer = builtIn(
@@ -75,8 +75,9 @@ export const changeMember: BuiltInAnswer = builtIn(
       throw invalidField("role", "or a priority or an address is needed: nothing is to be changed");
     }
     return change(service, request, input, () => {
-      if (!isMember(service, id)) throw unknownMember(id);
-      const changes = [...roleChanges(service, id, role)];
+      const present = checkMember(service, id);
+      const changes: MembershipChange[] = [];
+      if (role !== undefined && role !== present) changes.push({ type: role === "voter" ? "promote" : "demote", id });
       if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
       const merged = { ...service.addresses.of(id), ...input };
       if (moves) changes.push({ type: "move", id, address: addressOf(service, id, merged) });
@@ -113,7 +114,7 @@ export const readmitMember: BuiltInAnswer = builtIn(
     return change(service, request, input, () => {
       const incarnation = service.node.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
       if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
-      if (!isMember(service, id)) throw unknownMember(id);
+      checkMember(service, id);
       const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
       throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
     });
@@ -137,40 +138,44 @@ async function change(
     ...(force === true && { force }),
   };
   try {
-    if (service.node.currentStatus().role !== "leader") throw notLeader(service);
+    if (service.node.currentStatus().role !== "leader")
+      throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
     const changes = changesOf();
     if (changes.length > 0) await service.node.changeMembership(changes, conditions);
     return listResponse(service, "linearizable");
   } catch (error) {
-    return changeFailure(service, request, error);
+    const problem = problemOf(service, error);
+    if (problem === undefined) throw error;
+    return problemResponse(service, request.url, problem.error, problem);
   }
 }
 
-function listResponse(service: Service, consistency: string): Response {
-  const { lastApplied, term, configurationIndex } = service.node.currentStatus();
-  return new Response(JSON.stringify(memberList(service)), {
-    status: 200,
-    headers: {
-      "content-type": "application/json",
-      "cache-control": "no-store",
-      etag: `"${configurationIndex}"`,
-      "raft-index": String(lastApplied),
-      "raft-term": String(term),
-      "raft-consistency": consistency,
-    },
-  });
+/** Returns status and hint of the errors that are particular to changes. */
+function problemOf(service: Service, error: unknown): (ProblemOptions & { readonly error: unknown }) | undefined {
+  if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
+    return { error, hint: "List the members before you repeat the request: the change may have taken effect." };
+  }
+  if (codeOf(error) !== "QUORATE_CHANGE_REFUSED") return undefined;
+  const reason = String(detailOf(error, "reason"));
+  if (reason !== "configurationChanged") return { error, status: refusalStatuses[reason] ?? 409 };
+  const { configurationIndex } = service.node.currentStatus();
+  const message = `The members have changed: the configuration index is ${configurationIndex}.`;
+  const hint = "List the members again, then decide whether to repeat the request.";
+  return { error: requestError("QUORATE_PRECONDITION", message, { configurationIndex }), hint };
 }
 
-function isMember(service: Service, id: string): boolean {
+function listResponse(service: Service, consistency: Consistency): Response {
+  const { lastApplied: index, term, configurationIndex } = service.node.currentStatus();
+  const headers = { etag: `"${configurationIndex}"` };
+  return jsonAnswer(memberList(service), { position: { index, term }, consistency }, { headers });
+}
+
+/** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is none with this id. */
+function checkMember(service: Service, id: string): "voter" | "learner" {
   const { voters, learners } = service.node.currentStatus().configuration;
-  return voters.includes(id) || learners.includes(id);
-}
-
-/** Nothing if it has that role already. */
-function roleChanges(service: Service, id: string, role: "voter" | "learner" | undefined): readonly MembershipChange[] {
-  const isVoter = service.node.currentStatus().configuration.voters.includes(id);
-  if (role === undefined || isVoter === (role === "voter")) return [];
-  return [{ type: role === "voter" ? "promote" : "demote", id }];
+  if (voters.includes(id)) return "voter";
+  if (learners.includes(id)) return "learner";
+  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, { reason: "unknownServer", id });
 }
 
 function memberInPath({ url }: Request): string {
@@ -211,46 +216,4 @@ function addressOf(service: Service, id: string, given: Addresses): string {
     }
   }
   return encodeAddress({ ...(peer !== undefined && { peer }), http, ...(client !== undefined && { client }) });
-}
-
-function changeFailure(service: Service, request: Request, error: unknown): Response {
-  switch (codeOf(error)) {
-    case "QUORATE_CHANGE_REFUSED":
-      return refusal(service, request, error);
-    case "QUORATE_PROPOSAL_TIMEOUT":
-      return problemResponse(service, request.url, error, {
-        hint: "List the members before you repeat the request: the change may have taken effect.",
-      });
-    default:
-      return failureResponse(service, request, error);
-  }
-}
-
-function refusal(service: Service, request: Request, error: unknown): Response {
-  const reason = detailOf(error, "reason");
-  const { configurationIndex } = service.node.currentStatus();
-  if (reason === "configurationChanged") {
-    const message = `The members have changed: the configuration index is ${configurationIndex}.`;
-    const changed = requestError("QUORATE_PRECONDITION", message, { configurationIndex });
-    return problemResponse(service, request.url, changed, {
-      hint: "List the members again, then decide whether to repeat the request.",
-    });
-  }
-  if (reason === "unknownServer") return problemResponse(service, request.url, error, { status: 404 });
-  return problemResponse(service, request.url, error, { status: impossible.has(reason) ? 422 : 409 });
-}
-
-function unknownMember(id: string): QuorateError {
-  return requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, { reason: "unknownServer", id });
-}
-
-function notLeader(service: Service): QuorateError {
-  const { leaderId, term } = service.node.currentStatus();
-  return new QuorateError({
-    code: "QUORATE_NOT_LEADER",
-    message: `${service.nodeId} does not lead term ${term}.`,
-    hint: "Send the request to the leader.",
-    retryable: true,
-    details: { leaderId, term },
-  });
 }

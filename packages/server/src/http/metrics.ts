@@ -29,8 +29,7 @@ export function metricsRoute(node: MonitoredNode, more: MetricTable): Route {
   const operation = { summary: "Metrics for Prometheus", responses: { 200: "text/plain" } };
   return checkedRoute(["GET", "/metrics"], operation, async () => {
     const registry = await (loading ??= load());
-    return new Response(await registry.metrics(), {
-      headers: { "content-type": registry.contentType, "cache-control": "no-store" },
-    });
+    const headers = { "content-type": registry.contentType, "cache-control": "no-store" };
+    return new Response(await registry.metrics(), { headers });
   });
 }

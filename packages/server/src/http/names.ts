@@ -7,8 +7,7 @@ export const maxNameBytes = 256;
 
 /** Returns the segments of the parameters of a route: `name` is 3 in `/v1/counters/:name`. */
 export function parametersOf(path: string): ReadonlyMap<string, number> {
-  const segments = path.split("/").map((segment, position) => [segment, position] as const);
-  return new Map(segments.filter(([segment]) => segment.startsWith(":")).map(([name, at]) => [name.slice(1), at]));
+  return new Map(path.split("/").flatMap((segment, at) => (segment.startsWith(":") ? [[segment.slice(1), at]] : [])));
 }
 
 /** Returns the name in a segment of the path, percent-decoded. Throws `QUORATE_NAME_INVALID`. */

@@ -35,12 +35,11 @@ export class ReadinessRoute {
   #check: Promise<[reads: readonly string[], writes: readonly string[] | undefined]> | undefined;
 
   async get(service: Service, { url }: Request, query: { writes: string | undefined }): Promise<Response> {
-    const needsWrites = query.writes !== "optional";
     this.#check ??= Promise.all([reasonsOf(service), service.node.writeRefusals()]).finally(() => {
       this.#check = undefined;
     });
     const [reads, writes = reads.length > 0 ? [] : ["the leader does not respond"]] = await this.#check;
-    const reasons = [...reads, ...(needsWrites ? writeReasons(service, writes) : [])];
+    const reasons = [...reads, ...(query.writes === "optional" ? [] : writeReasons(service, writes))];
     return reasons.length === 0 ? ok() : notReady(service, url, reasons);
   }
 }
@@ -99,6 +98,5 @@ function notReady(service: Service, url: string, reasons: readonly string[]): Re
 }
 
 function ok(): Response {
-  const headers = { "content-type": "application/json", "cache-control": "no-store" };
-  return new Response('{"status":"ok"}', { status: 200, headers });
+  return Response.json({ status: "ok" }, { headers: { "cache-control": "no-store" } });
 }

@@ -128,8 +128,6 @@ export function describeProblem(code: string): ProblemDescription {
 
 /** A URI that identifies the kind of error: RFC 9457 `type`. */
 export function problemType(code: string): string {
-  return `urn:quorate:error:${code
-    .replace(/^QUORATE_/, "")
-    .toLowerCase()
-    .replaceAll("_", "-")}`;
+  const name = code.replace(/^QUORATE_/, "");
+  return `urn:quorate:error:${name.toLowerCase().replaceAll("_", "-")}`;
 }

@@ -13,7 +13,7 @@ export type ProblemOptions = {
   readonly headers?: Readonly<Record<string, string>>;
 };
 
-const retryAfterSeconds = "1";
+export const problemHeaders = { "content-type": "application/problem+json", "cache-control": "no-store" } as const;
 
 /** The answer for `error`, whatever it is. A defect of the service is reported to it and answered with 500. */
 export function problemResponse(service: Service, url: string, error: unknown, options: ProblemOptions = {}): Response {
@@ -40,23 +40,12 @@ export function problemResponse(service: Service, url: string, error: unknown, o
     term,
     node: service.nodeId,
   });
-  return new Response(body, {
-    status,
-    headers: {
-      "content-type": "application/problem+json",
-      "cache-control": "no-store",
-      ...(status === 503 || status === 429 ? { "retry-after": retryAfterSeconds } : {}),
-      ...options.headers,
-    },
-  });
+  const retry = (status === 503 || status === 429) && { "retry-after": "1" };
+  return new Response(body, { status, headers: { ...problemHeaders, ...retry, ...options.headers } });
 }
 
 /** An error of the HTTP layer. `details` become members of the problem. */
-export function requestError(
-  code: string,
-  message: string,
-  details: Readonly<Record<string, unknown>> = {},
-): QuorateError {
+export function requestError(code: string, message: string, details: QuorateError["details"] = {}): QuorateError {
   return new QuorateError({ code, message, hint: describeProblem(code).hint, details });
 }
 
@@ -79,17 +68,11 @@ export function pathOf(url: string): string {
 /** Recognised by its shape: another copy of the contracts package may have made it. */
 function asQuorateError(error: unknown): QuorateError | undefined {
   if (error instanceof QuorateError) return error;
-  if (!(error instanceof Error) || error.name !== "QuorateError" || !("code" in error) || !("outcome" in error)) {
-    return undefined;
-  }
-  return error as QuorateError; // same name and members
+  const isCopy = error instanceof Error && error.name === "QuorateError" && "code" in error && "outcome" in error;
+  return isCopy ? (error as QuorateError) : undefined; // same name and members
 }
 
 function defect(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_INTERNAL",
-    message: "The node could not process the request because of a defect.",
-    hint: "",
-    outcome: "unknown",
-  });
+  const message = "The node could not process the request because of a defect.";
+  return new QuorateError({ code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" });
 }

@@ -1,5 +1,6 @@
 // `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, with or without a leader.
 
+import type { ServerStatus } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
 import { type BrokerStatus, type ElectionCompleted, type Health, healthOf, type MemberHealth } from "@quorate/node";
 import type { Service } from "../service-node.ts";
@@ -10,21 +11,11 @@ import { leaderOf } from "./problem.ts";
 export type MemberStatus = MemberHealth & { readonly http: string | null };
 
 /** The body of `GET /v1/status`. */
-export type NodeStatus = Omit<Health, "members"> & {
-  readonly cluster: string;
-  readonly id: string;
-  readonly role: string;
-  readonly term: number;
+export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   readonly votedFor: string | null;
   readonly leader: { readonly id: string; readonly http: string } | null;
   /** Not from the leader: the time since the last message of a leader, or since the start. */
   readonly leaderContactMs?: number | undefined;
-  readonly commitIndex: number;
-  readonly lastApplied: number;
-  readonly lastIndex: number;
-  readonly firstIndex: number;
-  /** Equal on all nodes with the same `lastApplied`. */
-  readonly stateHash: string;
   readonly members: readonly MemberStatus[];
   readonly broker?: BrokerStatus | undefined;
   /** By use: `peer`, `http`, `client`. Absent without TLS. */

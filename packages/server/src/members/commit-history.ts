@@ -1,6 +1,6 @@
 // Records when the leader committed entries, to compute for how long a member has been behind.
 
-type Moment = { readonly index: number; readonly atMs: number };
+type Moment = { index: number; readonly atMs: number };
 
 /** Moments that are remembered, and the least time between two of them: a minute at least. */
 const maxMoments = 600;
@@ -13,11 +13,8 @@ export class CommitHistory {
   /** Records the current commit index. Updates within the spacing are merged into one moment. */
   note(index: number, nowMs: number): void {
     const last = this.#moments.at(-1);
-    if (last !== undefined && nowMs - last.atMs < spacingMs) {
-      this.#moments[this.#moments.length - 1] = { index, atMs: last.atMs };
-      return;
-    }
-    this.#moments.push({ index, atMs: nowMs });
+    if (last !== undefined && nowMs - last.atMs < spacingMs) last.index = index;
+    else this.#moments.push({ index, atMs: nowMs });
     if (this.#moments.length > maxMoments) this.#moments = this.#moments.slice(-maxMoments / 2);
   }
 

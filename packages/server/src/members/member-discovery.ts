@@ -1,8 +1,10 @@
 // Requests the current members from other nodes over HTTP. A node needs this if the members changed while it was stopped: it
 // rejects connections of new members, and is rejected itself if it was removed. Thesis 4.1.
 
+import type { FetchFunction } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import type { MemberAddress } from "@quorate/node";
+import * as v from "valibot";
 
 /** A list of members, as reported by another node. */
 export type MemberReport = {
@@ -18,7 +20,7 @@ export type DiscoveryParts = {
   readonly clusterId: string;
   readonly nodeId: string;
   readonly clock: Clock;
-  readonly fetch: (url: string, init: RequestInit) => Promise<Response>;
+  readonly fetch: FetchFunction;
   /** The known members, by id. */
   readonly addresses: () => ReadonlyMap<string, MemberAddress>;
   /** Index of the latest configuration in the log of this node. */
@@ -34,15 +36,22 @@ const answerWithinMs = 1000;
 const maxAsked = 16;
 /** Rounds after each `start`. */
 const maxRounds = 12;
-const maxMembers = 256;
+
+const anAddress = v.nullish(v.string());
+const aMember = v.object({ id: v.string(), peer: anAddress, http: anAddress });
+const aList = v.object({
+  cluster: v.string(),
+  configurationIndex: v.pipe(v.number(), v.safeInteger()),
+  committed: v.fallback(v.boolean(), false),
+  members: v.pipe(v.array(v.unknown()), v.maxLength(256)),
+});
 
 /** Asks the known members for the newest list, in rounds with growing pauses, one round at a time. */
 export class MemberDiscovery {
   readonly #parts: DiscoveryParts;
-  readonly #closing = new AbortController();
-  #roundsLeft = 0;
-  #pauseMs = firstPauseMs;
-  #cancelTimer: (() => void) | undefined;
+  /** Cancels the pause or the requests of a round. Undefined between two searches. */
+  #cancel: (() => void) | undefined;
+  #isClosed = false;
 
   constructor(parts: DiscoveryParts) {
     this.#parts = parts;
@@ -50,74 +59,48 @@ export class MemberDiscovery {
 
   /** Requests the members from other nodes, unless such requests are in progress. */
   start(): void {
-    if (this.#closing.signal.aborted || this.#roundsLeft > 0) return;
-    this.#roundsLeft = maxRounds;
-    this.#pauseMs = firstPauseMs;
-    this.#nextRound(0);
+    if (!this.#isClosed && this.#cancel === undefined) this.#schedule(0);
   }
 
   /** Cancels all requests. Idempotent. */
   close(): void {
-    this.#closing.abort();
-    this.#cancelTimer?.();
+    this.#isClosed = true;
+    this.#cancel?.();
   }
 
-  #nextRound(afterMs: number): void {
+  #schedule(round: number): void {
     const { clock } = this.#parts;
-    this.#cancelTimer = clock.schedule(clock.now() + afterMs, () => void this.#round());
+    const pauseMs = round === 0 ? 0 : Math.min(maxPauseMs, firstPauseMs * 2 ** (round - 1));
+    this.#cancel = clock.schedule(clock.now() + pauseMs, () => void this.#ask(round));
   }
 
-  async #round(): Promise<void> {
-    const newest = await this.#newest();
-    if (this.#closing.signal.aborted) return;
-    this.#roundsLeft -= 1;
-    const isNewer = newest !== undefined && newest.index > this.#parts.ownIndex();
-    if (isNewer && this.#parts.onReport(newest)) this.#roundsLeft = 0;
-    if (this.#roundsLeft === 0) return;
-    this.#nextRound(this.#pauseMs);
-    this.#pauseMs = Math.min(maxPauseMs, this.#pauseMs * 2);
-  }
-
-  async #newest(): Promise<MemberReport | undefined> {
-    const { addresses, nodeId } = this.#parts;
+  async #ask(round: number): Promise<void> {
+    const { clock, nodeId, addresses, ownIndex, onReport } = this.#parts;
+    const ending = new AbortController();
+    const abort = (): void => ending.abort();
+    const cancelTimer = clock.schedule(clock.now() + answerWithinMs, abort);
+    this.#cancel = abort;
     const others = [...addresses()].filter(([id]) => id !== nodeId).slice(0, maxAsked);
-    const reachable = others.flatMap(([, { http }]) => (http === undefined ? [] : [http]));
-    const reports = await Promise.all(reachable.map((http) => this.#askAt(http)));
-    return reports.filter((report) => report !== undefined).toSorted((a, b) => b.index - a.index)[0];
+    const urls = others.flatMap(([, { http }]) => http ?? []);
+    // Ignore nodes without a valid response.
+    const reports = await Promise.all(urls.map((url) => this.#askAt(url, ending.signal).catch(() => undefined)));
+    cancelTimer();
+    if (this.#isClosed) return;
+    const [newest] = reports.filter((report) => report !== undefined).toSorted((a, b) => b.index - a.index);
+    const isDone = newest !== undefined && newest.index > ownIndex() && onReport(newest);
+    if (isDone || round + 1 === maxRounds) this.#cancel = undefined;
+    else this.#schedule(round + 1);
   }
 
-  async #askAt(http: string): Promise<MemberReport | undefined> {
-    const controller = new AbortController();
-    const { clock, fetch, clusterId } = this.#parts;
-    const cancelTimer = clock.schedule(clock.now() + answerWithinMs, () => controller.abort());
-    const signal = AbortSignal.any([controller.signal, this.#closing.signal]);
-    try {
-      const url = `${http}/v1/cluster/members?consistency=stale`;
-      const response = await fetch(url, { signal, redirect: "error" });
-      return reportIn(await response.json(), { from: http, clusterId });
-    } catch {
-      // Ignore nodes without a valid response.
-      return undefined;
-    } finally {
-      cancelTimer();
-    }
+  async #askAt(from: string, signal: AbortSignal): Promise<MemberReport | undefined> {
+    const { fetch, clusterId } = this.#parts;
+    const response = await fetch(`${from}/v1/cluster/members?consistency=stale`, { signal, redirect: "error" });
+    const { cluster, configurationIndex: index, committed, members } = v.parse(aList, await response.json());
+    if (cluster !== clusterId) return undefined;
+    const valid = members.filter((member) => v.is(aMember, member));
+    const addresses = valid.map(
+      ({ id, http, peer }) => [id, { ...(peer && { peer }), ...(http && { http }) }] as const,
+    );
+    return { from, index, committed, members: new Map(addresses) };
   }
-}
-
-function reportIn(body: unknown, { from, clusterId }: { from: string; clusterId: string }): MemberReport | undefined {
-  if (typeof body !== "object" || body === null || !("cluster" in body) || body.cluster !== clusterId) return undefined;
-  if (!("configurationIndex" in body) || !("members" in body)) return undefined;
-  const { configurationIndex: index, members } = body;
-  if (!Number.isSafeInteger(index) || typeof index !== "number" || !Array.isArray(members)) return undefined;
-  if (members.length > maxMembers) return undefined;
-  const committed = "committed" in body && body.committed === true;
-  return { from, index, committed, members: new Map(members.flatMap((member) => memberIn(member))) };
-}
-
-function memberIn(value: unknown): readonly (readonly [string, MemberAddress])[] {
-  if (typeof value !== "object" || value === null || !("id" in value) || !("http" in value)) return [];
-  const { id, http } = value;
-  if (typeof id !== "string" || typeof http !== "string") return [];
-  const peer = "peer" in value && typeof value.peer === "string" ? { peer: value.peer } : {};
-  return [[id, { ...peer, http }]];
 }

@@ -2,7 +2,6 @@
 // and why. When the node and its peers do not accept each other, or without a leader for long, it requests the current
 // members from other nodes, because some transports do not report the cause.
 
-import type { Clock } from "@quorate/contracts";
 import type { AddressBook, MemberAddress, NodeEvent, NodeStatus, Notice, RaftNode } from "@quorate/node";
 import { CommitHistory } from "./commit-history.ts";
 import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
@@ -22,10 +21,9 @@ const maxReasons = 16;
 
 /** Derives notices from the events of one node. */
 export class MembershipMonitor {
+  readonly commits: CommitHistory = new CommitHistory();
   readonly #parts: MonitorParts;
-  readonly #clock: Clock;
   readonly #discovery: MemberDiscovery;
-  readonly #commits = new CommitHistory();
   #leaderlessSinceMs: number;
   #askedAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #reportedReasons = new Set<string>();
@@ -41,7 +39,6 @@ export class MembershipMonitor {
   constructor(parts: MonitorParts) {
     const { node, addresses } = parts;
     this.#parts = parts;
-    this.#clock = parts.clock;
     this.#leaderlessSinceMs = parts.clock.now();
     this.#discovery = new MemberDiscovery({
       ...parts,
@@ -62,31 +59,35 @@ export class MembershipMonitor {
     return this.#parts.node.currentStatus().leaderId === undefined ? this.#parts.node.explain() : undefined;
   }
 
-  committedMsAgo(index: number): number | undefined {
-    return this.#commits.msSince(index, this.#clock.now());
+  /** Listens to the node as long as it runs. */
+  async follow(events: AsyncIterable<NodeEvent>): Promise<void> {
+    for await (const event of events) this.onEvent(event);
   }
 
   onEvent(event: NodeEvent): void {
+    const { clock } = this.#parts;
     switch (event.type) {
       case "commitAdvanced":
-        this.#commits.note(event.commitIndex, this.#clock.now());
-        if (this.#isLeftOut) this.#checkRemoval();
-        break;
+        this.commits.note(event.commitIndex, clock.now());
+        return this.#checkRemoval();
       case "leaderChanged":
-        if (event.leaderId === undefined) this.#leaderlessSinceMs = this.#clock.now();
-        else this.#onLeader();
-        break;
+        this.#leaderlessSinceMs = event.leaderId === undefined ? clock.now() : Number.POSITIVE_INFINITY;
+        if (event.leaderId === undefined) return;
+        this.#reportedReasons.clear();
+        return this.commits.forget();
       case "configurationChanged":
-        this.#onConfiguration();
-        break;
+        return this.#onConfiguration();
       case "peerRefused":
       case "peerUnreachable":
       case "peerDisconnected":
         if (event.code === "QUORATE_PEER_UNKNOWN") this.#discovery.start();
-        break;
+        return;
       case "electionStarted":
-        this.#onElection();
-        break;
+        if (clock.now() - this.#leaderlessSinceMs < leaderlessMs) return;
+        // A missing leader is reported with a delay in which the peers can respond.
+        this.#cancelTimer?.();
+        this.#cancelTimer = clock.schedule(clock.now() + answersWithinMs, () => this.#onNoLeader());
+        return;
       default:
     }
   }
@@ -96,18 +97,9 @@ export class MembershipMonitor {
     this.#cancelTimer?.();
   }
 
-  #onLeader(): void {
-    this.#leaderlessSinceMs = Number.POSITIVE_INFINITY;
-    this.#reportedReasons.clear();
-    this.#commits.forget();
-  }
-
   #onConfiguration(): void {
     this.#isLeftOut = !isMember(this.#parts.node.currentStatus(), this.#parts.nodeId);
-    if (this.#isLeftOut) {
-      this.#checkRemoval();
-      return;
-    }
+    if (this.#isLeftOut) return this.#checkRemoval();
     this.#removed = undefined;
     this.#compareAddress();
     if (!this.#isWaiting) return;
@@ -133,6 +125,7 @@ export class MembershipMonitor {
 
   /** Checks the log: it contains the removal if this node led the change or received it in time. */
   #checkRemoval(): void {
+    if (!this.#isLeftOut) return;
     const { configuration, configurationIndex, commitIndex } = this.#parts.node.currentStatus();
     if (configurationIndex > commitIndex || configuration.outgoing !== undefined) return;
     const names = [...configuration.voters, ...configuration.learners].join(", ");
@@ -145,13 +138,6 @@ export class MembershipMonitor {
     const detail = `${nodeId} was removed from the cluster: ${since}. Stop this node, or add it again.`;
     if (this.#removed === undefined) onNotice({ type: "removed", detail });
     this.#removed = detail;
-  }
-
-  /** Reports a missing leader after repeated elections, with a delay in which the peers can respond. */
-  #onElection(): void {
-    if (this.#clock.now() - this.#leaderlessSinceMs < leaderlessMs) return;
-    this.#cancelTimer?.();
-    this.#cancelTimer = this.#clock.schedule(this.#clock.now() + answersWithinMs, () => this.#onNoLeader());
   }
 
   #onNoLeader(): void {

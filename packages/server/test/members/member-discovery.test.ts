@@ -1,5 +1,8 @@
 // Member discovery: which nodes it asks, which reports it accepts, and when it ends.
 
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { beforeEach, expect, test } from "vitest";
 import { MemberDiscovery, type MemberReport } from "../../src/members/member-discovery.ts";
 import { ManualClock } from "../support/manual-clock.ts";
@@ -52,6 +55,12 @@ test("it asks the other members and accepts the newest list", async () => {
   expect(clock.pending).toBe(0);
 });
 
+test("a member without an HTTP address is still a member", async () => {
+  discovery({ n2: { ...list(7), members: [{ id: "n1", peer: "h:1", http: null }] }, n3: list(5) }).start();
+  await clock.next();
+  expect(reports[0]?.members).toEqual(new Map([["n1", { peer: "h:1" }]]));
+});
+
 test("it ignores other clusters and older lists, and ends after twelve rounds", async () => {
   const one = discovery({ n2: list(9, { cluster: "other" }), n3: list(5) });
   one.start();
@@ -90,4 +99,16 @@ test("requests time out, and no timer is left after it is closed", async () => {
   other.close();
   await clock.next();
   expect(clock.pending).toBe(0);
+});
+
+test("an open request does not keep a discovery in memory that nothing else refers to", async () => {
+  const dropped = new WeakRef(discovery({}));
+  dropped.deref()?.start();
+  await clock.next();
+  clock = new ManualClock();
+  // A weak reference keeps its target until the end of the turn.
+  await nextTurn();
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc()");
+  expect(dropped.deref()).toBeUndefined();
 });
