@@ -1,11 +1,11 @@
 // Puts a picture into words: the headline, and each election as a chain of steps.
 
-import type { Election, Incident, Member, Picture } from "./picture.ts";
+import type { Election, Member, Period, Picture } from "./picture.ts";
 import { countOf, durationOf, listOf } from "./words.ts";
 
 export type Headline = {
   readonly title: string;
-  readonly rest: string;
+  readonly rest?: string;
   readonly detail: string;
   readonly tone: "good" | "warning" | "bad";
 };
@@ -25,14 +25,14 @@ export function leaderOf({ members }: Picture): Member | undefined {
 export function headlineOf(picture: Picture): Headline {
   const { members, tolerates, demo, problems, viewer } = picture;
   if (demo?.verdict?.holds === false) {
-    return { title: "The proof failed", rest: "", detail: demo.verdict.problems.join("; "), tone: "bad" };
+    return { title: "The proof failed", detail: demo.verdict.problems.join("; "), tone: "bad" };
   }
   if (demo?.verdict !== undefined) {
     const detail = `Every acknowledged write took effect exactly once on ${countOf(members.length, "node")}.`;
-    return { title: "The proof held", rest: "", detail, tone: "good" };
+    return { title: "The proof held", detail, tone: "good" };
   }
   if (demo?.actions.length === 0) {
-    return { title: "Proving …", rest: "", detail: "The demo reads every write back from each node.", tone: "good" };
+    return { title: "Proving …", detail: "The demo reads every write back from each node.", tone: "good" };
   }
   const leader = leaderOf(picture);
   const troubles = troublesOf(picture);
@@ -41,16 +41,11 @@ export function headlineOf(picture: Picture): Headline {
   const detailWith = (last: string): string => [...troubles, last].join(" ");
   if (tolerates !== undefined && tolerates < 0) {
     const detail = detailWith(`Writes need ${majorityOf(picture)} nodes that reach each other.`);
-    return {
-      title: leader === undefined ? noLeader : `${leader.id} has no majority`,
-      rest: "",
-      detail,
-      tone: "bad",
-    };
+    return { title: leader === undefined ? noLeader : `${leader.id} has no majority`, detail, tone: "bad" };
   }
   if (leader === undefined) {
     const title = members.some(({ role }) => role === "candidate") ? "Electing a leader" : noLeader;
-    return { title, rest: "", detail: detailWith("Writes wait until a node wins an election."), tone: "warning" };
+    return { title, detail: detailWith("Writes wait until a node wins an election."), tone: "warning" };
   }
   const tone = troubles.length + problems.length > 0 || tolerates === 0 ? "warning" : "good";
   const detail = detailWith(reserveOf(picture, troubles.length > 0));
@@ -58,10 +53,9 @@ export function headlineOf(picture: Picture): Headline {
 }
 
 function troublesOf({ members, links }: Picture): readonly string[] {
-  const troubles = [...Map.groupBy(members, ({ trouble }) => trouble)].flatMap(([trouble, group]) =>
-    trouble === undefined
-      ? []
-      : [`${listOf(group.map(({ id }) => id))} ${group.length > 1 ? "are" : "is"} ${trouble}.`],
+  const troubled = members.filter(({ trouble }) => trouble !== undefined);
+  const troubles = [...Map.groupBy(troubled, ({ trouble }) => trouble)].map(
+    ([trouble, group]) => `${listOf(group.map(({ id }) => id))} ${group.length > 1 ? "are" : "is"} ${trouble}.`,
   );
   return troubles.length === 0 && links.length > 0 ? ["The network has faults."] : troubles;
 }
@@ -92,14 +86,9 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
       return [{ text: `${id} asks for votes`, note: "It tries again after each election timeout." }];
     return role === "follower" ? [{ text: `${id} waits for a leader` }] : [];
   });
-  return [
-    ...troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" })),
-    ...waiting,
-    {
-      text: `A leader needs ${majorityOf(picture)} votes`,
-      note: "Two majorities always overlap, so a term never has two leaders.",
-    },
-  ];
+  const troubles = troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" }));
+  const note = "Two majorities always overlap, so a term never has two leaders.";
+  return [...troubles, ...waiting, { text: `A leader needs ${majorityOf(picture)} votes`, note }];
 }
 
 const causeNotes: Readonly<Record<Election["reason"], string>> = {
@@ -120,7 +109,8 @@ const refusalWords: Readonly<Record<string, string>> = {
 /** Returns the steps from the loss of the old leader to the first write of the new one. */
 export function stepsOf(election: Election): readonly Step[] {
   const { leaderId, previousLeaderId, term, reason, asked, votes, rounds, startedAtMs, wonAtMs, writes } = election;
-  const steps = election.incidents?.map(stepOf) ?? [];
+  const { incidents = [] } = election;
+  const steps = incidents.map(({ atMs, text, isFault }): Step => ({ atMs, text, ...(isFault && { kind: "bad" }) }));
   if (reason === "leaderSilent" || reason === "leaderDisconnected") {
     const text = `The last message of ${previousLeaderId} arrived`;
     steps.push({ atMs: startedAtMs - election.silentMs, text });
@@ -129,14 +119,7 @@ export function stepsOf(election: Election): readonly Step[] {
   if (asked.length > 0) {
     const text = `${leaderId} asked ${listOf(asked)} for votes`;
     steps.push({ atMs: startedAtMs, text, ...(rounds > 1 && { note: `It needed ${rounds} attempts.` }) });
-    const others = asked
-      .filter((id) => !votes.includes(id))
-      .map((id) => {
-        const refusal = election.refusals.findLast(({ from }) => from === id);
-        return refusal === undefined
-          ? `${id} had not answered.`
-          : `${id} refused: ${refusalWords[refusal.reason ?? ""] ?? "no reason given"}.`;
-      });
+    const others = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
     const majority = `With its own vote, ${leaderId} had ${votes.length} of ${asked.length + 1}: a majority.`;
     const log = "Its log was at least as new as each voter's.";
     steps.push({ atMs: wonAtMs, text: votesOf(election), note: [majority, log, ...others].join(" ") });
@@ -149,8 +132,10 @@ export function stepsOf(election: Election): readonly Step[] {
   return [...steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)), last];
 }
 
-function stepOf({ atMs, text, isFault }: Incident): Step {
-  return { atMs, text, ...(isFault && { kind: "bad" }) };
+function whyNoVote(id: string, { refusals }: Election): string {
+  const refusal = refusals.findLast(({ from }) => from === id);
+  if (refusal === undefined) return `${id} had not answered.`;
+  return `${id} refused: ${refusalWords[refusal.reason ?? ""] ?? "no reason given"}.`;
 }
 
 export function causeOf({ reason, leaderId, previousLeaderId = "the old leader", silentMs }: Election): string {
@@ -173,12 +158,7 @@ function votesOf({ leaderId, votes }: Election): string {
 }
 
 /** Returns the time without writes; undefined if there were none before the election. */
-export function pauseOf({
-  writes,
-  reason,
-  committedAtMs,
-  pauseMs,
-}: Election): { readonly fromMs: number; readonly untilMs: number } | undefined {
+export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): Period | undefined {
   if (writes !== undefined) return writes ?? undefined;
   return reason === "start" ? undefined : { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
 }

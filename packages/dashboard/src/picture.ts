@@ -47,6 +47,8 @@ export type Member = {
   readonly url?: string | undefined;
 };
 
+export type Period = { readonly fromMs: number; readonly untilMs: number };
+
 export type Role = "leader" | "candidate" | "follower" | "away" | "unknown";
 
 /** One direction between two members, and its fault in a few words. */
@@ -88,7 +90,7 @@ export type Election = {
   readonly pauseMs: number;
   readonly incidents?: readonly Incident[];
   /** The pause as the clients measured it; null if they had not begun to write. */
-  readonly writes?: { readonly fromMs: number; readonly untilMs: number; readonly lost: number } | null;
+  readonly writes?: (Period & { readonly lost: number }) | null;
 };
 
 /** The fields of `GET /v1/status` that the page reads. */

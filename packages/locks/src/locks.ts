@@ -90,7 +90,6 @@ locks.state = state;
 /** Locks, leadership and jobs. Names have 1 to 256 characters; invalid arguments are rejected with `QUORATE_ARGUMENT_INVALID`. */
 export class Locks {
   readonly clock: Clock;
-  readonly #caller: LocksCaller;
   readonly #parts: LeaseParts;
   readonly #owner: string;
 
@@ -99,7 +98,6 @@ export class Locks {
     checkArgument(shapes.locks, "options", options);
     const { owner, clock = systemClock, maxClockDrift = 0.1 } = options;
     this.clock = clock;
-    this.#caller = caller;
     this.#parts = { caller, clock, maxClockDrift };
     this.#owner = owner ?? caller.id ?? "client";
   }
@@ -122,7 +120,7 @@ export class Locks {
    * of the loop returns earlier. The loop ends when `signal` aborts or the node or client is closed, and throws if the node fails.
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
-    const stopped = this.#caller.signal;
+    const stopped = this.#parts.caller.signal;
     const isOver = () => stopped.aborted || options.signal?.aborted === true;
     while (!isOver()) {
       const lease = this.#lease(name, options);
@@ -149,7 +147,7 @@ export class Locks {
     checkArgument(shapes.run, "options", options);
     checkArgument(callback, "work", work);
     const { dueAt, previousDueAt = 0, ttlMs = DEFAULT_TTL_MS, onIncomplete = printIncomplete } = options;
-    const { startRun, finishRun } = this.#caller.call.locks;
+    const { startRun, finishRun } = this.#parts.caller.call.locks;
     const lease = this.#lease(lockOfRun(name, dueAt), { ttlMs });
     const input = { ...lease.claim, name, dueAt, previousDueAt };
     const starting = lease.obtain((bounds) => startRun(input, bounds), ttlMs);
@@ -171,14 +169,14 @@ export class Locks {
   /** Returns the owner of a lock, its token, its remaining time by this machine's clock, and the waiting owners; undefined if it is free. */
   async inspect(name: string) {
     checkArgument(inputs.text, "name", name);
-    const lock = await this.#checked(this.#caller.read.locks.get(name));
+    const lock = await this.#checked(this.#parts.caller.read.locks.get(name));
     return lock && { ...lock, remainingMs: Math.max(0, Math.round(lock.expiresAt - this.clock.wallTime())) };
   }
 
   /** Returns the latest due time of a job, its running runs and its last 32 incomplete ones; undefined if it never ran. */
   async inspectJob(name: string) {
     checkArgument(inputs.text, "name", name);
-    return this.#checked(this.#caller.read.locks.job(name));
+    return this.#checked(this.#parts.caller.read.locks.job(name));
   }
 
   /**
@@ -188,7 +186,7 @@ export class Locks {
    */
   async revoke(name: string, { immediately = false }: { readonly immediately?: boolean } = {}): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
-    return this.#checked(this.#caller.call.locks.revoke({ name, immediately }));
+    return this.#checked(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
 
   #lease(name: string, options: LockOptions): Lease {
@@ -205,11 +203,9 @@ export class Locks {
 
   async #acquire(lease: Lease, waits: boolean, signal: AbortSignal | undefined): Promise<Lock | undefined> {
     const unlink = link(lease, signal);
-    const { acquire } = this.#caller.call.locks;
-    const asking = lease.obtain(
-      (bounds) => acquire({ ...lease.claim, waits }, bounds),
-      waits ? Infinity : TRY_PATIENCE_MS,
-    );
+    const { acquire } = this.#parts.caller.call.locks;
+    const patienceMs = waits ? Infinity : TRY_PATIENCE_MS;
+    const asking = lease.obtain((bounds) => acquire({ ...lease.claim, waits }, bounds), patienceMs);
     const { token } = await this.#obtained(lease, asking.finally(unlink));
     if (token === undefined) return undefined;
     const release = () => this.#checked(lease.release());
@@ -224,7 +220,7 @@ export class Locks {
 
   /** Aborts the signals of all locks that have expired during a stall or a suspension, before the result is returned. */
   #checked<T>(result: Promise<T>): Promise<T> {
-    return result.finally(() => leasesOf(this.#caller).forEach((lease) => lease.check()));
+    return result.finally(() => leasesOf(this.#parts.caller).forEach((lease) => lease.check()));
   }
 }
 

@@ -7,17 +7,14 @@ import type { Action, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
 import { countOf, numberOf } from "../words.ts";
 import { LastMinute } from "./last-minute.tsx";
+import { act } from "./requests.ts";
 import { linksOf, nodesOf } from "./ring-content.ts";
 import { timeOfDay, Why } from "./why.tsx";
 
-type Props = {
-  readonly picture: Picture;
-  /** The reason why the picture is outdated. */
-  readonly failure: string | undefined;
-  readonly act: (id: string) => Promise<void>;
-};
+/** `failure` is the reason why the picture is outdated. */
+type Props = { readonly picture: Picture; readonly failure: string | undefined };
 
-export function ClusterPage({ picture, failure, act }: Props): JSX.Element {
+export function ClusterPage({ picture, failure }: Props): JSX.Element {
   const [selected, select] = useState<string>();
   const [refusal, setRefusal] = useState("");
   const actions = failure === undefined ? (picture.demo?.actions ?? []) : [];
@@ -29,16 +26,15 @@ export function ClusterPage({ picture, failure, act }: Props): JSX.Element {
   };
   useKeys(actions, run);
   const buttons = (isShown: (action: Action) => unknown) =>
-    actions.filter(isShown).map((action) => (
-      <button
-        key={action.id}
-        class={action.isRepair ? "good" : ""}
-        aria-keyshortcuts={action.key}
-        onClick={() => run(action)}
-      >
-        {action.label} {action.key && <kbd aria-hidden="true">{action.key}</kbd>}
-      </button>
-    ));
+    actions.filter(isShown).map((action) => {
+      const { id, isRepair, key, label } = action;
+      return (
+        <button key={id} class={isRepair ? "good" : ""} aria-keyshortcuts={key} onClick={() => run(action)}>
+          {label} {key && <kbd aria-hidden="true">{key}</kbd>}
+        </button>
+      );
+    });
+  const onSelect = actions.length > 0 ? select : undefined;
   const state = failure === undefined ? (picture.demo?.verdict === undefined ? "Live" : "Ended") : "Outdated";
   return (
     <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
@@ -53,12 +49,7 @@ export function ClusterPage({ picture, failure, act }: Props): JSX.Element {
       <Summary picture={picture} failure={failure} />
       <section class="cluster" aria-label="Nodes">
         <small class="soft">The arc around a follower is its election timer.</small>
-        <Ring
-          nodes={nodesOf(picture)}
-          links={linksOf(picture)}
-          selected={selected}
-          onSelect={actions.length > 0 ? select : undefined}
-        />
+        <Ring nodes={nodesOf(picture)} links={linksOf(picture)} selected={selected} onSelect={onSelect} />
         <div class="row">
           {actions.length === 0 ? (
             <OtherViews picture={picture} />
@@ -96,13 +87,11 @@ function useKeys(actions: readonly Action[], run: (action: Action) => void): voi
   });
 }
 
-function Summary({ picture, failure }: Omit<Props, "act">) {
+function Summary({ picture, failure }: Props) {
   const { total, demo, viewer = "the demo", timeMs } = picture;
   const outdated = `${failure} This picture is from ${timeOfDay(timeMs)}. Trying again …`;
   const { title, rest, detail, tone }: Headline =
-    failure === undefined
-      ? headlineOf(picture)
-      : { title: `No contact with ${viewer}`, rest: "", detail: outdated, tone: "bad" };
+    failure === undefined ? headlineOf(picture) : { title: `No contact with ${viewer}`, detail: outdated, tone: "bad" };
   useLayoutEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);

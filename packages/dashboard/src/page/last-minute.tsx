@@ -3,11 +3,11 @@
 import { Fragment, type JSX } from "preact";
 import { leaderOf, pauseOf } from "../explain.ts";
 import { WINDOW_MS } from "../history.ts";
-import type { Picture } from "../picture.ts";
+import type { Period, Picture } from "../picture.ts";
 import { Lanes } from "../views/lanes.tsx";
 import { durationOf, numberOf } from "../words.ts";
 
-type Gap = { readonly fromMs: number; readonly untilMs: number; readonly cause?: string | undefined };
+type Gap = Period & { readonly cause?: string | undefined };
 
 export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Element {
   const { timeMs, lanes, bars, demo } = picture;

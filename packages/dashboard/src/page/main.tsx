@@ -3,7 +3,7 @@
 import { render } from "preact";
 import type { Picture } from "../picture.ts";
 import { ClusterPage } from "./cluster-page.tsx";
-import { act, readDemo, readNode, Refusal, token } from "./requests.ts";
+import { readDemo, readNode, Refusal, token } from "./requests.ts";
 
 const isDemo = document.body.dataset["source"] === "demo";
 const POLL_MS = isDemo ? 100 : 250;
@@ -20,7 +20,7 @@ async function poll(): Promise<void> {
     failure = error instanceof Refusal ? error.message : "The server does not respond.";
   }
   if (picture === undefined) render(<main class="entrance">{failure} Trying again …</main>, document.body);
-  else render(<ClusterPage picture={picture} failure={failure} act={act} />, document.body);
+  else render(<ClusterPage picture={picture} failure={failure} />, document.body);
   if (picture?.demo?.verdict === undefined) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
 }
 

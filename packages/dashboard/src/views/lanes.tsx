@@ -1,9 +1,8 @@
 // One lane for each node: a bar while it leads, a line while it follows, strokes while it campaigns, dots while it is away.
 
 import type { ComponentChildren, JSX } from "preact";
-import type { Lane } from "../picture.ts";
+import type { Lane, Period } from "../picture.ts";
 
-type Period = { readonly fromMs: number; readonly untilMs: number };
 type Props = Period & {
   readonly lanes: readonly Lane[];
   /** Draws more on the same time axis; `place` returns the style of a period. */

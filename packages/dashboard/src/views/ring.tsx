@@ -27,12 +27,8 @@ export type RingLink = {
 
 type Selection = { readonly selected?: string | undefined; readonly onSelect?: ((id: string) => void) | undefined };
 type Props = Selection & { readonly nodes: readonly RingNode[]; readonly links: readonly RingLink[] };
-type Place = {
-  readonly x: number;
-  readonly y: number;
-  readonly radius: number;
-  readonly side: "left" | "right" | "above" | "below";
-};
+type Side = "left" | "right" | "above" | "below";
+type Place = { readonly x: number; readonly y: number; readonly radius: number; readonly side: Side };
 
 const LINE_HEIGHT = 19;
 
@@ -47,19 +43,13 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
   }, []);
   const places = placesOf(nodes.length, size);
   const placeOf = (id: string) => places[nodes.findIndex((node) => node.id === id)];
+  const centreX = nodes.length > 3 ? undefined : size.width / 2;
   const label = nodes.map(({ id, title, notes }) => [`${id} ${title}`, ...notes].join(", ")).join("; ");
   return (
     <div class={nodes.length > 4 ? "ring crowded" : "ring"} ref={box}>
       <svg role={selection.onSelect === undefined ? "img" : "group"} aria-label={label}>
         {links.map((link, at) => (
-          <Line
-            key={at}
-            link={link}
-            from={placeOf(link.from)}
-            to={placeOf(link.to)}
-            centreX={nodes.length > 3 ? undefined : size.width / 2}
-            {...selection}
-          />
+          <Line key={at} link={link} from={placeOf(link.from)} to={placeOf(link.to)} centreX={centreX} {...selection} />
         ))}
         {nodes.map((node) => (
           <Mark key={node.id} node={node} place={placeOf(node.id)} {...selection} />
@@ -98,14 +88,8 @@ function buttonFor(id: string | undefined, { selected, onSelect }: Selection): o
     event.preventDefault();
     onSelect(id);
   };
-  return {
-    role: "button",
-    tabindex: 0,
-    "aria-label": id,
-    "aria-pressed": id === selected,
-    onClick: () => onSelect(id),
-    onKeyDown,
-  };
+  const onClick = (): void => onSelect(id);
+  return { role: "button", tabindex: 0, "aria-label": id, "aria-pressed": id === selected, onClick, onKeyDown };
 }
 
 function Mark({ node, place, ...selection }: Selection & { node: RingNode; place: Place | undefined }) {
