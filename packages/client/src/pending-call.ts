@@ -98,6 +98,7 @@ export class PendingCall {
     if (this.isOver) return this.result;
     if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const first = this.#endpoints.first(needsLeader);
+    // Only a call that has waited reads the clock again.
     this.#ask(first, this.waitsFor === undefined ? this.#startedAtMs : undefined);
     this.waitsFor = undefined;
     // Queries that any node answers are spread over all.
@@ -107,7 +108,7 @@ export class PendingCall {
 
   /** The time of `wakeAtMs` has come. */
   wake(nowMs: number): void {
-    // Its error is about to reach this call.
+    // The result or error of the call that it waits for is about to reach this one.
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) this.end((this.waitsFor ?? this).#timedOut(nowMs));
     else if (this.#mayAskAgain) this.#askNext({ isSearch: this.#open.length > 0 });
@@ -120,7 +121,7 @@ export class PendingCall {
     if (this.#kind.needsLeader && this.#mayAskAgain && !this.#isOpenAt(leader)) this.#ask(leader);
   }
 
-  /** The signal was aborted. */
+  /** The signal was aborted: the call itself is its listener, which saves a function for each call. */
   handleEvent(): void {
     this.cancel("QUORATE_ABORTED", this.#signal?.reason);
   }

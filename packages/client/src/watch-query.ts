@@ -30,6 +30,7 @@ export class QueryWatch implements Receiver {
   #cancelTimer = (): void => {};
   /** Undefined while a node answers. */
   #failing: { readonly sinceMs: number; rounds: number } | undefined;
+  readonly #stop = (): void => this.#end(undefined);
 
   constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
     this.#calls = calls;
@@ -44,9 +45,8 @@ export class QueryWatch implements Receiver {
     const { watches, clock, isClosed } = this.#calls;
     this.#query = encodeCall(this.#call);
     if (isClosed || signal?.aborted === true) return;
-    const end = (): void => this.#end(undefined);
-    watches.add(end);
-    signal?.addEventListener("abort", end);
+    watches.add(this.#stop);
+    signal?.addEventListener("abort", this.#stop);
     this.#failing = { sinceMs: clock.now(), rounds: 0 };
     this.#ask();
     try {
@@ -58,9 +58,7 @@ export class QueryWatch implements Receiver {
         yield this.#latest?.answer;
       }
     } finally {
-      end();
-      watches.delete(end);
-      signal?.removeEventListener("abort", end);
+      this.#stop();
     }
   }
 
@@ -119,6 +117,9 @@ export class QueryWatch implements Receiver {
 
   #end(error: unknown): void {
     this.#ending ??= { error };
+    // Not left to `answers`: its reader may never ask again.
+    this.#calls.watches.delete(this.#stop);
+    this.#bounds.signal?.removeEventListener("abort", this.#stop);
     this.#leaveNode();
     this.#news.resolve();
   }

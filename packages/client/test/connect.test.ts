@@ -3,9 +3,10 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { QuorateError } from "@quorate/contracts";
-import { encodeFailure } from "@quorate/state";
+import { encodeFailure, encodeResult } from "@quorate/state";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
-import { connect, type ConnectOptions } from "../src/index.ts";
+import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
+import { contentType, streamPiece } from "../src/protocol/index.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
@@ -99,6 +100,26 @@ test("an open watch does not keep a client in memory that nothing else refers to
   setFlagsFromString("--expose-gc");
   runInNewContext("gc()");
   expect(clock.deref()).toBeUndefined();
+});
+
+/** Reads one answer, aborts the watch and does not ask for its end. Returns the input, which only the watch refers to. */
+async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>> {
+  const input = {};
+  const leaving = new AbortController();
+  await client.watch.counters.get(input as never, { signal: leaving.signal }).next();
+  leaving.abort();
+  return new WeakRef(input);
+}
+
+test("a client does not keep a watch that was aborted between two answers", async () => {
+  const piece = streamPiece(encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 }));
+  const fetch = async () => new Response(piece, { headers: { "content-type": contentType } });
+  await using client = connect<Shop>({ endpoints: ["http://a:1"], fetch, clock: new VirtualClock() });
+  const input = await abortedInput(client);
+  await nextTurn();
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc()");
+  expect(input.deref()).toBeUndefined();
 });
 
 describe("over HTTP", () => {
