@@ -1,7 +1,7 @@
 // Applies a batch of committed commands, for nodes, wrappers and simulators. A state machine that breaks its contract is
 // stopped here, with an error that names the commands.
 
-import { isQuorateError, QuorateError } from "./errors.ts";
+import { isQuorateError, messageOf, QuorateError } from "./errors.ts";
 import { checkArgument, is, port } from "./shape.ts";
 import type { CommittedCommand, StateMachine } from "./state-machine.ts";
 
@@ -36,7 +36,7 @@ export function applyBatch<Result>(
   } catch (cause) {
     // The error has its own code and remedy. The error of a nested applyBatch also names the commands more precisely.
     if (isQuorateError(cause)) throw cause;
-    throw applyFailed(batch, { problem: `threw: ${cause instanceof Error ? cause.message : String(cause)}`, cause });
+    throw applyFailed(batch, { problem: `threw: ${messageOf(cause)}`, cause });
   }
   if (results instanceof Promise) {
     // Handle the rejection: otherwise it would end the process before the error is reported.
@@ -81,6 +81,6 @@ function quote(data: Uint8Array): string {
   return isWhole ? shown : `${shown}… of ${data.byteLength} bytes`;
 }
 
-function hex(bytes: Uint8Array): string {
+export function hex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

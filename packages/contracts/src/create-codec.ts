@@ -2,7 +2,7 @@
 
 import { findMismatch, headerFields } from "@quorate/core/message-fields";
 import type { Codec } from "./codec.ts";
-import { codeOf, QuorateError } from "./errors.ts";
+import { codeOf, messageOf, QuorateError } from "./errors.ts";
 import { type Envelope, envelopeFields, findMalformed, messageFields } from "./message.ts";
 import { check, checkArgument, object, optional, port, type Shape, wholeNumber } from "./shape.ts";
 
@@ -42,11 +42,8 @@ const optionsShape: Shape = object<CodecOptions>({ maxBytes: optional(wholeNumbe
  */
 export function createCodec(format: Format, options: CodecOptions = {}): Codec {
   checkArgument(port("a format", "write", "read"), "format", format);
-  check(optionsShape, {
-    name: "",
-    value: options,
-    hint: "Omit maxBytes, or set it to the transport's maxMessageBytes.",
-  });
+  const hint = "Omit maxBytes, or set it to the transport's maxMessageBytes.";
+  check(optionsShape, { name: "", value: options, hint });
   const { maxBytes = defaultMaxBytes } = options;
   return {
     name: format.name,
@@ -69,14 +66,10 @@ export function createCodec(format: Format, options: CodecOptions = {}): Codec {
   };
 }
 
+type DecodeFacts = Readonly<{ field?: string; offset?: number; sizeBytes?: number; cause?: unknown }>;
+
 /** The error for bytes that are not a well-formed envelope. `problem` completes "Not a Raft message: …". */
-export function decodeFailed(
-  problem: string,
-  {
-    cause,
-    ...place
-  }: { readonly field?: string; readonly offset?: number; readonly sizeBytes?: number; readonly cause?: unknown } = {},
-): QuorateError {
+export function decodeFailed(problem: string, { cause, ...place }: DecodeFacts = {}): QuorateError {
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",
     message: `Not a Raft message: ${problem}${place.offset === undefined ? "" : ` (at byte ${place.offset})`}.`,
@@ -90,7 +83,7 @@ function read(format: Format, bytes: Uint8Array): unknown {
     return format.read(bytes);
   } catch (cause) {
     if (codeOf(cause) === "QUORATE_DECODE_FAILED") throw cause;
-    throw decodeFailed(`not ${format.name}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw decodeFailed(`not ${format.name}: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -1,10 +1,9 @@
 // Makes a log storage from two functions: one that loads the content and one that stores changes. The log is kept in memory
 // too, which suits logs that snapshots keep short.
 
-import type { Entry, EntryId } from "@quorate/core";
-import { isQuorateError, QuorateError } from "./errors.ts";
+import { isQuorateError, messageOf, QuorateError } from "./errors.ts";
 import { changeLog, emptyLog, type LogChange, type LogContent, readLog, storedStateOf } from "./log-content.ts";
-import type { LogRange, LogStorage, LogStorageSupports, LogWrite, StoredState, StoreIdentity } from "./log-storage.ts";
+import type { LogStorage, LogStorageSupports } from "./log-storage.ts";
 import * as shape from "./shape.ts";
 
 /** The disk behind a log storage. Errors without a `QUORATE_…` code are reported as `QUORATE_STORAGE_FAILED`. */
@@ -25,89 +24,57 @@ export type LogDisk = {
 export function createLogStorage(disk: LogDisk, supports: LogStorageSupports = { durable: true }): LogStorage {
   shape.checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
   shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
-  return new DiskLogStorage(disk, supports);
-}
-
-// Calls change the content before their first `await`, so they take effect in call order.
-class DiskLogStorage implements LogStorage {
-  readonly supports: LogStorageSupports;
-  readonly #disk: LogDisk;
-  #content = emptyLog();
-  #changes: LogChange[] = [];
-  /** Stores the changes above. Undefined if there are none. */
-  #nextStore: Promise<void> | undefined;
+  let content = emptyLog();
+  const waiting: LogChange[] = [];
+  /** Stores the waiting changes. Undefined if there are none. */
+  let nextStore: Promise<void> | undefined;
   /** Stays rejected after a failure, so that nothing is stored after it. */
-  #lastStore = Promise.resolve();
-  #failure: QuorateError | undefined;
-  #closing: Promise<void> | undefined;
+  let lastStore = Promise.resolve();
+  let failure: QuorateError | undefined;
+  let closing: Promise<void> | undefined;
 
-  constructor(disk: LogDisk, supports: LogStorageSupports) {
-    this.#disk = disk;
-    this.supports = supports;
-  }
-
-  async load(): Promise<StoredState> {
-    this.#check();
-    this.#content = (await this.#attempt(() => this.#disk.load())) ?? emptyLog();
-    return storedStateOf(this.#content);
-  }
-
-  async initialise(identity: StoreIdentity): Promise<void> {
-    return this.#change({ initialise: identity });
-  }
-
-  async write(write: LogWrite): Promise<void> {
-    return this.#change({ write });
-  }
-
-  async writeNotes(notes: string): Promise<void> {
-    return this.#change({ writeNotes: notes });
-  }
-
-  async compact(base: EntryId): Promise<void> {
-    return this.#change({ compact: base });
-  }
-
-  async read(range: LogRange): Promise<readonly Entry[]> {
-    this.#check();
-    return readLog(this.#content, range);
-  }
-
-  close(): Promise<void> {
-    this.#closing ??= this.#lastStore.catch(() => undefined).then(() => this.#disk.close?.());
-    return this.#closing;
-  }
-
-  #check(): void {
-    if (this.#closing !== undefined)
+  const checkUsable = (): void => {
+    if (closing !== undefined)
       throw new QuorateError({ code: "QUORATE_CLOSED", message: "The log storage is closed." });
-    if (this.#failure !== undefined) throw this.#failure;
-  }
-
-  #change(change: LogChange): Promise<void> {
-    this.#check();
-    changeLog(this.#content, change);
-    this.#changes.push(change);
-    this.#nextStore ??= this.#lastStore = this.#lastStore.then(() => this.#store());
-    return this.#nextStore;
-  }
-
-  #store(): Promise<void> {
-    const changes = this.#changes;
-    this.#changes = [];
-    this.#nextStore = undefined;
-    return this.#attempt(() => this.#disk.store(changes, this.#content));
-  }
-
-  async #attempt<Result>(action: () => Promise<Result>): Promise<Result> {
+    if (failure !== undefined) throw failure;
+  };
+  const orFail = async <Result>(action: () => Promise<Result>): Promise<Result> => {
     try {
       return await action();
     } catch (cause) {
-      const message = `The log storage failed: ${cause instanceof Error ? cause.message : String(cause)}.`;
-      this.#failure = isQuorateError(cause)
-        ? cause
-        : new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
-      throw this.#failure;
+      const message = `The log storage failed: ${messageOf(cause)}.`;
+      failure = isQuorateError(cause) ? cause : new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
+      throw failure;
     }
-  }
+  };
+  const storeWaiting = (): Promise<void> => {
+    nextStore = undefined;
+    return orFail(() => disk.store(waiting.splice(0), content));
+  };
+  // The content changes before the first `await`, so calls take effect in call order.
+  const change = async (one: LogChange): Promise<void> => {
+    checkUsable();
+    changeLog(content, one);
+    waiting.push(one);
+    nextStore ??= lastStore = lastStore.then(storeWaiting);
+    return nextStore;
+  };
+
+  return {
+    supports,
+    async load() {
+      checkUsable();
+      content = (await orFail(() => disk.load())) ?? emptyLog();
+      return storedStateOf(content);
+    },
+    initialise: (identity) => change({ initialise: identity }),
+    write: (write) => change({ write }),
+    writeNotes: (notes) => change({ writeNotes: notes }),
+    compact: (base) => change({ compact: base }),
+    async read(range) {
+      checkUsable();
+      return readLog(content, range);
+    },
+    close: () => (closing ??= lastStore.catch(() => undefined).then(() => disk.close?.())),
+  };
 }

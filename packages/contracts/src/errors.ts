@@ -54,6 +54,11 @@ export function codeOf(error: unknown): string | undefined {
   return typeof error.code === "string" ? error.code : undefined;
 }
 
+/** The message of anything that was thrown. */
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
 /** Returns true for an error with a `QUORATE_…` code, including errors created by another copy of this package. */
 export function isQuorateError(error: unknown): error is QuorateError {
   return codeOf(error)?.startsWith("QUORATE_") === true;

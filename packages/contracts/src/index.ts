@@ -12,12 +12,10 @@ export type {
   NodeId,
   TermRun,
 } from "@quorate/core";
-export type { Clock, Random } from "./clock.ts";
+export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
-export { errorCatalogue } from "./error-catalogue.ts";
-export type { ErrorDescription } from "./error-catalogue.ts";
-export { codeOf, isQuorateError, QuorateError, rootCauseOf } from "./errors.ts";
-export type { ErrorFacts, Outcome } from "./errors.ts";
+export * from "./error-catalogue.ts";
+export { codeOf, isQuorateError, QuorateError, rootCauseOf, type ErrorFacts, type Outcome } from "./errors.ts";
 export type {
   CallRequest,
   CallResponse,
@@ -27,17 +25,9 @@ export type {
   StoreCheckRequest,
   StoreCheckResponse,
 } from "./message.ts";
-export { maxNotesBytes } from "./log-storage.ts";
-export type { LogRange, LogStorage, LogStorageSupports, LogWrite, StoredState, StoreIdentity } from "./log-storage.ts";
-export type {
-  SnapshotPosition,
-  SnapshotReader,
-  SnapshotStore,
-  SnapshotWriter,
-  StoredSnapshot,
-} from "./snapshot-store.ts";
-export type { CommittedCommand, SnapshotContent, StateMachine } from "./state-machine.ts";
-export { systemClock } from "./system-clock.ts";
+export * from "./log-storage.ts";
+export type * from "./snapshot-store.ts";
+export type * from "./state-machine.ts";
 export type {
   DropReason,
   Lane,

@@ -1,6 +1,5 @@
 // Converts a state machine's snapshot to pieces, or to one array of bytes.
 
-import { joined } from "./joined.ts";
 import { checkArgument, is } from "./shape.ts";
 import type { SnapshotContent } from "./state-machine.ts";
 
@@ -22,4 +21,15 @@ export function snapshotBytes(content: SnapshotContent): Uint8Array {
   const pieces = [...content];
   const [first] = pieces;
   return first !== undefined && pieces.length === 1 ? first : joined(pieces);
+}
+
+/** Returns a copy of all parts, one after the other. */
+export function joined(parts: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  let offset = 0;
+  for (const part of parts) {
+    whole.set(part, offset);
+    offset += part.length;
+  }
+  return whole;
 }

@@ -1,6 +1,6 @@
 // The errors of log storages and snapshot stores, so that every adapter reports the same facts and remedies.
 
-import { codeOf, isQuorateError, QuorateError } from "./errors.ts";
+import { codeOf, isQuorateError, messageOf, QuorateError } from "./errors.ts";
 import type { StoreIdentity } from "./log-storage.ts";
 
 /** Remedies by system error code. */
@@ -38,7 +38,8 @@ export type DamageFacts = {
 };
 
 /** The store has failed and rejects all calls until it is opened again. */
-export function storageFailed({ action, path, cause, reason = reasonOf(cause) }: FailureFacts): QuorateError {
+export function storageFailed(facts: FailureFacts): QuorateError {
+  const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = facts;
   const remedy =
     remedies[reason] ?? "Repair the disk or the directory according to the cause, then restart the server.";
   const hint = `${remedy} The store rejects all further calls until it is opened again.`;
@@ -88,11 +89,8 @@ export function dataLocked(details: { readonly directory: string; readonly holde
 /** `initialise` was called on a store with this identity. */
 export function alreadyInitialised({ clusterId, nodeId, incarnation }: StoreIdentity): QuorateError {
   const message = `The store belongs to server ${nodeId} of cluster ${clusterId}.`;
-  return new QuorateError({
-    code: "QUORATE_ALREADY_INITIALISED",
-    message,
-    details: { clusterId, nodeId, incarnation },
-  });
+  const details = { clusterId, nodeId, incarnation };
+  return new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details });
 }
 
 /** A write is invalid and had no effect. */
@@ -123,10 +121,6 @@ export function outOfRange(range: string): QuorateError {
 export function storeClosed(path: string): QuorateError {
   const message = `The store on ${path}, or this part of it, has been closed.`;
   return new QuorateError({ code: "QUORATE_CLOSED", message });
-}
-
-function reasonOf(cause: unknown): string {
-  return codeOf(cause) ?? (cause instanceof Error ? cause.message : String(cause));
 }
 
 function describeDamage({ file, offset, expected, found }: DamageFacts): string {

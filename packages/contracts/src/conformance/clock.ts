@@ -1,9 +1,8 @@
 // The conformance suite for clocks.
 
 import type { Clock } from "../clock.ts";
-import { checkArgument } from "../shape.ts";
-import * as shape from "../shape.ts";
-import { assertEqual, assertThat, type TestFramework, withDeadline } from "./harness.ts";
+import { anyObject, checkArgument, object } from "../shape.ts";
+import { assertEqual, assertThat, declareSuite, range, type TestFramework, withDeadline } from "./harness.ts";
 
 export type ClockConformance = {
   /** Shown in the titles of the tests. */
@@ -15,16 +14,15 @@ export type ClockConformance = {
 
 /** Declares the tests that every `Clock` must pass. */
 export function clockConformance(framework: TestFramework, options: ClockConformance): void {
-  checkArgument(shape.port("a test framework", "describe", "test"), "framework", framework);
-  checkArgument(shape.object({ name: shape.text, clock: shape.anyObject }), "options", options);
-  const { name, clock, advance } = options;
+  checkArgument(object({ clock: anyObject }), "options", options);
+  const { clock, advance } = options;
   /** Resolves with the clock's time at the moment of the callback. */
   const scheduled = (atMs: number) =>
     new Promise<number>((resolve) => void clock.schedule(atMs, () => resolve(clock.now())));
 
-  framework.describe(`${name} satisfies the clock contract`, () => {
-    framework.test("a callback is never called early", async () => {
-      const dueMs = Array.from({ length: 40 }, (_, step) => clock.now() + 1 + step / 7);
+  declareSuite(framework, { port: "clock", options, inSession: (check) => check(clock) }, ({ law }) => {
+    law("a callback is never called early", async () => {
+      const dueMs = range(0, 39).map((step) => clock.now() + 1 + step / 7);
       const calls = Promise.all(dueMs.map((atMs) => scheduled(atMs)));
       await advance?.(10);
       const calledMs = await withDeadline(calls, "every callback comes");
@@ -34,7 +32,7 @@ export function clockConformance(framework: TestFramework, options: ClockConform
       }
     });
 
-    framework.test("a cancelled callback is never called, and cancelling twice is harmless", async () => {
+    law("a cancelled callback is never called, and cancelling twice is harmless", async () => {
       const calls: string[] = [];
       const cancel = clock.schedule(clock.now() + 1, () => calls.push("cancelled"));
       cancel();
@@ -45,14 +43,9 @@ export function clockConformance(framework: TestFramework, options: ClockConform
       assertEqual(calls, [], "the callbacks that were cancelled");
     });
 
-    framework.test("a deferred callback is called after the promises that are ready, not during the call", async () => {
+    law("a deferred callback is called after the promises that are ready, not during the call", async () => {
       const order: string[] = [];
-      const deferred = new Promise<void>((resolve) => {
-        clock.defer(() => {
-          order.push("deferred");
-          resolve();
-        });
-      });
+      const deferred = new Promise((resolve) => clock.defer(() => resolve(order.push("deferred"))));
       order.push("caller");
       await Promise.resolve();
       order.push("promise");

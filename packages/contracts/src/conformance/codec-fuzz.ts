@@ -1,14 +1,14 @@
 // Fuzzes codecs with invalid input. Each case has a seed of its own, so that one number reproduces a failure. The suite runs
 // a few hundred cases; a separate test with a memory limit runs a million.
 
+import { hex } from "../apply-batch.ts";
 import type { Codec } from "../codec.ts";
-import { codeOf } from "../errors.ts";
-import { joined } from "../joined.ts";
-import { findMalformed } from "../message.ts";
-import { checkArgument } from "../shape.ts";
-import * as shape from "../shape.ts";
+import { messageOf } from "../errors.ts";
+import { type Envelope, findMalformed } from "../message.ts";
+import { checkArgument, number, object, port } from "../shape.ts";
+import { joined } from "../snapshot-content.ts";
 import { sampleEnvelopes } from "./envelopes.ts";
-import { assertEqual, SeededRandom } from "./harness.ts";
+import { assertCode, assertEqual, assertThat, SeededRandom } from "./harness.ts";
 
 export type CodecFuzz = {
   readonly codec: Codec;
@@ -38,58 +38,58 @@ const edges: readonly number[] = [0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc
  * decoded to a well-formed message.
  */
 export function fuzzCodec(options: CodecFuzz, nowMs: () => number = () => 0): CodecFuzzReport {
-  checkArgument(
-    shape.object<CodecFuzz>({
-      codec: shape.port("a codec", "encode", "decode"),
-      runs: shape.number,
-      seed: shape.number,
-    }),
-    "options",
-    options,
-  );
+  checkArgument(object({ codec: port("a codec", "encode", "decode"), runs: number, seed: number }), "options", options);
   const { codec, runs, seed } = options;
   const valid = sampleEnvelopes().map((envelope) => codec.encode(envelope));
-  let [refused, understood, slowestMs] = [0, 0, 0];
+  let understood = 0;
+  let slowestMs = 0;
   for (let run = seed; run < seed + runs; run += 1) {
     const bytes = hostileInput(new SeededRandom(run), valid);
     const beganMs = nowMs();
     if (isUnderstood(codec, bytes, run)) understood += 1;
-    else refused += 1;
     slowestMs = Math.max(slowestMs, nowMs() - beganMs);
   }
-  return { refused, understood, slowestMs };
+  return { refused: runs - understood, understood, slowestMs };
 }
 
 function isUnderstood(codec: Codec, bytes: Uint8Array, seed: number): boolean {
-  let problem: string;
   try {
-    const envelope = codec.decode(bytes);
-    const malformed = findMalformed(envelope);
-    if (malformed === undefined) {
-      // An accepted message must have the same meaning when it is written again.
-      assertEqual(codec.decode(codec.encode(envelope)), envelope, "the message written and read again");
-      return true;
-    }
-    problem = `${malformed.field} ${malformed.problem}`;
-  } catch (error) {
-    if (codeOf(error) === "QUORATE_DECODE_FAILED") return false;
-    problem = String(error);
+    const envelope = decodeOrRefuse(codec, bytes, "the input");
+    // An accepted message must have the same meaning when it is written again.
+    if (envelope !== undefined) assertRoundTrip(codec, envelope);
+    return envelope !== undefined;
+  } catch (cause) {
+    const problem = `was neither rejected nor decoded to a well-formed message: ${messageOf(cause)}`;
+    throw new Error(`The input of seed ${seed} ${problem}\n${hex(bytes)}`, { cause });
   }
-  const hex = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
-  throw new Error(
-    `The input of seed ${seed} was neither rejected nor decoded to a well-formed message: ${problem}\n${hex}`,
-  );
+}
+
+/** Returns the envelope, or undefined if the codec rejects the bytes. Fails on another error, or a malformed envelope. */
+export function decodeOrRefuse(codec: Codec, bytes: Uint8Array, what: string): Envelope | undefined {
+  let envelope: Envelope;
+  try {
+    envelope = codec.decode(bytes);
+  } catch (error) {
+    assertCode(error, "QUORATE_DECODE_FAILED", what);
+    return undefined;
+  }
+  const malformed = findMalformed(envelope);
+  assertThat(malformed === undefined, `${what} is well-formed, but ${malformed?.field} ${malformed?.problem}`);
+  return envelope;
+}
+
+export function assertRoundTrip(codec: Codec, envelope: Envelope): void {
+  assertEqual(codec.decode(codec.encode(envelope)), envelope, envelope.message.type);
 }
 
 function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
-  const pick = (): Uint8Array => valid[random.integer(0, valid.length - 1)] ?? new Uint8Array(0);
-  const original = pick();
+  const original = random.pick(valid);
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {
     case 0: // a part is missing
       return joined([original.subarray(0, position), original.subarray(position + random.integer(0, 16))]);
     case 1: // the end of another message
-      return joined([original.subarray(0, position), pick().subarray(random.integer(0, position))]);
+      return joined([original.subarray(0, position), random.pick(valid).subarray(random.integer(0, position))]);
     case 2: // a part is repeated
       return joined([original.subarray(0, position), original.subarray(random.integer(0, position))]);
     case 3: // random bytes are inserted
@@ -104,7 +104,7 @@ function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8
 function withChangedBytes(random: SeededRandom, original: Uint8Array): Uint8Array {
   const bytes = original.slice();
   for (let count = random.integer(1, 5); count > 0; count -= 1) {
-    const edge = edges[random.integer(0, edges.length - 1)] ?? 0;
+    const edge = random.pick(edges);
     // Lengths use several bytes: replace all of them.
     const width = random.integer(1, 5);
     const first = random.integer(0, bytes.length - 1);

@@ -1,17 +1,11 @@
-// Envelopes for the codec suite, created from the table of message fields: samples with common and extreme values, and random
+// Envelopes for the suites, created from the table of message fields: samples with common and extreme values, and random
 // ones.
 
-import { type Entry, type EntryKind } from "@quorate/core";
-import {
-  entryKinds,
-  type FieldKind,
-  type Fields,
-  headerFields,
-  visitFields,
-  voteRefusals,
-} from "@quorate/core/message-fields";
-import { type Envelope, envelopeFields, type MessageType, messageFields } from "../message.ts";
-import type { SeededRandom } from "./harness.ts";
+import type { Entry, EntryKind } from "@quorate/core";
+import { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
+import type { FieldKind, Fields } from "@quorate/core/message-fields";
+import { type Envelope, envelopeFields, type Message, type MessageType, messageFields } from "../message.ts";
+import { range, type SeededRandom } from "./harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;
 // The keys of the table are the types of messages; Object.keys widens them to string.
@@ -26,10 +20,7 @@ const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
   bytes: [Uint8Array.of(0, 128, 255), new Uint8Array(0)],
   entries: [
     [
-      entryOf(
-        "command",
-        Uint8Array.from({ length: 300 }, (_value, index) => index % 256),
-      ),
+      entryOf("command", Uint8Array.from(range(0, 299))),
       entryOf("empty", new Uint8Array(0)),
       entryOf("configuration", new TextEncoder().encode('{"voters":["n1","n2"]}')),
       entryOf("command", new Uint8Array(0)),
@@ -52,21 +43,37 @@ export function sampleEnvelopes(): readonly Envelope[] {
 
 /** Returns a random well-formed envelope. Numbers and lengths are often near the boundaries where encodings change. */
 export function randomEnvelope(random: SeededRandom): Envelope {
-  const bytes = () => random.bytes(pick(random, [0, 1, 31, 32, 200, 255, 256, 300]));
+  const bytes = () => random.bytes(random.pick([0, 1, 31, 32, 200, 255, 256, 300]));
   const draw: Readonly<Record<FieldKind, () => unknown>> = {
-    name: () => pick(random, ["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) + random.integer(0, 99),
+    name: () => random.pick(["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) + random.integer(0, 99),
     count: () => randomNumber(random),
     "count?": () => (random.chance(0.5) ? randomNumber(random) : undefined),
     flag: () => random.chance(0.5),
     bytes,
     entries: () =>
-      Array.from({ length: pick(random, [0, 1, 2, 15, 16, 17, 40]) }, () => {
-        const kind = pick(random, entryKinds);
+      Array.from({ length: random.pick([0, 1, 2, 15, 16, 17, 40]) }, () => {
+        const kind = random.pick(entryKinds);
         return { ...entryOf(kind, kind === "empty" ? new Uint8Array(0) : bytes()), term: random.integer(0, 1) };
       }),
-    "refusal?": () => pick(random, voteRefusals),
+    "refusal?": () => random.pick(voteRefusals),
   };
-  return createEnvelope(pick(random, types), (kind) => draw[kind]());
+  return createEnvelope(random.pick(types), (kind) => draw[kind]());
+}
+
+/** Returns a message from n1 to n2 with one entry of `dataBytes` bytes. */
+export function appendRequest(dataBytes: number): Message {
+  const data = new Uint8Array(dataBytes).map((_byte, position) => (position * 31) % 251);
+  const entries = [{ index: 10, term: 3, kind: "command", data }] as const;
+  return {
+    type: "appendRequest",
+    from: "n1",
+    to: "n2",
+    term: 3,
+    prevLogIndex: 9,
+    prevLogTerm: 2,
+    entries,
+    leaderCommit: 5,
+  };
 }
 
 function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): Envelope {
@@ -81,11 +88,11 @@ function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): 
   const message = fill(messageFields[type], fill(headerFields, { type }));
   if (message["granted"] === true) delete message["reason"];
   // Each field has just got a value of its kind.
-  return { ...fill(envelopeFields, {}), message: withConsecutiveEntries(message as Envelope["message"]) } as Envelope;
+  return { ...fill(envelopeFields, {}), message: withConsecutiveEntries(message as Message) } as Envelope;
 }
 
 /** Moves the entries behind the previous position. Their terms are differences until then. */
-function withConsecutiveEntries(message: Envelope["message"]): Envelope["message"] {
+function withConsecutiveEntries(message: Message): Message {
   if (message.type !== "appendRequest") return message;
   const prevLogIndex = Math.min(message.prevLogIndex, largest - 100);
   const prevLogTerm = Math.min(message.prevLogTerm, largest - 100);
@@ -102,12 +109,6 @@ function entryOf(kind: EntryKind, data: Uint8Array): Entry {
 }
 
 function randomNumber(random: SeededRandom): number {
-  const edge = pick(random, [0, 127, 128, 255, 256, 65_535, 65_536, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 40, largest]);
+  const edge = random.pick([0, 127, 128, 255, 256, 65_535, 65_536, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 40, largest]);
   return random.chance(0.5) ? edge : Math.floor(random.next() * edge);
-}
-
-function pick<Value>(random: SeededRandom, values: readonly Value[]): Value {
-  const value = values[random.integer(0, values.length - 1)];
-  if (value === undefined) throw new Error("Nothing to pick from");
-  return value;
 }

@@ -1,7 +1,7 @@
 // Helpers for the suites: test declarations for any framework, assertions, seeded randomness, and waiting with deadlines.
 // They are implemented here because this package has no dependencies.
 
-import { codeOf } from "../errors.ts";
+import { codeOf, messageOf } from "../errors.ts";
 import { checkArgument, object, port, text } from "../shape.ts";
 
 /** The body of a test. The test fails if it throws or rejects. */
@@ -19,20 +19,45 @@ export type TestFramework = {
   readonly test: TestFunction;
 };
 
-/** Declares the suite of a port for the adapter in `options`. Throws `QUORATE_ARGUMENT_INVALID`. */
-export function declareSuite(
-  framework: TestFramework,
-  suite: { readonly port: string; readonly options: { readonly name: string } },
-  body: () => void,
-): void {
-  checkArgument(port("a test framework", "describe", "test"), "framework", framework);
-  checkArgument(object({ name: text }), "options", suite.options);
-  framework.describe(`${suite.options.name} satisfies the ${suite.port} contract`, body);
-}
+/** The body of a test that receives what it needs, such as an open store. A promise that it returns is awaited. */
+export type Check<Subject> = (subject: Subject) => unknown;
 
-/** Declares a test that is skipped, with the reason, so that an unchecked guarantee does not look like a verified one. */
-export function skipTest(framework: TestFramework, facts: { readonly title: string; readonly reason: string }): void {
-  framework.test.skip(`${facts.title} (skipped: ${facts.reason})`, () => {});
+/** Declares a test. */
+export type Law<Subject> = (title: string, check: Check<Subject>) => void;
+
+/** Declares the tests of one adapter. Skipped tests are listed with the reason, so that they do not look verified. */
+export type Suite<Options, Session> = {
+  readonly options: Options;
+  /** Declares a test that has a session of its own. */
+  readonly law: Law<Session>;
+  /** Declares a test without a session. */
+  readonly test: Law<void>;
+  /** Like `law`, but skips the test if there is a reason. */
+  readonly lawUnless: (reason: string | undefined) => Law<Session>;
+  /** Declares a test that needs an optional part of the setup instead of a session. Skips it if that part is missing. */
+  readonly lawWith: <Part>(part: Part | undefined, missing: string) => Law<Part>;
+};
+
+/** Declares the suite of a port. `inSession` runs one test and cleans up after it. Throws `QUORATE_ARGUMENT_INVALID`. */
+export function declareSuite<Options extends { readonly name: string }, Session>(
+  framework: TestFramework,
+  contract: { port: string; options: Options; inSession(check: Check<Session>, title: string): unknown },
+  declare: (suite: Suite<Options, Session>) => void,
+): void {
+  const { options } = contract;
+  checkArgument(port("a test framework", "describe", "test"), "framework", framework);
+  checkArgument(object({ name: text }), "options", options);
+  const skip = (reason: string) => (title: string) => framework.test.skip(`${title} (skipped: ${reason})`, () => {});
+  const test: Law<void> = (title, check) => framework.test(title, async () => void (await check()));
+  const law: Law<Session> = (title, check) => test(title, () => contract.inSession(check, title));
+  const suite: Suite<Options, Session> = {
+    options,
+    law,
+    test,
+    lawUnless: (reason) => (reason === undefined ? law : skip(reason)),
+    lawWith: (part, missing) => (part === undefined ? skip(missing) : (title, check) => test(title, () => check(part))),
+  };
+  framework.describe(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
 }
 
 /** Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after the one before it". */
@@ -48,26 +73,33 @@ export function assertEqual(actual: unknown, expected: unknown, what: string): v
 
 /** Fails unless the promise rejects with an error with this code. Returns the error. */
 export async function assertRejects(promise: Promise<unknown>, code: string, what: string): Promise<unknown> {
-  const outcome = await promise.then(
-    () => ({ rejected: false, error: undefined }),
-    (error: unknown) => ({ rejected: true, error }),
-  );
-  assertThat(outcome.rejected, `${what} rejects with ${code}, but it resolved`);
-  assertCode(outcome.error, code, what);
-  return outcome.error;
+  const failure = await failureOf(promise);
+  assertThat(failure !== undefined, `${what} rejects with ${code}, but it resolved`);
+  assertCode(failure.reason, code, what);
+  return failure.reason;
 }
 
-/** Fails unless the call throws an error with this code. Returns the error. */
-export function assertThrows(call: () => unknown, code: string, what: string): unknown {
-  let outcome: { readonly error: unknown } | undefined;
+/** Fails unless the call throws an error with this code. */
+export function assertThrows(call: () => unknown, code: string, what: string): void {
   try {
     call();
   } catch (error) {
-    outcome = { error };
+    return assertCode(error, code, what);
   }
-  if (outcome === undefined) throw new Error(`Expected: ${what} throws ${code}, but it returned`);
-  assertCode(outcome.error, code, what);
-  return outcome.error;
+  throw new Error(`Expected: ${what} throws ${code}, but it returned`);
+}
+
+/** Fails unless the error has this code. */
+export function assertCode(cause: unknown, code: string, what: string): void {
+  const actual = codeOf(cause) ?? String(cause);
+  if (actual !== code)
+    throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
+}
+
+/** Returns the reason if the promise rejects, and undefined if it resolves. */
+export async function failureOf(promise: Promise<unknown>): Promise<{ readonly reason: unknown } | undefined> {
+  const [outcome] = await Promise.allSettled([promise]);
+  return outcome.status === "rejected" ? outcome : undefined;
 }
 
 /** Marks a promise that the test awaits later. If the test fails first, a rejection is not reported as unhandled. */
@@ -90,6 +122,18 @@ export async function eventually(condition: () => boolean, what: string, deadlin
     if (waitedMs > deadlineMs) throw new Error(`Expected within ${deadlineMs} ms: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
+}
+
+/** Returns the whole numbers from `first` to `last`, both inclusive. */
+export function range(first: number, last: number): number[] {
+  return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
+}
+
+/** Returns a copy with one bit flipped. */
+export function withFlippedBit(bytes: Uint8Array, bit: number): Uint8Array {
+  const flipped = new Uint8Array(bytes);
+  flipped[bit >>> 3] = (flipped[bit >>> 3] ?? 0) ^ (1 << (bit & 7));
+  return flipped;
 }
 
 /** A seeded pseudo-random number generator. */
@@ -119,6 +163,12 @@ export class SeededRandom {
     return this.next() < probability;
   }
 
+  pick<Value>(values: readonly Value[]): Value {
+    const value = values[this.integer(0, values.length - 1)];
+    assertThat(value !== undefined, "there is a value to pick");
+    return value;
+  }
+
   bytes(length: number): Uint8Array {
     return Uint8Array.from({ length }, () => this.integer(0, 255));
   }
@@ -126,26 +176,15 @@ export class SeededRandom {
 
 /** Runs a randomised test body for `runs` seeds, beginning with `seed`. A failure names the seed that reproduces it. */
 export async function forEachSeed(
-  range: { readonly seed: number; readonly runs: number },
-  body: (random: SeededRandom, seed: number) => Promise<void> | void,
+  { seed: firstSeed, runs }: { readonly seed: number; readonly runs: number },
+  body: Check<SeededRandom>,
 ): Promise<void> {
-  for (let seed = range.seed; seed < range.seed + range.runs; seed += 1) {
+  for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     try {
-      await body(new SeededRandom(seed), seed);
-    } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new Error(`Failed with seed ${seed}: ${reason}`, { cause: error });
+      await body(new SeededRandom(seed));
+    } catch (cause) {
+      throw new Error(`Failed with seed ${seed}: ${messageOf(cause)}`, { cause });
     }
-  }
-}
-
-/** Fails unless the error has this code. */
-export function assertCode(error: unknown, code: string, what: string): void {
-  const actual = codeOf(error);
-  if (actual !== code) {
-    throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual ?? String(error)}`, {
-      cause: error,
-    });
   }
 }
 

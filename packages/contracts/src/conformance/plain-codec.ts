@@ -2,21 +2,16 @@
 
 import type { Codec } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
-import { joined } from "../joined.ts";
 import type { Envelope } from "../message.ts";
-import { checkArgument } from "../shape.ts";
-import * as shape from "../shape.ts";
+import { checkArgument, number, object, optional, text } from "../shape.ts";
+import { joined } from "../snapshot-content.ts";
 
 /**
  * Creates a codec for tests of transports. Handshakes compare `name` and `version`. The codec does not validate its input, so
  * do not use it elsewhere.
  */
 export function plainCodec(facts: { readonly name?: string; readonly version?: number } = {}): Codec {
-  checkArgument(
-    shape.object({ name: shape.optional(shape.text), version: shape.optional(shape.number) }),
-    "facts",
-    facts,
-  );
+  checkArgument(object({ name: optional(text), version: optional(number) }), "facts", facts);
   return { name: facts.name ?? "plain", version: facts.version ?? 1, encode, decode };
 }
 
@@ -43,12 +38,9 @@ function decode(bytes: Uint8Array): Envelope {
     if (envelope.message.type !== "appendRequest") delete envelope.message.entries;
     return envelope;
   } catch (cause) {
-    throw new QuorateError({
-      code: "QUORATE_DECODE_FAILED",
-      message: "The input was not written by the plain codec.",
-      hint: "Pass the same codec to every transport of a test.",
-      cause,
-    });
+    const message = "The input was not written by the plain codec.";
+    const hint = "Pass the same codec to every transport of a test.";
+    throw new QuorateError({ code: "QUORATE_DECODE_FAILED", message, hint, cause });
   }
 }
 

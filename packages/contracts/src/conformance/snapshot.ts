@@ -1,22 +1,24 @@
-// The conformance suite for snapshot stores. If the setup provides faults, it also tests crashes, damaged files and full
-// disks.
+// The conformance suite for snapshot stores.
 
 import { crc32 } from "../crc32.ts";
-import { assertEqual, assertRejects, declareSuite, inFlight, type TestFramework } from "./harness.ts";
-import { declareSnapshotHazardLaws } from "./snapshot-hazards.ts";
+import type { SnapshotStore, SnapshotWriter } from "../snapshot-store.ts";
 import {
-  assertLatest,
-  contentOf,
-  openedLatest,
-  positionAt,
-  type SnapshotStoreConformance,
-  storedAt,
-  writeSnapshot,
-} from "./snapshot-session.ts";
-import { storeLaws } from "./store-session.ts";
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  inFlight,
+  range,
+  type TestFramework,
+} from "./harness.ts";
+import { assertKept, assertLatest, declareHazardLaws, openedLatest, snapshotAt } from "./snapshot-hazards.ts";
+import { type SnapshotSession, type SnapshotSuite, storedOf, writeSnapshot } from "./snapshot-hazards.ts";
+import type { SnapshotStoreConformance, SnapshotToWrite } from "./snapshot-hazards.ts";
+import { declareCloseLaws, inTime, withStore } from "./stores.ts";
 
 /**
- * Declares the tests that every `SnapshotStore` must pass.
+ * Declares the tests that every `SnapshotStore` must pass. If the setup provides faults, they include crashes, damaged files
+ * and full disks.
  *
  * @example
  * snapshotStoreConformance({ describe, test }, {
@@ -29,20 +31,22 @@ export function snapshotStoreConformance<Location>(
   framework: TestFramework,
   options: SnapshotStoreConformance<Location>,
 ): void {
-  declareSuite(framework, { port: "snapshot store", options }, () => {
-    framework.describe("a snapshot", () => declareContentLaws(framework, options));
-    framework.describe("commit", () => declareCommitLaws(framework, options));
-    framework.describe("readers", () => declareReaderLaws(framework, options));
-    framework.describe("hazards", () => declareSnapshotHazardLaws(framework, options));
-    framework.describe("lifetime", () => declareLifetimeLaws(framework, options));
+  const inSession = async (check: Check<SnapshotSession>, title: string) =>
+    withStore(options, await options.newLocation(), inTime(check, title));
+  declareSuite(framework, { port: "snapshot store", options, inSession }, (suite: SnapshotSuite) => {
+    framework.describe("a snapshot", () => declareContentLaws(suite));
+    framework.describe("commit", () => declareCommitLaws(suite));
+    framework.describe("readers", () => declareReaderLaws(suite));
+    framework.describe("hazards", () => declareHazardLaws(suite));
+    framework.describe("lifetime", () => declareLifetimeLaws(suite));
   });
 }
 
-const first = { position: positionAt(10), content: contentOf(1, 30_000) };
-const second = { position: positionAt(20), content: contentOf(2, 170_000) };
+const first = snapshotAt(10, 30_000);
+const second = snapshotAt(20, 170_000);
 
-function declareContentLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = storeLaws(framework, options);
+function declareContentLaws({ law, lawUnless, options }: SnapshotSuite): void {
+  const reopenLaw = lawUnless(options.cannotReopen);
 
   law("a fresh store has none", async ({ store, loaded }) => {
     assertEqual(loaded, undefined, "the result of load");
@@ -51,34 +55,27 @@ function declareContentLaws<Location>(framework: TestFramework, options: Snapsho
 
   for (const chunkBytes of [1000, 65_536, 200_000]) {
     reopenLaw(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
-      const stored = await writeSnapshot(session.store, { ...second, chunkBytes });
-      assertEqual(stored, storedAt(second.position, second.content), "the result of commit");
-      await assertLatest(session.store, second);
-      assertEqual(await session.reopen(), stored, "the result of load");
-      await assertLatest(session.store, second);
+      assertEqual(await writeSnapshot(session.store, second, chunkBytes), storedOf(second), "the result of commit");
+      await assertKept(session, second);
     });
   }
 
   for (const sizeBytes of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
     reopenLaw(`may have ${sizeBytes} bytes`, async (session) => {
-      const snapshot = { position: positionAt(1), content: contentOf(3, sizeBytes) };
-      await writeSnapshot(session.store, snapshot);
-      await assertLatest(session.store, snapshot);
-      await session.reopen();
-      await assertLatest(session.store, snapshot);
+      await writeSnapshot(session.store, snapshotAt(1, sizeBytes));
+      await assertKept(session, snapshotAt(1, sizeBytes));
     });
   }
 
   reopenLaw("may lie at a large index and term, with any configuration", async (session) => {
-    const configuration = { voters: [], learners: ["only"] };
-    const snapshot = { position: { index: 2 ** 50, term: 2 ** 49 + 1, configuration }, content: contentOf(4, 10) };
+    const position = { index: 2 ** 50, term: 2 ** 49 + 1, configuration: { voters: [], learners: ["only"] } };
+    const snapshot = { ...snapshotAt(4, 10), position };
     await writeSnapshot(session.store, snapshot);
-    await session.reopen();
-    await assertLatest(session.store, snapshot);
+    await assertKept(session, snapshot);
   });
 
-  law("continues at the writer's size, also with chunks that are views of a larger buffer", async (session) => {
-    const writer = await session.store.create(first.position);
+  law("continues at the writer's size, also with chunks that are views of a larger buffer", async ({ store }) => {
+    const writer = await store.create(first.position);
     assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
     await writer.write(first.content.subarray(0, 12_345));
     assertEqual(writer.sizeBytes, 12_345, "bytes after the first chunk");
@@ -86,73 +83,60 @@ function declareContentLaws<Location>(framework: TestFramework, options: Snapsho
     await writer.write(first.content.subarray(writer.sizeBytes));
     assertEqual(writer.sizeBytes, 30_000, "bytes after the last chunk");
     await writer.commit();
-    await assertLatest(session.store, first);
+    await assertLatest(store, first);
   });
 }
 
-function declareCommitLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = storeLaws(framework, options);
+function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
+  const reopenLaw = lawUnless(options.cannotReopen);
 
   reopenLaw("alone makes a snapshot the latest one", async (session) => {
     await writeSnapshot(session.store, first);
-    const writer = await session.store.create(second.position);
-    await writer.write(second.content);
-    await assertLatest(session.store, first);
-    await session.reopen();
-    await assertLatest(session.store, first);
+    await uncommitted(session.store, second);
+    await assertKept(session, first);
   });
 
   reopenLaw("replaces the previous snapshot", async (session) => {
     await writeSnapshot(session.store, first);
     await writeSnapshot(session.store, second);
-    await assertLatest(session.store, second);
-    assertEqual(await session.reopen(), storedAt(second.position, second.content), "the result of load");
+    await assertKept(session, second);
   });
 
   law("accepts matching expectations", async ({ store }) => {
-    const writer = await store.create(first.position);
-    await writer.write(first.content);
+    const writer = await uncommitted(store, first);
     await writer.commit({ sizeBytes: 30_000, checksum: crc32(first.content) });
     await assertLatest(store, first);
   });
 
-  const misfits = [
-    { what: "another checksum", expected: { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 } },
-    { what: "fewer bytes", expected: { sizeBytes: 169_999, checksum: crc32(second.content) } },
-    { what: "more bytes", expected: { sizeBytes: 170_001, checksum: crc32(second.content) } },
-  ];
-  for (const { what, expected } of misfits) {
+  const misfits = {
+    "another checksum": { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 },
+    "fewer bytes": { sizeBytes: 169_999, checksum: crc32(second.content) },
+    "more bytes": { sizeBytes: 170_001, checksum: crc32(second.content) },
+  };
+  for (const [what, expected] of Object.entries(misfits)) {
     reopenLaw(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
       await writeSnapshot(session.store, first);
-      const writer = await session.store.create(second.position);
-      await writer.write(second.content);
+      const writer = await uncommitted(session.store, second);
       await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", `commit with ${what}`);
       await assertRejects(writer.commit(), "QUORATE_CLOSED", "a second commit");
-      await assertLatest(session.store, first);
-      await session.reopen();
-      await assertLatest(session.store, first);
+      await assertKept(session, first);
       await writeSnapshot(session.store, second);
       await assertLatest(session.store, second);
     });
   }
 
   law("ends the writer", async ({ store }) => {
-    const writer = await store.create(first.position);
-    await writer.write(first.content);
+    const writer = await uncommitted(store, first);
     await writer.commit();
-    await assertRejects(writer.write(first.content), "QUORATE_CLOSED", "write after commit");
-    await assertRejects(writer.commit(), "QUORATE_CLOSED", "commit after commit");
-    await writer.abort();
+    await assertEnded(writer, "commit");
     await assertLatest(store, first);
   });
 
   law("an aborted snapshot is deleted, and can be written again", async ({ store }) => {
-    const writer = await store.create(first.position);
-    await writer.write(second.content);
+    const writer = await uncommitted(store, { ...first, content: second.content });
     await Promise.all([writer.abort(), writer.abort()]);
     await writer.abort();
-    await assertRejects(writer.write(first.content), "QUORATE_CLOSED", "write after abort");
-    await assertRejects(writer.commit(), "QUORATE_CLOSED", "commit after abort");
+    await assertEnded(writer, "abort");
     assertEqual(await store.openLatest(), undefined, "the latest snapshot");
     await writeSnapshot(store, first);
     await assertLatest(store, first);
@@ -161,39 +145,37 @@ function declareCommitLaws<Location>(framework: TestFramework, options: Snapshot
   reopenLaw("a snapshot whose index is not higher than that of the latest one is rejected", async (session) => {
     await writeSnapshot(session.store, first);
     await session.reopen();
-    for (const index of [9, 10]) {
-      await assertRejects(session.store.create(positionAt(index)), "QUORATE_SNAPSHOT_STALE", `one at ${index}`);
+    for (const index of [9, 10, 0]) {
+      await assertRejects(
+        session.store.create(snapshotAt(index, 0).position),
+        "QUORATE_SNAPSHOT_STALE",
+        `one at ${index}`,
+      );
     }
-    await assertRejects(session.store.create(positionAt(0)), "QUORATE_SNAPSHOT_STALE", "one at 0");
     await assertLatest(session.store, first);
   });
 
   reopenLaw(
     "of two snapshots that are written concurrently, the one with the higher index is kept",
     async (session) => {
-      const { store } = session;
-      const writers = [await store.create(first.position), await store.create(second.position)] as const;
-      await Promise.all([writers[0].write(first.content), writers[1].write(second.content)]);
-      await writers[1].commit();
-      await assertRejects(writers[0].commit(), "QUORATE_SNAPSHOT_STALE", "commit of the one that is behind");
-      await assertLatest(store, second);
-      await session.reopen();
-      await assertLatest(session.store, second);
+      const [lower, higher] = [await session.store.create(first.position), await session.store.create(second.position)];
+      await Promise.all([lower.write(first.content), higher.write(second.content)]);
+      await higher.commit();
+      await assertRejects(lower.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the one that is behind");
+      await assertKept(session, second);
     },
   );
 
   law("two snapshots at the same index are written independently", async ({ store }) => {
-    const writers = [await store.create(first.position), await store.create(first.position)] as const;
-    await Promise.all([writers[0].write(first.content), writers[1].write(second.content)]);
-    await writers[0].commit();
-    await assertRejects(writers[1].commit(), "QUORATE_SNAPSHOT_STALE", "commit of the second one");
+    const [one, other] = [await store.create(first.position), await store.create(first.position)];
+    await Promise.all([one.write(first.content), other.write(second.content)]);
+    await one.commit();
+    await assertRejects(other.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the second one");
     await assertLatest(store, first);
   });
 }
 
-function declareReaderLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law } = storeLaws(framework, options);
-
+function declareReaderLaws({ law }: SnapshotSuite): void {
   law("return any range, fewer bytes at the end and none after it", async ({ store }) => {
     await writeSnapshot(store, second);
     const reader = await openedLatest(store);
@@ -209,13 +191,11 @@ function declareReaderLaws<Location>(framework: TestFramework, options: Snapshot
   law("may read at the same time", async ({ store }) => {
     await writeSnapshot(store, second);
     const readers = [await openedLatest(store), await openedLatest(store)];
-    const offsets = Array.from({ length: 20 }, (_, position) => position * 8000);
-    const parts = await Promise.all(
-      offsets.flatMap((offset) => readers.map(async (reader) => reader.read(offset, 8000))),
-    );
+    const offsets = range(0, 19).map((part) => part * 8000);
+    const parts = await Promise.all(offsets.flatMap((offset) => readers.map((reader) => reader.read(offset, 8000))));
     const expected = offsets.flatMap((offset) => readers.map(() => second.content.slice(offset, offset + 8000)));
     assertEqual(parts, expected, "parts that were read at the same time");
-    await Promise.all(readers.map(async (reader) => reader.close()));
+    await Promise.all(readers.map((reader) => reader.close()));
   });
 
   law("keep reading their snapshot after a newer one has replaced it", async ({ store }) => {
@@ -224,19 +204,16 @@ function declareReaderLaws<Location>(framework: TestFramework, options: Snapshot
     assertEqual(await reader.read(0, 100), first.content.slice(0, 100), "the beginning");
     await writeSnapshot(store, second);
     assertEqual(await reader.read(100, 50_000), first.content.slice(100), "the rest");
-    assertEqual(reader.snapshot, storedAt(first.position, first.content), "snapshot of the reader");
+    assertEqual(reader.snapshot, storedOf(first), "snapshot of the reader");
     await reader.close();
     await assertLatest(store, second);
   });
 
   law("can be opened while a snapshot is replaced, and read one of the two", async ({ store }) => {
     await writeSnapshot(store, first);
-    const writer = await store.create(second.position);
-    await writer.write(second.content);
-    const committed = inFlight(writer.commit());
+    const committed = inFlight((await uncommitted(store, second)).commit());
     const reader = await openedLatest(store);
-    const content = await reader.read(0, 200_000);
-    assertEqual(crc32(content), reader.snapshot.checksum, "checksum of what was read");
+    assertEqual(crc32(await reader.read(0, 200_000)), reader.snapshot.checksum, "checksum of what was read");
     await committed;
     await reader.close();
   });
@@ -250,44 +227,45 @@ function declareReaderLaws<Location>(framework: TestFramework, options: Snapshot
   });
 }
 
-function declareLifetimeLaws<Location>(framework: TestFramework, options: SnapshotStoreConformance<Location>): void {
-  const { law, reopenLaw } = storeLaws(framework, options);
+function declareLifetimeLaws(suite: SnapshotSuite): void {
+  declareCloseLaws(suite);
 
-  law("close may be called again, also while the first close is running", async ({ store }) => {
-    await Promise.all([store.close(), store.close()]);
-    await store.close();
-  });
-
-  law("every call after close is rejected, also on writers and readers", async ({ store }) => {
+  suite.law("every call after close is rejected, also on writers and readers", async ({ store }) => {
     await writeSnapshot(store, first);
-    const writer = await store.create(second.position);
-    await writer.write(second.content);
+    const writer = await uncommitted(store, second);
     const reader = await openedLatest(store);
     await store.close();
     await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
     await assertRejects(store.create(second.position), "QUORATE_CLOSED", "create after close");
     await assertRejects(store.openLatest(), "QUORATE_CLOSED", "openLatest after close");
-    await assertRejects(writer.write(second.content), "QUORATE_CLOSED", "write after close");
-    await assertRejects(writer.commit(), "QUORATE_CLOSED", "commit after close");
     await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
-    await writer.abort();
+    await assertEnded(writer, "close");
     await reader.close();
   });
 
-  law("a store that was never loaded can be closed", async () => {
-    const store = await options.open(await options.newLocation());
-    await store.close();
-    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
-  });
+  suite.lawUnless(suite.options.cannotReopen)(
+    "snapshot after snapshot is found again, and goes on",
+    async (session) => {
+      for (const index of range(1, 8)) {
+        const snapshot = snapshotAt(index, index * 20_000);
+        await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));
+        await writeSnapshot(session.store, snapshot);
+        await assertKept(session, snapshot);
+      }
+    },
+  );
+}
 
-  reopenLaw("snapshot after snapshot is found again, and goes on", async (session) => {
-    for (let index = 1; index <= 8; index += 1) {
-      const snapshot = { position: positionAt(index), content: contentOf(index, index * 20_000) };
-      const unfinished = await session.store.create(positionAt(index + 1));
-      await unfinished.write(snapshot.content);
-      await writeSnapshot(session.store, snapshot);
-      assertEqual(await session.reopen(), storedAt(snapshot.position, snapshot.content), "the result of load");
-      await assertLatest(session.store, snapshot);
-    }
-  });
+/** Writes a snapshot in one chunk and returns its writer. */
+async function uncommitted(store: SnapshotStore, { position, content }: SnapshotToWrite): Promise<SnapshotWriter> {
+  const writer = await store.create(position);
+  await writer.write(content);
+  return writer;
+}
+
+/** Fails unless the writer rejects every call but `abort`. */
+async function assertEnded(writer: SnapshotWriter, after: string): Promise<void> {
+  await assertRejects(writer.write(first.content), "QUORATE_CLOSED", `write after ${after}`);
+  await assertRejects(writer.commit(), "QUORATE_CLOSED", `commit after ${after}`);
+  await writer.abort();
 }

@@ -2,14 +2,8 @@
 
 import { snapshotBytes, snapshotPieces } from "../snapshot-content.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
-import {
-  assertEqual,
-  assertThat,
-  declareSuite,
-  forEachSeed,
-  type SeededRandom,
-  type TestFramework,
-} from "./harness.ts";
+import { assertEqual, declareSuite, forEachSeed } from "./harness.ts";
+import type { Check, SeededRandom, Suite, TestFramework } from "./harness.ts";
 
 export type StateMachineConformance<Query, Answer, Result> = {
   /** Shown in the titles of the tests. */
@@ -47,131 +41,108 @@ export function stateMachineConformance<Query, Answer, Result>(
   framework: TestFramework,
   options: StateMachineConformance<Query, Answer, Result>,
 ): void {
-  declareSuite(framework, { port: "state machine", options }, () => {
-    declareLogLaws(framework, options);
-    declareSnapshotLaws(framework, options);
-  });
+  const inSession = (check: Check<Sample>) =>
+    forEachSeed({ seed: options.seed ?? 1, runs: options.runs ?? 50 }, (random) =>
+      check({ log: randomLog(options, random), random }),
+    );
+  declareSuite(framework, { port: "state machine", options, inSession }, declareLaws);
 }
 
-type Machine<Query, Answer, Result> = StateMachine<Query, Answer, Result>;
+type Machine = StateMachine<unknown, unknown, unknown>;
+type Setup = StateMachineConformance<unknown, unknown, unknown>;
+type Log = readonly CommittedCommand[];
 
-function declareLogLaws<Query, Answer, Result>(
-  framework: TestFramework,
-  options: StateMachineConformance<Query, Answer, Result>,
-): void {
-  law(framework, options, "the same log gives the same results and the same bytes", (log) => {
+/** Each test runs with a random log for each seed. */
+type Sample = { readonly log: Log; readonly random: SeededRandom };
+
+function declareLaws({ law, options }: Suite<Setup, Sample>): void {
+  const { queries = [] } = options;
+  const machineAfter = (log: Log): Machine => {
+    const machine = options.newMachine();
+    applyEach(machine, log);
+    return machine;
+  };
+  const assertSameState = (actual: Machine, expected: Machine): void => {
+    for (const [at, query] of queries.entries()) {
+      assertEqual(actual.query(query), expected.query(query), `the answer to query ${at}`);
+    }
+    const [bytes, expectedBytes] = [snapshotBytes(actual.snapshot()), snapshotBytes(expected.snapshot())];
+    assertEqual(bytes.byteLength, expectedBytes.byteLength, "the bytes of the snapshot");
+    assertEqual(bytes, expectedBytes, "the snapshot");
+  };
+
+  law("the same log gives the same results and the same bytes", ({ log }) => {
     const [one, other] = [options.newMachine(), options.newMachine()];
     assertEqual(applyEach(other, log), applyEach(one, log), "the results of a second machine");
-    assertSameState(options, other, one);
+    assertSameState(other, one);
   });
 
-  law(framework, options, "results and state do not depend on how the log is cut into batches", (log, random) => {
+  law("results and state do not depend on how the log is cut into batches", ({ log, random }) => {
     const [one, other] = [options.newMachine(), options.newMachine()];
-    const results: Result[] = [];
-    for (let at = 0; at < log.length; ) {
-      const length = random.integer(1, 9);
-      results.push(...other.apply(log.slice(at, at + length)));
-      at += length;
-    }
+    const rest = [...log];
+    const results: unknown[] = [];
+    while (rest.length > 0) results.push(...other.apply(rest.splice(0, random.integer(1, 9))));
     assertEqual(results, applyEach(one, log), "the results in batches");
-    assertSameState(options, other, one);
+    assertSameState(other, one);
   });
 
-  law(framework, options, "returns one result for each command, and none for an empty batch", (log) => {
+  law("returns one result for each command, and none for an empty batch", ({ log }) => {
     const machine = options.newMachine();
     assertEqual(machine.apply(log).length, log.length, "the number of results");
     assertEqual(machine.apply([]).length, 0, "the number of results of an empty batch");
   });
 
-  law(framework, options, "queries and snapshots change nothing", (log) => {
+  law("queries and snapshots change nothing", ({ log }) => {
     const [asked, other] = [options.newMachine(), options.newMachine()];
     const results = log.map((command) => {
-      for (const query of options.queries ?? []) asked.query(query);
+      for (const query of queries) asked.query(query);
       snapshotBytes(asked.snapshot());
       return asked.apply([command])[0];
     });
     assertEqual(results, applyEach(other, log), "the results of a machine that is queried between commands");
-    assertSameState(options, asked, other);
+    assertSameState(asked, other);
   });
-}
 
-function declareSnapshotLaws<Query, Answer, Result>(
-  framework: TestFramework,
-  options: StateMachineConformance<Query, Answer, Result>,
-): void {
-  law(framework, options, "a snapshot and the rest of the log give the same state as the whole log", (log, random) => {
+  law("a snapshot and the rest of the log give the same state as the whole log", ({ log, random }) => {
     const cut = random.integer(0, log.length);
-    const whole = options.newMachine();
+    const [whole, restored] = [options.newMachine(), options.newMachine()];
     const expected = applyEach(whole, log).slice(cut);
-    const restored = restoredFrom(options, log.slice(0, cut));
+    restored.restore(snapshotBytes(machineAfter(log.slice(0, cut)).snapshot()));
     assertEqual(applyEach(restored, log.slice(cut)), expected, "the results after the snapshot");
-    assertSameState(options, restored, whole);
+    assertSameState(restored, whole);
   });
 
-  law(framework, options, "restore replaces the whole previous state", (log, random) => {
-    const machine = options.newMachine();
-    applyEach(machine, log);
-    const other = options.newMachine();
-    applyEach(other, logOf(options, random));
+  law("restore replaces the whole previous state", ({ log, random }) => {
+    const [machine, other] = [machineAfter(log), machineAfter(randomLog(options, random))];
     machine.restore(snapshotBytes(other.snapshot()));
-    assertSameState(options, machine, other);
+    assertSameState(machine, other);
   });
 
-  law(
-    framework,
-    options,
-    "a snapshot describes the state when it was begun, however late its pieces are produced",
-    (log, random) => {
-      const cut = random.integer(0, log.length);
-      const machine = options.newMachine();
-      applyEach(machine, log.slice(0, cut));
-      const atOnce = snapshotBytes(machine.snapshot());
-      const pieces = snapshotPieces(machine.snapshot())[Symbol.iterator]();
-      const made: Uint8Array[] = [];
-      const rest = log.slice(cut);
-      for (let piece = pieces.next(); piece.done !== true; piece = pieces.next()) {
-        made.push(piece.value.slice());
-        machine.apply(rest.splice(0, random.integer(0, 3)));
-      }
-      assertEqual(snapshotBytes(made), atOnce, "the snapshot that was produced while commands were applied");
-      machine.apply(rest);
-      const other = options.newMachine();
-      applyEach(other, log);
-      assertSameState(options, machine, other);
-    },
-  );
+  law("a snapshot describes the state when it was begun, however late its pieces are produced", ({ log, random }) => {
+    const rest = [...log];
+    const machine = machineAfter(rest.splice(0, random.integer(0, log.length)));
+    const atOnce = snapshotBytes(machine.snapshot());
+    const made: Uint8Array[] = [];
+    for (const piece of snapshotPieces(machine.snapshot())) {
+      made.push(piece.slice());
+      machine.apply(rest.splice(0, random.integer(0, 3)));
+    }
+    assertEqual(snapshotBytes(made), atOnce, "the snapshot that was produced while commands were applied");
+    machine.apply(rest);
+    assertSameState(machine, machineAfter(log));
+  });
 
-  law(
-    framework,
-    options,
-    "a snapshot that is not read to its end affects neither the state nor the next one",
-    (log) => {
-      const [left, other] = [options.newMachine(), options.newMachine()];
-      for (const machine of [left, other]) applyEach(machine, log);
-      const pieces = snapshotPieces(left.snapshot())[Symbol.iterator]();
-      pieces.next();
-      pieces.return?.();
-      assertSameState(options, left, other);
-    },
-  );
-}
-
-/** Declares a test that runs with a random log for each seed. */
-function law<Query, Answer, Result>(
-  framework: TestFramework,
-  options: StateMachineConformance<Query, Answer, Result>,
-  title: string,
-  check: (log: CommittedCommand[], random: SeededRandom) => void,
-): void {
-  const { seed = 1, runs = 50 } = options;
-  framework.test(title, () => forEachSeed({ seed, runs }, (random) => check(logOf(options, random), random)));
+  law("a snapshot that is not read to its end affects neither the state nor the next one", ({ log }) => {
+    const machine = machineAfter(log);
+    const pieces = snapshotPieces(machine.snapshot())[Symbol.iterator]();
+    pieces.next();
+    pieces.return?.();
+    assertSameState(machine, machineAfter(log));
+  });
 }
 
 /** Creates a random log. Its indexes have gaps, as in a log that also contains other entries. */
-function logOf<Query, Answer, Result>(
-  options: StateMachineConformance<Query, Answer, Result>,
-  random: SeededRandom,
-): CommittedCommand[] {
+function randomLog(options: Setup, random: SeededRandom): Log {
   let index = 0;
   return Array.from({ length: random.integer(0, MAX_ENTRIES) }, () => {
     index += random.integer(1, 3);
@@ -179,36 +150,6 @@ function logOf<Query, Answer, Result>(
   });
 }
 
-function applyEach<Query, Answer, Result>(
-  machine: Machine<Query, Answer, Result>,
-  log: readonly CommittedCommand[],
-): readonly Result[] {
+function applyEach(machine: Machine, log: Log): readonly unknown[] {
   return log.flatMap((command) => machine.apply([command]));
-}
-
-function restoredFrom<Query, Answer, Result>(
-  options: StateMachineConformance<Query, Answer, Result>,
-  log: readonly CommittedCommand[],
-): Machine<Query, Answer, Result> {
-  const source = options.newMachine();
-  applyEach(source, log);
-  const restored = options.newMachine();
-  restored.restore(snapshotBytes(source.snapshot()));
-  return restored;
-}
-
-function assertSameState<Query, Answer, Result>(
-  { queries = [] }: StateMachineConformance<Query, Answer, Result>,
-  actual: Machine<Query, Answer, Result>,
-  expected: Machine<Query, Answer, Result>,
-): void {
-  for (const [at, query] of queries.entries()) {
-    assertEqual(actual.query(query), expected.query(query), `the answer to query ${at}`);
-  }
-  const [bytes, expectedBytes] = [snapshotBytes(actual.snapshot()), snapshotBytes(expected.snapshot())];
-  assertThat(
-    bytes.byteLength === expectedBytes.byteLength,
-    `a snapshot of ${expectedBytes.byteLength} bytes, not ${bytes.byteLength}`,
-  );
-  assertEqual(bytes, expectedBytes, "the snapshot");
 }

@@ -1,142 +1,129 @@
 // Random histories: after any sequence of calls, the store equals an array that took the same calls. A failing history is
 // shrunk and printed step by step.
 
-import type { Entry, EntryId } from "@quorate/core";
-import type { LogWrite } from "../log-storage.ts";
-import { assertEqual, inFlight, SeededRandom, type TestFramework } from "./harness.ts";
-import { shortestFailing } from "./shrink.ts";
-import { callStorage, describeCall, LogModel, scriptedWrites, type StorageCall } from "./storage-model.ts";
-import { assertContentReopened, type StorageConformance, type StorageSession } from "./storage-session.ts";
-import { storeLaws, withStore } from "./store-session.ts";
+import type { Entry } from "@quorate/core";
+import { messageOf } from "../errors.ts";
+import { assertEqual, failureOf, range, SeededRandom } from "./harness.ts";
+import {
+  append,
+  begin,
+  compact,
+  declareScripts,
+  describeCall,
+  read,
+  restart,
+  scriptedWrites,
+  withLog,
+} from "./storage-model.ts";
+import type { LogModel, LogSession, LogSuite, StorageCall } from "./storage-model.ts";
 
-export function declareHistoryLaws<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
-  const { reopenLaw } = storeLaws(framework, options);
+/** Maximum number of runs that shrink a history, so that this ends soon with slow adapters. */
+const maxShrinkRuns = 150;
 
-  reopenLaw("nothing is lost or added when the store is opened again after every step", async (session) => {
-    const model = new LogModel();
-    for (const write of scriptedWrites) {
-      await session.store.write(write);
-      model.write(write);
-      await assertEqualsModel(session, model);
-    }
-  });
+/** A history that failed. Each step is a seed, so that it does not change when shrinking removes steps before it. */
+type Failure = { readonly steps: readonly number[]; readonly trace: readonly string[]; readonly reason: unknown };
+
+export function declareHistoryLaws(suite: LogSuite): void {
+  const { options } = suite;
+  const script = scriptedWrites.flatMap((write) => [write, restart]);
+  declareScripts(suite, { "nothing is lost or added when the store is opened again after every step": script });
+
+  const attempt = async (steps: readonly number[]): Promise<Failure | undefined> => {
+    const trace: string[] = [];
+    const location = await options.newLocation();
+    const failure = await failureOf(withLog(options, location, (session) => runHistory(session, steps, trace)));
+    return failure && { steps, trace, reason: failure.reason };
+  };
 
   if (options.cannotReopen !== undefined) return;
-  framework.test("random histories leave the same log as an array", async () => {
+  suite.test("random histories leave the same log as an array", async () => {
     const { seed: firstSeed = 1, runs = 40 } = options;
-    for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
-      const failure = await shortestFailing(stepsOf(seed), async (steps, trace) => runHistory(options, steps, trace));
-      if (failure !== undefined) throw new Error(`Failed with seed ${seed}. ${failure.message}`, failure);
+    for (const seed of range(firstSeed, firstSeed + runs - 1)) {
+      const random = new SeededRandom(seed);
+      const failure = await attempt(range(1, random.integer(12, 70)).map(() => random.integer(0, 2 ** 31)));
+      if (failure === undefined) continue;
+      const { trace, reason } = await shrink(failure, attempt);
+      const history = trace.map((line, position) => `\n  ${position + 1}. ${line}`).join("");
+      const message = `Failed with seed ${seed}. ${messageOf(reason)}\nThe shortest history found that fails:${history}`;
+      throw new Error(message, { cause: reason });
     }
   });
 }
 
-/** Returns a seed for each step, so that a step does not change when shrinking removes steps before it. */
-function stepsOf(seed: number): readonly number[] {
-  const random = new SeededRandom(seed);
-  return Array.from({ length: random.integer(12, 70) }, () => random.integer(0, 2 ** 31));
-}
-
-async function assertEqualsModel<Location>(session: StorageSession<Location>, model: LogModel): Promise<void> {
-  const loaded = await assertContentReopened(session, model.content);
-  assertEqual(loaded.hardState, model.hardState, "hard state");
+/** Removes smaller and smaller parts while the remaining steps still fail. */
+async function shrink(failure: Failure, attempt: (steps: number[]) => Promise<Failure | undefined>): Promise<Failure> {
+  let shortest = failure;
+  let runs = 0;
+  for (let size = Math.ceil(failure.steps.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let at = 0; at < shortest.steps.length && runs < maxShrinkRuns; runs += 1) {
+      const shorter = await attempt(shortest.steps.toSpliced(at, size));
+      if (shorter === undefined) at += size;
+      else shortest = shorter;
+    }
+  }
+  return shortest;
 }
 
 /** Runs all steps and compares the result. Appends a description of each step to `trace`. */
-async function runHistory<Location>(
-  options: StorageConformance<Location>,
-  steps: readonly number[],
-  trace: string[],
-): Promise<void> {
-  await withStore(options, await options.newLocation(), async (session) => {
-    const history = new History(session, trace);
-    for (const seed of steps) await history.step(new SeededRandom(seed));
-    await history.reopen();
-  });
-}
-
-class History<Location> {
-  readonly #session: StorageSession<Location>;
-  readonly #trace: string[];
-  readonly #model = new LogModel();
-  #calls: Promise<void>[] = [];
-
-  constructor(session: StorageSession<Location>, trace: string[]) {
-    this.#session = session;
-    this.#trace = trace;
-  }
-
-  async step(random: SeededRandom): Promise<void> {
+async function runHistory(session: LogSession, steps: readonly number[], trace: string[]): Promise<void> {
+  const inFlight: Promise<void>[] = [];
+  const call = (one: StorageCall): void => {
+    trace.push(describeCall(one));
+    inFlight.push(begin(session, one));
+  };
+  const reopen = (): Promise<unknown> => {
+    trace.push("open it again");
+    return Promise.all([restart(session), ...inFlight.splice(0)]);
+  };
+  for (const random of steps.map((seed) => new SeededRandom(seed))) {
     const chance = random.next();
-    if (chance < 0.45) this.#call({ type: "write", write: randomWrite(this.#model, random) });
-    else if (chance < 0.55) this.#call({ type: "compact", base: randomBase(this.#model, random) });
-    else if (chance < 0.75) await this.#read(random);
-    else if (chance < 0.92) await this.#settle();
-    else await this.reopen();
+    if (chance < 0.45) call(randomWrite(session.model, random));
+    else if (chance < 0.55) call(randomCompaction(session.model, random));
+    else if (chance < 0.75) await randomRead(session, random, trace);
+    else if (chance < 0.92) {
+      trace.push("wait for all calls");
+      await Promise.all(inFlight.splice(0));
+    } else await reopen();
   }
-
-  /** Closes the store while calls are in flight, opens it again and compares its contents. */
-  async reopen(): Promise<void> {
-    this.#trace.push("open it again");
-    await Promise.all([assertEqualsModel(this.#session, this.#model), ...this.#calls]);
-    this.#calls = [];
-  }
-
-  #call(call: StorageCall): void {
-    this.#trace.push(describeCall(call));
-    this.#model.take(call);
-    this.#calls.push(inFlight(callStorage(this.#session.store, call)));
-  }
-
-  async #settle(): Promise<void> {
-    this.#trace.push("wait for all calls");
-    await Promise.all(this.#calls);
-    this.#calls = [];
-  }
-
-  async #read(random: SeededRandom): Promise<void> {
-    const model = this.#model;
-    if (model.lastIndex < model.firstIndex) return;
-    const firstIndex = random.integer(model.firstIndex, model.lastIndex);
-    const lastIndex = random.integer(firstIndex, model.lastIndex);
-    const maxBytes = random.chance(0.5) ? Number.MAX_SAFE_INTEGER : random.integer(0, 500);
-    this.#trace.push(`read entries ${firstIndex} to ${lastIndex} within ${maxBytes} bytes`);
-    const expected = expectedRead(model.slice(firstIndex, lastIndex), maxBytes);
-    const read = await this.#session.store.read({ firstIndex, lastIndex, maxBytes });
-    assertEqual(read, expected, `entries ${firstIndex} to ${lastIndex}`);
-  }
+  await reopen();
 }
 
-/** Returns mostly an entry of the log; sometimes one with another term, one before the base, or one after the end. */
-function randomBase(model: LogModel, random: SeededRandom): EntryId {
-  const index = random.integer(Math.max(0, model.firstIndex - 2), model.lastIndex + (random.chance(0.1) ? 5 : 0));
-  const term = model.at(index)?.term ?? model.hardState.term;
-  return { index, term: random.chance(0.1) ? term + 1 : term };
+async function randomRead({ store, model }: LogSession, random: SeededRandom, trace: string[]): Promise<void> {
+  if (model.entries.length === 0) return;
+  const first = random.integer(model.base.index + 1, model.lastIndex);
+  const last = random.integer(first, model.lastIndex);
+  const maxBytes = random.chance(0.5) ? Number.MAX_SAFE_INTEGER : random.integer(0, 500);
+  trace.push(`read entries ${first} to ${last} within ${maxBytes} bytes`);
+  const expected: Entry[] = [];
+  let bytes = 0;
+  for (const entry of model.entries.filter(({ index }) => index >= first && index <= last)) {
+    bytes += entry.data.length;
+    if (entry.index === first || bytes <= maxBytes) expected.push(entry);
+  }
+  assertEqual(await read(store, [first, last], maxBytes), expected, `entries ${first} to ${last}`);
 }
 
-function randomWrite(model: LogModel, random: SeededRandom): LogWrite {
-  const truncateFrom = random.chance(0.25) ? random.integer(model.firstIndex, model.lastIndex + 1) : undefined;
+/** The base is mostly an entry of the log; sometimes it has another term, or is before the base or after the end. */
+function randomCompaction(model: LogModel, random: SeededRandom): StorageCall {
+  const index = random.integer(Math.max(0, model.base.index - 1), model.lastIndex + (random.chance(0.1) ? 5 : 0));
+  const term = model.termAt(index) ?? model.hardState.term;
+  return compact(index, random.chance(0.1) ? term + 1 : term);
+}
+
+function randomWrite(model: LogModel, random: SeededRandom): StorageCall {
+  const truncateFrom = random.chance(0.25) ? random.integer(model.base.index + 1, model.lastIndex + 1) : undefined;
   const keptLast = (truncateFrom ?? model.lastIndex + 1) - 1;
-  const lastTerm = model.at(keptLast)?.term ?? 1;
+  const lastTerm = model.termAt(keptLast) ?? 1;
   const term = Math.max(1, model.hardState.term, lastTerm) + (random.chance(0.2) ? random.integer(1, 3) : 0);
   const votedFor = random.chance(0.5) ? `n${random.integer(1, 5)}` : undefined;
   const hardState = term > model.hardState.term || random.chance(0.1) ? { term, votedFor } : undefined;
   const count = random.chance(0.2) ? 0 : random.integer(1, 8);
-  const fresh = Array.from({ length: count }, (_, offset) => randomEntry(keptLast + 1 + offset, term, random));
-  return { hardState, truncateFrom, entries: fresh };
+  const fresh = range(keptLast + 1, keptLast + count).map((index) => ({ index, term, ...randomContent(random) }));
+  return append(fresh, { hardState, truncateFrom });
 }
 
-function randomEntry(index: number, term: number, random: SeededRandom): Entry {
-  if (random.chance(0.1)) return { index, term, kind: "empty", data: new Uint8Array(0) };
+function randomContent(random: SeededRandom): Pick<Entry, "kind" | "data"> {
+  if (random.chance(0.1)) return { kind: "empty", data: new Uint8Array(0) };
   const data = random.bytes(random.chance(0.05) ? random.integer(0, 5000) : random.integer(0, 60));
-  return { index, term, kind: random.chance(0.1) ? "configuration" : "command", data };
-}
-
-function expectedRead(range: readonly Entry[], maxBytes: number): readonly Entry[] {
-  let bytes = 0;
-  const passing = range.findIndex((one, position) => {
-    bytes += one.data.length;
-    return position > 0 && bytes > maxBytes;
-  });
-  return passing < 0 ? range : range.slice(0, passing);
+  return { kind: random.chance(0.1) ? "configuration" : "command", data };
 }

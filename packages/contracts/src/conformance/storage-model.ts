@@ -1,10 +1,36 @@
-// The model that stores are compared with, and scripted calls that cover every kind of change.
+// The vocabulary of the log storage suite: entries, calls, and the model. A test makes each call on the store and on the
+// model, an array, and then compares the two.
 
-import type { Entry, EntryId, HardState } from "@quorate/core";
-import type { LogStorage, LogWrite, StoreIdentity } from "../log-storage.ts";
-import { checkArgument } from "../shape.ts";
-import * as shape from "../shape.ts";
-import { entries, entry, type LogContent, someIdentity } from "./storage-session.ts";
+import type { Entry, EntryId, EntryKind, HardState } from "@quorate/core";
+import type { LogStorage, LogStorageSupports, LogWrite, StoreIdentity } from "../log-storage.ts";
+import { checkArgument, object, port, text } from "../shape.ts";
+import { assertEqual, assertRejects, type Check, inFlight, range, type Suite } from "./harness.ts";
+import { type StorageCrash, type StoreHazards, type StoreSession, withStore } from "./stores.ts";
+
+/** The setup for the log storage suite. */
+export type StorageConformance<Location> = StoreHazards<Location, LogStorage> & {
+  /** The expected guarantees, compared with the adapter's `supports`. */
+  readonly supports: LogStorageSupports;
+  /** First seed of the random histories. Default 1. */
+  readonly seed?: number;
+  /** Number of random histories, one per seed. Default 40. */
+  readonly runs?: number;
+  /**
+   * Makes the calls on a new store, each after the previous one has resolved. Yields the location as it may be after a crash
+   * between any two operations on the disk, with data that was not yet durable present, missing or torn.
+   */
+  crashes?(calls: readonly StorageCall[]): AsyncIterable<StorageCrash<Location>>;
+};
+
+/** An open store, and the model of its content. */
+export type LogSession = StoreSession<LogStorage> & { readonly model: LogModel };
+export type LogSuite = Suite<StorageConformance<unknown>, LogSession>;
+export type Opener = Pick<StorageConformance<unknown>, "open">;
+
+/** Runs the check with the store at this location and an empty model. */
+export function withLog(setup: Opener, location: unknown, check: Check<LogSession>): Promise<void> {
+  return withStore(setup, location, (session) => check(Object.assign(session, { model: new LogModel() })));
+}
 
 /** A call that changes the stored data. */
 export type StorageCall =
@@ -14,16 +40,10 @@ export type StorageCall =
 
 /** Makes the call. */
 export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
-  checkArgument(shape.port("a log storage", "write"), "store", store);
-  checkArgument(shape.object({ type: shape.text }), "call", call);
-  switch (call.type) {
-    case "write":
-      return store.write(call.write);
-    case "compact":
-      return store.compact(call.base);
-    case "initialise":
-      return store.initialise(call.identity);
-  }
+  checkArgument(port("a log storage", "write"), "store", store);
+  checkArgument(object({ type: text }), "call", call);
+  if (call.type === "write") return store.write(call.write);
+  return call.type === "compact" ? store.compact(call.base) : store.initialise(call.identity);
 }
 
 /** Describes the call briefly, for failure messages. */
@@ -40,88 +60,154 @@ export function describeCall(call: StorageCall): string {
   return `write ${parts.join(", ") || "nothing"}`;
 }
 
-/** The expected contents of a store: the log as an array that begins after its base, and the hard state. */
+/** The expected content of a store. It shares no code with the adapter kit, because the suite tests that too. */
 export class LogModel {
-  #content: LogContent = { base: { index: 0, term: 0 }, entries: [] };
-  #hardState: HardState = { term: 0, votedFor: undefined };
-  #identity: StoreIdentity | undefined;
+  identity: StoreIdentity | undefined;
+  hardState: HardState = { term: 0, votedFor: undefined };
+  base: EntryId = { index: 0, term: 0 };
+  /** The entries after the base. */
+  entries: readonly Entry[] = [];
 
-  get content(): LogContent {
-    return this.#content;
-  }
-
-  get firstIndex(): number {
-    return this.#content.base.index + 1;
+  constructor(calls: readonly StorageCall[] = []) {
+    for (const call of calls) this.take(call);
   }
 
   get lastIndex(): number {
-    return this.#content.base.index + this.#content.entries.length;
+    return this.base.index + this.entries.length;
   }
 
-  get hardState(): HardState {
-    return this.#hardState;
-  }
-
-  /** Returns the entry at an index of the log, or the base. */
-  at(index: number): EntryId | undefined {
-    const { base, entries: log } = this.#content;
-    return index === base.index ? base : log[index - base.index - 1];
-  }
-
-  slice(firstIndex: number, lastIndex: number): readonly Entry[] {
-    const { base, entries: log } = this.#content;
-    return log.slice(firstIndex - base.index - 1, lastIndex - base.index);
-  }
-
-  get identity(): StoreIdentity | undefined {
-    return this.#identity;
+  /** Returns the term of an entry or of the base. */
+  termAt(index: number): number | undefined {
+    return [this.base, ...this.entries].find((one) => one.index === index)?.term;
   }
 
   take(call: StorageCall): void {
-    if (call.type === "write") this.write(call.write);
-    else if (call.type === "compact") this.compact(call.base);
-    else this.#identity ??= call.identity;
-  }
-
-  write(write: LogWrite): void {
-    const { base } = this.#content;
-    const kept = this.slice(this.firstIndex, (write.truncateFrom ?? this.lastIndex + 1) - 1);
-    this.#content = { base, entries: [...kept, ...write.entries] };
-    this.#hardState = write.hardState ?? this.#hardState;
-  }
-
-  compact(base: EntryId): void {
-    if (base.index < this.firstIndex) return;
-    const isInLog = this.at(base.index)?.term === base.term;
-    this.#content = { base, entries: isInLog ? this.slice(base.index + 1, this.lastIndex) : [] };
+    if (call.type === "initialise") this.identity ??= call.identity;
+    if (call.type === "write") {
+      const { hardState = this.hardState, truncateFrom = Infinity, entries: appended } = call.write;
+      this.entries = [...this.entries.filter(({ index }) => index < truncateFrom), ...appended];
+      this.hardState = hardState;
+    }
+    if (call.type === "compact" && call.base.index > this.base.index) {
+      const isInLog = this.termAt(call.base.index) === call.base.term;
+      this.entries = isInLog ? this.entries.filter(({ index }) => index > call.base.index) : [];
+      this.base = call.base;
+    }
   }
 }
 
-/** Writes of every kind. */
-export const scriptedWrites: readonly LogWrite[] = [
-  { hardState: { term: 1, votedFor: "n1" }, entries: [] },
-  { entries: [entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")] },
-  { hardState: { term: 2, votedFor: undefined }, entries: [entry(3, 2, "three")] },
-  { entries: entries({ firstIndex: 4, lastIndex: 9, term: 2 }) },
-  { truncateFrom: 7, entries: [] },
-  { hardState: { term: 4, votedFor: "n3" }, truncateFrom: 6, entries: [entry(6, 4, "six")] },
-  { truncateFrom: 2, entries: [entry(2, 4, "n1", "configuration"), entry(3, 4, "three")] },
-  { entries: [] },
-  { truncateFrom: 1, entries: [] },
-  { entries: [entry(1, 6, "one")] },
-];
+/** Makes the call on the store and on the model. A test may wait for the result later. */
+export function begin({ store, model }: LogSession, call: StorageCall): Promise<void> {
+  model.take(call);
+  return inFlight(callStorage(store, call));
+}
 
-/** The same writes with an identity, both kinds of compaction and a large entry. */
-export const scriptedCalls: readonly StorageCall[] = [
-  { type: "initialise", identity: someIdentity },
-  ...scriptedWrites.map((write) => ({ type: "write", write }) as const),
-  { type: "write", write: { entries: entries({ firstIndex: 2, lastIndex: 12, term: 6 }) } },
-  { type: "compact", base: { index: 5, term: 6 } },
-  {
-    type: "write",
-    write: { entries: [{ index: 13, term: 7, kind: "command", data: new Uint8Array(40_000).fill(3) }] },
-  },
-  { type: "compact", base: { index: 20, term: 8 } },
-  { type: "write", write: { hardState: { term: 9, votedFor: "n2" }, entries: [entry(21, 9, "n1", "configuration")] } },
-  { type: "write", write: { entries: entries({ firstIndex: 22, lastIndex: 24, term: 9 }) } },
+/** A call, or a check such as `compare` and `restart`. */
+export type Step = StorageCall | ((session: LogSession) => Promise<unknown>);
+
+/** Runs each step after the previous one has resolved. */
+export async function run(session: LogSession, ...steps: readonly Step[]): Promise<void> {
+  for (const step of steps) await (typeof step === "function" ? step(session) : begin(session, step));
+}
+
+/** Declares a test for each title. It runs the steps, and then `restart`. */
+export function declareScripts(suite: LogSuite, scripts: Readonly<Record<string, readonly Step[]>>): void {
+  for (const [title, steps] of Object.entries(scripts)) {
+    suite.lawUnless(suite.options.cannotReopen)(title, (session) => run(session, ...steps, restart));
+  }
+}
+
+/** Fails unless the store returns the entries of the model, and none before them. */
+export async function compare({ store, model }: LogSession): Promise<void> {
+  const { base, lastIndex, entries: expected } = model;
+  if (base.index > 0) await assertOutOfRange(store, [base.index, base.index]);
+  if (expected.length > 0) assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "entries of the log");
+}
+
+/** Fails unless the store, which was just loaded, equals the model in everything. */
+export async function compareLoaded(session: LogSession): Promise<void> {
+  const { model, loaded } = session;
+  const { base, lastIndex, entries: log } = model;
+  const termRuns = log
+    .filter((one, position) => one.term !== log[position - 1]?.term)
+    .map((one) => ({ firstIndex: one.index, term: one.term }));
+  const configurations = log.filter((one) => one.kind === "configuration");
+  assertEqual(loaded.identity, model.identity, "identity");
+  assertEqual(loaded.hardState, model.hardState, "hard state");
+  assertEqual(loaded.log, { base, lastIndex, termRuns }, "summary of the log");
+  assertEqual(loaded.configurations, configurations, "configurations");
+  await compare(session);
+}
+
+/** Closes the store and opens it again. Fails unless it then equals the model in everything. */
+export async function restart(session: LogSession): Promise<void> {
+  await session.reopen();
+  await compareLoaded(session);
+}
+
+/** The first and the last index, both inclusive. */
+export type Span = readonly [number, number];
+
+export function read(
+  store: LogStorage,
+  span: Span,
+  maxBytes: number = Number.MAX_SAFE_INTEGER,
+): Promise<readonly Entry[]> {
+  return inFlight(store.read({ firstIndex: span[0], lastIndex: span[1], maxBytes }));
+}
+
+export function assertOutOfRange(store: LogStorage, span: Span): Promise<unknown> {
+  return assertRejects(read(store, span), "QUORATE_OUT_OF_RANGE", `a read of entries ${span.join(" to ")}`);
+}
+
+/** Creates an entry whose data is this text; without text, an entry of kind `empty`. */
+export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
+  return { index, term, kind: kind ?? (content === "" ? "empty" : "command"), data: new TextEncoder().encode(content) };
+}
+
+/** Creates entries of one term, with distinct data. */
+export function entries(span: Span, term: number): readonly Entry[] {
+  return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
+}
+
+/** A write that appends these entries, with the other parts of a write if they are given. */
+export function append(appended: readonly Entry[], parts: Omit<LogWrite, "entries"> = {}): StorageCall {
+  return { type: "write", write: { ...parts, entries: appended } };
+}
+
+/** A write that truncates the log, and appends entries if they are given. */
+export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
+  return append(appended, { truncateFrom });
+}
+
+/** A write of term and vote that appends entries if they are given. */
+export function vote(term: number, votedFor: string | undefined, appended: readonly Entry[] = []): StorageCall {
+  return append(appended, { hardState: { term, votedFor } });
+}
+
+export function compact(index: number, term: number): StorageCall {
+  return { type: "compact", base: { index, term } };
+}
+
+export const someIdentity: StoreIdentity = {
+  clusterId: "cluster-1",
+  nodeId: "n1",
+  incarnation: "incarnation-1",
+  configuration: { voters: ["n1", "n2", "n3"], learners: ["n4"] },
+};
+
+export const initialise: StorageCall = { type: "initialise", identity: someIdentity };
+
+/** Writes of every kind. */
+export const scriptedWrites: readonly StorageCall[] = [
+  vote(1, "n1"),
+  append([entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")]),
+  vote(2, undefined, [entry(3, 2, "three")]),
+  append(entries([4, 9], 2)),
+  truncate(7),
+  append([entry(6, 4, "six")], { hardState: { term: 4, votedFor: "n3" }, truncateFrom: 6 }),
+  truncate(2, [entry(2, 4, "n1", "configuration"), entry(3, 4, "three")]),
+  append([]),
+  truncate(1),
+  append([entry(1, 6, "one")]),
 ];

@@ -1,9 +1,8 @@
 // Starts servers with transports on one network, records the messages that they receive, and sends until a message arrives.
 
-import type { Entry } from "@quorate/core";
 import type { Message } from "../message.ts";
-import type { Transport, TransportEvent, TransportIdentity, TransportReceiver } from "../transport.ts";
-import { assertThat, eventually, skipTest, type TestFramework } from "./harness.ts";
+import type { Transport, TransportEvent, TransportIdentity } from "../transport.ts";
+import { assertThat, type Check, eventually } from "./harness.ts";
 
 /** A network in which transports find each other by node id. */
 export type TransportNetwork = {
@@ -30,6 +29,10 @@ export type TransportConformance = {
   readonly openHandles?: () => number;
 };
 
+/** Heartbeats from this round on are markers: they only show that a connection works. Tests use the rounds below it. */
+const firstMarker = 1_000_000;
+let nextMarker = firstMarker;
+
 /** A server with its transport, and all messages and events that it received. */
 export class TestServer {
   readonly nodeId: string;
@@ -46,8 +49,8 @@ export class TestServer {
     this.transport = transport;
   }
 
-  async start(identity: Partial<TransportIdentity>): Promise<void> {
-    const receiver: TransportReceiver = {
+  async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
+    await this.transport.start({
       identity: { clusterId: "c-1", nodeId: this.nodeId, incarnation: `${this.nodeId}-i`, ...identity },
       onMessage: (message, incarnation) => {
         this.messages.push(message);
@@ -55,120 +58,77 @@ export class TestServer {
         this.onMessage(message);
       },
       onEvent: (event) => this.events.push(event),
-    };
-    await this.transport.start(receiver);
+    });
+    return this;
   }
 
   /** Rounds of the heartbeats received, in order of arrival. */
   rounds(): readonly number[] {
     return this.messages.flatMap((message) => (message.type === "heartbeatRequest" ? [message.round] : []));
   }
-}
 
-/** The servers of one test. */
-export class TransportSession {
-  readonly #network: TransportNetwork;
-  readonly #servers: TestServer[] = [];
-  #round = 1_000_000;
-
-  constructor(network: TransportNetwork) {
-    this.#network = network;
+  /** The received messages without the markers. */
+  payload(): readonly Message[] {
+    return this.messages.filter((message) => message.type !== "heartbeatRequest" || message.round < firstMarker);
   }
 
-  /** Adds a server without starting its transport. */
-  add(nodeId: string): TestServer {
-    const server = new TestServer(nodeId, this.#network.transport(nodeId));
-    this.#servers.push(server);
-    return server;
+  setPeers(nodeIds: readonly string[], configurationIndex?: number): void {
+    this.transport.setPeers(new Map(nodeIds.map((nodeId) => [nodeId, undefined])), configurationIndex);
   }
 
-  async start(nodeId: string, identity: Partial<TransportIdentity> = {}): Promise<TestServer> {
-    const server = this.add(nodeId);
-    await server.start(identity);
-    return server;
+  /** Sends a message on the control lane for each round. */
+  sendHeartbeats(to: string, ...rounds: readonly number[]): void {
+    for (const round of rounds) this.transport.send(heartbeat({ from: this.nodeId, to, round }));
   }
 
   /** Sends markers until one arrives. The connection is then open, and messages sent earlier have arrived or are lost. */
-  async untilDelivered(from: TestServer, to: TestServer): Promise<void> {
-    const first = this.#round + 1;
-    const what = `a message from ${from.nodeId} to ${to.nodeId}`;
+  async reach(peer: TestServer): Promise<void> {
+    const first = nextMarker;
     await eventually(() => {
-      this.#round += 1;
-      from.transport.send(heartbeat({ from: from.nodeId, to: to.nodeId, round: this.#round }));
-      return to.rounds().some((round) => round >= first);
-    }, what);
-  }
-
-  async close(): Promise<void> {
-    await Promise.all(this.#servers.map((server) => server.transport.close()));
-    await this.#network.close?.();
+      this.sendHeartbeats(peer.nodeId, nextMarker++);
+      return peer.rounds().some((round) => round >= first);
+    }, `a message from ${this.nodeId} to ${peer.nodeId}`);
   }
 }
 
-/** Declares a test with a session, which is closed after the test. */
-export function sessionTest(
-  framework: TestFramework,
-  options: TransportConformance,
-  law: {
-    readonly title: string;
-    readonly skipReason?: string | undefined;
-    readonly body: (session: TransportSession) => Promise<void>;
-  },
-): void {
-  if (law.skipReason !== undefined) return skipTest(framework, { title: law.title, reason: law.skipReason });
-  framework.test(law.title, async () => {
-    const session = new TransportSession(await options.newNetwork());
-    try {
-      await law.body(session);
-    } finally {
-      await session.close();
-    }
-  });
+/** Creates the servers of one test. */
+export type TransportSession = {
+  /** Adds a server without starting its transport. */
+  readonly add: (nodeId: string) => TestServer;
+  readonly start: (nodeId: string, identity?: Partial<TransportIdentity>) => Promise<TestServer>;
+  /** Starts n1 and n2, and waits until n1 reaches n2. */
+  readonly connect: () => Promise<readonly [TestServer, TestServer]>;
+};
+
+/** Runs the check on a new network, and closes everything afterwards. */
+export async function withNetwork(options: TransportConformance, check: Check<TransportSession>): Promise<void> {
+  const network = await options.newNetwork();
+  const servers: TestServer[] = [];
+  const add = (nodeId: string): TestServer => {
+    const server = new TestServer(nodeId, network.transport(nodeId));
+    servers.push(server);
+    return server;
+  };
+  const start: TransportSession["start"] = (nodeId, identity) => add(nodeId).start(identity);
+  const connect: TransportSession["connect"] = async () => {
+    const [n1, n2] = [await start("n1"), await start("n2")];
+    await n1.reach(n2);
+    return [n1, n2];
+  };
+  try {
+    await check({ add, start, connect });
+  } finally {
+    await Promise.all(servers.map((server) => server.transport.close()));
+    await network.close?.();
+  }
 }
 
-/** Creates a message for the control lane. Tests may use rounds below 1,000,000; higher ones are markers. */
+/** Creates a message for the control lane. */
 export function heartbeat(facts: { readonly from: string; readonly to: string; readonly round: number }): Message {
   return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...facts };
 }
 
-/** Creates a message for the append lane with one entry of `dataBytes` bytes. */
-export function append(facts: { readonly from: string; readonly to: string; readonly dataBytes: number }): Message {
-  const data = new Uint8Array(facts.dataBytes).map((_byte, position) => (position * 31) % 251);
-  const entry: Entry = { index: 10, term: 3, kind: "command", data };
-  const { from, to } = facts;
-  return {
-    type: "appendRequest",
-    from,
-    to,
-    term: 3,
-    prevLogIndex: 9,
-    prevLogTerm: 3,
-    entries: [entry],
-    leaderCommit: 5,
-  };
-}
-
-/** Creates a message for the snapshot lane. */
-export function snapshotChunk(facts: { readonly from: string; readonly to: string }): Message {
-  const data = new Uint8Array([1, 2, 3, 250, 255]);
-  return {
-    type: "snapshotRequest",
-    ...facts,
-    term: 3,
-    lastIncludedIndex: 9,
-    lastIncludedTerm: 2,
-    configuration: new Uint8Array([7]),
-    sizeBytes: 5,
-    checksum: 77,
-    offsetBytes: 0,
-    data,
-  };
-}
-
 /** Fails if a server received any message but markers. */
-export function assertOnlyMarkers(server: TestServer, what: string): void {
-  assertThat(
-    server.rounds().length === server.messages.length && server.rounds().every((round) => round >= 1_000_000),
-    what,
-  );
+export function assertOnlyMarkers(server: TestServer, expectation: string): void {
+  assertThat(server.payload().length === 0, expectation);
 }
