@@ -1,4 +1,3 @@
 // Raft messages to readable JSON and back, for reading the traffic between servers.
 
-export { jsonCodec } from "./codec.ts";
-export type { JsonCodecOptions } from "./codec.ts";
+export { jsonCodec, type JsonCodecOptions } from "./codec.ts";

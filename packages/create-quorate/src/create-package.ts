@@ -30,10 +30,8 @@ export function createPackage({ folder, template, name = basename(resolve(folder
     refuse(`There is no template "${template}".`, `Choose one of ${Object.keys(templates).join(", ")}.`);
   }
   if (!/^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/.test(name) || name.length > 214) {
-    refuse(
-      `"${name}" is not a valid package name.`,
-      "Set --name to at most 214 lowercase letters, digits and hyphens.",
-    );
+    const hint = "Set --name to at most 214 lowercase letters, digits and hyphens.";
+    refuse(`"${name}" is not a valid package name.`, hint);
   }
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((file) => file !== ".git"))) {
     refuse(`${folder} exists and is not an empty folder.`, "Choose another folder.");
@@ -90,6 +88,6 @@ function rangesOf(names: readonly string[]): object {
   return Object.fromEntries(names.toSorted().map((name) => [name, dependencies[name] ?? devDependencies[name]]));
 }
 
-function refuse(message: string, hint: string): never {
+export function refuse(message: string, hint: string): never {
   throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

@@ -4,7 +4,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { createPackage, templates } from "./create-package.ts";
+import { createPackage, refuse, templates } from "./create-package.ts";
 
 const templateList = Object.entries(templates)
   .map(([name, description]) => `  ${name.padEnd(11)}${description}`)
@@ -22,12 +22,7 @@ try {
     options: { template: { type: "string" }, name: { type: "string" }, help: { type: "boolean", short: "h" } },
   });
   if (positionals.length > 1) {
-    const message = `Expected one folder, but got ${positionals.join(" and ")}.`;
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message,
-      hint: 'With npm, write "--" before the options.',
-    });
+    refuse(`Expected one folder, but got ${positionals.join(" and ")}.`, 'With npm, write "--" before the options.');
   }
   if (values.help === true) console.log(help);
   else {

@@ -1,7 +1,6 @@
 // The public interface of @quorate/linearizability.
 
-export { checkHistory } from "./check.ts";
-export type { CheckFacts, CheckOptions, CheckResult } from "./check.ts";
+export { checkHistory, type CheckFacts, type CheckOptions, type CheckResult } from "./check.ts";
 export type { Counterexample, NamedOperation, OrderStep } from "./counterexample.ts";
 export { describeCounterexample } from "./describe.ts";
 export { HistoryError } from "./history.ts";
@@ -10,9 +9,7 @@ export { drawCounterexample } from "./html.ts";
 export type { Json } from "./json.ts";
 export type { Hints, Model } from "./model.ts";
 export { counter } from "./models/counter.ts";
-export { lock } from "./models/lock.ts";
-export type { LockState } from "./models/lock.ts";
+export { lock, type LockState } from "./models/lock.ts";
 export { register } from "./models/register.ts";
 export { stringMap } from "./models/string-map.ts";
-export { parseHistory } from "./parse.ts";
-export type { ParseOptions } from "./parse.ts";
+export { parseHistory, type ParseOptions } from "./parse.ts";

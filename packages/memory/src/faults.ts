@@ -1,18 +1,9 @@
 // A faulty network around any transport: loses, duplicates, delays and reorders messages, and cuts links. Without faults it
 // changes nothing.
 
-import type {
-  Clock,
-  PeerDirectory,
-  Random,
-  Transport,
-  TransportEvent,
-  TransportIdentity,
-  TransportReceiver,
-} from "@quorate/contracts";
-import { check, laneOf, shape } from "@quorate/contracts/adapter-kit";
-
-type Message = Parameters<Transport["send"]>[0];
+import type { Clock, Message, PeerDirectory, Random, Transport, TransportReceiver } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import { queueFull } from "./transport.ts";
 
 /** The faults of one direction; probabilities are 0 to 1. */
 export type LinkFaults = {
@@ -82,92 +73,64 @@ const networkOptions = object<FaultyNetworkOptions>({
  */
 export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   check(networkOptions, { name: "", value: options, hint: "Correct this option of faultyNetwork." });
-  const state = new FaultState(options);
+  const { clock, random = Math.random, holdMs = 50, maxWaiting = 10_000 } = options;
+  const counts = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };
+  let rules: readonly { readonly link: FaultyLink; readonly faults: LinkFaults }[] = [];
+  let cuts: FaultyLink[] = [];
+  let groups: readonly (readonly string[])[] = [];
+
+  const faultsOf = (message: Message) => rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
+  const isCut = (message: Message): boolean => {
+    const groupOf = (server: string) => groups.find((group) => group.includes(server));
+    const [sender, receiver] = [groupOf(message.from), groupOf(message.to)];
+    const isApart = sender !== undefined && receiver !== undefined && sender !== receiver;
+    if (!isApart && !cuts.some((link) => covers(link, message))) return false;
+    counts.cut += 1;
+    return true;
+  };
+  const shared: Shared = { clock, random, holdMs, maxWaiting, counts, waiting: 0, faultsOf, isCut };
+
   return {
-    wrap: (transport) => new FaultyTransport(transport, state),
-    set: (link, faults) => state.set(link, faults),
-    cut: (link) => state.cut(link),
-    partition: (...groups) => state.partition(groups),
-    heal: () => state.heal(),
+    wrap: (transport) => new FaultyTransport(transport, shared),
+    set(link, faults) {
+      rules = [...rules.filter((rule) => rule.link.from !== link.from || rule.link.to !== link.to), { link, faults }];
+    },
+    cut: (link) => void cuts.push(link),
+    partition: (...parts) => void (groups = parts),
+    heal() {
+      rules = [];
+      cuts = [];
+      groups = [];
+    },
     get counts() {
-      return { ...state.counts };
+      return { ...counts };
     },
   };
 }
 
 /** The state that the transports of one faulty network share. */
-class FaultState {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly holdMs: number;
-  readonly maxWaiting: number;
-  readonly counts = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };
-  waiting = 0;
-  #rules: readonly { readonly link: FaultyLink; readonly faults: LinkFaults }[] = [];
-  #cuts: readonly FaultyLink[] = [];
-  #groups: readonly (readonly string[])[] = [];
-
-  constructor(options: FaultyNetworkOptions) {
-    this.clock = options.clock;
-    this.random = options.random ?? Math.random;
-    this.holdMs = options.holdMs ?? 50;
-    this.maxWaiting = options.maxWaiting ?? 10_000;
-  }
-
-  set(link: FaultyLink, faults: LinkFaults): void {
-    const others = this.#rules.filter((rule) => rule.link.from !== link.from || rule.link.to !== link.to);
-    this.#rules = [...others, { link, faults }];
-  }
-
-  cut(link: FaultyLink): void {
-    this.#cuts = [...this.#cuts, link];
-  }
-
-  partition(groups: readonly (readonly string[])[]): void {
-    this.#groups = groups;
-  }
-
-  heal(): void {
-    this.#rules = [];
-    this.#cuts = [];
-    this.#groups = [];
-  }
-
-  faultsOf(message: Message): LinkFaults {
-    return this.#rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
-  }
-
+type Shared = Required<FaultyNetworkOptions> & {
+  readonly counts: Record<keyof FaultCounts, number>;
+  /** Number of messages that are delayed or held back. */
+  waiting: number;
+  readonly faultsOf: (message: Message) => LinkFaults;
   /** Whether a cut or a partition separates sender and receiver; counts the message if so. */
-  isCut(message: Message): boolean {
-    if (!this.#isApart(message) && !this.#cuts.some((link) => covers(link, message))) return false;
-    this.counts.cut += 1;
-    return true;
-  }
-
-  #isApart({ from, to }: Message): boolean {
-    const groupOf = (server: string) => this.#groups.findIndex((group) => group.includes(server));
-    const [sender, receiver] = [groupOf(from), groupOf(to)];
-    return sender !== receiver && sender !== -1 && receiver !== -1;
-  }
-
-  happens(chance: number | undefined): boolean {
-    return chance !== undefined && this.random() < chance;
-  }
-}
+  readonly isCut: (message: Message) => boolean;
+};
 
 class FaultyTransport implements Transport {
   readonly #inner: Transport;
-  readonly #state: FaultState;
+  readonly #network: Shared;
   #receiver: TransportReceiver | undefined;
   /** Ends the waiting of each message that waits. */
-  readonly #waiting: Set<() => void> = new Set();
+  readonly #waiting = new Set<() => void>();
   /** By peer: sends the message that is held back until the next one has gone. */
-  readonly #held: Map<string, () => void> = new Map();
+  readonly #held = new Map<string, () => void>();
   #isOpen = false;
 
-  constructor(inner: Transport, state: FaultState) {
+  constructor(inner: Transport, network: Shared) {
     this.#inner = inner;
-    this.#state = state;
+    this.#network = network;
   }
 
   get maxMessageBytes(): number {
@@ -176,7 +139,13 @@ class FaultyTransport implements Transport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     this.#receiver = receiver;
-    await this.#inner.start(new FaultyReceiver(receiver, this.#state));
+    await this.#inner.start({
+      identity: receiver.identity,
+      onMessage: (message, incarnation) => {
+        if (!this.#network.isCut(message)) receiver.onMessage(message, incarnation);
+      },
+      onEvent: (event) => receiver.onEvent(event),
+    });
     this.#isOpen = true;
   }
 
@@ -185,107 +154,74 @@ class FaultyTransport implements Transport {
   }
 
   send(message: Message): void {
-    const { counts } = this.#state;
-    const { drop, duplicate, reorder } = this.#state.faultsOf(message);
-    if (!this.#isOpen || this.#state.isCut(message)) return;
-    if (this.#state.happens(drop)) {
+    const { counts, random, faultsOf, isCut, holdMs } = this.#network;
+    const { drop, duplicate, reorder } = faultsOf(message);
+    const happens = (chance: number | undefined) => chance !== undefined && random() < chance;
+    if (!this.#isOpen || isCut(message)) return;
+    if (happens(drop)) {
       counts.dropped += 1;
       return;
     }
-    if (this.#state.happens(duplicate)) {
+    if (happens(duplicate)) {
       counts.duplicated += 1;
       this.#delay(message);
     }
-    if (this.#state.happens(reorder) && !this.#held.has(message.to)) this.#hold(message);
-    else this.#delay(message);
+    if (!happens(reorder) || this.#held.has(message.to)) return this.#delay(message);
+    // Let the next message in this direction overtake.
+    counts.reordered += 1;
+    const sendNow = this.#later(message, holdMs);
+    if (sendNow !== undefined) this.#held.set(message.to, sendNow);
   }
 
   close(): Promise<void> {
     this.#isOpen = false;
-    for (const cancel of this.#waiting) cancel();
-    this.#waiting.clear();
+    for (const end of this.#waiting) end();
     this.#held.clear();
     return this.#inner.close();
   }
 
   #delay(message: Message): void {
-    const [leastMs, mostMs] = this.#state.faultsOf(message).delayMs ?? [0, 0];
-    const delayMs = leastMs + this.#state.random() * (mostMs - leastMs);
+    const { counts, random, faultsOf } = this.#network;
+    const [leastMs, mostMs] = faultsOf(message).delayMs ?? [0, 0];
+    const delayMs = leastMs + random() * (mostMs - leastMs);
     if (delayMs > 0) {
-      this.#state.counts.delayed += 1;
+      counts.delayed += 1;
       this.#later(message, delayMs);
-      return;
-    }
-    this.#forward(message);
-  }
-
-  /** Lets the next message in this direction overtake. */
-  #hold(message: Message): void {
-    this.#state.counts.reordered += 1;
-    const sendNow = this.#later(message, this.#state.holdMs);
-    if (sendNow !== undefined) this.#held.set(message.to, sendNow);
+    } else this.#forward(message);
   }
 
   /** Sends after a while. Returns a function that sends at once; undefined if too many wait already. */
   #later(message: Message, delayMs: number): (() => void) | undefined {
-    const { clock, counts, maxWaiting } = this.#state;
-    if (this.#state.waiting >= maxWaiting) {
-      counts.overflowed += 1;
-      this.#receiver?.onEvent(describeOverflow(message));
+    const network = this.#network;
+    if (network.waiting >= network.maxWaiting) {
+      network.counts.overflowed += 1;
+      this.#receiver?.onEvent(queueFull(message));
       return undefined;
     }
-    this.#state.waiting += 1;
+    network.waiting += 1;
     const end = (): void => {
       cancelTimer();
       this.#waiting.delete(end);
-      this.#state.waiting -= 1;
+      network.waiting -= 1;
     };
     const sendNow = (): void => {
       end();
       if (this.#held.get(message.to) === sendNow) this.#held.delete(message.to);
       // A partition that came up meanwhile also stops what is under way.
-      if (!this.#state.isCut(message)) this.#forward(message);
+      if (!network.isCut(message)) this.#forward(message);
     };
-    const cancelTimer = clock.schedule(clock.now() + delayMs, sendNow);
+    const cancelTimer = network.clock.schedule(network.clock.now() + delayMs, sendNow);
     this.#waiting.add(end);
     return sendNow;
   }
 
   #forward(message: Message): void {
     this.#inner.send(message);
-    const overtaken = this.#held.get(message.to);
-    this.#held.delete(message.to);
-    overtaken?.();
-  }
-}
-
-/** Hands on what a partition does not keep away. */
-class FaultyReceiver implements TransportReceiver {
-  readonly #receiver: TransportReceiver;
-  readonly #state: FaultState;
-
-  constructor(receiver: TransportReceiver, state: FaultState) {
-    this.#receiver = receiver;
-    this.#state = state;
-  }
-
-  get identity(): TransportIdentity {
-    return this.#receiver.identity;
-  }
-
-  onMessage(message: Message, incarnation: string): void {
-    if (!this.#state.isCut(message)) this.#receiver.onMessage(message, incarnation);
-  }
-
-  onEvent(event: TransportEvent): void {
-    this.#receiver.onEvent(event);
+    // Sending the message that was held back also removes it from the map.
+    this.#held.get(message.to)?.();
   }
 }
 
 function covers(link: FaultyLink, { from, to }: Message): boolean {
   return (link.from === undefined || link.from === from) && (link.to === undefined || link.to === to);
-}
-
-function describeOverflow(message: Message): TransportEvent {
-  return { type: "messagesDropped", peer: message.to, lane: laneOf[message.type], count: 1, reason: "queueFull" };
 }

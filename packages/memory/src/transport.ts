@@ -1,11 +1,9 @@
 // Delivers messages between servers of one process by reference. A short, correct transport to copy, with links that tests
 // can cut.
 
-import type { PeerDirectory, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
+import type { Message, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
 import { check, laneOf, shape } from "@quorate/contracts/adapter-kit";
-
-type Message = Parameters<Transport["send"]>[0];
 
 /** How a network in memory delivers. */
 export type MemoryNetworkOptions = {
@@ -16,10 +14,7 @@ export type MemoryNetworkOptions = {
 };
 
 /** One direction of a connection between two servers. */
-export type MemoryLink = {
-  readonly from: string;
-  readonly to: string;
-};
+export type MemoryLink = { readonly from: string; readonly to: string };
 
 /** The servers of one process that can reach each other. */
 export type MemoryNetwork = {
@@ -32,21 +27,12 @@ export type MemoryNetwork = {
 };
 
 /** The state that the members of one network share. */
-type Wires = {
-  readonly members: Map<string, Member>;
-  readonly cutLinks: Set<string>;
-  readonly defer: (deliver: () => void) => void;
-  readonly maxInFlight: number;
-};
+type Wires = Required<MemoryNetworkOptions> & { readonly members: Map<string, Member>; readonly cutLinks: Set<string> };
 
-type Member = {
-  readonly receiver: TransportReceiver;
-  inFlight: number;
-  /** Whether this server talks to that one. */
-  knows(peer: string): boolean;
-  /** The index that `setPeers` received. */
-  configurationIndex(): number | undefined;
-};
+/** The arguments of the latest `setPeers`. Before the first call, every server is a peer. */
+type Peers = { ids?: ReadonlySet<string>; configurationIndex?: number | undefined };
+
+type Member = { readonly receiver: TransportReceiver; readonly peers: Peers; inFlight: number };
 
 const networkOptions = shape.object<MemoryNetworkOptions>({
   defer: shape.optional(shape.callback),
@@ -59,95 +45,61 @@ const networkOptions = shape.object<MemoryNetworkOptions>({
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   check(networkOptions, { name: "", value: options, hint: "Correct this option of memoryNetwork." });
-  const wires: Wires = {
-    members: new Map(),
-    cutLinks: new Set(),
-    defer: options.defer ?? queueMicrotask,
-    maxInFlight: options.maxInFlight ?? 10_000,
-  };
+  const { defer = queueMicrotask, maxInFlight = 10_000 } = options;
+  const wires: Wires = { members: new Map(), cutLinks: new Set(), defer, maxInFlight };
   return {
-    transport(nodeId) {
-      check(shape.text, {
-        name: "nodeId",
-        value: nodeId,
-        hint: "Give the id of the node that will use the transport.",
-      });
-      return new MemoryTransport(nodeId, wires);
-    },
+    transport: (nodeId) => memoryTransport(nodeId, wires),
     cut: (link) => wires.cutLinks.add(linkKey(link)),
     heal: () => wires.cutLinks.clear(),
   };
 }
 
-class MemoryTransport implements Transport {
-  readonly maxMessageBytes: number = Number.MAX_SAFE_INTEGER;
-  readonly #nodeId: string;
-  readonly #wires: Wires;
-  #self: Member | undefined;
-  #peers: ReadonlySet<string> | undefined;
-  #configurationIndex: number | undefined;
+function memoryTransport(nodeId: string, { members, cutLinks, defer, maxInFlight }: Wires): Transport {
+  check(shape.text, { name: "nodeId", value: nodeId, hint: "Give the id of the node that will use the transport." });
+  const peers: Peers = {};
   /** The reported refusals: the configuration index by peer. */
-  readonly #refusals: Map<string, number> = new Map();
+  const refusals = new Map<string, number>();
+  let self: Member | undefined;
 
-  constructor(nodeId: string, wires: Wires) {
-    this.#nodeId = nodeId;
-    this.#wires = wires;
-  }
+  const onRefused = (peer: string, { configurationIndex }: Peers): void => {
+    const isCut = cutLinks.has(linkKey({ from: peer, to: nodeId }));
+    if (isCut || configurationIndex === undefined || refusals.get(peer) === configurationIndex) return;
+    refusals.set(peer, configurationIndex);
+    const detail = `${nodeId} is not among the peers of ${peer}`;
+    self?.receiver.onEvent({ type: "peerUnreachable", peer, code: "QUORATE_PEER_UNKNOWN", detail, configurationIndex });
+  };
 
-  async start(receiver: TransportReceiver): Promise<void> {
-    const { nodeId } = receiver.identity;
-    if (nodeId !== this.#nodeId) throw otherNode(this.#nodeId, nodeId);
-    this.#self = {
-      receiver,
-      inFlight: 0,
-      knows: (peer) => this.#peers?.has(peer) ?? true,
-      configurationIndex: () => this.#configurationIndex,
-    };
-    this.#wires.members.set(this.#nodeId, this.#self);
-  }
-
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
-    this.#peers = new Set(peers.keys());
-    this.#configurationIndex = configurationIndex;
-  }
-
-  send(message: Message): void {
-    const { members, cutLinks, defer, maxInFlight } = this.#wires;
-    const sender = this.#self;
-    const target = members.get(message.to);
-    if (sender === undefined || target === undefined || message.to === this.#nodeId) return;
-    if (!sender.knows(message.to)) return;
-    if (sender.receiver.identity.clusterId !== target.receiver.identity.clusterId) return;
-    if (target.inFlight >= maxInFlight) {
-      sender.receiver.onEvent(describeDrop(message));
-      return;
-    }
-    target.inFlight += 1;
-    const { incarnation } = sender.receiver.identity;
-    defer(() => {
-      target.inFlight -= 1;
-      // The receiver may have been closed or replaced since: then it is no longer the member of that name.
-      if (cutLinks.has(linkKey(message)) || members.get(message.to) !== target) return;
-      if (target.knows(message.from)) target.receiver.onMessage(message, incarnation);
-      else this.#onRefused(message.to, target.configurationIndex());
-    });
-  }
-
-  #onRefused(peer: string, configurationIndex: number | undefined): void {
-    const isCut = this.#wires.cutLinks.has(linkKey({ from: peer, to: this.#nodeId }));
-    if (isCut || configurationIndex === undefined || this.#refusals.get(peer) === configurationIndex) return;
-    this.#refusals.set(peer, configurationIndex);
-    const detail = `${this.#nodeId} is not among the peers of ${peer}`;
-    const failure = { peer, code: "QUORATE_PEER_UNKNOWN", detail, configurationIndex };
-    this.#self?.receiver.onEvent({ type: "peerUnreachable", ...failure });
-  }
-
-  close(): Promise<void> {
-    const { members } = this.#wires;
-    if (this.#self !== undefined && members.get(this.#nodeId) === this.#self) members.delete(this.#nodeId);
-    this.#self = undefined;
-    return Promise.resolve();
-  }
+  return {
+    maxMessageBytes: Number.MAX_SAFE_INTEGER,
+    async start(receiver) {
+      if (receiver.identity.nodeId !== nodeId) throw otherNode(nodeId, receiver.identity.nodeId);
+      self = { receiver, peers, inFlight: 0 };
+      members.set(nodeId, self);
+    },
+    setPeers(directory, configurationIndex) {
+      peers.ids = new Set(directory.keys());
+      peers.configurationIndex = configurationIndex;
+    },
+    send(message) {
+      const target = members.get(message.to);
+      if (self === undefined || target === undefined || message.to === nodeId) return;
+      const { clusterId, incarnation } = self.receiver.identity;
+      if (peers.ids?.has(message.to) === false || clusterId !== target.receiver.identity.clusterId) return;
+      if (target.inFlight >= maxInFlight) return self.receiver.onEvent(queueFull(message));
+      target.inFlight += 1;
+      defer(() => {
+        target.inFlight -= 1;
+        // The receiver may have been closed or replaced since: then it is no longer the member of that name.
+        if (cutLinks.has(linkKey(message)) || members.get(message.to) !== target) return;
+        if (target.peers.ids?.has(message.from) === false) onRefused(message.to, target.peers);
+        else target.receiver.onMessage(message, incarnation);
+      });
+    },
+    async close() {
+      if (members.get(nodeId) === self) members.delete(nodeId);
+      self = undefined;
+    },
+  };
 }
 
 function linkKey({ from, to }: MemoryLink): string {
@@ -163,6 +115,7 @@ function otherNode(ownId: string, nodeId: string): QuorateError {
   });
 }
 
-function describeDrop(message: Message): TransportEvent {
+/** The event for a message that is dropped because too many wait. */
+export function queueFull(message: Message): TransportEvent {
   return { type: "messagesDropped", peer: message.to, lane: laneOf[message.type], count: 1, reason: "queueFull" };
 }

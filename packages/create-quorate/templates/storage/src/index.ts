@@ -6,14 +6,8 @@ import { type FileHandle, open, readFile, rename } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
-import {
-  changeLog,
-  crc32,
-  createLogStorage,
-  emptyLog,
-  type LogChange,
-  type LogContent,
-} from "@quorate/contracts/adapter-kit";
+import { changeLog, crc32, createLogStorage, emptyLog } from "@quorate/contracts/adapter-kit";
+import type { LogChange, LogContent } from "@quorate/contracts/adapter-kit";
 
 // Unlike `FileHandle.datasync`, this also works with Yarn's Plug'n'Play.
 const sync = promisify(fdatasync);
@@ -34,9 +28,7 @@ export function journalLogStorage(path: string): LogStorage {
       await file?.appendFile(lineOf(changes));
       if (file !== undefined) await sync(file.fd);
     },
-    async close() {
-      await file?.close();
-    },
+    close: async () => file?.close(),
   });
 }
 
@@ -75,10 +67,8 @@ async function readJournal(path: string): Promise<readonly LogChange[]> {
 function parse(text: string, at: number): readonly LogChange[] {
   const json = text.slice(9);
   if (text !== `${checksum(json)} ${json}`) {
-    throw new QuorateError({
-      code: "QUORATE_LOG_CORRUPT",
-      message: `Line ${at + 1} of the journal is not what was written.`,
-    });
+    const message = `Line ${at + 1} of the journal is not what was written.`;
+    throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
   // The checksum matched, so this is the output of `lineOf`.
   return JSON.parse(json, (_, value: unknown) =>

@@ -2,10 +2,8 @@
 // adapter checks size and content. It does not authenticate the sender: for one machine only.
 
 import { createSocket, type Socket } from "node:dgram";
-import type { Codec, DropReason, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
+import type { Codec, DropReason, Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
-
-type Message = Parameters<Transport["send"]>[0];
 
 /** Bytes that the system has not accepted yet; more is dropped. */
 const maxInFlightBytes = 1024 * 1024;
@@ -56,27 +54,17 @@ class PacketTransport implements UdpTransport {
     if (this.#receiver === undefined || this.#closing !== undefined || port === undefined) return;
     const { clusterId, incarnation } = this.#receiver.identity;
     const bytes = this.#codec.encode({ clusterId, groupId: 0, incarnation, message });
-    const excess = this.#excessOf(bytes.length);
-    if (excess !== undefined) {
-      this.#receiver.onEvent({
-        type: "messagesDropped",
-        peer: message.to,
-        lane: laneOf[message.type],
-        count: 1,
-        reason: excess,
-      });
-      return;
+    const reason = this.#excessOf(bytes.length);
+    if (reason !== undefined) {
+      const lane = laneOf[message.type];
+      return this.#receiver.onEvent({ type: "messagesDropped", peer: message.to, lane, count: 1, reason });
     }
     this.#inFlightBytes += bytes.length;
-    this.#socket.send(bytes, port, "127.0.0.1", () => {
-      this.#inFlightBytes -= bytes.length;
-    });
+    this.#socket.send(bytes, port, "127.0.0.1", () => (this.#inFlightBytes -= bytes.length));
   }
 
   close(): Promise<void> {
-    this.#closing ??= new Promise((resolve) => {
-      this.#socket.close(() => resolve());
-    });
+    this.#closing ??= new Promise((resolve) => this.#socket.close(resolve));
     return this.#closing;
   }
 
