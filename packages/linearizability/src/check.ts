@@ -4,8 +4,7 @@ import { checkArgument, isObject } from "./arguments.ts";
 import { type Counterexample, explain } from "./counterexample.ts";
 import { HistoryError, type HistoryEvent } from "./history.ts";
 import type { Model } from "./model.ts";
-import { pairOperations } from "./pairing.ts";
-import { type Part, partsOf } from "./parts.ts";
+import { pairOperations, type Part, partsOf } from "./pairing.ts";
 import { Decision } from "./search/decision.ts";
 import { buildProblem } from "./search/problem.ts";
 
@@ -64,11 +63,7 @@ export function checkHistory<State>(
   const startedAt = now();
   const operations = pairOperations(history, model);
   const parts = partsOf(operations, model);
-  const facts = (): CheckFacts => ({
-    operations: operations.length,
-    keys: parts.length,
-    ms: Math.round(now() - startedAt),
-  });
+  const facts = () => ({ operations: operations.length, keys: parts.length, ms: Math.round(now() - startedAt) });
   const deadline = startedAt + limitOf("maxMs", options.maxMs ?? 60_000, 0);
   const outcome = searchInTurns(parts, model, {
     maxSteps: limitOf("maxSteps", options.maxSteps ?? Infinity, 1),

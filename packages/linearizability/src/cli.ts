@@ -1,12 +1,144 @@
 #!/usr/bin/env node
 // The command `linearizability`: reads a history file, prints the verdict, and exits with the code for it.
 
-import { runCli } from "./cli-run.ts";
+import { isUtf8 } from "node:buffer";
+import { readFileSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, isAbsolute } from "node:path";
+import { parseArgs } from "node:util";
+import { type CheckResult, checkHistory } from "./check.ts";
+import { describeCounterexample } from "./describe.ts";
+import { drawCounterexample } from "./html.ts";
+import { counter, HistoryError, lock, type Model, parseHistory, register, stringMap } from "./index.ts";
+
+const usage = `Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
+
+Checks a history of operations as Jepsen records them, one JSON event per line. FILE may be - for standard input.
+
+  -m, --model NAME     register, counter, string-map, lock or expiring-lock
+      --independent    every value is [key, value], as Jepsen's independent writes them
+      --html OUT       draw the counterexample, if there is one, into the file OUT
+      --max-seconds S  give up after S seconds (default 60)
+  -o, --output FORM    text (default) or json: the last line is one JSON object
+  -h, --help           this text
+
+Exit code: 0 linearizable, 1 not linearizable, 2 undecided within --max-seconds, 3 bad input.
+`;
+
+const exitCodes = { linearizable: 0, "not-linearizable": 1, undecided: 2, badInput: 3 };
+const mostLinks = 40;
+
+const checkers = new Map([
+  ["register", checkerOf(register())],
+  ["counter", checkerOf(counter())],
+  ["string-map", checkerOf(stringMap())],
+  ["lock", checkerOf(lock())],
+  ["expiring-lock", checkerOf(lock({ expires: true }))],
+]);
+
+/** Arguments that cannot be meant. */
+class UsageError extends Error {}
 
 // A reader that has seen enough, such as head, must not change the exit code.
 process.stdout.on("error", () => {});
 
-process.exitCode = runCli(process.argv.slice(2), {
-  stdout: (text) => process.stdout.write(text),
-  stderr: (text) => process.stderr.write(text),
-});
+try {
+  process.exitCode = run();
+} catch (error) {
+  if (!(error instanceof Error)) throw error;
+  const isUsage = error instanceof UsageError || ("code" in error && String(error.code).startsWith("ERR_PARSE_ARGS_"));
+  if (!isUsage && !(error instanceof HistoryError) && !("syscall" in error)) throw error;
+  process.stderr.write(`linearizability: ${error.message}\n${isUsage ? `\n${usage}` : ""}`);
+  process.exitCode = exitCodes.badInput;
+}
+
+/** Returns the exit code. */
+function run(): number {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      model: { type: "string", short: "m" },
+      independent: { type: "boolean", default: false },
+      html: { type: "string" },
+      "max-seconds": { type: "string", default: "60" },
+      output: { type: "string", short: "o", default: "text" },
+      help: { type: "boolean", short: "h" },
+    },
+  });
+  if (values.help === true) {
+    process.stdout.write(usage);
+    return 0;
+  }
+  const [command, file, ...others] = positionals;
+  if (command !== "check") throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
+  if (file === undefined) throw new UsageError("no FILE");
+  if (others.length > 0) throw new UsageError(`one FILE at a time, not also "${others.join('", "')}"`);
+  const { model, independent, html, output, "max-seconds": seconds } = values;
+  const check = checkers.get(model ?? "");
+  if (check === undefined) throw new UsageError(model === undefined ? "no --model" : `unknown model "${model}"`);
+  const maxSeconds = Number(seconds);
+  if (seconds.trim() === "" || !Number.isFinite(maxSeconds) || maxSeconds < 0) {
+    throw new UsageError(`--max-seconds is "${seconds}": give a number of seconds`);
+  }
+  if (output !== "text" && output !== "json") throw new UsageError(`unknown output "${output}"`);
+
+  const result = check(readText(file), independent, maxSeconds * 1000);
+  const { verdict, operations, keys, ms } = result;
+  if (result.verdict === "not-linearizable") {
+    process.stdout.write(`${describeCounterexample(result.counterexample)}\n\n`);
+    if (html !== undefined) {
+      writeOutputFile(html, drawCounterexample(result.counterexample));
+      process.stderr.write(`The picture is in ${html}.\n`);
+    }
+  }
+  if (result.verdict === "undecided") {
+    const limit = result.limit === "time" ? `${maxSeconds} s` : `the limit of ${result.limit}`;
+    process.stderr.write(`Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. This is not a pass.\n`);
+  }
+  const summary = `${verdict}: ${operations} operations on ${keys} ${keys === 1 ? "key" : "keys"}, ${ms} ms`;
+  process.stdout.write(`${output === "json" ? JSON.stringify({ verdict, operations, keys, ms }) : summary}\n`);
+  return exitCodes[verdict];
+}
+
+function checkerOf<State>(model: Model<State>): (text: string, independent: boolean, maxMs: number) => CheckResult {
+  return (text, independent, maxMs) => checkHistory(parseHistory(text, model, { independent }), model, { maxMs });
+}
+
+/** File descriptor 0 is standard input. */
+function readText(file: string): string {
+  const bytes = readFileSync(file === "-" ? 0 : file);
+  if (isUtf8(bytes)) return bytes.toString();
+  // No byte of a longer character is a newline, so lines can be checked one by one. Latin-1 keeps every byte.
+  const lines = bytes.toString("latin1").split("\n");
+  throw new HistoryError(1 + lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1"))), "not UTF-8");
+}
+
+/**
+ * A regular file, also behind symbolic links, is replaced when the text is on disk, or keeps what it has. A device or a pipe
+ * is written to.
+ */
+function writeOutputFile(path: string, text: string): void {
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found !== undefined && !found.isFile()) return writeFileSync(path, text);
+  const target = followLinks(path);
+  const partial = `${target}.${process.pid}.partial`;
+  try {
+    writeFileSync(partial, text, { flush: true, ...(found === undefined ? {} : { mode: found.mode & 0o777 }) });
+    renameSync(partial, target);
+  } finally {
+    rmSync(partial, { force: true });
+  }
+}
+
+function followLinks(path: string): string {
+  let target = path;
+  for (let links = 0; links < mostLinks; links += 1) {
+    try {
+      const next = readlinkSync(target);
+      target = isAbsolute(next) ? next : `${dirname(target)}/${next}`;
+    } catch {
+      // Not a link, or nothing yet: writing reports what is wrong.
+      break;
+    }
+  }
+  return target;
+}

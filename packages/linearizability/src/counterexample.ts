@@ -1,12 +1,11 @@
 // The reason why a history is not linearizable: a few operations that contradict each other, and the longest possible order
 // of them.
 
-import type { HistoryKey, Operation } from "./history.ts";
+import { actionText, type HistoryKey, type Operation } from "./history.ts";
 import { canonicalText, type Json } from "./json.ts";
 import type { Model } from "./model.ts";
-import { actionText } from "./pairing.ts";
-import type { Part } from "./parts.ts";
-import { at } from "./search/cells.ts";
+import type { Part } from "./pairing.ts";
+import { itemAt } from "./search/cells.ts";
 import { buildProblem, type Searched } from "./search/problem.ts";
 import { Search } from "./search/search.ts";
 import { shrink } from "./shrink.ts";
@@ -57,13 +56,13 @@ export function explain<State>(model: Model<State>, part: Part, hasTime: () => b
   const { core, optional, isMinimal } = shrink(model, part.relevant, hasTime);
   const whole = new Map(part.relevant.map((each) => [each.called, each]));
   const used = usedOptional(model, core, optional).flatMap(({ called }) => whole.get(called) ?? []);
-  const explained = [...core, ...used];
-  const shown = [...explained, ...sourcesOf(model, explained, part.relevant)].toSorted(byCall);
+  const shown = withSources(model, [...core, ...used], part.relevant).toSorted(
+    (one, other) => one.called - other.called,
+  );
   const order = longestOrder(model, shown);
   const inOrder = new Set(order);
   const pending = shown.filter((each) => !inOrder.has(each));
   const firstReturn = pending.reduce((least, each) => Math.min(least, each.returned ?? Infinity), Infinity);
-  const indexOf = (operation: Operation): number => shown.indexOf(operation);
   return {
     model: model.name,
     key: part.key,
@@ -71,41 +70,33 @@ export function explain<State>(model: Model<State>, part: Part, hasTime: () => b
     omitted: part.all.length - shown.length,
     isMinimal,
     initialState: describeState(model, model.initial),
-    order: statesAlong(model, order).map((state, place) => ({ operation: at(order.map(indexOf), place), state })),
+    order: stepsAlong(model, order, shown),
     stuckAt: shown.findIndex((each) => each.returned === firstReturn),
-    candidates: pending.filter((each) => each.called < firstReturn).map(indexOf),
+    candidates: pending.filter((each) => each.called < firstReturn).map((each) => shown.indexOf(each)),
   };
 }
 
-/** For each value that an operation observed and that no operation shown can have written: the latest one that can. */
-function sourcesOf<State>(
+/** Adds, for each value that an operation observed and that no operation shown can have written, the latest one that can. */
+function withSources<State>(
   model: Model<State>,
-  shown: readonly Operation[],
+  explained: readonly Operation[],
   all: readonly Operation[],
-): readonly Operation[] {
+): Operation[] {
   const { requires, mayProduce } = model.hints?.(all) ?? {};
-  const sources = new Set<Operation>();
-  for (const operation of shown) {
+  const shown = [...explained];
+  for (const operation of explained) {
     const state = operation.returned === undefined ? undefined : requires?.(operation);
     if (state === undefined || mayProduce === undefined) continue;
     const canProduce = (each: Operation): boolean =>
       each !== operation && each.called < (operation.returned ?? 0) && mayProduce(each, state);
-    const source = [...shown, ...sources].some(canProduce) ? undefined : all.findLast(canProduce);
-    if (source !== undefined) sources.add(source);
+    const source = shown.some(canProduce) ? undefined : all.findLast(canProduce);
+    if (source !== undefined) shown.push(source);
   }
-  return [...sources];
-}
-
-function byCall(one: Operation, other: Operation): number {
-  return one.called - other.called;
+  return shown;
 }
 
 /** The optional operations without which the longest order would be shorter; none if they are too many to help. */
-function usedOptional<State>(
-  model: Model<State>,
-  core: readonly Operation[],
-  optional: readonly Searched[],
-): readonly Searched[] {
+function usedOptional<State>(model: Model<State>, core: readonly Operation[], optional: readonly Searched[]) {
   const countKnown = (order: readonly Searched[]): number => order.filter((each) => each.returned !== undefined).length;
   const longest = longestOrder(model, [...core, ...optional]);
   let used = longest.filter((each) => each.returned === undefined);
@@ -124,16 +115,16 @@ function longestOrder<State>(model: Model<State>, operations: readonly Searched[
   const problem = buildProblem(model, operations, "only-unseen");
   const search = new Search(problem);
   search.run(stepsForLongest);
-  return search.longest.flatMap((index) => problem.operations[index] ?? []);
+  return search.longest.map((number) => itemAt(problem.operations, number).given);
 }
 
-function statesAlong<State>(model: Model<State>, order: readonly Operation[]): readonly string[] {
+function stepsAlong<State>(model: Model<State>, order: readonly Operation[], shown: readonly Operation[]): OrderStep[] {
   let state = model.initial;
   return order.map((operation) => {
     const next = model.step(state, operation);
     if (next === undefined) throw new Error(`${actionText(operation)} does not fit an order that was found to work`);
     state = next;
-    return describeState(model, state);
+    return { operation: shown.indexOf(operation), state: describeState(model, state) };
   });
 }
 

@@ -1,6 +1,6 @@
 // The parts of a history: recorded events, and the operations that they form.
 
-import type { Json } from "./json.ts";
+import { canonicalText, type Json } from "./json.ts";
 
 /** Names one object among several. The number 3 and the text "3" are different keys. */
 export type HistoryKey = string | number;
@@ -59,4 +59,10 @@ export class HistoryError extends Error {
     this.line = line;
     this.reason = reason;
   }
+}
+
+/** A text that two actions share exactly if they are equal. */
+export function actionText({ f, input, outcome }: Action): string {
+  const result = outcome.kind === "ok" ? `ok:${canonicalText(outcome.value)}` : outcome.kind;
+  return `${JSON.stringify(f)}(${canonicalText(input)})${result}`;
 }

@@ -25,14 +25,10 @@ export function drawCounterexample(counterexample: Counterexample): string {
     const { called, returned, process } = operation;
     const place = 1 + order.findIndex((step) => step.operation === index);
     const [x, y] = [xOf(called), top + processes.indexOf(process) * laneHeight + 6];
-    const classes = [
-      "operation",
-      returned === undefined && "open",
-      place > 0 && "placed",
-      index === stuckAt && "stuck",
-    ];
+    const marks = [returned === undefined && "open", place > 0 && "placed", index === stuckAt && "stuck"];
+    const classes = ["operation", ...marks].filter(Boolean).join(" ");
     return [
-      `<g class="${classes.filter(Boolean).join(" ")}"><title>${escape(`${describeCall(operation)}: ${text}`)}</title>`,
+      `<g class="${classes}"><title>${escape(`${describeCall(operation)}: ${text}`)}</title>`,
       `<rect class="bar" x="${x}" y="${y}" width="${Math.max(12, xOf(returned) - x)}" height="${laneHeight - 12}" rx="4"/>`,
       `<text x="${x + 16}" y="${y + 21}">${escape(shorten(`${index + 1}. ${text}`))}</text>`,
       place > 0 ? `<circle class="place" cx="${x + 4}" cy="${y}" r="9"/>` : "",
@@ -70,17 +66,13 @@ function ascending(numbers: readonly number[]): readonly number[] {
 
 function drawLane(process: number, lane: number, width: number): string {
   const y = top + lane * laneHeight + laneHeight / 2;
-  return [
-    `<line class="lane" x1="${left}" y1="${y}" x2="${width}" y2="${y}"/>`,
-    `<text class="process" x="8" y="${y + 4}">process ${process}</text>`,
-  ].join("");
+  const line = `<line class="lane" x1="${left}" y1="${y}" x2="${width}" y2="${y}"/>`;
+  return `${line}<text class="process" x="8" y="${y + 4}">process ${process}</text>`;
 }
 
 function drawStuck(x: number, height: number): string {
-  return [
-    `<line class="cut" x1="${x}" y1="${top - 16}" x2="${x}" y2="${height}"/>`,
-    `<text class="cut-label" x="${x + 4}" y="${top - 8}">stuck here</text>`,
-  ].join("");
+  const line = `<line class="cut" x1="${x}" y1="${top - 16}" x2="${x}" y2="${height}"/>`;
+  return `${line}<text class="cut-label" x="${x + 4}" y="${top - 8}">stuck here</text>`;
 }
 
 function shorten(text: string): string {

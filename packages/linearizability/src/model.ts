@@ -1,7 +1,7 @@
 // The sequential specification of an object: its states, and the results and effects that an operation may have in a state.
 
 import type { Action, HistoryKey, Operation } from "./history.ts";
-import type { Json } from "./json.ts";
+import { canonicalText, isList, type Json } from "./json.ts";
 
 /**
  * The sequential behaviour of an object. States are values: `step` never changes one. Everything here is a pure function
@@ -67,3 +67,15 @@ export type Hints<State> = {
     pending: readonly Operation[],
   ) => Iterable<readonly Operation[] | undefined>;
 };
+
+/** The complaint about a read that is invoked with `[key, null]`: taken as one object, its history gets a wrong verdict. */
+export function problemWithReadInput(f: string, input: Json | undefined): string | undefined {
+  if (!isList(input) || input.length !== 2 || input[1] !== null) return undefined;
+  return `${f} is invoked with ${canonicalText(input)}: if values are [key, value], use the option --independent`;
+}
+
+/** The complaint about a result that repeats its input wrongly; such results may also be left out. */
+export function problemWithEcho(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
+  if (result === undefined || canonicalText(result) === canonicalText(input)) return undefined;
+  return `ok of ${f} carries ${canonicalText(result)}, but ${canonicalText(input)} was invoked`;
+}

@@ -1,109 +1,94 @@
 // Converts events to operations: assigns each completion to its invocation, and rejects impossible events with their line.
+// Splits the operations into parts: a history is linearizable exactly if each part is (locality, Herlihy and Wing).
 
-import { type Action, type HistoryEvent, HistoryError, type Operation, type Outcome } from "./history.ts";
-import { canonicalText, hasExactNumbers, isList, isNestedAtMost, type Json } from "./json.ts";
+import { type Action, type HistoryEvent, HistoryError, type HistoryKey, type Operation } from "./history.ts";
+import { hasExactNumbers, isNestedAtMost } from "./json.ts";
 import type { Model } from "./model.ts";
 
 const deepest = 100;
-const unknown: Outcome = { kind: "unknown" };
 
 type Shapes = Pick<Model<never>, "problemWithCall" | "problemWithResult">;
-type Open = { readonly event: HistoryEvent; readonly position: number; readonly line: number };
 
-/** Collects events one by one; throws `HistoryError` at the first that does not fit. */
+/** An operation without a completion so far, its place among the operations, and the line of its invocation. */
+type Open = { readonly operation: Operation; readonly place: number; readonly line: number };
+
+/** Collects events one by one. */
 export class Pairing {
+  /** In the order of their calls. An operation has an unknown outcome until it is completed. */
+  readonly operations: Operation[] = [];
   readonly #shapes: Shapes;
   readonly #open = new Map<number, Open>();
-  readonly #operations: Operation[] = [];
   #position = 0;
 
   constructor(shapes: Shapes) {
     this.#shapes = shapes;
   }
 
-  /** Takes the next event; `line` is where to point if it is wrong. */
+  /** Takes the next event. Throws `HistoryError` with `line` if it does not fit. */
   add(event: HistoryEvent, line: number): void {
-    this.#position += 1;
-    if (!isNestedAtMost(event.value, deepest))
-      throw new HistoryError(line, `value is nested more than ${deepest} deep`);
-    if ((event.type === "invoke" || event.type === "ok") && !hasExactNumbers(event.value)) {
-      throw new HistoryError(line, "value has a number beyond 2^53, which is rounded when read: write it as a text");
-    }
-    const open = this.#open.get(event.process);
-    if (event.type === "invoke") this.#invoke(event, line, open);
-    else this.#complete(event, line, open);
-  }
-
-  /** Returns the operations in the order of their calls; those without a completion have an unknown outcome. */
-  finish(): readonly Operation[] {
-    for (const open of this.#open.values()) this.#push(open, undefined, unknown);
-    this.#open.clear();
-    return this.#operations.toSorted((one, other) => one.called - other.called);
-  }
-
-  #invoke(event: HistoryEvent, line: number, open: Open | undefined): void {
-    if (open !== undefined) {
-      const earlier = `${open.event.f} of line ${open.line}`;
-      throw new HistoryError(line, `process ${event.process} invokes ${event.f} while its ${earlier} is still open`);
-    }
-    const problem = this.#shapes.problemWithCall?.(event.f, event.value);
+    const { process, type, f, key, value } = event;
+    const open = this.#open.get(process);
+    const problem = problemWithValue(event) ?? this.#problemWithOrder(event, open);
     if (problem !== undefined) throw new HistoryError(line, problem);
-    this.#open.set(event.process, { event, position: this.#position, line });
-  }
-
-  #complete(event: HistoryEvent, line: number, open: Open | undefined): void {
+    this.#position += 1;
     if (open === undefined) {
-      throw new HistoryError(line, `process ${event.process} completes ${event.f} (${event.type}) without an invoke`);
+      const outcome = { kind: "unknown" } as const;
+      const operation = { process, f, key, input: value, outcome, called: this.#position, returned: undefined };
+      this.#open.set(process, { operation, place: this.operations.push(operation) - 1, line });
+      return;
     }
-    const { f, key, value } = open.event;
-    if (event.f !== f) {
-      throw new HistoryError(line, `process ${event.process} completes ${event.f}, but line ${open.line} invoked ${f}`);
-    }
-    if (event.key !== undefined && event.key !== key) {
-      const invoked = key === undefined ? "no key" : `key ${JSON.stringify(key)}`;
-      throw new HistoryError(
-        line,
-        `key is ${JSON.stringify(event.key)}, but line ${open.line} invoked with ${invoked}`,
-      );
-    }
-    this.#open.delete(event.process);
-    if (event.type === "ok") {
-      const problem = this.#shapes.problemWithResult?.(f, value, event.value);
-      if (problem !== undefined) throw new HistoryError(line, problem);
-      this.#push(open, this.#position, { kind: "ok", value: event.value });
-    } else if (event.type === "fail") this.#push(open, this.#position, { kind: "fail" });
-    else this.#push(open, undefined, unknown);
+    this.#open.delete(process);
+    if (type !== "ok" && type !== "fail") return;
+    const outcome = type === "ok" ? { kind: type, value } : { kind: type };
+    this.operations[open.place] = { ...open.operation, outcome, returned: this.#position };
   }
 
-  #push({ event, position }: Open, returned: number | undefined, outcome: Outcome): void {
-    const { process, f, key, value: input } = event;
-    this.#operations.push({ process, f, key, input, outcome, called: position, returned });
+  #problemWithOrder({ process, type, f, key, value }: HistoryEvent, open: Open | undefined): string | undefined {
+    if (open === undefined) {
+      if (type === "invoke") return this.#shapes.problemWithCall?.(f, value);
+      return `process ${process} completes ${f} (${type}) without an invoke`;
+    }
+    const { operation, line } = open;
+    if (type === "invoke")
+      return `process ${process} invokes ${f} while its ${operation.f} of line ${line} is still open`;
+    if (f !== operation.f) return `process ${process} completes ${f}, but line ${line} invoked ${operation.f}`;
+    if (key !== undefined && key !== operation.key) {
+      const invoked = operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
+      return `key is ${JSON.stringify(key)}, but line ${line} invoked with ${invoked}`;
+    }
+    return type === "ok" ? this.#shapes.problemWithResult?.(f, operation.input, value) : undefined;
   }
+}
+
+function problemWithValue({ type, value }: HistoryEvent): string | undefined {
+  if (!isNestedAtMost(value, deepest)) return `value is nested more than ${deepest} deep`;
+  if ((type !== "invoke" && type !== "ok") || hasExactNumbers(value)) return undefined;
+  return "value has a number beyond 2^53, which is rounded when read: write it as a text";
 }
 
 /** The operations of a history; throws `HistoryError` with the position of the first event that does not fit. */
 export function pairOperations(events: readonly HistoryEvent[], shapes: Shapes): readonly Operation[] {
   const pairing = new Pairing(shapes);
   for (const [index, event] of events.entries()) pairing.add(event, index + 1);
-  return pairing.finish();
+  return pairing.operations;
 }
 
-/** A text that two actions share exactly if they are equal. */
-export function actionText({ f, input, outcome }: Action): string {
-  const result = outcome.kind === "ok" ? `ok:${canonicalText(outcome.value)}` : outcome.kind;
-  return `${JSON.stringify(f)}(${canonicalText(input)})${result}`;
+/** The operations on one key. */
+export type Part = {
+  readonly key: HistoryKey | undefined;
+  /** All of them, in the order of their calls. */
+  readonly all: readonly Operation[];
+  /** Those that the model does not ignore. */
+  readonly relevant: readonly Operation[];
+};
+
+/** Splits operations by the model's partition; parts come in the order of their first calls. */
+export function partsOf<State>(operations: readonly Operation[], model: Model<State>): readonly Part[] {
+  const byKey = Map.groupBy(operations, (each) => (model.partition === undefined ? each.key : model.partition(each)));
+  return [...byKey].map(([key, all]) => ({ key, all, relevant: all.filter((each) => !isIgnored(model, each)) }));
 }
 
-/**
- * The complaint about a read that is invoked with `[key, null]`: taken as one object, such a history gets a wrong verdict.
- */
-export function problemWithReadInput(f: string, input: Json | undefined): string | undefined {
-  if (!isList(input) || input.length !== 2 || input[1] !== null) return undefined;
-  return `${f} is invoked with ${canonicalText(input)}: if values are [key, value], use the option --independent`;
-}
-
-/** The complaint about a result that repeats its input wrongly; such results may also be left out. */
-export function problemWithEcho(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
-  if (result === undefined || canonicalText(result) === canonicalText(input)) return undefined;
-  return `ok of ${f} carries ${canonicalText(result)}, but ${canonicalText(input)} was invoked`;
+/** Whether the model ignores an operation; see `Model.ignores`. */
+export function isIgnored<State>(model: Model<State>, action: Action): boolean {
+  return model.ignores?.(action) ?? action.outcome.kind === "fail";
 }

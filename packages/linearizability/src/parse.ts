@@ -15,7 +15,7 @@ export type ParseOptions = {
 type Fields = Readonly<Record<string, Json | undefined>>;
 type Complain = (name: string, rule: string) => never;
 
-const eventTypes: readonly string[] = ["invoke", "ok", "fail", "info"];
+const eventTypes = ["invoke", "ok", "fail", "info"] as const;
 /** Jepsen records the faults that it injects under this process; they are no operations on the object. */
 const nemesis = "nemesis";
 
@@ -34,7 +34,11 @@ export function parseHistory(
   const { independent = false } = options;
   const pairing = new Pairing(model);
   const events: HistoryEvent[] = [];
-  for (const { fields, line } of readFields(text.replace(/^\uFEFF/, ""))) {
+  for (const [parsed, line] of readValues(text.replace(/^\uFEFF/, ""))) {
+    if (!isObject(parsed) || Array.isArray(parsed)) {
+      throw new HistoryError(line, "not a JSON object: an event is one object per line");
+    }
+    const fields = parsed as Fields; // JSON.parse returned an object.
     if (fields["process"] === nemesis) continue;
     const event = readEvent(fields, line, independent);
     pairing.add(event, line);
@@ -43,16 +47,15 @@ export function parseHistory(
   return events;
 }
 
-function* readFields(text: string): Iterable<{ readonly fields: Fields; readonly line: number }> {
+/** Yields the values of the file with their lines, or with their positions in a list. */
+function* readValues(text: string): Iterable<readonly [unknown, number]> {
   if (text.trimStart().startsWith("[")) {
     const list = parseJson(text, 1) as readonly unknown[]; // a JSON text that begins like this is a list
-    for (const [index, each] of list.entries()) yield { fields: checkObject(each, index + 1), line: index + 1 };
-    return;
-  }
-  let line = 0;
-  for (const content of text.split("\n")) {
-    line += 1;
-    if (content.trim() !== "") yield { fields: checkObject(parseJson(content, line), line), line };
+    for (const [index, each] of list.entries()) yield [each, index + 1];
+  } else {
+    for (const [index, line] of text.split("\n").entries()) {
+      if (line.trim() !== "") yield [parseJson(line, index + 1), index + 1];
+    }
   }
 }
 
@@ -61,20 +64,17 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
     const found = name in fields ? `is ${JSON.stringify(fields[name])}` : "is missing";
     throw new HistoryError(line, `"${name}" ${found}: ${rule}`);
   };
-  const { process, type, f, time } = fields;
+  const { process, f, time } = fields;
+  const type = eventTypes.find((known) => known === fields["type"]);
   if (typeof process !== "number" || !Number.isSafeInteger(process) || process < 0) {
     return complain("process", `write a whole number from 0, or "${nemesis}"`);
   }
-  if (typeof type !== "string" || !isEventType(type)) return complain("type", `write one of ${eventTypes.join(", ")}`);
+  if (type === undefined) return complain("type", `write one of ${eventTypes.join(", ")}`);
   if (typeof f !== "string" || f === "") return complain("f", "write the function's name");
   if (time !== undefined && time !== null && typeof time !== "number") return complain("time", "write nanoseconds");
   const { key, value } = independent ? splitValue(fields, complain) : fields;
-  if (!isKey(key)) {
-    return complain(
-      independent ? "value" : "key",
-      "the key must be a text, a whole number, or null for a single object",
-    );
-  }
+  const keyField = independent ? "value" : "key";
+  if (!isKey(key)) return complain(keyField, "the key must be a text, a whole number, or null for a single object");
   return {
     process,
     type,
@@ -102,16 +102,4 @@ function parseJson(text: string, line: number): unknown {
   } catch (error) {
     throw new HistoryError(line, `not JSON: ${error instanceof Error ? error.message : String(error)}`);
   }
-}
-
-function checkObject(parsed: unknown, line: number): Fields {
-  if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
-    throw new HistoryError(line, "not a JSON object: an event is one object per line");
-  }
-  // JSON.parse returned an object.
-  return parsed as Fields;
-}
-
-function isEventType(type: string): type is HistoryEvent["type"] {
-  return eventTypes.includes(type);
 }

@@ -4,15 +4,14 @@
 
 import type { Operation } from "./history.ts";
 import type { Model } from "./model.ts";
-import { isIgnored } from "./parts.ts";
+import { isIgnored } from "./pairing.ts";
 import { decide } from "./search/decision.ts";
 import type { Searched } from "./search/problem.ts";
 
 /** Steps for one attempt; an attempt that needs more is taken as failed. */
 const stepsPerAttempt = 30_000;
 
-/** The result of shrinking. */
-export type Shrunk = {
+type Shrunk = {
   /** The operations that contradict each other, in the order of their calls. */
   readonly core: readonly Operation[];
   /** The others, made optional; those without an effect are gone. */

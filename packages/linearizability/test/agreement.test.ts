@@ -10,8 +10,7 @@ import {
   register,
   stringMap,
 } from "../src/index.ts";
-import { pairOperations } from "../src/pairing.ts";
-import { partsOf } from "../src/parts.ts";
+import { pairOperations, partsOf } from "../src/pairing.ts";
 import { decide } from "../src/search/decision.ts";
 import { buildProblem, type HintUse, type Searched } from "../src/search/problem.ts";
 import { Search } from "../src/search/search.ts";

@@ -4,8 +4,7 @@
 import { checkArgument } from "../arguments.ts";
 import type { Action, Operation } from "../history.ts";
 import { canonicalText, isList, type Json } from "../json.ts";
-import type { Hints, Model } from "../model.ts";
-import { problemWithReadInput } from "../pairing.ts";
+import { type Hints, type Model, problemWithReadInput } from "../model.ts";
 import { subsetsWithSum } from "./subset-sums.ts";
 
 /**

@@ -2,8 +2,7 @@
 
 import type { Action } from "../history.ts";
 import { canonicalText, isList, type Json } from "../json.ts";
-import type { Hints, Model } from "../model.ts";
-import { problemWithEcho, problemWithReadInput } from "../pairing.ts";
+import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
 /**
  * `read` → the value, `write` of a value, `cas` of `[expected, new]`. Values are compared deeply. A `fail` of `cas`
@@ -15,7 +14,7 @@ export function register(initial: Json = null): Model<Json> {
     initial,
     step,
     ignores: ({ f, outcome }) => (f === "read" && outcome.kind !== "ok") || (f === "write" && outcome.kind === "fail"),
-    isReadOnly: ({ f, input, outcome }) => f === "read" || outcome.kind === "fail" || (f === "cas" && isIdle(input)),
+    isReadOnly,
     identify: canonicalText,
     problemWithCall,
     problemWithResult,
@@ -40,14 +39,8 @@ const hints: Hints<Json> = {
     if (outcome.kind !== "ok" || f === "write") return undefined;
     return f === "read" ? outcome.value : comparison(input).expected;
   },
-  mayProduce: ({ f, input, outcome }, state) => {
-    if (f === "read" || outcome.kind === "fail" || (f === "cas" && isIdle(input))) return false;
-    return equal(f === "write" ? input : comparison(input).next, state);
-  },
-  sets: ({ f, input, outcome }) => {
-    if (f === "read" || outcome.kind === "fail") return undefined;
-    return f === "write" ? input : comparison(input).next;
-  },
+  mayProduce: (action, state) => !isReadOnly(action) && equal(written(action), state),
+  sets: written,
   isReachable: equal,
   mayMatter: ({ f, input, outcome }, state) => {
     if (f === "write") return false;
@@ -70,16 +63,10 @@ function standInFor(operations: readonly Action[]): (state: Json) => Json {
 }
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
-  switch (f) {
-    case "read":
-      return problemWithReadInput(f, input);
-    case "write":
-      return input === undefined ? "write has no value: give the value that is written" : undefined;
-    case "cas":
-      return isList(input) && input.length === 2 ? undefined : "the value of cas must be [expected, new]";
-    default:
-      return `unknown f "${f}": a register has read, write and cas`;
-  }
+  if (f === "read") return problemWithReadInput(f, input);
+  if (f === "write") return input === undefined ? "write has no value: give the value that is written" : undefined;
+  if (f !== "cas") return `unknown f "${f}": a register has read, write and cas`;
+  return isList(input) && input.length === 2 ? undefined : "the value of cas must be [expected, new]";
 }
 
 function problemWithResult(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
@@ -105,10 +92,16 @@ function comparison(input: Json | undefined): { readonly expected: Json; readonl
   return { expected, next };
 }
 
-/** A cas that puts back what it expects changes nothing. */
-function isIdle(input: Json | undefined): boolean {
-  const { expected, next } = comparison(input);
-  return equal(expected, next);
+/** The value that an action writes if it takes effect. */
+function written({ f, input, outcome }: Action): Json | undefined {
+  if (f === "read" || outcome.kind === "fail") return undefined;
+  return f === "write" ? input : comparison(input).next;
+}
+
+/** A cas that puts back what it expects changes nothing either. */
+function isReadOnly({ f, input, outcome }: Action): boolean {
+  if (f === "read" || outcome.kind === "fail") return true;
+  return f === "cas" && equal(comparison(input).expected, comparison(input).next);
 }
 
 function equal(one: Json | undefined, other: Json | undefined): boolean {

@@ -2,8 +2,7 @@
 
 import type { Action } from "../history.ts";
 import { canonicalText, type Json } from "../json.ts";
-import type { Hints, Model } from "../model.ts";
-import { problemWithEcho, problemWithReadInput } from "../pairing.ts";
+import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
 /** `get` → the string, `put` of a string, `append` of a string. A key that was never put is `""`. */
 export function stringMap(): Model<string> {
@@ -26,7 +25,7 @@ export function stringMap(): Model<string> {
 }
 
 const hints: Hints<string> = {
-  requires: ({ f, outcome }) => (f === "get" && outcome.kind === "ok" ? text(outcome.value) : undefined),
+  requires: observed,
   mayProduce: ({ f, input }, state) => {
     if (f === "get") return false;
     return f === "put" ? input === state : input !== "" && state.endsWith(text(input));
@@ -34,36 +33,28 @@ const hints: Hints<string> = {
   sets: ({ f, input }) => (f === "put" ? text(input) : undefined),
   isReachable: (from, to) => to.startsWith(from),
   // A later append only extends the string, and a later put replaces it unseen.
-  mayMatter: ({ f, outcome }, state) => f === "get" && outcome.kind === "ok" && text(outcome.value).startsWith(state),
+  mayMatter: (action, state) => observed(action)?.startsWith(state) === true,
 };
 
-/**
- * If no get returns a string that begins with this one, it stays unseen until the next put: one state represents them all.
- */
+/** If no get returns a string that begins with a state, it stays unseen until the next put: one state represents them all. */
 function standInFor(operations: readonly Action[]): (state: string) => string {
-  const seen = operations.flatMap(({ f, outcome }) =>
-    f === "get" && outcome.kind === "ok" ? [text(outcome.value)] : [],
-  );
-  const beginnings = beginningsOf(seen);
-  const longest = seen.reduce((most, each) => Math.max(most, each.length), 0);
-  const unseen = "?".repeat(longest + 1);
-  return (state) => (beginnings(state) ? state : unseen);
-}
-
-/**
- * Tests whether one of `texts` begins with a given text: in sorted order, the first that is not less is the only candidate.
- */
-function beginningsOf(texts: readonly string[]): (text: string) => boolean {
-  const ordered = texts.toSorted((a, b) => (a < b ? -1 : Number(a > b)));
-  return (wanted) => {
-    let [low, high] = [0, ordered.length];
+  const seen = operations.flatMap((action) => observed(action) ?? []).toSorted();
+  const unseen = "?".repeat(1 + seen.reduce((most, each) => Math.max(most, each.length), 0));
+  return (state) => {
+    // In sorted order, the first string that is not less than the state is the only candidate.
+    let [low, high] = [0, seen.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((ordered[middle] ?? "") < wanted) low = middle + 1;
+      if ((seen[middle] ?? "") < state) low = middle + 1;
       else high = middle;
     }
-    return ordered[low]?.startsWith(wanted) === true;
+    return seen[low]?.startsWith(state) === true ? state : unseen;
   };
+}
+
+/** The string that a get returned. */
+function observed({ f, outcome }: Action): string | undefined {
+  return f === "get" && outcome.kind === "ok" ? text(outcome.value) : undefined;
 }
 
 function text(value: Json | undefined): string {

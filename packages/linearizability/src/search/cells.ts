@@ -1,10 +1,17 @@
-// Typed arrays that throw if an index is out of range, so that a defect of the search is not read as zero.
+// Arrays and sets of bits that throw if an index is out of range, so that a defect of the search is not read as zero.
 
 /** The value at an index that exists. */
 export function at(cells: Int32Array | Uint32Array | readonly number[], index: number): number {
   const value = cells[index];
   if (value === undefined) throw new RangeError(`index ${index} of ${cells.length}`);
   return value;
+}
+
+/** The same for objects. With a function of its own, the engine keeps `at` fast for numbers. */
+export function itemAt<Item>(items: readonly Item[], index: number): Item {
+  const item = items[index];
+  if (item === undefined) throw new RangeError(`index ${index} of ${items.length}`);
+  return item;
 }
 
 /** Whether a bit is set. */

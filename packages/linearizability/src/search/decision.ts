@@ -13,28 +13,26 @@ export class Decision {
   readonly #problem: Problem;
   readonly #exact: Search;
   #smaller: Search | undefined;
-  #hasSmallerEnded: boolean;
+  /** False if there are no unknown operations, or the smaller search has found an order, which proves nothing. */
+  #needsSmaller: boolean;
   #smallerSteps = 0;
 
   constructor(problem: Problem) {
     this.#problem = problem;
     this.#exact = new Search(problem);
-    this.#hasSmallerEnded = problem.operations.length === problem.knownCount;
+    this.#needsSmaller = problem.operations.length > problem.knownCount;
   }
 
   /** Goes on for at most that many steps, and as many of the smaller search. */
   run(maxSteps: number): SearchVerdict {
     const verdict = this.#exact.run(maxSteps);
-    if (verdict !== "running" || this.#hasSmallerEnded || this.#exact.steps < headStartSteps) return verdict;
+    if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps) return verdict;
     this.#smaller ??= new Search(this.#problem, { reusesUnknown: true });
-    const stepsBefore = this.#smaller.steps;
     const smaller = this.#smaller.run(maxSteps);
-    this.#smallerSteps += this.#smaller.steps - stepsBefore;
-    if (smaller === "not-linearizable") return smaller;
-    if (smaller === "linearizable") {
-      this.#hasSmallerEnded = true;
-      this.#smaller = undefined;
-    }
+    this.#smallerSteps = this.#smaller.steps;
+    if (smaller !== "linearizable") return smaller;
+    this.#needsSmaller = false;
+    this.#smaller = undefined;
     return "running";
   }
 
