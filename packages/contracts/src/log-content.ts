@@ -40,8 +40,8 @@ export function emptyLog(): LogContent {
 export function changeLog(content: LogContent, change: LogChange): void {
   shape.checkArgument(contentShape, "content", content);
   shape.checkArgument(shape.anyObject, "change", change);
-  if ("write" in change) write(content, change.write);
-  else if ("compact" in change) compact(content, change.compact);
+  if ("write" in change) applyWrite(content, change.write);
+  else if ("compact" in change) applyCompaction(content, change.compact);
   else if ("writeNotes" in change) content.notes = change.writeNotes;
   else if (content.identity === undefined) content.identity = change.initialise;
   else throw alreadyInitialised(content.identity);
@@ -135,7 +135,7 @@ function describe({ base, lastIndex }: LogBounds): string {
   return `a log of ${base.index + 1} to ${lastIndex}`;
 }
 
-function write(content: LogContent, change: LogWrite): void {
+function applyWrite(content: LogContent, change: LogWrite): void {
   const { base, entries } = content;
   checkWrite(boundsOf(content), change);
   if (change.truncateFrom !== undefined) entries.length = change.truncateFrom - base.index - 1;
@@ -143,7 +143,7 @@ function write(content: LogContent, change: LogWrite): void {
   content.hardState = change.hardState ?? content.hardState;
 }
 
-function compact(content: LogContent, base: EntryId): void {
+function applyCompaction(content: LogContent, base: EntryId): void {
   const { base: before, entries } = content;
   checkBase(base);
   if (base.index <= before.index) return;

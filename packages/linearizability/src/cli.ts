@@ -7,8 +7,14 @@ import { dirname, isAbsolute } from "node:path";
 import { parseArgs } from "node:util";
 import { type CheckResult, checkHistory } from "./check.ts";
 import { describeCounterexample } from "./describe.ts";
+import { HistoryError } from "./history.ts";
 import { drawCounterexample } from "./html.ts";
-import { counter, HistoryError, lock, type Model, parseHistory, register, stringMap } from "./index.ts";
+import type { Model } from "./model.ts";
+import { counter } from "./models/counter.ts";
+import { lock } from "./models/lock.ts";
+import { register } from "./models/register.ts";
+import { stringMap } from "./models/string-map.ts";
+import { parseHistory } from "./parse.ts";
 
 const usage = `Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
 

@@ -4,7 +4,7 @@
 import type { Entry, EntryKind } from "@quorate/core";
 import { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
 import type { FieldKind, Fields } from "@quorate/core/message-fields";
-import { type Envelope, envelopeFields, type Message, type MessageType, messageFields } from "../message.ts";
+import { type Envelope, envelopeFields, type Message, messageFields, type MessageType } from "../message.ts";
 import { range, type SeededRandom } from "./harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;

@@ -2,18 +2,18 @@
 
 import { crc32 } from "../crc32.ts";
 import type { SnapshotStore, SnapshotWriter } from "../snapshot-store.ts";
+import { assertEqual, assertRejects, declareSuite, inFlight, range } from "./harness.ts";
+import type { Check, TestFramework } from "./harness.ts";
 import {
-  assertEqual,
-  assertRejects,
-  type Check,
-  declareSuite,
-  inFlight,
-  range,
-  type TestFramework,
-} from "./harness.ts";
-import { assertKept, assertLatest, declareHazardLaws, openedLatest, snapshotAt } from "./snapshot-hazards.ts";
-import { type SnapshotSession, type SnapshotSuite, storedOf, writeSnapshot } from "./snapshot-hazards.ts";
-import type { SnapshotStoreConformance, SnapshotToWrite } from "./snapshot-hazards.ts";
+  assertKept,
+  assertLatest,
+  declareHazardLaws,
+  openedLatest,
+  snapshotAt,
+  storedOf,
+  writeSnapshot,
+} from "./snapshot-hazards.ts";
+import type { SnapshotSession, SnapshotStoreConformance, SnapshotSuite, SnapshotToWrite } from "./snapshot-hazards.ts";
 import { declareCloseLaws, inTime, withStore } from "./stores.ts";
 
 /**
@@ -146,11 +146,8 @@ function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
     await writeSnapshot(session.store, first);
     await session.reopen();
     for (const index of [9, 10, 0]) {
-      await assertRejects(
-        session.store.create(snapshotAt(index, 0).position),
-        "QUORATE_SNAPSHOT_STALE",
-        `one at ${index}`,
-      );
+      const { position } = snapshotAt(index, 0);
+      await assertRejects(session.store.create(position), "QUORATE_SNAPSHOT_STALE", `one at ${index}`);
     }
     await assertLatest(session.store, first);
   });
@@ -228,6 +225,7 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 }
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
+  const reopenLaw = suite.lawUnless(suite.options.cannotReopen);
   declareCloseLaws(suite);
 
   suite.law("every call after close is rejected, also on writers and readers", async ({ store }) => {
@@ -243,17 +241,14 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
     await reader.close();
   });
 
-  suite.lawUnless(suite.options.cannotReopen)(
-    "snapshot after snapshot is found again, and goes on",
-    async (session) => {
-      for (const index of range(1, 8)) {
-        const snapshot = snapshotAt(index, index * 20_000);
-        await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));
-        await writeSnapshot(session.store, snapshot);
-        await assertKept(session, snapshot);
-      }
-    },
-  );
+  reopenLaw("snapshot after snapshot is found again, and goes on", async (session) => {
+    for (const index of range(1, 8)) {
+      const snapshot = snapshotAt(index, index * 20_000);
+      await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));
+      await writeSnapshot(session.store, snapshot);
+      await assertKept(session, snapshot);
+    }
+  });
 }
 
 /** Writes a snapshot in one chunk and returns its writer. */

@@ -1,5 +1,6 @@
 // Tests of a log storage against external faults: crashes, damaged files, full and read-only disks, a second process.
 
+import type { Entry } from "@quorate/core";
 import { messageOf } from "../errors.ts";
 import type { LogStorage } from "../log-storage.ts";
 import {
@@ -12,17 +13,26 @@ import {
   range,
   withDeadline,
 } from "./harness.ts";
-import { append, callStorage, compact, compareLoaded, describeCall, entries, entry } from "./storage-model.ts";
-import { initialise, LogModel, read, restart, run, scriptedWrites, vote, withLog } from "./storage-model.ts";
-import type { LogSuite, Opener, StorageCall } from "./storage-model.ts";
 import {
-  assertRemedy,
-  declareAccessLaws,
-  declareFileLaws,
-  noCrashes,
-  noSmallDisk,
-  type StorageCrash,
-} from "./stores.ts";
+  append,
+  callStorage,
+  compact,
+  compareLoaded,
+  describeCall,
+  entries,
+  entry,
+  initialise,
+  LogModel,
+  read,
+  restart,
+  run,
+  scriptedWrites,
+  vote,
+  withLog,
+} from "./storage-model.ts";
+import type { LogSuite, Opener, StorageCall } from "./storage-model.ts";
+import { assertRemedy, declareAccessLaws, declareFileLaws, noCrashes, noSmallDisk } from "./stores.ts";
+import type { StorageCrash } from "./stores.ts";
 
 /** Writes of every kind, an identity, both kinds of compaction and a large entry. */
 const script: readonly StorageCall[] = [
@@ -30,7 +40,7 @@ const script: readonly StorageCall[] = [
   ...scriptedWrites,
   append(entries([2, 12], 6)),
   compact(5, 6),
-  append([{ index: 13, term: 7, kind: "command", data: new Uint8Array(40_000).fill(3) }]),
+  append([filled(13, 7, 40_000)]),
   compact(20, 8),
   vote(9, "n2", [entry(21, 9, "n1", "configuration")]),
   append(entries([22, 24], 9)),
@@ -100,25 +110,15 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
     await withLog({ open }, location, async ({ store }) => {
       assertEqual(store.isShortOfSpace, false, "isShortOfSpace of a store that has space");
       await fillUp(store, calls);
-      assertThat(
-        store.isShortOfSpace === true,
-        `a small disk is short of space after ${mostWrites} writes of 60,000 bytes`,
-      );
+      assertThat(store.isShortOfSpace === true, `a small disk is short of space after ${mostWrites} writes`);
       await callStorage(store, vote(2, "n2"));
       const lastIndex = calls.length;
-      const large = {
-        index: lastIndex + 1,
-        term: 2,
-        kind: "command",
-        data: new Uint8Array(largeBytes).fill(7),
-      } as const;
       let isSettled = false;
-      const waiting = inFlight(store.write({ entries: [large] }).finally(() => (isSettled = true)));
-      assertEqual(
-        (await read(store, [lastIndex, lastIndex], 1)).length,
-        1,
-        "entries read while a write waits for space",
+      const waiting = inFlight(
+        store.write({ entries: [filled(lastIndex + 1, 2, largeBytes)] }).finally(() => (isSettled = true)),
       );
+      const found = await read(store, [lastIndex, lastIndex], 1);
+      assertEqual(found.length, 1, "entries that are read while a write waits for space");
       assertThat(!isSettled, "a write that does not fit waits for space");
       await store.close();
       const end = "a write that waited for space when the store was closed";
@@ -128,12 +128,17 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
   });
 }
 
+/** Creates a large entry. Its bytes depend on the index. */
+function filled(index: number, term: number, sizeBytes: number): Entry {
+  return { index, term, kind: "command", data: new Uint8Array(sizeBytes).fill(index % 251) };
+}
+
 /** Writes until a write fails, or a store that reserves space is short of it. Adds each write to `calls` when it begins. */
 async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
   const reserves = store.supports.reservesSpace === true;
-  while (calls.length < mostWrites && !(reserves && store.isShortOfSpace === true)) {
-    const data = new Uint8Array(60_000).fill(calls.length % 251);
-    const call = append([{ index: calls.length + 1, term: 1, kind: "command", data }]);
+  for (const index of range(1, mostWrites)) {
+    if (reserves && store.isShortOfSpace === true) return;
+    const call = append([filled(index, 1, 60_000)]);
     calls.push(call);
     const write = callStorage(store, call);
     await (reserves ? withDeadline(write, "a write to a store that does not report that space runs short") : write);

@@ -145,14 +145,12 @@ export async function restart(session: LogSession): Promise<void> {
   await compareLoaded(session);
 }
 
+const unlimited = Number.MAX_SAFE_INTEGER;
+
 /** The first and the last index, both inclusive. */
 export type Span = readonly [number, number];
 
-export function read(
-  store: LogStorage,
-  span: Span,
-  maxBytes: number = Number.MAX_SAFE_INTEGER,
-): Promise<readonly Entry[]> {
+export function read(store: LogStorage, span: Span, maxBytes: number = unlimited): Promise<readonly Entry[]> {
   return inFlight(store.read({ firstIndex: span[0], lastIndex: span[1], maxBytes }));
 }
 

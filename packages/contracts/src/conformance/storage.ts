@@ -4,8 +4,22 @@
 import { assertEqual, assertRejects, type Check, declareSuite, range, type TestFramework } from "./harness.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
-import { append, assertOutOfRange, begin, compare, entries, entry, initialise } from "./storage-model.ts";
-import { read, restart, run, someIdentity, truncate, vote, withLog } from "./storage-model.ts";
+import {
+  append,
+  assertOutOfRange,
+  begin,
+  compare,
+  entries,
+  entry,
+  initialise,
+  read,
+  restart,
+  run,
+  someIdentity,
+  truncate,
+  vote,
+  withLog,
+} from "./storage-model.ts";
 import type { LogSession, LogSuite, Span, StorageConformance } from "./storage-model.ts";
 import { declareCompactLaws, declareWriteLaws } from "./storage-write.ts";
 import { declareCloseLaws, inTime } from "./stores.ts";
@@ -114,11 +128,8 @@ function declareReadLaws({ law, lawUnless, options }: LogSuite): void {
     await session.reopen();
     for (const first of range(1, 12)) {
       for (const last of range(first, 12)) {
-        assertEqual(
-          await read(session.store, [first, last]),
-          log.slice(first - 1, last),
-          `entries ${first} to ${last}`,
-        );
+        const found = await read(session.store, [first, last]);
+        assertEqual(found, log.slice(first - 1, last), `entries ${first} to ${last}`);
       }
     }
   });

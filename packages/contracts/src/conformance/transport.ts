@@ -139,7 +139,8 @@ function declareLifetime({ law }: TransportSuite): void {
   });
 
   law("ignores messages sent after close, and delivers none", async ({ connect, start }) => {
-    const [[n1, n2], n3] = [await connect(), await start("n3")];
+    const [n1, n2] = await connect();
+    const n3 = await start("n3");
     await n3.reach(n1);
     await n1.transport.close();
     const received = () => ({ messages: n1.messages.length, events: n1.events.length });
@@ -269,7 +270,8 @@ function declareMembership({ law, lawUnless, options }: TransportSuite): void {
   });
 
   law("sends no messages to a removed peer until it is added again", async ({ connect, start }) => {
-    const [[n1, n2], n3] = [await connect(), await start("n3")];
+    const [n1, n2] = await connect();
+    const n3 = await start("n3");
     n1.setPeers(["n3"]);
     await assertBlocked(n1, n2, () => n1.reach(n3));
     n1.setPeers(["n2", "n3"]);
