@@ -1,102 +1,99 @@
-// Compares the benchmarks of this folder with those of another commit, which it installs in a temporary folder.
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import type { Command, Ended, Execute } from "./execute.ts";
-import { type Comparison, comparePairs, type Reading, type Side } from "./pairs.ts";
+// Compares the benchmarks of this folder with those of another commit, which it installs in a temporary folder. The two versions run
+// in turns, and each pair of runs gives one ratio. Other work on the machine then affects both alike.
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../checks/src/workspace.ts";
+import { temporaryFolder } from "../../programs/src/clean-up.ts";
+import type { Command, Ended } from "./processes.ts";
+import { type Result, rounded, spreadOf } from "./measure.ts";
 
-/** The comparison is impossible; the message tells why. */
+/** The comparison is impossible; the message has the reason. */
 export class CannotCompare extends Error {}
 
 export interface Against {
-  /** Any name that git knows for a commit. */
+  /** Any name that git accepts for a commit. */
   readonly commit: string;
   readonly pairs: number;
   /** Arguments for the benchmark program of both versions: names, and options besides `--json`. */
   readonly args: readonly string[];
-  readonly execute: Execute;
+  readonly execute: (command: Command) => Promise<Ended>;
   readonly onProgress: (text: string) => void;
 }
 
-const root = resolve(import.meta.dirname, "../../..");
-const program = "tooling/bench/src/main.ts";
+/** One line of the comparison. A ratio is the value in this folder divided by the value of the other commit. */
+export interface Comparison {
+  readonly name: string;
+  readonly unit: string;
+  readonly ratio: Pick<Result, "median" | "min" | "max">;
+  /** Medians of all runs. */
+  readonly here: number;
+  readonly there: number;
+  /** The ratio of each pair, in order. */
+  readonly ratios: readonly number[];
+}
+
+type Reading = Pick<Result, "name" | "unit" | "median">;
+/** Runs the benchmarks of one version once. */
+export type Side = () => Promise<readonly Reading[]>;
+
+const main = "tooling/bench/src/main.ts";
 
 /** Rejects with {@link CannotCompare}. */
-export async function compareAgainst(against: Against): Promise<readonly Comparison[]> {
-  const { commit, pairs, args, execute, onProgress } = against;
-  const hash = await resolveCommit(commit, execute);
-  const folder = mkdtempSync(join(tmpdir(), "quorate-against-"));
-  const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  process.once("exit", remove);
-  try {
-    const other = join(folder, "workspace");
-    onProgress(`installing ${commit} (${hash.slice(0, 10)})`);
-    await install({ commit, hash }, other, execute);
-    const side = (workspace: string, name: string): Side => {
-      const file = join(folder, "results.json");
-      return () => runBenchmarks({ workspace, name, args, file, execute });
-    };
-    const sides = { here: side(root, "this version"), there: side(other, commit) };
-    const { comparisons, unmatched } = await comparePairs(sides, pairs, (pair) =>
-      onProgress(`pair ${pair} of ${pairs}`),
-    );
-    if (unmatched.length > 0) onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
-    return comparisons;
-  } finally {
-    process.off("exit", remove);
-    remove();
-  }
-}
-
-async function resolveCommit(commit: string, execute: Execute): Promise<string> {
-  const args = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${commit}^{commit}`];
-  const { exitCode, stdout } = await execute({ program: "git", args, cwd: root });
-  if (exitCode !== 0) throw new CannotCompare(`unknown commit: ${commit}`);
-  return stdout.trim();
-}
-
-/** Benchmarks run the sources, or build what they need. */
-async function install(
-  { commit, hash }: { readonly commit: string; readonly hash: string },
-  workspace: string,
-  execute: Execute,
-): Promise<void> {
-  const must = async (command: Command): Promise<void> => {
+export async function compareAgainst({ commit, pairs, args, execute, onProgress }: Against): Promise<Comparison[]> {
+  using folder = temporaryFolder("against");
+  const [other, file] = [join(folder.path, "workspace"), join(folder.path, "results.json")];
+  const must = async (command: Command, title = `${command.program} ${command.args.join(" ")}`): Promise<Ended> => {
     const ended = await execute(command);
-    if (ended.exitCode === 0) return;
-    throw new CannotCompare(`${command.program} ${command.args.join(" ")} failed:\n${lastLines(ended)}`);
+    if (ended.exitCode === 0) return ended;
+    const lastLines = `${ended.stdout}${ended.stderr}`.trimEnd().split("\n").slice(-20);
+    throw new CannotCompare(`${title} failed:\n${lastLines.join("\n")}`);
   };
-  await must({ program: "git", args: ["clone", "--quiet", "--shared", "--no-checkout", root, workspace], cwd: root });
-  await must({ program: "git", args: ["checkout", "--quiet", "--detach", hash], cwd: workspace });
-  if (!existsSync(join(workspace, program)))
-    throw new CannotCompare(`${commit} has no benchmarks: ${program} is missing`);
-  await must({ program: "pnpm", args: ["install", "--frozen-lockfile", "--prefer-offline"], cwd: workspace });
+  /** Runs a version's own benchmark program, with the Node of this process. It runs the sources, or builds what it needs. */
+  const run = async (cwd: string, version: string): Promise<readonly Reading[]> => {
+    const all = ["--conditions=quorate-source", join(cwd, main), ...args, "--json", file];
+    const { memoryBytes } = await must({ program: process.execPath, args: all, cwd }, `the benchmarks of ${version}`);
+    const results: Reading[] = JSON.parse(readFileSync(file, "utf8"));
+    rmSync(file);
+    if (memoryBytes !== undefined) results.push({ name: "memory", unit: "MiB", median: memoryBytes / 2 ** 20 });
+    return results;
+  };
+
+  const resolving = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${commit}^{commit}`];
+  const { exitCode, stdout } = await execute({ program: "git", args: resolving, cwd: root });
+  if (exitCode !== 0) throw new CannotCompare(`unknown commit: ${commit}`);
+  onProgress(`installing ${commit} (${stdout.slice(0, 10)})`);
+  await must({ program: "git", args: ["clone", "--quiet", "--shared", "--no-checkout", root, other], cwd: root });
+  await must({ program: "git", args: ["checkout", "--quiet", "--detach", stdout.trim()], cwd: other });
+  if (!existsSync(join(other, main))) throw new CannotCompare(`${commit} has no benchmarks: ${main} is missing`);
+  await must({ program: "pnpm", args: ["install", "--frozen-lockfile", "--prefer-offline"], cwd: other });
+
+  const sides = { here: () => run(root, "this version"), there: () => run(other, commit) };
+  const { comparisons, unmatched } = await comparePairs(sides, pairs, (pair) => onProgress(`pair ${pair} of ${pairs}`));
+  if (unmatched.length > 0) onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
+  return comparisons;
 }
 
-interface BenchmarkRun {
-  readonly workspace: string;
-  readonly name: string;
-  readonly args: readonly string[];
-  /** Where the benchmarks write their results. */
-  readonly file: string;
-  readonly execute: Execute;
-}
-
-/** Runs the workspace's own benchmark program, with the Node of this process. */
-async function runBenchmarks({ workspace, name, args, file, execute }: BenchmarkRun): Promise<readonly Reading[]> {
-  const ended = await execute({
-    program: process.execPath,
-    args: ["--conditions=quorate-source", join(workspace, program), ...args, "--json", file],
-    cwd: workspace,
+/** Runs both versions `pairs` times, and compares their values by name. `unmatched` names those that only one version reports. */
+export async function comparePairs(
+  sides: Readonly<Record<"here" | "there", Side>>,
+  pairs: number,
+  onPair: (pair: number) => void,
+): Promise<{ comparisons: Comparison[]; unmatched: string[] }> {
+  const readings: Record<"here" | "there", Reading[]> = { here: [], there: [] };
+  for (let pair = 1; pair <= pairs; pair += 1) {
+    onPair(pair);
+    // The first run of a pair may have an advantage, so each version is the first one in every other pair.
+    if (pair % 2 === 1) readings.there.push(...(await sides.there()));
+    readings.here.push(...(await sides.here()));
+    if (pair % 2 === 0) readings.there.push(...(await sides.there()));
+  }
+  const units = new Map([...readings.here, ...readings.there].map(({ name, unit }) => [name, unit]));
+  const comparisons = [...units].flatMap(([name, unit]) => {
+    const valuesOf = (all: readonly Reading[]) => all.filter((one) => one.name === name).map((one) => one.median);
+    const [here, there] = [valuesOf(readings.here), valuesOf(readings.there)];
+    if (here.length !== pairs || there.length !== pairs) return [];
+    const ratios = here.map((value, pair) => rounded(value / (there[pair] ?? Number.NaN)));
+    return { name, unit, ratio: spreadOf(ratios), here: spreadOf(here).median, there: spreadOf(there).median, ratios };
   });
-  if (ended.exitCode !== 0) throw new CannotCompare(`the benchmarks of ${name} failed:\n${lastLines(ended)}`);
-  // The benchmark program has written it; its lines are part of the command's interface.
-  const results = JSON.parse(readFileSync(file, "utf8")) as readonly Reading[];
-  rmSync(file);
-  if (ended.memoryBytes === undefined) return results;
-  return [...results, { name: "memory", unit: "MiB", median: ended.memoryBytes / 2 ** 20 }];
-}
-
-function lastLines({ stdout, stderr }: Ended): string {
-  return `${stdout}${stderr}`.trimEnd().split("\n").slice(-20).join("\n");
+  return { comparisons, unmatched: [...units.keys()].filter((name) => !comparisons.some((one) => one.name === name)) };
 }

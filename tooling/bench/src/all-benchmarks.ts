@@ -1,16 +1,12 @@
 // Every benchmark, in the order of the report.
-import type { Benchmark } from "./benchmark.ts";
-import { codecBenchmarks } from "./benchmarks/codec.ts";
-import { coreBenchmarks } from "./benchmarks/core.ts";
+import { coreBenchmarks, simulatorBenchmark, stateBenchmarks } from "./benchmarks/computing.ts";
 import { incrementBenchmarks } from "./benchmarks/increments.ts";
-import { machineBenchmarks } from "./benchmarks/machines.ts";
 import { lockBenchmarks } from "./benchmarks/locks.ts";
+import { machineBenchmarks } from "./benchmarks/machines.ts";
+import { codecBenchmarks, transportBenchmarks } from "./benchmarks/messages.ts";
 import { serviceBenchmarks } from "./benchmarks/service.ts";
-import { simulatorBenchmarks } from "./benchmarks/simulator.ts";
-import { stateBenchmarks } from "./benchmarks/state.ts";
 import { storageBenchmarks } from "./benchmarks/storage.ts";
-import { transportBenchmarks } from "./benchmarks/transport.ts";
-import { storageRecoveryBenchmarks } from "./benchmarks/storage-recovery.ts";
+import type { Benchmark } from "./measure.ts";
 
 export const allBenchmarks: readonly Benchmark[] = [
   ...coreBenchmarks,
@@ -18,9 +14,8 @@ export const allBenchmarks: readonly Benchmark[] = [
   ...codecBenchmarks,
   ...transportBenchmarks,
   ...storageBenchmarks,
-  ...storageRecoveryBenchmarks,
   ...incrementBenchmarks,
-  ...simulatorBenchmarks,
+  simulatorBenchmark,
   ...machineBenchmarks,
   ...serviceBenchmarks(),
   ...lockBenchmarks,

@@ -1,7 +1,9 @@
-// A process that answers every request with its body, to measure the cost of HTTP itself. Prints its URL when it listens.
-import { createServer } from "node:http";
+// A process that returns all that it receives, to measure the cost of HTTP and TCP themselves: `echo-server HTTP_PORT TCP_PORT`.
+import http from "node:http";
+import net from "node:net";
 
-const server = createServer((request, response) => {
+const [httpPort, tcpPort] = process.argv.slice(2).map(Number);
+const server = http.createServer((request, response) => {
   const chunks: Buffer[] = [];
   request.on("data", (chunk: Buffer) => chunks.push(chunk));
   request.on("end", () => {
@@ -10,7 +12,5 @@ const server = createServer((request, response) => {
     response.end(body);
   });
 });
-server.listen(0, "127.0.0.1", () => {
-  const address = server.address();
-  if (typeof address === "object" && address !== null) console.log(`http://127.0.0.1:${address.port}`);
-});
+server.listen(httpPort, "127.0.0.1");
+net.createServer({ noDelay: true }, (socket) => socket.on("error", () => {}).pipe(socket)).listen(tcpPort, "127.0.0.1");

@@ -1,6 +1,6 @@
 // Generates load. The same loops drive every system, so that ratios between systems are fair.
 import { setTimeout as delay } from "node:timers/promises";
-import type { Sample } from "./benchmark.ts";
+import type { Sample } from "./measure.ts";
 
 /** One operation of the caller with this number. */
 export type Operation = (caller: number) => Promise<unknown>;
@@ -9,6 +9,19 @@ export interface Load {
   readonly completed: number;
   readonly perSecond: number;
   readonly latenciesMs: { readonly p50: number; readonly p99: number };
+}
+
+/** Returns a sampler that repeats synchronous work, and counts units per second. */
+export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs: number) => number {
+  return (sampleMs) => {
+    const start = performance.now();
+    let calls = 0;
+    // Reads the clock once per ten calls, so that reading it is not what is measured.
+    for (; performance.now() - start < sampleMs; calls += 10) {
+      for (let call = 0; call < 10; call += 1) work();
+    }
+    return (calls * unitsPerCall * 1000) / (performance.now() - start);
+  };
 }
 
 /** Each of `inFlight` callers begins its next operation when the previous one has ended. Rejects with the first failure. */

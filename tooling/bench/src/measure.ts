@@ -1,46 +1,78 @@
 // Runs benchmarks in turns: one sample of each per round. On a machine that others use too, a slow moment then hits all
 // of them, and the ratios keep their meaning when the absolute numbers do not.
-import type { Benchmark, Result, Sample, Sampler } from "./benchmark.ts";
 
-export interface Effort {
-  /** Samples of each benchmark that count; one more before them warms up. */
-  readonly runs: number;
-  readonly sampleMs: number;
+export interface Benchmark {
+  readonly name: string;
+  readonly unit: string;
+  /** Name of the benchmark that this one is measured against; the two take turns, so that both see the same machine. */
+  readonly comparedTo?: string | undefined;
+  /** The benchmarks of a group take turns. Groups run one after the other, so that their servers do not compete. */
+  readonly group?: string;
+  /** Prepares what the samples share. `resources` is disposed after the last sample of the group. */
+  readonly open: (resources: AsyncDisposableStack) => Sampler | Promise<Sampler>;
+}
+
+/** Works for about `sampleMs`, or a fixed multiple of it. The first sample warms up and does not count. */
+export type Sampler = (sampleMs: number, isWarmUp: boolean) => number | Sample | Promise<number | Sample>;
+
+export interface Sample {
+  /** In the unit of the benchmark. */
+  readonly value: number;
+  /** By name, such as `p99`, which is reported as `<benchmark>-p99`. NaN: this machine does not provide the value. */
+  readonly details: Readonly<Record<string, readonly [value: number, unit: string]>>;
 }
 
 /** The samples of one line of the report. */
-export interface Series {
+export type Series = Pick<Benchmark, "name" | "unit" | "comparedTo"> & { readonly samples: readonly number[] };
+
+/** One line of the report; the names are part of the command's interface. */
+export interface Result {
   readonly name: string;
   readonly unit: string;
-  readonly comparedTo: string | undefined;
-  readonly samples: number[];
+  readonly median: number;
+  readonly min: number;
+  readonly max: number;
+  readonly runs: number;
+  readonly ratio_to?: string;
+  /** This benchmark's median divided by that of `ratio_to`. */
+  readonly ratio?: number;
 }
 
+/**
+ * Returns the named benchmarks, and those that they are compared to. A name also selects all names that begin with it; no name
+ * selects everything. Throws if a name selects nothing.
+ */
+export function select(all: readonly Benchmark[], names: readonly string[]): readonly Benchmark[] {
+  const named = (wanted: string) => all.filter(({ name }) => name === wanted || name.startsWith(`${wanted}-`));
+  const unknown = names.filter((wanted) => named(wanted).length === 0);
+  if (unknown.length > 0) throw new Error(`unknown benchmark: ${unknown.join(", ")}`);
+  const needed = names.flatMap(named).flatMap(({ name, comparedTo }) => [name, comparedTo]);
+  return all.filter(({ name }) => names.length === 0 || needed.includes(name));
+}
+
+/** Takes `runs` samples of each benchmark, after one more that warms up. */
 export async function measure(
   benchmarks: readonly Benchmark[],
-  { runs, sampleMs }: Effort,
+  { runs, sampleMs }: { readonly runs: number; readonly sampleMs: number },
 ): Promise<readonly Series[]> {
-  const opened: { readonly benchmark: Benchmark; readonly sampler: Sampler }[] = [];
   const all = new Map<string, Series>();
-  const record = (benchmark: Benchmark, suffix: string, [value, unit]: readonly [number, string]): void => {
+  const record = ({ name: own, comparedTo }: Benchmark, suffix: string, [value, unit]: readonly [number, string]) => {
     if (Number.isNaN(value)) return;
-    const name = benchmark.name + suffix;
-    const comparedTo = benchmark.comparedTo === undefined ? undefined : benchmark.comparedTo + suffix;
-    all.set(name, { name, unit, comparedTo, samples: [...(all.get(name)?.samples ?? []), value] });
+    const name = own + suffix;
+    const samples = [...(all.get(name)?.samples ?? []), value];
+    all.set(name, { name, unit, comparedTo: comparedTo && comparedTo + suffix, samples });
   };
-  try {
-    for (const benchmark of benchmarks) opened.push({ benchmark, sampler: await benchmark.open() });
-    for (let round = 0; round <= runs; round += 1) {
-      for (const { benchmark, sampler } of opened) {
-        const sample = await sampler.sample(sampleMs, round === 0);
-        if (round === 0) continue;
-        const { value, details }: Sample = typeof sample === "number" ? { value: sample, details: {} } : sample;
-        record(benchmark, "", [value, benchmark.unit]);
-        for (const [name, detail] of Object.entries(details)) record(benchmark, `-${name}`, detail);
-      }
+  await using resources = new AsyncDisposableStack();
+  const samplers = new Map<Benchmark, Sampler>();
+  for (const benchmark of benchmarks) samplers.set(benchmark, await benchmark.open(resources));
+  for (const sampler of samplers.values()) await sampler(sampleMs, true);
+  for (let run = 1; run <= runs; run += 1) {
+    for (const [benchmark, sampler] of samplers) {
+      const sample = await sampler(sampleMs, false);
+      const { value, details }: Sample = typeof sample === "number" ? { value: sample, details: {} } : sample;
+      record(benchmark, "", [value, benchmark.unit]);
+      for (const [name, detail] of Object.entries(details)) record(benchmark, `-${name}`, detail);
     }
-  } finally {
-    for (const { sampler } of opened) await sampler.close?.();
   }
   return [...all.values()];
 }
@@ -48,16 +80,13 @@ export async function measure(
 export function summarise(all: readonly Series[]): readonly Result[] {
   return all.map(({ name, unit, comparedTo, samples }) => {
     const other = all.find((series) => series.name === comparedTo && median(series.samples) !== 0);
-    return {
-      name,
-      unit,
-      median: rounded(median(samples)),
-      min: rounded(Math.min(...samples)),
-      max: rounded(Math.max(...samples)),
-      runs: samples.length,
-      ...(other && { ratio_to: other.name, ratio: rounded(median(samples) / median(other.samples)) }),
-    };
+    const ratio = other && { ratio_to: other.name, ratio: rounded(median(samples) / median(other.samples)) };
+    return { name, unit, ...spreadOf(samples), runs: samples.length, ...ratio };
   });
+}
+
+export function spreadOf(samples: readonly number[]): Pick<Result, "median" | "min" | "max"> {
+  return { median: rounded(median(samples)), min: rounded(Math.min(...samples)), max: rounded(Math.max(...samples)) };
 }
 
 export function median(samples: readonly number[]): number {

@@ -1,15 +1,30 @@
-// The report on the service: a table, a picture, and the figures in the README and the documents.
+// The results as tables, and the report on the service: a table, a picture, and the figures in the README and the documents.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
+import { root } from "../../checks/src/workspace.ts";
+import type { Comparison } from "./against.ts";
 import { type Figure, figuresOf } from "./figures.ts";
-import type { Series } from "./measure.ts";
-import { table } from "./table.ts";
+import type { Result, Series } from "./measure.ts";
 
-const root = resolve(import.meta.dirname, "../../..");
 const between = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
 const alternative = "Throughput, latency and resource use of Quorate beside etcd and Redis";
+
+export function describeResults(results: readonly Result[]): string {
+  const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
+    return [name, ...[median, min, max].map(precise), unit, ratio === undefined ? "" : `${ratio} × ${ratio_to}`];
+  });
+  return table(3, [["benchmark", "median", "min", "max", "unit", "ratio"], ...rows]);
+}
+
+/** `commit` is the version that this one was compared with. */
+export function describeComparisons(comparisons: readonly Comparison[], commit: string): string {
+  const rows = comparisons.map(({ name, unit, ratio: { median, min, max }, here, there }) => {
+    return [name, ...[median, min, max].map((value) => value.toFixed(3)), precise(here), precise(there), unit];
+  });
+  return table(5, [["benchmark", "ratio", "min", "max", "here", commit, "unit"], ...rows]);
+}
 
 /** Prints the report and writes it to `reports/`. Does nothing if the service was not measured. */
 export function publishReport(series: readonly Series[], { toDocuments }: { readonly toDocuments: boolean }): void {
@@ -34,10 +49,8 @@ export function publishReport(series: readonly Series[], { toDocuments }: { read
 export function replaceFigures(file: string, figures: string): void {
   const text = readFileSync(file, "utf8");
   if (!between.test(text)) throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
-  writeFileSync(
-    file,
-    text.replace(between, () => `\n${figures}\n`),
-  );
+  const replaced = text.replace(between, () => `\n${figures}\n`);
+  writeFileSync(file, replaced);
 }
 
 /** Returns an SVG with two bars for each comparison: rates on the left, costs on the right. */
@@ -74,6 +87,15 @@ function cellsOf({ title, unit, value, other, goal, verdict }: Figure): readonly
   return [title, `${short(value)} ${unit}`, other ? `${other.label}: ${short(other.value)}` : "", ratio, goal, verdict];
 }
 
+/** Aligns the columns. Those after the first are `numbers` columns of numbers, then words. */
+function table(numbers: number, rows: readonly (readonly string[])[]): string {
+  const aligned = (cell: string, column: number): string => {
+    const width = Math.max(...rows.map((row) => row[column]?.length ?? 0));
+    return column >= 1 && column <= numbers ? cell.padStart(width) : cell.padEnd(width);
+  };
+  return rows.map((row) => row.map(aligned).join("  ").trimEnd()).join("\n");
+}
+
 function markdown([head = [], ...body]: readonly (readonly string[])[]): string {
   return [head, head.map(() => "---"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n");
 }
@@ -87,6 +109,10 @@ function describeConditions(runs: number): string {
     `Medians of ${runs} runs of \`pnpm bench service\` on ${new Date().toISOString().slice(0, 10)}: three servers, values of 128 bytes, fsync before every answer.`,
     `Servers and load share ${availableParallelism()} cores (${cpus()[0]?.model}). Node ${process.versions.node}, ${versions.join(", ")}.`,
   ].join("\n");
+}
+
+function precise(value: number): string {
+  return value.toLocaleString("en", { maximumSignificantDigits: 4 });
 }
 
 function short(value: number): string {

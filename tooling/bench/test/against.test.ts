@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { CannotCompare, compareAgainst } from "../src/against.ts";
-import type { Command, Ended } from "../src/execute.ts";
+import type { Command, Ended } from "../src/processes.ts";
 
 const hash = "0123456789abcdef0123456789abcdef01234567";
 const succeeded: Ended = { exitCode: 0, stdout: "", stderr: "", memoryBytes: undefined };

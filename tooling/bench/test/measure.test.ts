@@ -1,30 +1,29 @@
 // Samples are taken in turns, the first round does not count, and ratios are those of medians.
 import { expect, test } from "vitest";
-import type { Benchmark } from "../src/benchmark.ts";
-import { type Effort, measure as takeSamples, median, summarise } from "../src/measure.ts";
+import { type Benchmark, measure as takeSamples, median, summarise } from "../src/measure.ts";
 
-const measure = (benchmarks: readonly Benchmark[], effort: Effort) => takeSamples(benchmarks, effort).then(summarise);
+const measure = (...args: Parameters<typeof takeSamples>) => takeSamples(...args).then(summarise);
 
 function scripted(name: string, rates: readonly number[], log: string[], comparedTo?: string): Benchmark {
   return {
     name,
     unit: "things/s",
     ...(comparedTo === undefined ? {} : { comparedTo }),
-    open: () => {
+    open: (resources) => {
+      resources.defer(() => void log.push(`close ${name}`));
       const left = [...rates];
-      const sample = (): number => {
+      return () => {
         log.push(name);
         return left.shift() ?? Number.NaN;
       };
-      return { sample, close: () => void log.push(`close ${name}`) };
     },
   };
 }
 
-test("benchmarks take turns and are closed at the end", async () => {
+test("benchmarks take turns and are closed at the end, the last one first", async () => {
   const log: string[] = [];
   await measure([scripted("a", [1, 1, 1], log), scripted("b", [1, 1, 1], log)], { runs: 2, sampleMs: 1 });
-  expect(log).toEqual(["a", "b", "a", "b", "a", "b", "close a", "close b"]);
+  expect(log).toEqual(["a", "b", "a", "b", "a", "b", "close b", "close a"]);
 });
 
 test("the first sample warms up and does not count", async () => {
@@ -41,7 +40,7 @@ test("a ratio compares medians and names the other benchmark", async () => {
 test("latencies are lines of their own, compared with the same latency of the other benchmark", async () => {
   const withLatency = (name: string, ms: number, comparedTo?: string): Benchmark => {
     const benchmark = scripted(name, [1, 1], [], comparedTo);
-    return { ...benchmark, open: () => ({ sample: () => ({ value: 1, details: { p99: [ms, "ms"] } }) }) };
+    return { ...benchmark, open: () => () => ({ value: 1, details: { p99: [ms, "ms"] } }) };
   };
   const results = await measure([withLatency("base", 2), withLatency("new", 6, "base")], { runs: 1, sampleMs: 1 });
   expect(results.map(({ name }) => name)).toEqual(["base", "base-p99", "new", "new-p99"]);
@@ -53,11 +52,9 @@ test("what was opened is closed although a sample fails", async () => {
   const broken: Benchmark = {
     name: "broken",
     unit: "x",
-    open: () => ({
-      sample: () => {
-        throw new Error("no");
-      },
-    }),
+    open: () => () => {
+      throw new Error("no");
+    },
   };
   await expect(measure([scripted("a", [1], log), broken], { runs: 1, sampleMs: 1 })).rejects.toThrow("no");
   expect(log).toEqual(["a", "close a"]);

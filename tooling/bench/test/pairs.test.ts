@@ -1,6 +1,6 @@
 // Two versions take turns, and each pair of runs gives one ratio.
 import { expect, test } from "vitest";
-import { comparePairs, type Side } from "../src/pairs.ts";
+import { comparePairs, type Side } from "../src/against.ts";
 
 /** Returns these rates, one for each run, and notes when it runs. */
 function side(name: string, rates: readonly number[], log: string[] = [], more: readonly string[] = []): Side {

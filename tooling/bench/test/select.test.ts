@@ -1,19 +1,17 @@
 // Names select benchmarks, and a comparison brings its other half along.
 import { expect, test } from "vitest";
-import type { Benchmark } from "../src/benchmark.ts";
-import { select } from "../src/select.ts";
+import { type Benchmark, select } from "../src/measure.ts";
 
 const benchmark = (name: string, comparedTo?: string): Benchmark => ({
   name,
   unit: "x",
   ...(comparedTo === undefined ? {} : { comparedTo }),
-  open: () => ({ sample: () => 1 }),
+  open: () => () => 1,
 });
 const all = [benchmark("json-encode"), benchmark("codec-encode", "json-encode"), benchmark("core-commit")];
 
 function names(...wanted: string[]) {
-  const selection = select(all, wanted);
-  return selection.type === "selected" ? selection.benchmarks.map(({ name }) => name) : selection;
+  return select(all, wanted).map(({ name }) => name);
 }
 
 test("no name selects everything", () => {
@@ -29,5 +27,5 @@ test("a name's beginning selects all that share it", () => {
 });
 
 test("an unknown name is refused", () => {
-  expect(names("core", "cod")).toEqual({ type: "unknown", names: ["cod"] });
+  expect(() => names("core", "cod")).toThrow(/^unknown benchmark: cod$/);
 });

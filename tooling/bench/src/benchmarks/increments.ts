@@ -1,40 +1,55 @@
 // Durable increments in three processes that run the sources: over HTTP beside a bare echo server, and with the binary client.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
-import type { Benchmark, Sampler } from "../benchmark.ts";
+import { serverCommand } from "@quorate/demo/server-command";
 import { closedLoop, sampleOf } from "../load.ts";
-import { cluster, echo, type Servers } from "../servers.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+import { echo } from "../systems/echo.ts";
+import { quorate } from "../systems/quorate.ts";
+import { Deployment, type System } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
+
+const onEcho = sharing(echo, 1);
+// On a machine that others use too, the usual timeouts would now and then depose the leader that is measured.
+const onCluster = sharing(quorate(serverCommand, { raft: { electionTimeoutMs: [2000, 4000], heartbeatMs: 100 } }), 3);
 
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
   const [bare, http] = [`http-echo-${inFlight}`, `http-write-${inFlight}`];
   return [
-    { name: bare, unit: "requests/s", open: () => openHttp(echo, inFlight) },
-    { name: http, unit: "writes/s", comparedTo: bare, open: () => openHttp(cluster, inFlight) },
-    { name: `client-write-${inFlight}`, unit: "writes/s", comparedTo: http, open: () => openClient(inFlight) },
+    { name: bare, unit: "requests/s", open: onEcho(overHttp, inFlight) },
+    { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(overHttp, inFlight) },
+    { name: `client-write-${inFlight}`, unit: "writes/s", comparedTo: http, open: onCluster(withClient, inFlight) },
   ];
 });
 
-async function openHttp(servers: Servers, inFlight: number): Promise<Sampler> {
-  const { url } = await servers.use();
-  const requests = Array.from({ length: inFlight }, (_, at) =>
-    Buffer.from(jsonRequest(`POST /v1/counters/c${at}/increments`, '{"by":1}')),
-  );
-  return {
-    async sample(sampleMs) {
-      // New connections for each sample, because servers close idle ones.
-      using http = await httpCallers(Number(url.port), inFlight);
-      return sampleOf(await closedLoop((caller) => http.send(caller, requests[caller] ?? ""), inFlight, sampleMs));
-    },
-    close: () => servers.release(),
+type Open = (servers: Deployment, inFlight: number, resources: AsyncDisposableStack) => Promise<Sampler>;
+
+/** Lets benchmarks share servers. The first one starts them. */
+function sharing(system: System, count: number): (open: Open, inFlight: number) => Benchmark["open"] {
+  const running = new WeakMap<AsyncDisposableStack, Deployment>();
+  return (open, inFlight) => async (resources) => {
+    const servers = running.get(resources) ?? resources.use(await Deployment.start(system, count));
+    running.set(resources, servers);
+    return open(servers, inFlight, resources);
   };
 }
 
-async function openClient(inFlight: number): Promise<Sampler> {
-  const client = connect<ServiceState>({ endpoints: (await cluster.use()).clientUrls });
-  const add = (caller: number) => client.call.counters.add({ name: `c${caller}`, by: 1 });
-  return {
-    sample: async (sampleMs) => sampleOf(await closedLoop(add, inFlight, sampleMs)),
-    close: () => client.close().then(() => cluster.release()),
+async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler> {
+  const { member } = await servers.leader();
+  const requests = Array.from({ length: inFlight }, (_, at) =>
+    Buffer.from(jsonRequest(`POST /v1/counters/c${at}/increments`, '{"by":1}')),
+  );
+  return async (sampleMs) => {
+    // New connections for each sample, because servers close idle ones.
+    using http = await httpCallers(member.http, inFlight);
+    return sampleOf(await closedLoop((caller) => http.send(caller, requests[caller] ?? ""), inFlight, sampleMs));
   };
+}
+
+async function withClient(servers: Deployment, inFlight: number, resources: AsyncDisposableStack): Promise<Sampler> {
+  await servers.leader();
+  const endpoints = servers.members.map((member) => `tcp://127.0.0.1:${member.client}`);
+  const client = resources.use(connect<ServiceState>({ endpoints }));
+  const add = (caller: number) => client.call.counters.add({ name: `c${caller}`, by: 1 });
+  return async (sampleMs) => sampleOf(await closedLoop(add, inFlight, sampleMs));
 }

@@ -5,18 +5,18 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
-import type { Benchmark, Sampler } from "../benchmark.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
 import { etcd } from "../systems/etcd.ts";
 import { builtCommand, quorate } from "../systems/quorate.ts";
 import { redis } from "../systems/redis.ts";
-import { Deployment, type System } from "../systems/system.ts";
+import { type Deployment, on, type System } from "../systems/system.ts";
 
 type Report = { readonly event: string; readonly atMs: number; readonly position: number };
 
 const TTL_MS = 3000;
 /** The time for which a resumed holder is observed. */
 const RESUMED_MS = 1000;
-const contenders: readonly (readonly [kind: string, system: System, servers: number])[] = [
+const contenders: readonly (readonly [kind: string, system: System, count: number])[] = [
   ["member", quorate(builtCommand), 0],
   ["service", quorate(builtCommand), 3],
   ["redlock", redis, 1],
@@ -25,15 +25,15 @@ const contenders: readonly (readonly [kind: string, system: System, servers: num
 
 export const lockBenchmarks: readonly Benchmark[] = contenders
   .filter(([, system]) => system.isInstalled)
-  .map(([kind, system, servers]) => ({
+  .map(([kind, system, count]) => ({
     group: "lock",
     name: `lock-${kind}`,
     unit: "ms",
-    ...(etcd.isInstalled && kind !== "etcd" && { comparedTo: "lock-etcd" }),
-    open: async () => handover(kind, await Deployment.start(system, servers)),
+    comparedTo: etcd.isInstalled && kind !== "etcd" ? "lock-etcd" : undefined,
+    open: on(system, (servers, resources) => handover(kind, servers, resources), count),
   }));
 
-async function handover(kind: string, servers: Deployment): Promise<Sampler> {
+async function handover(kind: string, servers: Deployment, resources: AsyncDisposableStack): Promise<Sampler> {
   if (servers.members.length > 1) await servers.leader();
   const ports = kind === "member" ? await findFreePorts(3) : servers.members.map(({ client }) => client);
   const children: ChildProcess[] = [];
@@ -46,7 +46,7 @@ async function handover(kind: string, servers: Deployment): Promise<Sampler> {
     });
   const start = async (position: number) => {
     const args = [kind, TTL_MS, position, ...ports].map(String);
-    const child = fork(join(import.meta.dirname, "../lock-contender.ts"), args, { cwd: servers.directory });
+    const child = fork(join(import.meta.dirname, "../lock-contender.ts"), args, { cwd: servers.folder.path });
     children[position] = child.on("message", (report: Report) => reports.push({ ...report, position }));
     await next("ready", (each) => each === position);
   };
@@ -60,21 +60,19 @@ async function handover(kind: string, servers: Deployment): Promise<Sampler> {
     children[position]?.kill(signal);
     return { position, ms: (await next("holds", (each) => each !== position)).atMs - struckAt };
   };
+  resources.defer(async () => void (await Promise.all(children.map(kill))));
   await Promise.all([0, 1, 2].map(start));
-  return {
-    async sample(_sampleMs, isWarmUp) {
-      if (isWarmUp) return 0;
-      const killed = await strike("SIGKILL");
-      await start(killed.position);
-      const { position, ms } = await strike("SIGSTOP");
-      reports = [];
-      children[position]?.kill("SIGCONT");
-      await delay(RESUMED_MS);
-      const steps = reports.filter((report) => report.event === "acts" && report.position === position).length;
-      // A holder that has not noticed the loss would disturb the next sample.
-      if (!reports.some(({ event }) => event === "lost")) await kill(children[position]).then(() => start(position));
-      return { value: killed.ms, details: { stop: [ms, "ms"], stale: [steps, "steps"] } };
-    },
-    close: () => Promise.all(children.map(kill)).then(() => servers[Symbol.asyncDispose]()),
+  return async (_sampleMs, isWarmUp) => {
+    if (isWarmUp) return 0;
+    const killed = await strike("SIGKILL");
+    await start(killed.position);
+    const { position, ms } = await strike("SIGSTOP");
+    reports = [];
+    children[position]?.kill("SIGCONT");
+    await delay(RESUMED_MS);
+    const steps = reports.filter((report) => report.event === "acts" && report.position === position).length;
+    // A holder that has not noticed the loss would disturb the next sample.
+    if (!reports.some(({ event }) => event === "lost")) await kill(children[position]).then(() => start(position));
+    return { value: killed.ms, details: { stop: [ms, "ms"], stale: [steps, "steps"] } };
   };
 }

@@ -1,95 +1,116 @@
-// The cost of durability: the logs in files and in SQLite, against the minimum of any log, one append and one flush per
-// write.
-import { mkdtempSync, rmSync } from "node:fs";
+// The cost of durability: the logs in files and in SQLite, against the minimum of any log, one append and one flush per write.
+// Then the cost of existing data: the time to open a log or a snapshot from the page cache, and the memory for reading a large log.
+import { execFile } from "node:child_process";
 import { open } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import type { Entry, LogStorage } from "@quorate/contracts";
-import { fileLogStorage } from "@quorate/storage-file";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage } from "@quorate/storage-sqlite";
-import type { Benchmark, Sampler } from "../benchmark.ts";
-import { asyncRatePerSecond } from "../rate.ts";
+import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import { closedLoop } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
 
-const entryBytes = 128;
+const GIGABYTE = 1e9;
+const RECOVERED_BYTES = 32 * 2 ** 20;
+/** Bytes that the log adds to an entry. */
+const OVERHEAD_BYTES = 28;
+/** Samples that are shorter than this only try whether the benchmark works. */
+const SERIOUS_SAMPLE_MS = 100;
+const data = new Uint8Array(128).fill(1);
+const configuration = { voters: ["n1"], learners: [] };
 
-export const storageBenchmarks: readonly Benchmark[] = [1, 16, 64, 256].flatMap((batch) => [
-  appendAndFlush(batch),
-  storageWrite({ name: "storage-file", batch, make: (directory) => fileLogStorage({ directory }) }),
-  storageWrite({ name: "storage-sqlite", batch, make: (directory) => sqliteLogStorage({ directory }) }),
-]);
+type Open = (directory: string, resources: AsyncDisposableStack) => Sampler | Promise<Sampler>;
+
+export const storageBenchmarks: readonly Benchmark[] = [
+  ...[1, 16, 64, 256].flatMap((batch) => {
+    const [unit, comparedTo] = ["entries/s", `append-and-flush-${batch}`];
+    return [
+      { name: comparedTo, unit, open: inFolder(appendAndFlush(batch)) },
+      { name: `storage-file-write-${batch}`, unit, comparedTo, open: inFolder(writes(fileLogStorage, batch)) },
+      { name: `storage-sqlite-write-${batch}`, unit, comparedTo, open: inFolder(writes(sqliteLogStorage, batch)) },
+    ];
+  }),
+  { name: "storage-file-open", unit: "s/GB", open: inFolder(openLog) },
+  { name: "storage-file-open-snapshot", unit: "s/GB", open: inFolder(openSnapshot) },
+  { name: "storage-file-read-1gb-growth", unit: "MiB", open: inFolder(readLargeLog) },
+];
+
+function inFolder(prepare: Open): Benchmark["open"] {
+  return (resources) => prepare(resources.use(temporaryFolder("bench")).path, resources);
+}
 
 /** Raw bytes of the same size, without framing, checksums or index. */
-function appendAndFlush(batch: number): Benchmark {
-  return {
-    name: `append-and-flush-${batch}`,
-    unit: "entries/s",
-    open: async () => {
-      const folder = temporaryFolder();
-      const file = await open(join(folder, "log"), "a");
-      const bytes = new Uint8Array(batch * entryBytes);
-      const write = async (): Promise<void> => {
-        await file.write(bytes);
-        await file.datasync();
-      };
-      return {
-        sample: (sampleMs) => asyncRatePerSecond(write, sampleMs, batch),
-        close: async () => {
-          await file.close();
-          rmSync(folder, { recursive: true });
-        },
-      };
-    },
+function appendAndFlush(batch: number): Open {
+  return async (directory, resources) => {
+    const file = resources.use(await open(join(directory, "log"), "a"));
+    const bytes = new Uint8Array(batch * data.length);
+    const write = () => file.write(bytes).then(() => file.datasync());
+    return async (sampleMs) => batch * (await closedLoop(write, 1, sampleMs)).perSecond;
   };
 }
 
-function storageWrite(store: {
-  readonly name: string;
-  readonly batch: number;
-  readonly make: (directory: string) => LogStorage;
-}): Benchmark {
-  const { name, batch, make } = store;
-  return {
-    name: `${name}-write-${batch}`,
-    unit: "entries/s",
-    comparedTo: `append-and-flush-${batch}`,
-    open: async () => {
-      const folder = temporaryFolder();
-      const storage = make(join(folder, "log"));
-      await storage.load();
-      await storage.initialise({
-        clusterId: "bench",
-        nodeId: "n1",
-        incarnation: "0a1b2c3d",
-        configuration: { voters: ["n1"], learners: [] },
-      });
-      return samplerOf(storage, { folder, batch });
-    },
+function writes(create: (options: { directory: string }) => LogStorage, batch: number): Open {
+  return async (directory, resources) => {
+    const storage = create({ directory });
+    resources.defer(() => storage.close());
+    await storage.load();
+    await storage.initialise({ clusterId: "bench", nodeId: "n1", incarnation: "0a1b2c3d", configuration });
+    let lastIndex = 0;
+    const write = () => storage.write({ entries: Array.from({ length: batch }, () => entryAt((lastIndex += 1))) });
+    return async (sampleMs) => batch * (await closedLoop(write, 1, sampleMs)).perSecond;
   };
 }
 
-function samplerOf(
-  storage: LogStorage,
-  { folder, batch }: { readonly folder: string; readonly batch: number },
-): Sampler {
-  const data = new Uint8Array(entryBytes);
-  let lastIndex = 0;
-  const write = async (): Promise<void> => {
-    const entries = Array.from(
-      { length: batch },
-      (_, offset): Entry => ({ index: lastIndex + 1 + offset, term: 1, kind: "command", data }),
-    );
-    lastIndex += batch;
-    await storage.write({ entries });
-  };
-  return {
-    sample: (sampleMs) => asyncRatePerSecond(write, sampleMs, batch),
-    close: async () => {
-      await storage.close();
-      rmSync(folder, { recursive: true });
-    },
+async function openLog(directory: string): Promise<Sampler> {
+  await fillLog(directory, RECOVERED_BYTES);
+  return () => loadSecondsPerGigabyte(fileLogStorage({ directory }));
+}
+
+/** Opening the store verifies all of the latest snapshot. */
+async function openSnapshot(directory: string): Promise<Sampler> {
+  const store = fileSnapshotStore({ directory });
+  await store.load();
+  const writer = await store.create({ index: 1, term: 1, configuration });
+  const piece = new Uint8Array(2 ** 20).fill(7);
+  for (let written = 0; written < RECOVERED_BYTES; written += piece.length) await writer.write(piece);
+  await writer.commit();
+  await store.close();
+  return () => loadSecondsPerGigabyte(fileSnapshotStore({ directory }));
+}
+
+async function loadSecondsPerGigabyte(store: { load(): Promise<unknown>; close(): Promise<void> }): Promise<number> {
+  const start = performance.now();
+  await store.load();
+  const elapsedMs = performance.now() - start;
+  await store.close();
+  return elapsedMs / 1000 / (RECOVERED_BYTES / GIGABYTE);
+}
+
+/** By how much a process grows, at most, from the opened log to the end of reading a gigabyte of it by ranges. */
+function readLargeLog(directory: string): Sampler {
+  const args = ["--conditions=quorate-source", join(import.meta.dirname, "../read-log.ts"), directory];
+  return async (sampleMs, isWarmUp) => {
+    if (isWarmUp) await fillLog(directory, sampleMs < SERIOUS_SAMPLE_MS ? RECOVERED_BYTES : GIGABYTE);
+    return Number((await promisify(execFile)(process.execPath, args)).stdout);
   };
 }
 
-function temporaryFolder(): string {
-  return mkdtempSync(join(tmpdir(), "quorate-bench-"));
+/** Writes a log of about this size as fast as the disk allows: four writes of 2,000 entries at a time. */
+async function fillLog(directory: string, sizeBytes: number): Promise<void> {
+  const storage = fileLogStorage({ directory });
+  await storage.load();
+  const count = Math.ceil(sizeBytes / (data.length + OVERHEAD_BYTES));
+  const inFlight: Promise<void>[] = [];
+  for (let done = 0; done < count; done += 2000) {
+    const entries = Array.from({ length: Math.min(2000, count - done) }, (_, at) => entryAt(done + at + 1));
+    inFlight.push(storage.write({ hardState: { term: 1, votedFor: "n1" }, entries }));
+    if (inFlight.length === 4) await inFlight.shift();
+  }
+  await Promise.all(inFlight);
+  await storage.close();
+}
+
+function entryAt(index: number): Entry {
+  return { index, term: 1, kind: "command", data };
 }

@@ -1,9 +1,10 @@
 // The service with its default configuration, called by the binary client or over HTTP.
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
+import { root } from "../../../checks/src/workspace.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 import type { Member, ReadableStore, System } from "./system.ts";
 
@@ -11,29 +12,24 @@ export interface BatchStore extends ReadableStore {
   readonly putAll: (keys: readonly string[], value: string) => Promise<void>;
 }
 
-const root = resolve(import.meta.dirname, "../../../..");
 let isBuilt = false;
 
 /** Builds the service once, and returns its command as users run it. */
 export function builtCommand(): readonly string[] {
-  const options = {
-    cwd: root,
-    encoding: "utf8",
-    env: { ...process.env, TURBO_TELEMETRY_DISABLED: "1" },
-    stdio: "pipe",
-  } as const;
-  if (!isBuilt)
-    execFileSync(join(root, "node_modules/.bin/turbo"), ["run", "build", "--filter=@quorate/counter"], options);
+  const [turbo, env] = [join(root, "node_modules/.bin/turbo"), { ...process.env, TURBO_TELEMETRY_DISABLED: "1" }];
+  const args = ["run", "build", "--filter=@quorate/counter"];
+  if (!isBuilt) execFileSync(turbo, args, { cwd: root, encoding: "utf8", env, stdio: "pipe" });
   isBuilt = true;
   return [process.execPath, join(root, "apps/counter/dist/bin.js")];
 }
 
-export function quorate(program: () => readonly string[]): System<BatchStore> {
+/** `settings` are added to the configuration of each node. */
+export function quorate(program: () => readonly string[], settings: object = {}): System<BatchStore> {
   return {
     isInstalled: true,
     command({ id }, members, directory) {
       const config = { cluster: "bench", id, data: id, members: Object.fromEntries(members.map(entryOf)) };
-      writeFileSync(join(directory, `${id}.json`), JSON.stringify(config));
+      writeFileSync(join(directory, `${id}.json`), JSON.stringify({ ...config, ...settings }));
       return [...program(), "start", "--config", `${id}.json`];
     },
     async status({ http }) {

@@ -1,10 +1,13 @@
 // A replicated store under measurement, and its processes on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
+import { cleanUp, temporaryFolder } from "../../../programs/src/clean-up.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+
+export const smallValue: string = "v".repeat(128);
 
 /** A server with its ports on 127.0.0.1. */
 export type Member = { readonly id: string; readonly peer: number; readonly http: number; readonly client: number };
@@ -33,26 +36,31 @@ export function isOnPath(program: string): boolean {
   return (process.env["PATH"] ?? "").split(delimiter).some((folder) => existsSync(join(folder, program)));
 }
 
+/** Opens a benchmark on new servers of a system. */
+export function on<S extends Store>(
+  system: System<S>,
+  open: (servers: Deployment<S>, resources: AsyncDisposableStack) => Sampler | Promise<Sampler>,
+  count?: number,
+): Benchmark["open"] {
+  return async (resources) => open(resources.use(await Deployment.start(system, count)), resources);
+}
+
 /** The running servers of a system, with their data in a temporary folder. */
 export class Deployment<S extends Store = Store> implements AsyncDisposable {
   readonly members: readonly Member[];
-  readonly directory: string = mkdtempSync(join(tmpdir(), "quorate-bench-"));
+  readonly folder = temporaryFolder("bench");
   /** By `performance.now()`. */
   readonly startedAtMs: number;
   readonly #system: System<S>;
   readonly #commands: ReadonlyMap<Member, readonly string[]>;
   readonly #running = new Map<Member, { readonly child: ChildProcess; readonly closed: Promise<unknown> }>();
   #errorOutput = "";
-  readonly #remove = (): void => {
-    for (const { child } of this.#running.values()) child.kill("SIGKILL");
-    rmSync(this.directory, { recursive: true, force: true, maxRetries: 3 });
-  };
+  readonly #killer = cleanUp(() => this.#running.forEach(({ child }) => child.kill("SIGKILL")));
 
   constructor(system: System<S>, members: readonly Member[]) {
     this.#system = system;
     this.members = members;
-    process.once("exit", this.#remove);
-    this.#commands = new Map(members.map((member) => [member, system.command(member, members, this.directory)]));
+    this.#commands = new Map(members.map((member) => [member, system.command(member, members, this.folder.path)]));
     this.startedAtMs = performance.now();
     for (const member of members) this.launch(member);
   }
@@ -73,7 +81,7 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
 
   launch(member: Member): void {
     const [program = "", ...args] = this.#commands.get(member) ?? [];
-    const child = spawn(program, args, { cwd: this.directory, stdio: ["ignore", "ignore", "pipe"] });
+    const child = spawn(program, args, { cwd: this.folder.path, stdio: ["ignore", "ignore", "pipe"] });
     const note = (text: Buffer | Error) => (this.#errorOutput = (this.#errorOutput + String(text)).slice(-2000));
     child.on("error", note).stderr.on("data", note);
     this.#running.set(member, { child, closed: new Promise((resolve) => child.once("close", resolve)) });
@@ -115,7 +123,7 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.members.map((member) => this.signal(member, "SIGKILL")));
-    process.off("exit", this.#remove);
-    this.#remove();
+    this.#killer[Symbol.dispose]();
+    this.folder[Symbol.dispose]();
   }
 }

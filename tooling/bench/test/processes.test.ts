@@ -3,8 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { execute } from "../src/execute.ts";
-import { peakMemory } from "../src/process-usage.ts";
+import { execute, peakMemory } from "../src/processes.ts";
 
 test("the output and the exit code are kept", async () => {
   const ended = await execute({ program: "sh", args: ["-c", "echo out; echo problem >&2; exit 3"], cwd: "." });

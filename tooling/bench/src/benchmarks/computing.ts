@@ -1,0 +1,99 @@
+// The parts that need only a processor: the core, the service's state and the simulator.
+import assert from "node:assert";
+import { type Message, Raft } from "@quorate/core";
+import { serviceState } from "@quorate/counter";
+import { registers, simulate } from "@quorate/simulator";
+import { encodeCall, ReplicatedState } from "@quorate/state";
+import { repeating } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+
+const APPLY_BATCH = 64;
+/** Commands that are made in advance: enough of them that their keys are spread over a large state. */
+const PREPARED_COMMANDS = 128 * 1024;
+
+/** How fast three cores agree when disk and network cost nothing: the upper bound that the algorithm itself sets. */
+export const coreBenchmarks: readonly Benchmark[] = [
+  { name: "core-commit-1", unit: "proposals/s", open: () => commits(1) },
+  { name: "core-commit-64", unit: "proposals/s", comparedTo: "core-commit-1", open: () => commits(64) },
+];
+
+/** The cost per command: with few keys, and with so many that each command misses the processor's caches. */
+export const stateBenchmarks: readonly Benchmark[] = [1000, 1_000_000].map((keys) => {
+  return { name: `apply-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
+});
+
+export const simulatorBenchmark: Benchmark = { name: "simulate", unit: "x real time/core", open: () => simulations };
+
+/** Proposals are handed over `batch` at a time and committed before the next ones. */
+function commits(batch: number): Sampler {
+  const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
+  const cores = new Map(
+    configuration.voters.map((id, at) => [id, new Raft({ id, configuration, random: () => at / 3 })]),
+  );
+  /** Delivers messages until no core sends another one. */
+  const settle = (): void => {
+    const sent = () => [...cores.values()].flatMap(perform);
+    for (let waiting = sent(); waiting.length > 0; waiting = sent()) {
+      for (const message of waiting) cores.get(message.to)?.step(message, 0);
+    }
+  };
+  const leader = cores.get("n1") ?? assert.fail();
+  for (const core of cores.values()) core.tick(0);
+  leader.campaign();
+  settle();
+  assert(leader.isLeader, `no leader: ${leader.explain()}`);
+
+  const data = new Uint8Array(128);
+  const sampler = repeating(batch, () => {
+    for (let count = 0; count < batch; count += 1) leader.propose(data);
+    settle();
+  });
+  return (sampleMs) => {
+    const before = leader.status().commitIndex;
+    const rate = sampler(sampleMs);
+    assert(leader.status().commitIndex > before, "nothing was committed");
+    return rate;
+  };
+}
+
+/** Completes the writes and commits of a core at once, and returns the messages that it sends. */
+function perform(core: Raft): readonly Message[] {
+  const messages: Message[] = [];
+  for (;;) {
+    const ready = core.ready();
+    messages.push(...ready.messages);
+    if (ready.write !== undefined) core.persisted(ready.write.sequence);
+    const last = ready.committed.at(-1);
+    if (last !== undefined) core.applied(last.index);
+    if (ready.write === undefined && last === undefined) return messages;
+  }
+}
+
+/** Increments of random counters, in batches as a node applies them. */
+function increments(keys: number): Sampler {
+  const increment = (key: number) => encodeCall({ path: "counters.add", input: { name: `counter-${key}`, by: 1 } });
+  const machine = new ReplicatedState(serviceState);
+  let [index, at] = [0, 0];
+  const apply = (commands: readonly Uint8Array[]) =>
+    machine.apply(commands.map((data) => ({ index: (index += 1), term: 1, data })));
+  for (let key = 0; key < keys; key += 1) apply([increment(key)]);
+  const prepared = Array.from({ length: PREPARED_COMMANDS }, () => increment(Math.floor(Math.random() * keys)));
+  return repeating(APPLY_BATCH, () => {
+    apply(prepared.slice(at, at + APPLY_BATCH));
+    at = (at + APPLY_BATCH) % PREPARED_COMMANDS;
+  });
+}
+
+/** Five nodes, busy clients, all faults at once. Measured in CPU time, because a run needs one core and nothing else. */
+async function simulations(sampleMs: number): Promise<number> {
+  const options = { nodes: 5, faults: "all", durationMs: 20_000, thinkMs: 50 } as const;
+  const before = process.cpuUsage();
+  let [simulatedMs, spentMs] = [0, 0];
+  while (spentMs < sampleMs) {
+    // Seeds differ a lot, so every sample consists of whole rounds of the same ones.
+    for (const seed of [1, 2, 3, 4]) simulatedMs += (await simulate({ seed, ...options, ...registers() })).simulatedMs;
+    const { user, system } = process.cpuUsage(before);
+    spentMs = (user + system) / 1000;
+  }
+  return simulatedMs / spentMs;
+}

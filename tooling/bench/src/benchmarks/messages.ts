@@ -1,0 +1,152 @@
+// The cost of a message between servers: to encode it, to decode it, and to send it over TCP.
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import type { Codec } from "@quorate/contracts";
+import type { AppendRequest } from "@quorate/core";
+import { initTls } from "@quorate/counter/tls";
+import { type TcpTransport, tcpTransport, type TcpTransportOptions } from "@quorate/transport-tcp";
+import { Packr } from "msgpackr";
+import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import { repeating } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+
+/** Messages that are sent and not yet received: enough to keep both ends busy, far below the queues' bounds. */
+const WINDOW = 64;
+
+// An append of 64 entries of 128 bytes, as in a busy cluster.
+const entries = Array.from({ length: 64 }, (_, at) => {
+  return { index: 1_000_001 + at, term: 7, kind: "command" as const, data: new Uint8Array(128).fill(at) };
+});
+const position = { term: 7, prevLogIndex: 1_000_000, prevLogTerm: 7, leaderCommit: 999_990 };
+const append: AppendRequest = { type: "appendRequest", from: "n1", to: "n2", ...position, entries };
+const envelope = { clusterId: "bench", groupId: 0, incarnation: "0a1b2c3d", message: append };
+const payload = msgpackCodec().encode(envelope);
+
+type Format<Encoded> = { encode(value: typeof envelope): Encoded; decode(encoded: Encoded): unknown };
+
+/** JSON with base64, as a project without a codec would write it. */
+const json = (): Format<string> => ({
+  encode({ message, ...header }) {
+    const written = message.entries.map((entry) => ({ ...entry, data: Buffer.from(entry.data).toString("base64") }));
+    return JSON.stringify({ ...header, message: { ...message, entries: written } });
+  },
+  decode(text) {
+    const parsed: { message: { entries: { data: string }[] } } = JSON.parse(text);
+    const read = parsed.message.entries.map((entry) => ({ ...entry, data: Buffer.from(entry.data, "base64") }));
+    return { ...parsed, message: { ...parsed.message, entries: read } };
+  },
+});
+/** The library of the codec. It checks nothing, writes the names of all fields, and shares no state with the other end. */
+const bare = (): Format<Uint8Array> => new Packr({ useRecords: false });
+
+/** A codec without cost: every message has the same bytes, so that the transport alone is measured. */
+const free: Codec = {
+  name: "free",
+  version: 1,
+  encode: () => payload,
+  decode: () => ({ ...envelope, incarnation: "n1-1" }),
+};
+
+export const codecBenchmarks: readonly Benchmark[] = [
+  { name: "json-encode", open: () => encoding(json()) },
+  { name: "codec-msgpack-encode", comparedTo: "json-encode", open: () => encoding(msgpackCodec()) },
+  { name: "json-decode", open: () => decoding(json()) },
+  { name: "codec-msgpack-decode", comparedTo: "json-decode", open: () => decoding(msgpackCodec()) },
+  { name: "msgpackr-encode", open: () => encoding(bare()) },
+  { name: "codec-msgpack-encode-to-bare", comparedTo: "msgpackr-encode", open: () => encoding(msgpackCodec()) },
+  { name: "msgpackr-decode", open: () => decoding(bare()) },
+  { name: "codec-msgpack-decode-to-bare", comparedTo: "msgpackr-decode", open: () => decoding(msgpackCodec()) },
+].map((row) => ({ ...row, unit: "entries/s" }));
+
+/** Two transports of one process, against bare sockets: the cost of framing, checksums, codec, lanes and encryption. */
+export const transportBenchmarks: readonly Benchmark[] = [
+  { name: "tcp-socket", open: sockets },
+  { name: "transport-tcp-frames", comparedTo: "tcp-socket", open: transports(free) },
+  { name: "transport-tcp", comparedTo: "tcp-socket", open: transports(msgpackCodec()) },
+  { name: "transport-tcp-tls", comparedTo: "transport-tcp", open: transportsWithTls },
+].map((row) => ({ ...row, unit: "messages/s" }));
+
+function encoding<Encoded>(format: Format<Encoded>): Sampler {
+  // A new list each time: the codec keeps the bytes of a list for the next peer, and would have nothing to do.
+  return repeating(entries.length, () => format.encode({ ...envelope, message: { ...append, entries: [...entries] } }));
+}
+
+function decoding<Encoded>(format: Format<Encoded>): Sampler {
+  const encoded = format.encode(envelope);
+  return repeating(entries.length, () => format.decode(encoded));
+}
+
+/** Sends while the window has room, and continues when the receiver calls `onArrival` with a number of messages. */
+function flow(send: () => void): { readonly sampler: Sampler; readonly onArrival: (count: number) => void } {
+  let [sent, arrived] = [0, 0];
+  let wake = (): void => {};
+  return {
+    onArrival(count) {
+      arrived += count;
+      wake();
+    },
+    async sampler(sampleMs) {
+      const [start, before] = [performance.now(), arrived];
+      do {
+        for (; sent - arrived < WINDOW; sent += 1) send();
+        await new Promise<void>((resolve) => (wake = resolve));
+      } while (performance.now() - start < sampleMs);
+      return ((arrived - before) * 1000) / (performance.now() - start);
+    },
+  };
+}
+
+/** The same bytes in the same pieces, unread: one write per message, and the other end counts bytes. */
+async function sockets(resources: AsyncDisposableStack): Promise<Sampler> {
+  const server = resources.use(createServer({ noDelay: true }).listen(0, "127.0.0.1"));
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo; // of a TCP server that listens
+  const sender = connect({ host: "127.0.0.1", port, noDelay: true });
+  const receiver: Socket = (await once(server, "connection"))[0];
+  resources.defer(() => [sender, receiver].forEach((socket) => socket.destroy()));
+  const { sampler, onArrival } = flow(() => sender.write(payload));
+  let restBytes = 0;
+  receiver.on("data", (chunk: Buffer) => {
+    restBytes += chunk.length;
+    onArrival(Math.floor(restBytes / payload.length));
+    restBytes %= payload.length;
+  });
+  return sampler;
+}
+
+function transports(codec: Codec, optionsOf: Record<string, Partial<TcpTransportOptions>> = {}): Benchmark["open"] {
+  return async (resources) => {
+    const running = new Map<string, TcpTransport>();
+    const connected = Promise.withResolvers<void>();
+    const send = () => running.get("n1")?.send(append);
+    const { sampler, onArrival } = flow(send);
+    for (const nodeId of ["n2", "n1"]) {
+      const listen = { host: "127.0.0.1", port: 0 };
+      const transport = tcpTransport({ listen, peers: (id) => running.get(id)?.address, codec, ...optionsOf[nodeId] });
+      resources.defer(() => transport.close());
+      await transport.start({
+        identity: { clusterId: envelope.clusterId, nodeId, incarnation: `${nodeId}-1` },
+        onMessage: () => onArrival(1),
+        onEvent: ({ type }) => void (nodeId === "n1" && type === "peerConnected" && connected.resolve()),
+      });
+      running.set(nodeId, transport);
+    }
+    send();
+    await connected.promise;
+    return sampler;
+  };
+}
+
+async function transportsWithTls(resources: AsyncDisposableStack): Promise<Sampler> {
+  const directory = resources.use(temporaryFolder("bench")).path;
+  const made = await initTls({
+    directory,
+    cluster: envelope.clusterId,
+    nodes: ["n1", "n2"],
+    validDays: 1,
+    renew: false,
+  });
+  const options = made.nodes.map(({ id, cert, key }) => [id, { tls: { ca: made.ca, cert, key } }]);
+  return transports(msgpackCodec(), Object.fromEntries(options))(resources);
+}

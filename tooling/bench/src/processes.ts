@@ -1,0 +1,71 @@
+// Runs a program to its end and keeps its output. Reads the memory and the processor time of processes from /proc, which only Linux has.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { globSync, readdirSync, readFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
+import { cleanUp } from "../../programs/src/clean-up.ts";
+
+export type Command = { readonly program: string; readonly args: readonly string[]; readonly cwd: string };
+
+export interface Ended {
+  /** `undefined` if it could not be started, or was killed. */
+  readonly exitCode: number | undefined;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** Peak memory of the processes that it started, or its own if it started none; `undefined` if it is unknown. */
+  readonly memoryBytes: number | undefined;
+}
+
+const MEASURE_EVERY_MS = 500;
+
+export async function execute({ program, args, cwd }: Command): Promise<Ended> {
+  const child = spawn(program, args, { cwd, stdio: ["ignore", "pipe", "pipe"] });
+  let [ownBytes, startedBytes] = [0, 0];
+  const timer = setInterval(() => {
+    const now = peakMemory(child.pid);
+    ownBytes = Math.max(ownBytes, now.ownBytes);
+    startedBytes = Math.max(startedBytes, now.startedBytes);
+  }, MEASURE_EVERY_MS);
+  using resources = new DisposableStack();
+  resources.use(timer);
+  resources.use(cleanUp(() => child.kill()));
+  try {
+    const [[code], stdout, stderr] = await Promise.all([once(child, "close"), text(child.stdout), text(child.stderr)]);
+    return { exitCode: code ?? undefined, stdout, stderr, memoryBytes: startedBytes || ownBytes || undefined };
+  } catch (error) {
+    return { exitCode: undefined, stdout: "", stderr: String(error), memoryBytes: undefined };
+  }
+}
+
+/** Returns the peak resident memory of a process, and the sum for its running descendants; 0 if it is unknown. */
+export function peakMemory(pid: number | undefined): { readonly ownBytes: number; readonly startedBytes: number } {
+  const all = globSync("[0-9]*", { cwd: "/proc" }).flatMap((name) => statusOf(Number(name)) ?? []);
+  const sumBelow = (parent: number | undefined): number =>
+    all.filter((one) => one.parent === parent).reduce((sum, child) => sum + child.bytes + sumBelow(child.pid), 0);
+  return { ownBytes: all.find((one) => one.pid === pid)?.bytes ?? 0, startedBytes: sumBelow(pid) };
+}
+
+/** The highest peak of resident memory among these processes, in MiB; NaN if it is unknown. */
+export function highestPeakMiB(pids: readonly number[]): number {
+  return Math.max(...pids.map((pid) => statusOf(pid)?.bytes ?? Number.NaN)) / 2 ** 20;
+}
+
+/** The time that the present threads of these processes have run, in ms; NaN if it is unknown. */
+export function cpuMs(pids: readonly number[]): number {
+  try {
+    const threads = pids.flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`));
+    return threads.reduce((sum, path) => sum + Number.parseInt(readFileSync(`${path}/schedstat`, "utf8")), 0) / 1e6;
+  } catch {
+    return Number.NaN;
+  }
+}
+
+/** `undefined` for a process that has ended meanwhile, and for threads of the kernel. */
+function statusOf(pid: number): { readonly pid: number; readonly parent: number; readonly bytes: number } | undefined {
+  try {
+    const found = /^PPid:\s+(\d+)$[^]*^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
+    return found === null ? undefined : { pid, parent: Number(found[1]), bytes: Number(found[2]) * 1024 };
+  } catch {
+    return undefined;
+  }
+}
