@@ -1,6 +1,6 @@
 // The exceptions to the house rules. Each names the rule, the file, and the reason why the rule is wrong there;
 // an entry that is no longer needed makes the test fail.
-import type { Allowance } from "./src/allow-list.ts";
+import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
   {

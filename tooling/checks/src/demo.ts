@@ -7,15 +7,9 @@ process.on("SIGINT", () => {});
 process.on("SIGTERM", () => {});
 
 const demoArgs = process.argv.slice(2);
-const buildCode = await build("@quorate/demo");
-if (buildCode === 0) {
+const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=errors-only"];
+process.exitCode = await run({ program: "turbo", args: buildArgs, quiet: true });
+if (process.exitCode === 0) {
   if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
   process.exitCode = await run({ program: process.execPath, args: ["apps/demo/dist/main.js", ...demoArgs] });
-} else {
-  process.exitCode = buildCode;
-}
-
-function build(name: string): Promise<number> {
-  const args = ["run", "build", `--filter=${name}`, "--output-logs=errors-only"];
-  return run({ program: "turbo", args, quiet: true });
 }

@@ -1,13 +1,10 @@
-// The result of one package's test run, read from the JSON report of vitest.
+// The result of one package's test run, read from the JSON report of vitest, and the result of a whole CI run.
 // Anything that is not a passed test counts against the run: skipped and empty runs must not look green. The exception
 // is a law of a conformance suite that cannot apply to an adapter: it is skipped with its reason, and only reported.
 
-export interface Counts {
+export interface Result {
   readonly passed: number;
   readonly failed: number;
-}
-
-export interface Result extends Counts {
   /** One text per thing that is wrong, for the reader of the summary. */
   readonly problems: readonly string[];
   /** Tests that do not apply, with their reasons. */
@@ -17,10 +14,7 @@ export interface Result extends Counts {
 /** How the conformance suites name a law that does not apply. */
 const skippedWithReason = /\(skipped: .{10,}\)$/;
 
-interface Assertion {
-  readonly status: string;
-  readonly fullName: string;
-}
+type Assertion = { readonly status: string; readonly fullName: string };
 
 interface TestFile {
   readonly name: string;
@@ -29,31 +23,57 @@ interface TestFile {
   readonly assertionResults: readonly Assertion[];
 }
 
-interface VitestReport {
-  readonly success: boolean;
-  readonly testResults: readonly TestFile[];
+export interface CiRun {
+  /** Exit code of the test command, as text from the command line. */
+  readonly testCode: string | undefined;
+  /** Text of the summary that the test command wrote, if it wrote one. */
+  readonly summary: string | undefined;
+  /** `NAME=EXIT_CODE` of each further command. */
+  readonly checks: readonly string[];
 }
+
+export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
 
 /** Counts a report's text; `undefined` means that the run left no report. */
 export function countReport(packageName: string, text: string | undefined): Result {
   if (text === undefined) return failure(`${packageName}: has a test script but left no report`);
-  const report = parseReport(text);
-  if (report === undefined) return failure(`${packageName}: its report cannot be read`);
+  const { success, testResults } = fieldsOf(text);
+  if (success === undefined || !Array.isArray(testResults)) return failure(`${packageName}: its report cannot be read`);
 
-  const tests = report.testResults.flatMap((file) => file.assertionResults);
-  const passed = tests.filter(({ status }) => status === "passed").length;
-  const skips = tests.filter(isReasonedSkip).map(({ fullName }) => `${packageName}: ${fullName}`);
+  const files: readonly TestFile[] = testResults;
+  const tests = files.flatMap((file) => file.assertionResults);
+  const broken = files.filter((file) => file.status !== "passed" && !file.assertionResults.some(isFailure));
   const problems = [
-    ...tests
-      .filter((each) => each.status !== "passed" && !isReasonedSkip(each))
-      .map((test) => `${packageName}: ${test.status}: ${test.fullName}`),
-    ...report.testResults
-      .filter(isBrokenFile)
-      .map((file) => `${packageName}: failed to run: ${file.name} ${file.message ?? ""}`),
+    ...tests.filter(isFailure).map(({ status, fullName }) => `${packageName}: ${status}: ${fullName}`),
+    ...broken.map(({ name, message = "" }) => `${packageName}: failed to run: ${name} ${message}`),
   ];
   if (tests.length === 0 && problems.length === 0) problems.push(`${packageName}: ran no test`);
-  if (!report.success && problems.length === 0) problems.push(`${packageName}: errors outside of any test`);
-  return { passed, failed: problems.length, problems, skips };
+  if (success !== true && problems.length === 0) problems.push(`${packageName}: errors outside of any test`);
+  const skips = tests.filter(isReasonedSkip).map(({ fullName }) => `${packageName}: ${fullName}`);
+  return { passed: tests.filter(({ status }) => status === "passed").length, failed: problems.length, problems, skips };
+}
+
+/** Adds up the exit codes and the test summary of a CI run; trusts neither alone. */
+export function combine({ testCode, summary = "", checks }: CiRun): Result {
+  const others = checks.map((check) => {
+    const [name, code] = check.split("=");
+    return code === "0" ? { ...nothing, passed: 1 } : failure(`${name} ended with exit code ${code}`);
+  });
+  const { passed, failed } = fieldsOf(summary);
+  if (!isCount(passed) || !isCount(failed)) return addResults([failure("the tests left no summary"), ...others]);
+  const problems: string[] = [];
+  if (failed > 0) problems.push(`tests: ${failed} failed`);
+  if (failed === 0 && testCode !== "0") problems.push(`the test command ended with exit code ${testCode}`);
+  if (passed === 0) problems.push("no test passed");
+  return addResults([{ passed, failed: Math.max(failed, problems.length), problems, skips: [] }, ...others]);
+}
+
+/** Prints the end of a run, with the counts as its last line, and sets the exit code. */
+export function finish(total: Result): void {
+  for (const skip of total.skips) console.log(`– ${skip}`);
+  for (const problem of total.problems) console.log(`✗ ${problem}`);
+  console.log(describeCounts(total));
+  process.exitCode = total.failed === 0 ? 0 : 1;
 }
 
 export function addResults(results: readonly Result[]): Result {
@@ -66,10 +86,10 @@ export function addResults(results: readonly Result[]): Result {
 }
 
 export function failure(problem: string): Result {
-  return { passed: 0, failed: 1, problems: [problem], skips: [] };
+  return { ...nothing, failed: 1, problems: [problem] };
 }
 
-export function describeCounts({ passed, failed }: Counts): string {
+export function describeCounts({ passed, failed }: Pick<Result, "passed" | "failed">): string {
   return `${passed} passed, ${failed} failed`;
 }
 
@@ -77,19 +97,19 @@ function isReasonedSkip({ status, fullName }: Assertion): boolean {
   return (status === "skipped" || status === "pending") && skippedWithReason.test(fullName);
 }
 
-function isBrokenFile(file: TestFile): boolean {
-  return (
-    file.status !== "passed" && file.assertionResults.every((each) => each.status === "passed" || isReasonedSkip(each))
-  );
+function isFailure(test: Assertion): boolean {
+  return test.status !== "passed" && !isReasonedSkip(test);
 }
 
-function parseReport(text: string): VitestReport | undefined {
+function isCount(value: unknown): value is number {
+  return Number.isInteger(value);
+}
+
+/** Returns no fields if the text is not JSON. */
+function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   try {
-    const value: unknown = JSON.parse(text);
-    const isReport = typeof value === "object" && value !== null && "success" in value && "testResults" in value;
-    // The two fields that vitest's JSON reporter always writes.
-    return isReport && Array.isArray(value.testResults) ? (value as VitestReport) : undefined;
+    return Object(JSON.parse(text));
   } catch {
-    return undefined;
+    return {};
   }
 }

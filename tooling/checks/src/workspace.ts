@@ -21,6 +21,9 @@ export interface WorkspacePackage {
   readonly manifest: Manifest;
 }
 
+/** The scripts that run when a package is installed. */
+export const installScripts: readonly string[] = ["preinstall", "install", "postinstall", "prepare", "prepublish"];
+
 /** Absolute path of the workspace's root. */
 export const root: string = resolve(import.meta.dirname, "../../..");
 
@@ -30,7 +33,7 @@ export function workspacePackages(at: string = root): readonly WorkspacePackage[
     .flatMap((pattern) => globSync(pattern, { cwd: at }))
     .filter((folder) => existsSync(join(at, folder, "package.json")))
     .toSorted()
-    .map((folder) => ({ folder, manifest: readManifest(join(at, folder)) }));
+    .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(at, folder, "package.json"), "utf8")) }));
 }
 
 /** The packages that users install. */
@@ -40,19 +43,7 @@ export function publishedPackages(at: string = root): readonly WorkspacePackage[
 
 /** The list under `packages:`. The file is our own and flat, so a whole YAML parser would only be one more dependency. */
 export function packagePatterns(yaml: string): readonly string[] {
-  const lines = yaml.split("\n");
-  const start = lines.indexOf("packages:");
-  if (start === -1) throw new Error('pnpm-workspace.yaml has no line "packages:"');
-  const patterns: string[] = [];
-  for (const line of lines.slice(start + 1)) {
-    const item = /^ +- +"?([^"]+)"?$/.exec(line);
-    if (item?.[1] === undefined) break;
-    patterns.push(item[1]);
-  }
-  return patterns;
-}
-
-function readManifest(folder: string): Manifest {
-  // A manifest of this workspace; pnpm has validated it at install.
-  return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+  const list = /^packages:\n((?: +- .+\n?)*)/m.exec(yaml)?.[1];
+  if (list === undefined) throw new Error('pnpm-workspace.yaml has no line "packages:"');
+  return list.match(/(?<=- +"?)[^"\s]+/g) ?? [];
 }

@@ -1,6 +1,6 @@
 // A CI run is green only if the summary and every exit code say so.
 import { expect, test } from "vitest";
-import { combine } from "../src/ci-counts.ts";
+import { combine } from "../src/report.ts";
 
 const green = { testCode: "0", summary: '{"passed":7,"failed":0}', checks: ["demo=0", "release-check=0"] };
 

@@ -2,19 +2,19 @@
 // is gone when it is mounted again.
 
 import { execFileSync } from "node:child_process";
-import { truncateSync, writeFileSync } from "node:fs";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { getProgram, run } from "../../programs/src/programs.ts";
+import { obstacleOf } from "./obstacle.ts";
 
 /** FS_IOC_SHUTDOWN with the flag not to flush the journal, out of a language that every Debian has. */
 const cutScript =
   'open(my $f, "<", $ARGV[0]) or die $!; my $flag = pack("L", 2); ioctl($f, 0x8004587d, $flag) or die "ioctl: $!"';
 
 const mounted = new Set<string>();
-// Whatever ends this process, nothing stays mounted.
-process.on("exit", () => {
+// Whatever ends this process, nothing stays mounted. This runs before folders are removed.
+process.prependListener("exit", () => {
   for (const point of mounted) execFileSync("umount", ["--lazy", point], { stdio: "ignore" });
 });
 
@@ -22,40 +22,32 @@ process.on("exit", () => {
 export async function whyNoLoopDisks(): Promise<string | undefined> {
   if (process.platform !== "linux") return `loop devices need Linux, this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "mounting needs root";
-  const point = await mkdtemp(join(tmpdir(), "quorate-probe-"));
-  let disk: LoopDisk | undefined;
-  try {
-    disk = await LoopDisk.mount({ point, mebibytes: 16 });
-    await disk.cutPower();
-    return undefined;
-  } catch (error) {
-    return `no ext4 on a loop device: ${describe(error)}`;
-  } finally {
-    await disk?.close();
-    await rm(point, { recursive: true, force: true });
-  }
-}
-
-function describe(error: unknown): string {
-  return error instanceof Error ? error.message.replaceAll(/\s+/g, " ").slice(0, 200) : String(error);
+  return obstacleOf("no ext4 on a loop device", async () => {
+    using folder = temporaryFolder("probe");
+    const disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
+    try {
+      await disk.cutPower();
+    } finally {
+      await disk.close();
+    }
+  });
 }
 
 export class LoopDisk {
   readonly point: string;
-  readonly #folder: string;
-  #isMounted = false;
+  readonly #folder = temporaryFolder("disk");
+  readonly #image = join(this.#folder.path, "disk.img");
 
-  private constructor(point: string, folder: string) {
+  private constructor(point: string) {
     this.point = point;
-    this.#folder = folder;
   }
 
   /** Makes an ext4 file system of this size and mounts it at `point`. */
   static async mount({ point, mebibytes }: { readonly point: string; readonly mebibytes: number }): Promise<LoopDisk> {
-    const disk = new LoopDisk(point, await mkdtemp(join(tmpdir(), "quorate-disk-")));
+    const disk = new LoopDisk(point);
     try {
-      writeFileSync(disk.#image, "");
-      truncateSync(disk.#image, mebibytes * 1024 * 1024);
+      await writeFile(disk.#image, "");
+      await truncate(disk.#image, mebibytes * 1024 * 1024);
       const mkfs = await getProgram("mkfs.ext4");
       await run(mkfs.path, ["-q", "-F", disk.#image], mkfs.env);
       await mkdir(point, { recursive: true });
@@ -81,23 +73,17 @@ export class LoopDisk {
   /** Unmounts it and deletes the image. Idempotent. */
   async close(): Promise<void> {
     await this.#detach();
-    await rm(this.#folder, { recursive: true, force: true });
-  }
-
-  get #image(): string {
-    return join(this.#folder, "disk.img");
+    this.#folder[Symbol.dispose]();
   }
 
   async #attach(): Promise<void> {
     await run("mount", ["-o", "loop", this.#image, this.point]);
     mounted.add(this.point);
-    this.#isMounted = true;
   }
 
   async #detach(): Promise<void> {
-    if (!this.#isMounted) return;
+    if (!mounted.has(this.point)) return;
     await run("umount", [this.point]);
     mounted.delete(this.point);
-    this.#isMounted = false;
   }
 }

@@ -8,17 +8,17 @@ import { entryAt, snapshotAt, termAt, writerSegmentBytes } from "./writer-conten
 const [directory = ""] = process.argv.slice(2);
 const inFlight = 4;
 const snapshotEvery = 400;
+const configuration = { voters: ["n1"], learners: [] };
 
 const log = fileLogStorage({ directory, segmentBytes: writerSegmentBytes });
 const snapshots = fileSnapshotStore({ directory });
 const found = await log.load();
 await snapshots.load();
 if (found.identity === undefined) {
-  const configuration = { voters: ["n1"], learners: [] };
   await log.initialise({ clusterId: "faults", nodeId: "n1", incarnation: "i1", configuration });
 }
 let next = found.log.lastIndex + 1;
-say("ready", next - 1);
+say("writing", next - 1);
 await Promise.all(Array.from({ length: inFlight }, writeForever));
 
 async function writeForever(): Promise<void> {
@@ -37,11 +37,7 @@ async function writeForever(): Promise<void> {
 }
 
 async function snapshotAndCompact(index: number): Promise<void> {
-  const writer = await snapshots.create({
-    index,
-    term: termAt(index),
-    configuration: { voters: ["n1"], learners: [] },
-  });
+  const writer = await snapshots.create({ index, term: termAt(index), configuration });
   await writer.write(snapshotAt(index));
   await writer.commit();
   say("snapshot", index);

@@ -5,14 +5,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
 import { describe, expect, test } from "vitest";
+import { start } from "../../programs/src/processes.ts";
 import { LoopDisk, whyNoLoopDisks } from "../src/loop-disk.ts";
 import { skipped } from "../src/obstacle.ts";
 import { entryAt, snapshotAt, termAt } from "../src/writer-content.ts";
-import { type Acknowledged, WriterProcess } from "../src/writer-process.ts";
 
 const obstacle = await whyNoLoopDisks();
 const cuts = Number(process.env["QUORATE_POWER_CUTS"] ?? 5);
 const longestLifeMs = 600;
+const program = join(import.meta.dirname, "../src/writer.ts");
+
+/** The latest of each kind that was acknowledged, of all processes on one directory. */
+type Acknowledged = { entry: number; snapshot: number; base: number };
 
 describe("after a loss of power", () => {
   test.skipIf(obstacle)(`all that a log had acknowledged is there${skipped(obstacle)}`, async () => {
@@ -21,11 +25,12 @@ describe("after a loss of power", () => {
     const acknowledged: Acknowledged = { entry: 0, snapshot: 0, base: 0 };
     try {
       for (let cut = 1; cut <= cuts; cut += 1) {
-        const writer = new WriterProcess(join(point, "data"), acknowledged);
-        await writer.ready;
+        const writer = start([process.execPath, "--conditions=quorate-source", program, join(point, "data")]);
+        await writer.printed("writing ");
         await new Promise((resolve) => setTimeout(resolve, 20 + Math.random() * longestLifeMs));
         await disk.cutPower();
-        await writer.kill();
+        await writer[Symbol.asyncDispose]();
+        noteAcknowledgements((await writer.ended).output, acknowledged);
         await disk.powerUp();
         await expectAllOf(acknowledged, join(point, "data"));
       }
@@ -36,6 +41,13 @@ describe("after a loss of power", () => {
     expect(acknowledged.entry).toBeGreaterThan(cuts * 10);
   });
 });
+
+function noteAcknowledgements(output: string, acknowledged: Acknowledged): void {
+  for (const [what, index] of output.split("\n").map((line) => line.split(" "))) {
+    if (what === "entry" || what === "snapshot" || what === "base")
+      acknowledged[what] = Math.max(acknowledged[what], Number(index));
+  }
+}
 
 async function expectAllOf(acknowledged: Acknowledged, directory: string): Promise<void> {
   const inspection = await inspectFileLog({ directory });

@@ -3,12 +3,12 @@
 
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
-import { access, chmod, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { access, chmod, mkdir, mkdtempDisposable, readdir, rename } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-const execute = promisify(execFile);
+export const execute = promisify(execFile);
 const downloadWithinMs = 120_000;
 
 /** A program and the packages that it comes with. */
@@ -33,14 +33,11 @@ export async function provideProgram(
   wanted: DebianProgram,
   cache: string = cacheFolder(wanted.program),
 ): Promise<ProvidedProgram> {
-  const path = (await findProgram(wanted, cache)) ?? (await unpackPackages(wanted, cache));
-  return { path, libraries: path === join(cache, wanted.path) ? await librariesIn(cache) : "" };
-}
-
-/** The program on this machine: installed, or in the cache; undefined if it is nowhere. */
-async function findProgram({ program, path }: DebianProgram, cache: string): Promise<string | undefined> {
-  const unpacked = join(cache, path);
-  return (await findInstalled(program)) ?? ((await isProgram(unpacked)) ? unpacked : undefined);
+  const installed = await findInstalled(wanted.program);
+  if (installed !== undefined) return { path: installed, libraries: "" };
+  const path = join(cache, wanted.path);
+  if (!(await isProgram(path))) await unpackPackages(wanted, cache);
+  return { path, libraries: await librariesIn(cache) };
 }
 
 /** The program on the `PATH`, or in the folders for administrators. */
@@ -63,29 +60,22 @@ export function cacheFolder(name: string): string {
   return outermost === undefined ? join(tmpdir(), `quorate-${name}`) : join(outermost, cache);
 }
 
-/**
- * Unpacks the packages next to the cache and moves them into place, so that two processes may do it at once. Rejects with
- * what apt-get or dpkg-deb said.
- */
-async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<string> {
+/** Unpacks the packages next to the cache and moves them into place, so that two processes may do it at once. */
+async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<void> {
   await mkdir(dirname(cache), { recursive: true });
-  const work = await mkdtemp(`${cache}-`);
-  try {
-    // The user apt downloads as must be able to write here, if it runs as root.
-    await chmod(work, 0o755);
-    await download(packages, work);
-    const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
-    if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
-    for (const archive of archives) {
-      await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], { timeout: downloadWithinMs });
-    }
-    await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
-      if (!(await isProgram(join(cache, path)))) throw error;
-    });
-    return join(cache, path);
-  } finally {
-    await rm(work, { recursive: true, force: true });
+  await using folder = await mkdtempDisposable(`${cache}-`);
+  const work = folder.path;
+  // The user apt downloads as must be able to write here, if it runs as root.
+  await chmod(work, 0o755);
+  await download(packages, work);
+  const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
+  if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
+  for (const archive of archives) {
+    await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], { timeout: downloadWithinMs });
   }
+  await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
+    if (!(await isProgram(join(cache, path)))) throw error;
+  });
 }
 
 /** Downloads with the system's package lists, or else with separate ones, which need no special rights. */
@@ -98,8 +88,7 @@ async function download(packages: readonly string[], work: string): Promise<void
   /** Lists missing packages by a simulated installation. */
   const lacking = async (...args: readonly string[]): Promise<readonly string[]> => {
     const { stdout } = await get(...args, "install", "--simulate", "--no-install-recommends", ...packages);
-    const names = [...stdout.matchAll(/^Inst (\S+)/gm)].map(([, name = ""]) => name);
-    return [...new Set([...packages, ...names])];
+    return [...new Set([...packages, ...(stdout.match(/(?<=^Inst )\S+/gm) ?? [])])];
   };
   try {
     await get("download", ...(await lacking()));

@@ -1,10 +1,6 @@
 // The programs that come from Debian's packages where the system lacks them.
 
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
-import { type DebianProgram, provideProgram } from "./debian-package.ts";
-
-const execute = promisify(execFile);
+import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
 
 /** A program that can be started. */
 export type Program = { readonly path: string; readonly env: NodeJS.ProcessEnv };
@@ -26,14 +22,9 @@ export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program>
 }
 
 /** Runs a command to its end; rejects with what it printed if it fails. */
-export async function run(
-  path: string,
-  args: readonly string[],
-  env: NodeJS.ProcessEnv = process.env,
-): Promise<string> {
+export async function run(path: string, args: readonly string[], env = process.env): Promise<string> {
   try {
-    const { stdout } = await execute(path, [...args], { env });
-    return stdout;
+    return (await execute(path, args, { env })).stdout;
   } catch (cause) {
     const said = cause instanceof Error && "stderr" in cause ? String(cause.stderr).trim() : "";
     throw new Error(`${path}: ${said === "" ? String(cause) : said}`, { cause });

@@ -1,11 +1,9 @@
 // Set-up of tests in a real browser: finds Chromium, or unpacks Debian's packages into a cache folder, which needs no special
 // rights. Tests find its path in QUORATE_CHROMIUM and its environment, as JSON, in QUORATE_CHROMIUM_ENV; without a browser,
 // QUORATE_CHROMIUM_MISSING has the reason.
-import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { promisify } from "node:util";
-import { cacheFolder, findInstalled, provideProgram } from "./debian-package.ts";
+import { cacheFolder, execute, findInstalled, provideProgram } from "./debian-package.ts";
 
 /** Chromium without windows, and letters for it to draw. */
 const headlessShell = {
@@ -20,8 +18,6 @@ const browsers = ["chromium", "chromium-browser", "google-chrome-stable", "googl
 type Chromium = { readonly path: string; readonly env: Readonly<Record<string, string>> };
 
 const STARTS_WITHIN_MS = 30_000;
-
-const execute = promisify(execFile);
 
 /** Called by vitest before the first test; the processes that run the tests inherit what is set here. */
 export async function setup(): Promise<void> {

@@ -1,14 +1,15 @@
 // Downloads each package from the local registry and checks its files, manifest, links, imports and types.
 import assert from "node:assert/strict";
 import { mkdtempSync, writeFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
-import { type Manifest, publishedPackages } from "../../checks/src/workspace.ts";
+import { installScripts, type Manifest, publishedPackages } from "../../checks/src/workspace.ts";
+import { run } from "../../programs/src/processes.ts";
+import { packageName, parseSource } from "../../tidy/src/source.ts";
 import { assertNone, check, forAll } from "./checks.ts";
-import { undeclaredImports } from "./imports.ts";
 import { brokenLinks } from "./links.ts";
-import { run } from "./processes.ts";
 import { lookUp, readText, type Rehearsal, testRepository } from "./rehearsal.ts";
 
 /** `files` are relative to the folder `unpacked`. */
@@ -19,7 +20,6 @@ const allowed = /^((dist|src|templates)\/.+|[A-Z]+\.md|LICENSE|package\.json)$/;
 const unwanted = /\.tsbuildinfo$|\.test\.[cm]?[jt]s$|(^|\/)\.[^/]+$/;
 const required = ["README.md", "CHANGELOG.md", "LICENSE", "package.json"];
 const requiredOfLibraries = ["dist/index.js", "dist/index.d.ts"];
-const installScripts = ["preinstall", "install", "postinstall", "prepare"];
 const attw = join(import.meta.dirname, "../node_modules/.bin/attw");
 
 export async function checkContents(rehearsal: Rehearsal): Promise<void> {
@@ -63,6 +63,14 @@ export async function download(rehearsal: Rehearsal, { name, version }: Manifest
 export async function assertPublint({ unpacked }: Pick<Packed, "unpacked">): Promise<void> {
   const { messages, pkg } = await publint({ pkgDir: unpacked, strict: true, pack: false });
   assertNone(messages.map((message) => formatMessage(message, pkg, { color: false }) ?? message.code));
+}
+
+/** A test inside the workspace would not notice these imports. */
+export function undeclaredImports(file: string, text: string, declared: readonly string[]): readonly string[] {
+  const isOwn = (specifier: string) => specifier.startsWith(".") || isBuiltin(specifier);
+  return parseSource(file, text)
+    .imports.filter(({ specifier }) => !isOwn(specifier) && !declared.includes(packageName(specifier)))
+    .map(({ specifier, line }) => `${file}:${line} imports ${specifier}, which is not among the dependencies`);
 }
 
 export function fileProblems(files: readonly string[], isLibrary: boolean): readonly string[] {

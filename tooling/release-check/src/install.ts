@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
-import { firstExample } from "../../tidy/src/rules/first-screen.ts";
+import { type Command, type Ended, type Place, run, start } from "../../programs/src/processes.ts";
+import { firstExample } from "../../tidy/src/rules/texts.ts";
 import { assertNone, check, forAll } from "./checks.ts";
-import { type Command, type Ended, freeAddress, type Place, run, start } from "./processes.ts";
-import { readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+import { freeAddress, readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 export interface Manager {
   readonly name: string;

@@ -1,10 +1,9 @@
 // The program behind `pnpm release-check`: releases a copy of the working tree to a local registry, and uses the packages as
 // users would. Prints one line for each check, and the counts as its last line.
-import { mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { mkdirSync, realpathSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { describeCounts } from "../../checks/src/report.ts";
+import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { check, counts } from "./checks.ts";
 import { checkContents } from "./contents.ts";
 import { checkInstalls } from "./install.ts";
@@ -31,9 +30,8 @@ if (typeof keep === "boolean" || Object.keys(unknown).length > 0 || positionals.
   process.exit(2);
 }
 
-const folder = keep ?? mkdtempSync(join(tmpdir(), "quorate-release-"));
+const folder = keep ?? temporaryFolder("release").path;
 mkdirSync(folder, { recursive: true });
-if (keep === undefined) process.on("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 
 await check("all selected stages ran", async () => {

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { appendFileSync, cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
+import { run } from "../../programs/src/processes.ts";
 import { waitingChangesets } from "../../release/src/plan.ts";
 import { check, forAll } from "./checks.ts";
 import { assertVersions, install, managers } from "./install.ts";
-import { run } from "./processes.ts";
 import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
 
 /** Rejects if the release fails: every other stage needs it. */

@@ -1,8 +1,11 @@
 // The setting of a rehearsal: its tools, its folders, and a registry on loopback that forwards nothing.
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { type Manifest, root } from "../../checks/src/workspace.ts";
-import { type Command, freeAddress, run, start } from "./processes.ts";
+import { type Command, run, start } from "../../programs/src/processes.ts";
 
 export interface Rehearsal extends AsyncDisposable {
   /** The copy of the repository that is released. */
@@ -86,6 +89,18 @@ export async function lookUp({ registry }: Rehearsal, name: string): Promise<Pub
   const response = await fetch(registry + name, { headers: { connection: "close" } });
   if (!response.ok) throw new Error(`${name} is not in the registry: status ${response.status}`);
   return JSON.parse(await response.text());
+}
+
+/** Ports are handed out once, and below the range that the system uses for outgoing connections. */
+let nextPort = randomInt(10_000, 30_000);
+
+/** Returns `host:port` of a loopback port that nothing listens on. */
+export async function freeAddress(): Promise<string> {
+  const port = nextPort++;
+  const server = createServer().listen(port, "127.0.0.1");
+  if (!(await once(server, "listening").catch(() => false))) return freeAddress();
+  await once(server.close(), "close");
+  return `127.0.0.1:${port}`;
 }
 
 /** Writes texts as they are, and objects as JSON, which is valid YAML too. */

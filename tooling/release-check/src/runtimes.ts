@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { build } from "rolldown";
+import { type Command, type Place, run, start } from "../../programs/src/processes.ts";
 import { findChromium } from "../../programs/src/provide-chromium.ts";
 import { check, forAll } from "./checks.ts";
 import { install, npm, runExamples } from "./install.ts";
-import { type Command, freeAddress, type Place, run, start } from "./processes.ts";
-import { type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+import { freeAddress, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 const runtimes = Object.entries<Command>({
   "the oldest supported Node": tools.oldestNode,

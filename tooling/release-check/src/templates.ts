@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { run, start } from "../../programs/src/processes.ts";
 import { check, forAll } from "./checks.ts";
 import { npmSettings } from "./install.ts";
-import { freeAddress, run, start } from "./processes.ts";
 import { assertPublint, download } from "./contents.ts";
-import { type Rehearsal, writeFiles } from "./rehearsal.ts";
+import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
 import { checkThirdParty } from "./third-party.ts";
 
 export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {

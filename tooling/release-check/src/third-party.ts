@@ -1,8 +1,8 @@
 // The published storage suite passes a correct storage of a third party, and names each deliberate mistake in it.
 import { cpSync } from "node:fs";
 import { join } from "node:path";
+import { type Command, type Ended, run, start } from "../../programs/src/processes.ts";
 import { assertNone, check, forAll } from "./checks.ts";
-import { type Command, type Ended, run, start } from "./processes.ts";
 
 /** A mistake of the example, and the expected report: the law that it breaks, and how. */
 export interface ExpectedFailure {

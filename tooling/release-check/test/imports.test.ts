@@ -1,6 +1,6 @@
 // An import that works only inside the workspace is found in code and in declarations.
 import { expect, test } from "vitest";
-import { undeclaredImports } from "../src/imports.ts";
+import { undeclaredImports } from "../src/contents.ts";
 
 const declared = ["@quorate/node", "@quorate/core"];
 

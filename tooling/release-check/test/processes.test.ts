@@ -1,9 +1,9 @@
 // A program that fails, does not end or does not exist makes its check fail.
 import { tmpdir } from "node:os";
 import { expect, test } from "vitest";
+import { run, start } from "../../programs/src/processes.ts";
 import { check, counts, forAll } from "../src/checks.ts";
 import { compileProblems } from "../src/install.ts";
-import { run, start } from "../src/processes.ts";
 
 const cwd = tmpdir();
 

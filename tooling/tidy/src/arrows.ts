@@ -1,105 +1,66 @@
 // Which package may depend on which. These arrows are the design: a change here is a change of architecture.
+// `.oxlintrc.json` adds which packages may use Node's modules, and that contracts takes only types from the core.
 
 export interface Arrows {
   /** Packages of this workspace, by folder name, that the sources may import. */
   readonly mayImport: readonly string[];
   /** More packages that only the tests may import. */
   readonly testsMayImport?: readonly string[];
-  /** Of `mayImport`: packages of which only types may be imported. */
-  readonly typesOnly?: readonly string[];
-  /** Entry points of those packages from which values may be imported too. */
-  readonly valuesFrom?: readonly string[];
   /** Development dependencies that the sources may import, because the build leaves no import of them. */
   readonly bundles?: readonly string[];
-  /** How many libraries from outside the sources may depend on. */
-  readonly outsideLibraries: number;
-  /** Source files in which Node's own modules may be imported. */
-  readonly nodeModulesIn: "all" | "none" | RegExp;
+  /** How many libraries from outside the sources may depend on. Default: none. */
+  readonly outsideLibraries?: number;
 }
 
-const adapter: Arrows = {
-  mayImport: ["contracts"],
-  testsMayImport: ["certificates"],
-  outsideLibraries: 1,
-  nodeModulesIn: "all",
-};
+const adapter: Arrows = { mayImport: ["contracts"], testsMayImport: ["certificates"], outsideLibraries: 1 };
 
 const table: Readonly<Record<string, Arrows>> = {
-  "packages/core": { mayImport: [], outsideLibraries: 0, nodeModulesIn: "none" },
-  "packages/linearizability": { mayImport: [], outsideLibraries: 0, nodeModulesIn: /^src\/cli/ },
-  // The fields of messages are declared once, next to their types. That entry point loads none of the rules of Raft.
-  "packages/contracts": {
-    mayImport: ["core"],
-    typesOnly: ["core"],
-    valuesFrom: ["@quorate/core/message-fields"],
-    outsideLibraries: 0,
-    nodeModulesIn: "none",
-  },
-  "packages/memory": { mayImport: ["contracts"], outsideLibraries: 0, nodeModulesIn: "none" },
-  "packages/state": { mayImport: ["contracts"], outsideLibraries: 0, nodeModulesIn: "none" },
+  "packages/core": { mayImport: [] },
+  "packages/linearizability": { mayImport: [] },
+  "packages/contracts": { mayImport: ["core"] },
+  "packages/memory": { mayImport: ["contracts"] },
+  "packages/state": { mayImport: ["contracts"] },
   "packages/locks": {
     mayImport: ["contracts", "state"],
     testsMayImport: ["node", "memory", "simulator", "linearizability"],
-    outsideLibraries: 0,
-    nodeModulesIn: "none",
   },
   "packages/node": {
     mayImport: ["core", "contracts", "state"],
     testsMayImport: ["memory"],
     outsideLibraries: Infinity,
-    nodeModulesIn: "none",
   },
-  // Its main entry runs in browsers.
-  "packages/connection": {
-    mayImport: ["contracts"],
-    testsMayImport: ["certificates"],
-    outsideLibraries: 0,
-    nodeModulesIn: /^src\/certificates/,
-  },
+  "packages/connection": { mayImport: ["contracts"], testsMayImport: ["certificates"] },
   "packages/client": {
     mayImport: ["contracts", "connection", "state"],
     testsMayImport: ["certificates"],
     outsideLibraries: Infinity,
-    nodeModulesIn: "none",
   },
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
     testsMayImport: ["certificates", "memory"],
     outsideLibraries: 5,
-    nodeModulesIn: "all",
   },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
     testsMayImport: ["codec-msgpack", "node", "server", "state", "storage-file", "transport-tcp"],
-    outsideLibraries: 0,
-    nodeModulesIn: "all",
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "memory", "state"],
     testsMayImport: ["linearizability"],
     outsideLibraries: Infinity,
-    nodeModulesIn: /^src\/cli/,
   },
   "apps/demo": {
     mayImport: ["contracts", "client", "counter", "dashboard", "memory", "transport-nats"],
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
-    nodeModulesIn: "all",
   },
   // Its libraries are bundled into the page.
-  "packages/dashboard": {
-    mayImport: [],
-    testsMayImport: ["programs"],
-    bundles: ["preact", "rolldown"],
-    outsideLibraries: 0,
-    nodeModulesIn: /^src\/(bundle|document)/,
-  },
+  "packages/dashboard": { mayImport: [], testsMayImport: ["programs"], bundles: ["preact", "rolldown"] },
   "apps/playground": {
     mayImport: ["contracts", "simulator", "dashboard"],
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
-    nodeModulesIn: "none",
   },
 };
 
@@ -108,6 +69,6 @@ export function arrowsOf(folder: string, packageNames: readonly string[]): Arrow
   if (folder === "packages/transport-tcp") return { ...adapter, mayImport: ["contracts", "connection"] };
   if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
-  if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity, nodeModulesIn: "all" };
+  if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
   return table[folder];
 }

@@ -1,58 +1,63 @@
 // The repository as the rules see it: paths and texts. Rules' tests make small ones out of strings.
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Manifest } from "../../checks/src/workspace.ts";
-import { parseSource, type SourceFile } from "./source.ts";
+import { isSourcePath, lineAt, parseSource, type SourceFile } from "./source.ts";
+
+/** A house rule: it checks the whole repository. */
+export type Rule = (repository: Repository) => Findings;
+export type Findings = Iterable<Finding>;
+
+export interface Finding {
+  readonly path: string;
+  /** Default: 1. */
+  readonly line?: number;
+  /** The problem and its remedy. */
+  readonly message: string;
+  /** The function or name that is meant, where a file can hold several; an exception may be narrowed to it. */
+  readonly subject?: string;
+}
+
+export interface Repository {
+  /** The text of each file, sorted by path. Paths are relative to the root, with forward slashes. */
+  readonly files: ReadonlyMap<string, string>;
+  readonly sources: readonly SourceFile[];
+  readonly packages: readonly Package[];
+  /** The packages that users install. */
+  readonly published: readonly Package[];
+}
 
 export interface Package {
   /** Relative to the root: `packages/core`. */
   readonly folder: string;
   readonly manifest: Manifest & Readonly<Record<string, unknown>>;
-  /** Line of a text inside the manifest, for findings. */
-  readonly lineOf: (text: string) => number;
+  readonly sources: readonly SourceFile[];
+  /** Returns a finding at the line of a dependency in the manifest. */
+  readonly about: (dependency: string, message: string) => Finding;
 }
 
-export interface Repository {
-  /** Sorted, relative to the root, with forward slashes. */
-  readonly paths: readonly string[];
-  readonly packages: readonly Package[];
-  readonly has: (path: string) => boolean;
-  readonly text: (path: string) => string;
-  readonly source: (path: string) => SourceFile;
+/** Reads the working tree: every file that git tracks, and new ones that it does not ignore. */
+export function readRepository(root: string): Repository {
+  const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+  const paths = execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 }).split("\0");
+  const texts = paths
+    .filter((path) => path !== "" && existsSync(join(root, path)))
+    .map((path) => [path, readFileSync(join(root, path), "utf8")] as const);
+  // A binary file has no text to check, but documents may link to it.
+  return repositoryOf(Object.fromEntries(texts.map(([path, text]) => [path, text.includes("\0") ? "" : text])));
 }
 
-/** A repository of the given texts by path. */
 export function repositoryOf(texts: Readonly<Record<string, string>>): Repository {
-  const parsed = new Map<string, SourceFile>();
-  const text = (path: string): string => {
-    const found = texts[path];
-    if (found === undefined) throw new Error(`no file ${path}`);
-    return found;
-  };
-  const source = (path: string): SourceFile => {
-    const known = parsed.get(path) ?? parseSource(path, text(path));
-    parsed.set(path, known);
-    return known;
-  };
-  const paths = Object.keys(texts).toSorted();
-  return { paths, packages: findPackages(texts), has: (path) => path in texts, text, source };
-}
-
-/** The package that a file belongs to, if it is inside one. */
-export function packageOf(repository: Repository, path: string): Package | undefined {
-  return repository.packages.find(({ folder }) => path.startsWith(`${folder}/`));
-}
-
-/** A package's files, relative to the package's folder. */
-export function filesOf(repository: Repository, { folder }: Package): readonly string[] {
-  return repository.paths.filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1));
-}
-
-function findPackages(texts: Readonly<Record<string, string>>): readonly Package[] {
-  return Object.entries(texts)
-    .filter(([path]) => /^((packages|apps|tooling)\/[^/]+|examples)\/package\.json$/.test(path))
-    .map(([path, text]) => ({
-      folder: path.slice(0, -"/package.json".length),
-      // A manifest of this workspace; pnpm has validated it at install.
-      manifest: JSON.parse(text) as Package["manifest"],
-      lineOf: (part) => text.slice(0, Math.max(0, text.indexOf(part))).split("\n").length,
-    }));
+  const files = Object.entries(texts).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const sources = files.filter(([path]) => isSourcePath(path)).map(([path, text]) => parseSource(path, text));
+  const packages = files.flatMap(([path, text]): Package[] => {
+    const folder = /^((packages|apps|tooling)\/[^/]+|examples)\/package\.json$/.exec(path)?.[1];
+    if (folder === undefined) return [];
+    const own = sources.filter((source) => source.path.startsWith(`${folder}/`));
+    const lineOf = (dependency: string) => lineAt(text, text.indexOf(`"${dependency}":`));
+    const about = (subject: string, message: string) => ({ path, line: lineOf(subject), message, subject });
+    return [{ folder, manifest: JSON.parse(text), sources: own, about }];
+  });
+  return { files: new Map(files), sources, packages, published: packages.filter(({ manifest }) => !manifest.private) };
 }

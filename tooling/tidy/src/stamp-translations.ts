@@ -2,11 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../checks/src/workspace.ts";
-import { readRepository } from "./read-repository.ts";
-import { stamped, translationsIn } from "./rules/translations.ts";
+import { readRepository } from "./repository.ts";
+import { stamped, translationsIn } from "./rules/texts.ts";
 
-const { paths, text } = readRepository(root);
-for (const { path, source } of translationsIn(paths)) {
-  writeFileSync(join(root, path), stamped({ translation: text(path), source: text(source) }));
-  console.log(`${path} is marked as up to date with ${source}`);
+for (const { path, sourcePath, ...texts } of translationsIn(readRepository(root))) {
+  writeFileSync(join(root, path), stamped(texts));
+  console.log(`${path} is marked as up to date with ${sourcePath}`);
 }

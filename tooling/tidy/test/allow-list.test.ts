@@ -1,7 +1,7 @@
 // An exception covers what it names and nothing else, and must earn its place.
 import { expect, test } from "vitest";
-import { checkAllowances, judge } from "../src/allow-list.ts";
-import type { Finding } from "../src/rule.ts";
+import { checkAllowances, judge } from "../src/check.ts";
+import type { Finding } from "../src/repository.ts";
 
 const finding: Finding = { path: "a.ts", line: 3, message: "too long", subject: "dispatch" };
 const allowance = { rule: "size", path: "a.ts", reason: "One flat dispatch over all messages." };

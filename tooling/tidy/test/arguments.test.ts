@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { inspect } from "node:util";
 import { beforeAll, expect, test } from "vitest";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
-import { expectNone } from "../src/report.ts";
+import { expectNone } from "../src/check.ts";
 
 /** Entry points and exports that are not called. */
 const exceptions: readonly { readonly reason: string; readonly names: readonly string[] }[] = [

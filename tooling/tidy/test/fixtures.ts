@@ -1,11 +1,10 @@
 // Small repositories made of strings, for showing a rule something good and something bad.
-import { repositoryOf } from "../src/repository.ts";
-import { describeFinding } from "../src/report.ts";
-import type { Rule } from "../src/rule.ts";
+import { describeFinding } from "../src/check.ts";
+import { repositoryOf, type Rule } from "../src/repository.ts";
 
 /** What a rule finds in a repository of these files, one line per finding. */
 export function findingsIn(rule: Rule, files: Readonly<Record<string, string>>): readonly string[] {
-  return rule.check(repositoryOf(files)).map(describeFinding);
+  return [...rule(repositoryOf(files))].map(describeFinding);
 }
 
 export interface ManifestFields {

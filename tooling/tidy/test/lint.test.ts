@@ -61,6 +61,50 @@ test("a configuration file may have a default export", () => {
   expect(reported("packages/core/N.config.ts", ["export default 1;"])).toEqual([]);
 });
 
+const ofNode = [
+  'import { open } from "node:fs/promises";',
+  'import { open } from "fs";',
+  'import type { Socket } from "node:net";',
+  'export { open } from "node:fs";',
+  'export * from "node:fs";',
+  'await import("node:fs");',
+];
+
+test.each([
+  "packages/storage-file/src/N.ts",
+  "packages/connection/src/certificates/N.ts",
+  "packages/linearizability/src/cliN.ts",
+  "packages/core/test/N.ts",
+  "apps/counter/src/N.ts",
+])("%s may use Node's modules", (pattern) => {
+  expect(reported(pattern, ofNode)).toEqual([]);
+});
+
+test.each(["core", "contracts", "node", "memory", "simulator", "linearizability", "client", "connection"])(
+  "the sources of %s may not use Node's modules",
+  (name) => {
+    expect(reported(`packages/${name}/src/N.ts`, ofNode)).toEqual(ofNode);
+  },
+);
+
+test("contracts takes only types and the fields of messages from the core", () => {
+  const allowed = [
+    'import type { Message } from "@quorate/core";',
+    'export type { Message } from "@quorate/core";',
+    'import { type Message, type Entry } from "@quorate/core";',
+    'import { fields } from "@quorate/core/message-fields";',
+  ];
+  const values = [
+    'import { Raft } from "@quorate/core";',
+    'import { type Message, Raft } from "@quorate/core";',
+    'export { Raft } from "@quorate/core";',
+    'export * from "@quorate/core";',
+    'await import("@quorate/core");',
+    'import { Log } from "@quorate/core/deep";',
+  ];
+  expect(reported("packages/contracts/src/N.ts", [...allowed, ...values])).toEqual(values);
+});
+
 /** Returns the texts that break a rule. Each is a file, with its number in place of `N`. */
 function reported(pattern: string, texts: readonly string[]): readonly string[] {
   const folder = mkdtempSync(join(tmpdir(), "quorate-lint-"));

@@ -1,6 +1,6 @@
 // What a contributor reads when a rule is broken.
 import { expect, test } from "vitest";
-import { describeFinding, expectNone } from "../src/report.ts";
+import { describeFinding, expectNone } from "../src/check.ts";
 import { parseSource } from "../src/source.ts";
 
 test("a finding names the place and what to do", () => {

@@ -2,28 +2,27 @@
 import { expect, test } from "vitest";
 import { root } from "../../checks/src/workspace.ts";
 import { allowList } from "../allow-list.ts";
-import { allRules } from "../src/all-rules.ts";
-import { checkAllowances, judge } from "../src/allow-list.ts";
-import { readRepository } from "../src/read-repository.ts";
-import { describeFinding, expectNone } from "../src/report.ts";
+import { allRules, checkAllowances, describeFinding, expectNone, judge } from "../src/check.ts";
+import { readRepository } from "../src/repository.ts";
 
 const repository = readRepository(root);
+const rules = Object.entries(allRules).map(([name, rule]) => ({ name, findings: [...rule(repository)] }));
 
-test.each(allRules)("the repository keeps the rule $name", ({ name, check }) => {
-  expectNone(judge(name, check(repository), allowList).findings.map(describeFinding));
+test.each(rules)("the repository keeps the rule $name", ({ name, findings }) => {
+  expectNone(judge(name, findings, allowList).findings.map(describeFinding));
 });
 
-test.each(allRules)("no exception to the rule $name has become unnecessary", ({ name, check }) => {
-  const { unused } = judge(name, check(repository), allowList);
+test.each(rules)("no exception to the rule $name has become unnecessary", ({ name, findings }) => {
+  const { unused } = judge(name, findings, allowList);
   expectNone(unused.map(({ path }) => `tooling/tidy/allow-list.ts: remove the entry for ${path} (${name})`));
 });
 
 test("every exception has a reason and names a rule", () => {
-  const names = allRules.map(({ name }) => name);
+  const names = rules.map(({ name }) => name);
   expectNone(checkAllowances(allowList, names));
 });
 
 test("the rules see the whole repository", () => {
-  expect(repository.paths).toEqual(expect.arrayContaining(["LICENSE", "packages/core/package.json"]));
+  expect([...repository.files.keys()]).toEqual(expect.arrayContaining(["LICENSE", "packages/core/package.json"]));
   expect(repository.packages.length).toBeGreaterThan(10);
 });

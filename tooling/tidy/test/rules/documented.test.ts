@@ -1,6 +1,6 @@
 // A public name without a doc comment is found however it gets out.
 import { expect, test } from "vitest";
-import { documented } from "../../src/rules/documented.ts";
+import { documented } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const manifest = {

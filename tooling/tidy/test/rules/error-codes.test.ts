@@ -1,6 +1,6 @@
 // A code without a declaration, with two, or without a use is found.
 import { expect, test } from "vitest";
-import { errorCodes } from "../../src/rules/error-codes.ts";
+import { errorCodes } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const library = "packages/contracts/src/error-catalogue.ts";
@@ -8,8 +8,8 @@ const service = "apps/counter/src/errors/catalogue.ts";
 
 function check(own: string, thrown: string) {
   return findingsIn(errorCodes, {
-    [library]: '{\n  QUORATE_CLOSED: permanent("It is closed", "Create a new one."),\n}',
-    [service]: `{\n${own}\n}`,
+    [library]: 'export const library = {\n  QUORATE_CLOSED: permanent("It is closed", "Create a new one."),\n}',
+    [service]: `export const service = {\n${own}\n}`,
     "packages/node/src/a.ts": `fail("QUORATE_CLOSED"); ${thrown} read(env["QUORATE_SEED"]);`,
   });
 }

@@ -1,6 +1,6 @@
 // The limits are kept to the line.
 import { expect, test } from "vitest";
-import { fileSize } from "../../src/rules/file-size.ts";
+import { fileSize } from "../../src/rules/texts.ts";
 import { findingsIn, lines } from "../fixtures.ts";
 
 test("a style sheet may have 400 lines", () => {

@@ -1,6 +1,6 @@
 // The limit is kept to the line, and titled bodies count for themselves.
 import { expect, test } from "vitest";
-import { functionSize } from "../../src/rules/function-size.ts";
+import { functionSize } from "../../src/rules/code.ts";
 import { findingsIn, lines } from "../fixtures.ts";
 
 test("a function may have 70 lines", () => {

@@ -1,6 +1,6 @@
 // An import says the truth about a package's dependencies.
 import { expect, test } from "vitest";
-import { importArrows } from "../../src/rules/import-arrows.ts";
+import { importArrows } from "../../src/rules/packages.ts";
 import { findingsIn, manifest } from "../fixtures.ts";
 
 function check(path: string, text: string) {
@@ -24,9 +24,6 @@ test.each([
   ["packages/node/test/a.test.ts", 'import { memory } from "@quorate/memory"; import { test } from "vitest";'],
   ["packages/node/test/a.test.ts", 'import { RaftNode } from "@quorate/node"; import { a } from "../src/a.ts";'],
   ["packages/node/vitest.config.ts", 'import { packageTests } from "../../tooling/checks/src/vitest-config.ts";'],
-  ["packages/contracts/src/a.ts", 'import type { Message } from "@quorate/core";'],
-  ["packages/contracts/src/a.ts", 'export type { Message } from "@quorate/core";'],
-  ["packages/contracts/src/a.ts", 'import { type Message, type Entry } from "@quorate/core";'],
   ["tooling/tidy/src/a.ts", 'import { root } from "../../checks/src/workspace.ts";'],
 ])("%s may say %s", (path, text) => {
   expect(check(path, text)).toEqual([]);
@@ -41,9 +38,6 @@ test.each([
   ["packages/node/src/a.ts", 'import { Raft } from "../../core/src/index.ts";'],
   ["packages/node/src/a.ts", 'import { root } from "../../../tooling/checks/src/workspace.ts";'],
   ["packages/node/test/a.test.ts", 'import { client } from "@quorate/client";'],
-  ["packages/contracts/src/a.ts", 'import { Raft } from "@quorate/core";'],
-  ["packages/contracts/src/a.ts", 'import { type Message, Raft } from "@quorate/core";'],
-  ["packages/contracts/src/a.ts", 'export { Raft } from "@quorate/core";'],
 ])("%s may not say %s", (path, text) => {
   expect(check(path, `\n${text}\n`)).toEqual([expect.stringContaining(`${path}:2 `)]);
 });

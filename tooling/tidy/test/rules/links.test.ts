@@ -1,6 +1,6 @@
 // A link is checked from the place of the document that contains it.
 import { expect, test } from "vitest";
-import { links } from "../../src/rules/links.ts";
+import { links } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const check = (text: string) =>

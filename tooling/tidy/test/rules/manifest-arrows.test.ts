@@ -1,6 +1,6 @@
 // A package that reaches for a package above or beside it is refused at its manifest.
 import { expect, test } from "vitest";
-import { manifestArrows } from "../../src/rules/manifest-arrows.ts";
+import { manifestArrows } from "../../src/rules/packages.ts";
 import { findingsIn, manifest, type ManifestFields } from "../fixtures.ts";
 
 function check(folder: string, fields: ManifestFields) {

@@ -1,6 +1,6 @@
 // Each promise of a published manifest is checked on its own.
 import { expect, test } from "vitest";
-import { manifests } from "../../src/rules/manifests.ts";
+import { manifests } from "../../src/rules/packages.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const good = {

@@ -1,6 +1,6 @@
 // An id that no test begins with is reported.
 import { expect, test } from "vitest";
-import { namedTests } from "../../src/rules/named-tests.ts";
+import { namedTests } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 /** How many ids are missing when these are the tests. */

@@ -1,6 +1,6 @@
 // Circles are found through any kind of dependency and named in full.
 import { expect, test } from "vitest";
-import { noCycles } from "../../src/rules/no-cycles.ts";
+import { noCycles } from "../../src/rules/packages.ts";
 import { findingsIn, manifest } from "../fixtures.ts";
 
 test("a line of dependencies is no circle", () => {

@@ -1,6 +1,6 @@
 // A file opens with its reason, in one to five lines.
 import { expect, test } from "vitest";
-import { openingComment } from "../../src/rules/opening-comment.ts";
+import { openingComment } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 test.each([

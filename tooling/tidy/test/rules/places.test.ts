@@ -1,6 +1,6 @@
 // Names that say nothing, and tests that would never run, are found.
 import { expect, test } from "vitest";
-import { places } from "../../src/rules/places.ts";
+import { places } from "../../src/rules/packages.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const manifest = JSON.stringify({

@@ -1,6 +1,6 @@
 // The limit is a rate: one exception in a thousand lines is fine, ten are not.
 import { expect, test } from "vitest";
-import { plainEnglish } from "../../src/rules/plain-english.ts";
+import { plainEnglish } from "../../src/rules/texts.ts";
 import { findingsIn, lines } from "../fixtures.ts";
 
 const check = (text: string) => findingsIn(plainEnglish, { "packages/core/src/a.ts": lines(990) + text });

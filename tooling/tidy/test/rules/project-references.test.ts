@@ -1,6 +1,6 @@
 // A dependency without a reference, and a reference without a dependency, are both found.
 import { expect, test } from "vitest";
-import { projectReferences } from "../../src/rules/project-references.ts";
+import { projectReferences } from "../../src/rules/packages.ts";
 import { findingsIn, manifest } from "../fixtures.ts";
 
 function check(dependencies: readonly string[], references: readonly string[]) {

@@ -1,6 +1,6 @@
 // Each kind of unwanted syntax is found where it stands.
 import { expect, test } from "vitest";
-import { syntax } from "../../src/rules/syntax.ts";
+import { syntax } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 test.each([

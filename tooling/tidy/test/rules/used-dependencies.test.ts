@@ -1,6 +1,6 @@
 // What is declared and never imported is found; what only the tests import belongs to the development dependencies.
 import { expect, test } from "vitest";
-import { usedDependencies } from "../../src/rules/used-dependencies.ts";
+import { usedDependencies } from "../../src/rules/packages.ts";
 import { findingsIn, manifest, type ManifestFields } from "../fixtures.ts";
 
 function check(fields: ManifestFields) {

@@ -1,8 +1,7 @@
 // Starts programs, keeps their output, and ends them at a deadline or when this process ends.
 import { spawn } from "node:child_process";
-import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { createServer } from "node:net";
+import { cleanUp } from "./clean-up.ts";
 
 /** A program and its arguments. */
 export type Command = readonly [string, ...string[]];
@@ -23,8 +22,9 @@ export async function run(command: Command, place: Place): Promise<string> {
   return ended.output;
 }
 
-export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Place): Started {
+export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Partial<Place> = {}): Started {
   let output = "";
+  let grown = Promise.withResolvers<undefined>();
   // A process group of its own, so that its children end with it.
   const child = spawn(command[0], command.slice(1), {
     cwd,
@@ -43,22 +43,27 @@ export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Plac
     output += `\nstill running after ${deadlineMs} ms: killed`;
     kill();
   }, deadlineMs);
-  process.prependListener("exit", kill);
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding("utf8").on("data", (text: string) => (output += text));
+  const killer = cleanUp(kill);
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding("utf8").on("data", (text: string) => {
+      output += text;
+      grown.resolve(undefined);
+      grown = Promise.withResolvers();
+    });
+  }
   const ended = once(child, "close")
     .then(([code]): Ended => ({ exitCode: code ?? undefined, output }))
     .catch((error: unknown): Ended => ({ exitCode: undefined, output: String(error) }))
     .finally(() => {
       clearTimeout(timer);
-      process.off("exit", kill);
+      killer[Symbol.dispose]();
     });
   return {
     ended,
     async printed(text) {
       while (!output.includes(text)) {
-        const next = await Promise.race([once(child.stdout, "data"), ended]);
-        if ("exitCode" in next) throw failure(command, next);
+        const next = await Promise.race([grown.promise, ended]);
+        if (next !== undefined) throw failure(command, next);
       }
     },
     async [Symbol.asyncDispose]() {
@@ -66,18 +71,6 @@ export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Plac
       await ended;
     },
   };
-}
-
-/** Ports are handed out once, and below the range that the system uses for outgoing connections. */
-let nextPort = randomInt(10_000, 30_000);
-
-/** Returns `host:port` of a loopback port that nothing listens on. */
-export async function freeAddress(): Promise<string> {
-  const port = nextPort++;
-  const server = createServer().listen(port, "127.0.0.1");
-  if (!(await once(server, "listening").catch(() => false))) return freeAddress();
-  await once(server.close(), "close");
-  return `127.0.0.1:${port}`;
 }
 
 function failure(command: Command, { exitCode, output }: Ended): Error {

@@ -1,0 +1,43 @@
+// Applies the house rules and their exceptions. An exception has a reason, and one that no longer applies is itself a finding.
+import type { Finding, Rule } from "./repository.ts";
+import { codeRules } from "./rules/code.ts";
+import { packageRules } from "./rules/packages.ts";
+import { textRules } from "./rules/texts.ts";
+
+/** The house rules that oxlint cannot check, by name. */
+export const allRules: Readonly<Record<string, Rule>> = { ...packageRules, ...codeRules, ...textRules };
+
+export interface Allowance extends Pick<Finding, "path" | "subject"> {
+  readonly rule: string;
+  /** Why the rule is wrong here; the reader of the file would ask. */
+  readonly reason: string;
+}
+
+/** Returns the findings of a rule that no allowance covers, and its allowances that cover no finding. */
+export function judge(rule: string, findings: readonly Finding[], allowances: readonly Allowance[]) {
+  const relevant = allowances.filter((allowance) => allowance.rule === rule);
+  const covers = ({ path, subject }: Allowance, finding: Finding): boolean =>
+    path === finding.path && (subject === undefined || subject === finding.subject);
+  return {
+    findings: findings.filter((finding) => !relevant.some((allowance) => covers(allowance, finding))),
+    unused: relevant.filter((allowance) => !findings.some((finding) => covers(allowance, finding))),
+  };
+}
+
+/** Returns the problems of the list itself: empty reasons, unknown rules. */
+export function checkAllowances(allowances: readonly Allowance[], ruleNames: readonly string[]): readonly string[] {
+  return allowances.flatMap(({ rule, path, reason }) => [
+    ...(reason.trim().length < 20 ? [`allow-list: ${path} (${rule}): write a reason that convinces a reader`] : []),
+    ...(ruleNames.includes(rule) ? [] : [`allow-list: ${path}: there is no rule "${rule}"`]),
+  ]);
+}
+
+/** Returns a line that editors and terminals link to its place. */
+export function describeFinding({ path, line = 1, message }: Finding): string {
+  return `${path}:${line} ${message}`;
+}
+
+/** Throws with all lines if there are any. */
+export function expectNone(lines: readonly string[]): void {
+  if (lines.length > 0) throw new Error(`\n${lines.join("\n")}\n`);
+}

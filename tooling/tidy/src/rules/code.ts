@@ -1,0 +1,180 @@
+// The house rules about sources: their comments, their syntax, their error codes and the titles of their tests.
+import { dirname, join } from "node:path/posix";
+import type { Node } from "oxc-parser";
+import type { Findings, Repository } from "../repository.ts";
+import { childrenOf, lineAt, type SourceFile } from "../source.ts";
+
+export const codeRules = {
+  "opening-comment": openingComment,
+  "function-size": functionSize,
+  syntax,
+  documented,
+  "error-codes": errorCodes,
+  "named-tests": namedTests,
+};
+
+const maximumOpeningLines = 5;
+const maximumFunctionLines = 70;
+const catalogues = [
+  "packages/contracts/src/error-catalogue.ts",
+  "packages/server/src/http/problem-catalogue.ts",
+  "apps/counter/src/errors/catalogue.ts",
+];
+/** The behaviour that must be visible (S), and the mistakes of other implementations (P). The gaps in the numbers are meant. */
+const testIds = [
+  ...Array.from({ length: 30 }, (_, position) => `S${String(position + 1).padStart(2, "0")}`),
+  ..."P01 P02 P04 P05 P06 P07 P08 P09 P11 P12 P13 P14 P15 P16 P17 P18 P19 P21 P22 P23 P24 P25 P26".split(" "),
+  ..."P28 P29 P30 P31 P32 P33 P35 P36 P38 P39 P40 P41 P42 P44 P45 P47 P48 P49 P51 P53 P54 P55 P56".split(" "),
+  ..."P58 P59 P60 P61 P62 P64 P66 P67 P68 P69 P71 P72 P73 P74 P75 P76 P77".split(" "),
+];
+
+/** A source file begins with a comment that explains its purpose. */
+export function* openingComment({ sources }: Repository): Findings {
+  for (const { path, text } of sources) {
+    // After `#!`: a block, line comments, or both.
+    const comment = /^(?:#!.*\n)?\s*((?:\/\*[^]*?\*\/\n?)?(?:[ \t]*\/\/.*\n?)*)/.exec(text)?.[1] ?? "";
+    const { length } = comment.split("\n").filter((line) => /[^\s*/]/.test(line));
+    if (length === 0)
+      yield { path, message: "the first thing in a file is a comment that says why the file exists: write it" };
+    if (length > maximumOpeningLines)
+      yield { path, message: `the opening comment has ${length} lines: say it in at most ${maximumOpeningLines}` };
+  }
+}
+
+/**
+ * Functions stay short enough to be seen whole. Unlike in oxlint's rule, a body with its own title, such as a test's or a route's, counts
+ * for itself and not for the function around it: a list of them is as easy to read as a list of files.
+ */
+export function* functionSize({ sources }: Repository): Findings {
+  for (const { path, text, nodes } of sources) {
+    const titled = new Set(nodes.flatMap(titledValues).filter(isFunction));
+    const linesOf = ({ start, end }: Node): number => text.slice(start, end).split("\n").length;
+    /** The first and the last line of a titled body stay with the function around it. */
+    const titledLines = (node: Node): number =>
+      childrenOf(node)
+        .map((child) => (titled.has(child) ? Math.max(0, linesOf(child) - 2) : titledLines(child)))
+        .reduce((sum, lines) => sum + lines, 0);
+    for (const node of nodes.filter((each) => isFunction(each) && linesOf(each) > maximumFunctionLines)) {
+      const lines = linesOf(node) - titledLines(node);
+      if (lines <= maximumFunctionLines) continue;
+      const subject = nameOf(node) ?? nameOf(nodes.find((each) => childrenOf(each).includes(node))) ?? "a function";
+      const message = `${subject} has ${lines} lines, more than ${maximumFunctionLines}: name its steps`;
+      yield { path, line: lineAt(text, node.start), message, subject };
+    }
+  }
+}
+
+/** The values that a call or an object puts under a title: `test("...", body)`, `{ title: "...", body }`. */
+function titledValues(node: Node): readonly Node[] {
+  if (node.type === "CallExpression") {
+    const [first, ...others] = node.arguments;
+    const isText = first?.type === "TemplateLiteral" || (first?.type === "Literal" && typeof first.value === "string");
+    return isText ? others : [];
+  }
+  const hasTitle = node.type === "ObjectExpression" && node.properties.some((each) => nameOf(each) === "title");
+  return hasTitle ? node.properties.flatMap(childrenOf) : [];
+}
+
+function isFunction({ type }: Node): boolean {
+  return /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(type);
+}
+
+/** The name that a declaration, a property or a method introduces. */
+function nameOf(node: Node | undefined): string | undefined {
+  const { id, key }: { id?: { name?: string } | null; key?: { name?: string } } = Object(node);
+  return (id ?? key)?.name;
+}
+
+/** Unwanted syntax for which oxlint has no rule. */
+export function* syntax({ sources }: Repository): Findings {
+  for (const { path, text, nodes } of sources) {
+    for (const node of nodes) {
+      const found = (subject: string, message: string) => ({ path, line: lineAt(text, node.start), message, subject });
+      if (node.type === "MetaProperty" && node.meta.name === "import" && path.startsWith("packages/core/src/"))
+        yield found("import.meta", "the core is a function of its inputs: pass this value in");
+      if (node.type === "TSEnumDeclaration") yield found("enum", "write a union of literals, not an enum");
+      if (node.type === "Decorator")
+        yield found("decorator", "call the function instead of decorating: the syntax must be erasable");
+      // A constructor cannot be called #constructor; keeping it private is how a class insists on its factory.
+      if ("accessibility" in node && node.accessibility === "private" && nameOf(node) !== "constructor")
+        yield found("private", "write `#name`: it is private at run time too");
+      if ("key" in node && "definite" in node && node.definite)
+        yield found("!", "give the field a value, do not promise one with `!`");
+    }
+  }
+}
+
+/** Every function, class and constant that a published package exports has a doc comment where it is declared. */
+export function* documented({ published, sources }: Repository): Findings {
+  const byPath = new Map(sources.map((source) => [source.path, source]));
+  const publicNames = new Map<SourceFile, Set<string>>();
+  /** Follows one export of a file, or all of them, to the declarations. The names of other packages are documented there. */
+  const follow = (path: string, wanted: string | null): void => {
+    const source = byPath.get(path);
+    if (source === undefined) return;
+    for (const entry of source.module.staticExports.flatMap(({ entries }) => entries)) {
+      const { exportName, localName, importName, moduleRequest } = entry;
+      // The members of `export * as name` are read together, and their file's comment describes them.
+      if (moduleRequest !== null && importName.name === null && exportName.name !== null) continue;
+      if (wanted !== null && exportName.name !== null && exportName.name !== wanted) continue;
+      if (moduleRequest?.value.startsWith("."))
+        follow(join(dirname(path), moduleRequest.value), importName.name ?? wanted);
+      if (localName.name !== null) publicNames.set(source, new Set(publicNames.get(source)).add(localName.name));
+    }
+  };
+  for (const { folder, manifest } of published) {
+    for (const target of Object.values(manifest.exports ?? {})) {
+      if (typeof target === "object") follow(join(folder, target["quorate-source"] ?? ""), null);
+    }
+  }
+  for (const [{ path, text, program, comments }, names] of publicNames) {
+    const docComments = comments.filter(({ type, value }) => type === "Block" && value.startsWith("*"));
+    for (const subject of names) {
+      const { start } = program.body.find((statement) => declaredBy(statement).includes(subject)) ?? {};
+      if (start === undefined || docComments.some(({ end }) => end === text.slice(0, start).trimEnd().length)) continue;
+      const message = `${subject} is public: write a doc comment with its purpose, units, bounds and errors`;
+      yield { path, line: lineAt(text, start), message, subject };
+    }
+  }
+}
+
+/** Leaves out types: they need a comment only if their name and fields leave something open. */
+function declaredBy(node: Node | null): readonly (string | undefined)[] {
+  if (node === null || node.type === "TSInterfaceDeclaration" || node.type === "TSTypeAliasDeclaration") return [];
+  if (node.type === "ExportNamedDeclaration") return declaredBy(node.declaration);
+  return node.type === "VariableDeclaration" ? node.declarations.map(nameOf) : [nameOf(node)];
+}
+
+/** Each error code is in use, and has a title and a remedy in one of the catalogues. */
+export function* errorCodes({ sources }: Repository): Findings {
+  const find = (files: readonly SourceFile[], pattern: RegExp) =>
+    files.flatMap(({ path, text }) =>
+      [...text.matchAll(pattern)].map(({ 1: subject = "", index }) => ({ path, line: lineAt(text, index), subject })),
+    );
+  const inCatalogues = catalogues.flatMap((catalogue) => sources.filter(({ path }) => path === catalogue));
+  const products = sources.filter(({ path }) => /^(packages\/[^/]+|apps\/counter)\/src\//.test(path));
+  const others = products.filter((source) => !inCatalogues.includes(source));
+  // An entry of the service that takes its title from the other catalogue is no declaration.
+  const declared = find(inCatalogues, /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|entry)\(/gm);
+  const named = find(others, /(?<!env\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
+  for (const one of named) {
+    if (!declared.some(({ subject }) => subject === one.subject))
+      yield { ...one, message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}` };
+  }
+  for (const one of declared) {
+    if (declared.find(({ subject }) => subject === one.subject) !== one)
+      yield { ...one, message: `${one.subject} is declared twice: remove one declaration` };
+    if (!named.some(({ subject }) => subject === one.subject))
+      yield { ...one, message: `no source names ${one.subject}: remove it` };
+  }
+}
+
+/** Each id begins the title of a test, so that one can see that none is forgotten. */
+export function* namedTests({ sources }: Repository): Findings {
+  const tests = sources.filter(({ path }) => path.endsWith(".test.ts"));
+  const named = tests.flatMap(({ text }): string[] => text.match(/(?<=["`])[SP]\d\d(?=[ :])/g) ?? []);
+  for (const subject of testIds.filter((id) => !named.includes(id))) {
+    const message = `no test begins with ${subject}: write it, or begin its title with the id`;
+    yield { path: "tooling/tidy/src/rules/code.ts", message, subject };
+  }
+}

@@ -1,0 +1,186 @@
+// The house rules about packages: their manifests, their dependencies, and the places of their files.
+import { isBuiltin } from "node:module";
+import { dirname, join } from "node:path/posix";
+import { isDeepStrictEqual } from "node:util";
+import { installScripts, type Manifest } from "../../../checks/src/workspace.ts";
+import { arrowsOf } from "../arrows.ts";
+import type { Findings, Package, Repository } from "../repository.ts";
+import { packageName } from "../source.ts";
+
+export const packageRules = {
+  "manifest-arrows": manifestArrows,
+  "import-arrows": importArrows,
+  "project-references": projectReferences,
+  "no-cycles": noCycles,
+  "used-dependencies": usedDependencies,
+  manifests,
+  places,
+};
+
+const scope = "@quorate/";
+const nodeRange = ">=22.12";
+/** Tools that every package may use to build and test itself, and independent implementations to compare results with. */
+const testTools =
+  /^(vitest|msgpackr|@vitest\/.+|fast-check|node-forge|typescript|valibot|croner|node-cron|@nestjs\/.+|@types\/.+)$/;
+/** Used without an import: the compiler reads types, and configurations shared between packages start the test runner. */
+const neverImported = /^(@types\/.+|vitest)$/;
+
+/** Manifests declare only the dependencies that the design allows; development dependencies count. */
+export function* manifestArrows({ packages }: Repository): Findings {
+  const all = packages.map(({ manifest }) => manifest.name.slice(scope.length));
+  const forbidden = (names: readonly string[], allowed: readonly string[]) =>
+    names.filter((name) => name.startsWith(scope) && !allowed.includes(name.slice(scope.length)));
+  for (const { folder, manifest, about } of packages) {
+    const arrows = arrowsOf(folder, all);
+    if (arrows === undefined) {
+      const message = "this package has no place in the design: give it its arrows in tooling/tidy/src/arrows.ts";
+      yield { path: `${folder}/package.json`, message };
+      continue;
+    }
+    const { mayImport, testsMayImport = [], bundles = [], outsideLibraries = 0 } = arrows;
+    const [used, usedByTests] = [runtimeDependencies(manifest), Object.keys(manifest.devDependencies ?? {})];
+    const inTests = [...mayImport, ...testsMayImport];
+    const outside = used.filter((name) => !name.startsWith(scope));
+    for (const name of forbidden(used, mayImport))
+      yield about(name, `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`);
+    for (const name of forbidden(usedByTests, inTests))
+      yield about(name, `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`);
+    for (const name of outside.slice(outsideLibraries))
+      yield about(name, `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`);
+    if (outsideLibraries > 1) continue;
+    for (const name of usedByTests) {
+      if (!name.startsWith(scope) && !testTools.test(name) && ![...outside, ...bundles].includes(name))
+        yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
+    }
+  }
+}
+
+/** Sources import only what their package declares, and stay inside their package. */
+export function* importArrows({ packages }: Repository): Findings {
+  for (const owner of packages) {
+    for (const { path, imports } of owner.sources) {
+      for (const { specifier, line } of imports) {
+        const message = importProblem(owner, { path, specifier });
+        if (message !== undefined) yield { path, line, message, subject: specifier };
+      }
+    }
+  }
+}
+
+function importProblem({ folder, manifest }: Package, { path, specifier }: Record<"path" | "specifier", string>) {
+  const isTooling = folder.startsWith("tooling/");
+  if (specifier.startsWith(".")) {
+    const target = join(dirname(path), specifier);
+    const isShared = target.startsWith("tooling/") && (isTooling || /\/[a-z-]+\.config\.ts$/.test(path));
+    if (target.startsWith(`${folder}/`) || isShared) return undefined;
+    return `${specifier} leaves the package: import the other package by its name`;
+  }
+  const name = packageName(specifier);
+  if (isBuiltin(specifier) || runtimeDependencies(manifest).includes(name)) return undefined;
+  const isShipped = !isTooling && path.startsWith(`${folder}/src/`) && !arrowsOf(folder, [])?.bundles?.includes(name);
+  if (isShipped) return `${name} is not among the dependencies of ${folder}`;
+  if (name === manifest.name || name in (manifest.devDependencies ?? {})) return undefined;
+  return `${name} is not among the dependencies and devDependencies of ${folder}`;
+}
+
+/** The compiler's references match the manifest. Otherwise a package is built before its dependencies, or sees undeclared ones. */
+export function* projectReferences({ packages, files }: Repository): Findings {
+  for (const { folder, manifest } of packages) {
+    const path = `${folder}/tsconfig.json`;
+    if (folder.startsWith("tooling/") || !files.has(path)) continue;
+    const references: readonly { path: string }[] = JSON.parse(files.get(path) ?? "").references ?? [];
+    const referenced = references.map((reference) => join(folder, reference.path));
+    const needed = packages
+      .filter((one) => one.manifest.name in (manifest.dependencies ?? {}))
+      .map((one) => one.folder);
+    for (const name of needed.filter((one) => !referenced.includes(one)))
+      yield { path, message: `"references" must name ${name}: it is a dependency` };
+    for (const name of referenced.filter((one) => !needed.includes(one)))
+      yield { path, message: `"references" names ${name}, which is not a dependency` };
+  }
+}
+
+/** No package depends on itself by way of others; development dependencies count. */
+export function* noCycles({ packages }: Repository): Findings {
+  const byName = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));
+  for (const { manifest, about } of packages) {
+    // A way to each package that this one needs. The loop also visits the ways that it adds.
+    const ways = new Map([[manifest.name, [manifest.name]]]);
+    for (const [name, way] of ways) {
+      const { dependencies, peerDependencies, devDependencies } = byName.get(name) ?? {};
+      for (const next of Object.keys({ ...dependencies, ...peerDependencies, ...devDependencies })) {
+        const longer = [...way, next];
+        if (!ways.has(next)) ways.set(next, longer);
+        if (next !== manifest.name) continue;
+        yield about(way[1] ?? next, `the dependencies go round in a circle: ${longer.join(" → ")}. Remove one of them`);
+      }
+    }
+  }
+}
+
+/** A declared dependency is imported. Users would download the others for nothing. */
+export function* usedDependencies({ packages }: Repository): Findings {
+  for (const { folder, manifest, sources, about } of packages) {
+    const declaredFor = { [`${folder}/src`]: manifest.dependencies, [folder]: manifest.devDependencies };
+    for (const [where, declared = {}] of Object.entries(declaredFor)) {
+      const imports = sources.filter(({ path }) => path.startsWith(`${where}/`)).flatMap((source) => source.imports);
+      for (const name of Object.keys(declared)) {
+        if (!neverImported.test(name) && !imports.some(({ specifier }) => packageName(specifier) === name))
+          yield about(name, `nothing in ${where} imports ${name}: remove it`);
+      }
+    }
+  }
+}
+
+/** Published packages look alike from outside: licence, engines, entry points, nothing that runs at install. */
+export function* manifests({ published, files }: Repository): Findings {
+  for (const { folder, manifest } of published) {
+    const { type, license, engines, description, publishConfig, dependencies = {}, scripts = {} } = manifest;
+    // `npm create quorate` requires a name without a scope.
+    const name = folder === "packages/create-quorate" ? "create-quorate" : scope + folder.split("/")[1];
+    const expectations: Record<string, boolean> = {
+      [`the name is ${name}`]: manifest.name === name,
+      '"type" is "module"': type === "module",
+      '"license" is "MIT"': license === "MIT",
+      "LICENSE is a copy of the root's":
+        files.has("LICENSE") && files.get(`${folder}/LICENSE`) === files.get("LICENSE"),
+      [`"engines" is node ${nodeRange}`]: isDeepStrictEqual(engines, { node: nodeRange }),
+      '"description" is one sentence': typeof description === "string" && description.length > 10,
+      '"publishConfig" has "access" and the "exports" without the source condition':
+        "access" in Object(publishConfig) && "exports" in Object(publishConfig),
+      "the source condition is not published": !JSON.stringify(publishConfig ?? {}).includes("quorate-source"),
+      'dependencies are "workspace:^" or "catalog:"': Object.values(dependencies).every(isSharedRange),
+    };
+    for (const script of installScripts) expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
+    for (const [message, holds] of Object.entries(expectations)) {
+      if (!holds) yield { path: `${folder}/package.json`, message };
+    }
+  }
+}
+
+/** No files or folders called utils, tests under test, no barrels inside packages. */
+export function* places({ files, packages }: Repository): Findings {
+  for (const path of files.keys()) {
+    const owner = packages.find(({ folder }) => path.startsWith(`${folder}/`));
+    const inside = owner === undefined ? path : path.slice(owner.folder.length + 1);
+    const isEntry = inside === "src/index.ts" || JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
+    if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside))
+      yield { path, message: "name the file after the idea in it" };
+    if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside))
+      yield { path, message: "tests live in the package's folder test and end in .test.ts, or they never run" };
+    if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry)
+      yield { path, message: "only a package's entry is called index: name the file after the idea in it" };
+  }
+}
+
+function runtimeDependencies({ dependencies, peerDependencies, optionalDependencies }: Manifest): readonly string[] {
+  return Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies });
+}
+
+function isSharedRange(range: string): boolean {
+  return range === "workspace:^" || range === "catalog:";
+}
+
+function list(names: readonly string[]): string {
+  return names.join(", ") || "nothing";
+}

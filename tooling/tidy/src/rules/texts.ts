@@ -1,0 +1,154 @@
+// The house rules about documents and prose: their size, links, translations and wording.
+import { hash } from "node:crypto";
+import { dirname, join } from "node:path/posix";
+import type { Findings, Repository } from "../repository.ts";
+import { isSourcePath } from "../source.ts";
+
+export const textRules = {
+  "file-size": fileSize,
+  links,
+  "first-screen": firstScreen,
+  translations,
+  wording,
+  "plain-english": plainEnglish,
+};
+
+const lineLimits = new Map([
+  [/\.(css|html)$/, 400],
+  [/^(packages|apps)\/[^/]+\/README\.md$/, 150],
+]);
+const screenLines = 16;
+/** `pnpm bench` generates this part of a document, and it is not translated. */
+const figures = /<!-- bench:start -->[^]*?<!-- bench:end -->/;
+
+const forbiddenWordings = new Map([
+  [/\b(TO[D]O|FIX[M]E|X[X]X)\b/, "do it now, or leave it out: no promises of later work"],
+  [/(?<![\w.-])\/(work|root)\/[\w.]/, "an absolute path of one machine: make it relative"],
+  [/\bregistry\.[\w-]+(\.[\w-]+)*\.(org|com|net|dev|io)\b/, "packages are named, registries are not"],
+  [/\bissues?(\/| ?#)\d+\b|\b(issue|pull request) \d+\b/i, "say it in words: readers cannot open a tracker's number"],
+]);
+
+const habitsPerThousandLines = 3;
+const habits = new Map([
+  [/\b(whoever|nobody|somebody|anybody|everybody)\b/i, "name the server, caller or user"],
+  [/\b(says?|said|tells?|told|speaks?|spoke)\b/i, "programs return, report, send or contain"],
+  [/\b(hears?|heard)\b/i, "programs receive"],
+  [/(^\s*(\/\/|\/?\*+|#+)?\s*|[.:;] )What\b/, "name the thing instead of a sentence with “What”"],
+  [/\b(stands?|stood)\b/i, "use “is”, “contains” or “means”"],
+  [/\b(anew|any more|of its own accord)\b/i, "use “again”, “no longer” or “by itself”"],
+]);
+
+/** Style sheets, pages and package READMEs stay short enough to be read in one go. oxlint limits the other sources. */
+export function* fileSize({ files }: Repository): Findings {
+  for (const [pattern, limit] of lineLimits) {
+    for (const [path, text] of files) {
+      const lines = pattern.test(path) ? text.trimEnd().split("\n").length : 0;
+      const message = `${lines} lines, more than ${limit}: find the second idea in it and move it`;
+      if (lines > limit) yield { path, line: limit + 1, message };
+    }
+  }
+}
+
+/** Relative links in documents lead to files or folders that exist. */
+export function* links(repository: Repository): Findings {
+  const paths = [".", ...repository.files.keys()];
+  for (const { path, line, text } of linesOf(repository, (each) => each.endsWith(".md"))) {
+    for (const [, link = ""] of text.matchAll(/\]\((?!#|[a-z]+:)([^)#\s]+)[^)]*\)/g)) {
+      const target = join(dirname(path), link, "/");
+      if (!paths.some((each) => `${each}/`.startsWith(target)))
+        yield { path, line, message: `${link} does not exist: correct the link` };
+    }
+  }
+}
+
+/** The README of a published package begins with a picture and a command that installs all that its first example imports. */
+export function* firstScreen({ published, files }: Repository): Findings {
+  for (const { folder, manifest } of published) {
+    const path = `${folder}/README.md`;
+    const readme = files.get(path) ?? "";
+    const screen = readme.split("\n").slice(0, screenLines).join("\n");
+    if (!screen.includes("![")) yield { path, message: `add a picture to the first ${screenLines} lines` };
+    if (!/^np[mx] /m.test(screen)) yield { path, message: `add the install command to the first ${screenLines} lines` };
+    const example = firstExample(readme);
+    if (example === undefined && "." in Object(manifest.exports))
+      yield { path, message: "add the smallest complete example, in TypeScript" };
+    const installed = (readme.match(/npm install [^\n`#]+/g) ?? []).flatMap((command) => command.split(" "));
+    for (const name of new Set(example?.match(/(?<=from ")@quorate\/[\w-]+/g))) {
+      if (!installed.includes(name)) yield { path, message: `add ${name} to the install command` };
+    }
+  }
+}
+
+/** Returns the first block of TypeScript. The release check compiles and runs it. */
+export function firstExample(readme: string): string | undefined {
+  return /^```(?:ts|typescript)\b[^\n]*\n(.*?)^```$/ms.exec(readme)?.[1];
+}
+
+/** A translation ends with the hash of the English text that it translates, so that a change of that text is reported. */
+export function* translations(repository: Repository): Findings {
+  for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
+    const message = `${sourcePath} has changed: update this translation, then run "pnpm stamp-translations"`;
+    if (!translation.includes(stampOf(source))) yield { path, message };
+  }
+}
+
+export function translationsIn({ files }: Repository) {
+  return [...files].flatMap(([path, translation]) => {
+    const sourcePath = path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");
+    const source = files.get(sourcePath);
+    if (source === undefined) throw new Error(`no file ${sourcePath}`);
+    return sourcePath === path ? [] : [{ path, sourcePath, translation, source }];
+  });
+}
+
+/** Returns the translation with the hash and the generated figures of its source. */
+export function stamped({ translation, source }: { translation: string; source: string }): string {
+  const text = translation
+    .replace(/<!-- translates .* -->/, "")
+    .replace(figures, (own) => figures.exec(source)?.[0] ?? own);
+  return `${text.trimEnd()}\n\n${stampOf(source)}\n`;
+}
+
+function stampOf(source: string): string {
+  return `<!-- translates ${hash("sha256", source.replace(figures, "")).slice(0, 16)} -->`;
+}
+
+/** No file contains promises of later work, the paths of one machine, a registry, or numbers of a tracker. */
+export function* wording(repository: Repository): Findings {
+  for (const { path, line, text } of linesOf(repository, () => true)) {
+    for (const [pattern, remedy] of forbiddenWordings) {
+      const subject = pattern.exec(text)?.[0];
+      if (subject !== undefined) yield { path, line, message: `"${subject}": ${remedy}`, subject };
+    }
+  }
+}
+
+/** Comments, texts in sources and documents use plain technical English. A few exceptions are fine, so the limit is a rate. */
+export function* plainEnglish(repository: Repository): Findings {
+  const inSources = linesOf(repository, (path) => isSourcePath(path) && !/(^|\/)test\//.test(path));
+  const { comments = [], code = [] } = Object.groupBy(inSources, ({ text }) =>
+    /^\s*(\/\/|\/\*|\*)/.test(text) ? "comments" : "code",
+  );
+  const texts = code.map((each) => ({ ...each, text: textsIn(each.text) }));
+  const documents = linesOf(repository, (path) => path.endsWith(".md") && !path.startsWith(".changeset/"));
+  for (const all of [comments, texts, documents]) {
+    const lines = all.filter(({ text }) => text.trim() !== "");
+    for (const [pattern, remedy] of habits) {
+      const found = lines.filter(({ text }) => pattern.test(text));
+      if (found.length <= (lines.length * habitsPerThousandLines) / 1000) continue;
+      for (const { path, line, text } of found) yield { path, line, message: `${text.trim()}: ${remedy}` };
+    }
+  }
+}
+
+/** Returns the errors, descriptions and other texts of at least three words in a line of code. Names in templates do not count. */
+function textsIn(code: string): string {
+  const texts = (code.match(/"(?:[^"\\]|\\.)*"|`[^`]*`/g) ?? []).map((text) => text.replaceAll(/\$\{[^}]*\}/g, "…"));
+  return texts.filter((text) => /\S \S+ \S/.test(text)).join(" ");
+}
+
+function linesOf({ files }: Repository, isMeant: (path: string) => boolean) {
+  return [...files]
+    .filter(([path]) => isMeant(path))
+    .flatMap(([path, whole]) => whole.split("\n").map((text, at) => ({ path, line: at + 1, text })));
+}
