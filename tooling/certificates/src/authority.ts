@@ -41,14 +41,8 @@ export class Authority {
   }
 
   /** A certificate for a server or a client, and its key. */
-  issue({
-    name,
-    uris = [],
-    dnsNames = [],
-    ips = [],
-    validDays = [-1, 365],
-    uses = ["serverAuth", "clientAuth"],
-  }: Wish): CertificateAndKey {
+  issue({ name, validDays = [-1, 365], ...wish }: Wish): CertificateAndKey {
+    const { uris = [], dnsNames = [], ips = [], uses = ["serverAuth", "clientAuth"] } = wish;
     // The numbers of the kinds of alternative names, in RFC 5280.
     const altNames = [
       ...dnsNames.map((value) => ({ type: 2, value })),
