@@ -3,7 +3,7 @@
 
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
-import { access, chmod, mkdir, mkdtempDisposable, readdir, rename } from "node:fs/promises";
+import { access, chmod, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -63,19 +63,23 @@ export function cacheFolder(name: string): string {
 /** Unpacks the packages next to the cache and moves them into place, so that two processes may do it at once. */
 async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<void> {
   await mkdir(dirname(cache), { recursive: true });
-  await using folder = await mkdtempDisposable(`${cache}-`);
-  const work = folder.path;
-  // The user apt downloads as must be able to write here, if it runs as root.
-  await chmod(work, 0o755);
-  await download(packages, work);
-  const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
-  if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
-  for (const archive of archives) {
-    await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], { timeout: downloadWithinMs });
+  const work = await mkdtemp(`${cache}-`);
+  // Without `using`, because `pnpm demo` also loads this file in Node 22.
+  try {
+    // The user apt downloads as must be able to write here, if it runs as root.
+    await chmod(work, 0o755);
+    await download(packages, work);
+    const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
+    if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
+    for (const archive of archives) {
+      await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], { timeout: downloadWithinMs });
+    }
+    await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
+      if (!(await isProgram(join(cache, path)))) throw error;
+    });
+  } finally {
+    await rm(work, { recursive: true, force: true });
   }
-  await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
-    if (!(await isProgram(join(cache, path)))) throw error;
-  });
 }
 
 /** Downloads with the system's package lists, or else with separate ones, which need no special rights. */

@@ -1,6 +1,6 @@
 // A program that was unpacked before, with libraries beside it.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
@@ -33,4 +33,9 @@ test("a program in the cache that starts Node leaves it the libraries that Node 
   const cache = filledCache();
   const { libraries } = await provideProgram(wanted, cache);
   expect(libraries).toBe(`${join(cache, "usr/lib/some-machine")}:/opt/for-node`);
+});
+
+test("`pnpm demo` can load it in Node 22, which has no `using`", () => {
+  const source = readFileSync(join(import.meta.dirname, "../src/debian-package.ts"), "utf8");
+  expect(source.match(/^ *(await )?using .*/gm)).toBeNull();
 });
