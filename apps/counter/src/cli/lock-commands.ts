@@ -1,6 +1,7 @@
 // quorate lock NAME -- COMMAND…, and quorate locks show|release
 
 import { hostname } from "node:os";
+import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import { type Locks, locks } from "@quorate/locks";
 import type { Command } from "commander";
@@ -15,6 +16,8 @@ type LockValues = { readonly ttlMs: number; readonly wait: boolean };
 /** Shares of the time to live. The lock is given up so early that the program has time to stop before the lock passes on. */
 const GRACE = 0.15;
 const CLOCK_DRIFT = 0.1;
+/** Long enough for a change of the leader. A lock that is not released expires. */
+const RELEASE_WITHIN_MS = 2000;
 
 /** Adds the commands about locks. */
 export function addLockCommands(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
@@ -79,7 +82,7 @@ async function lockAndRun(
   try {
     return await runLocked(io, argv, { lock, graceMs: GRACE * ttlMs });
   } finally {
-    await lock.release();
+    await Promise.race([lock.release(), pause(Math.min(ttlMs, RELEASE_WITHIN_MS), undefined, { ref: false })]);
   }
 }
 

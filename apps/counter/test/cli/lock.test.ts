@@ -71,3 +71,10 @@ test("the children of a program that dies do not outlive its lock", async () => 
 test("without a reachable node, the program does not run", async () => {
   expect(await quorate("lock x --endpoints n9.test --timeout-ms 1200 -- true")).toMatchObject({ exitCode: 6 });
 });
+
+test("the command ends soon after its program, also if no node answers the release", { timeout: 15_000 }, async () => {
+  const fetch = (url: string, init: RequestInit) =>
+    existsSync(join(DIR, "dead")) ? Promise.reject(new TypeError("fetch failed")) : cluster.fetch(url, init);
+  const argv = [..."lock w --timeout-ms 100000 -- sh -c".split(" "), "touch $DIR/dead; exit 42"];
+  expect(await run(argv, {}, { env, fetch })).toMatchObject({ exitCode: 42 });
+});
