@@ -37,13 +37,15 @@ export function issueCertificate(facts: {
   readonly authority: Pair;
   readonly identity?: string;
   readonly hosts?: readonly string[];
-  readonly subject: string;
+  readonly subject: string | undefined;
   readonly validDays: number;
+  /** Default: true for a node. */
+  readonly isServer?: boolean;
 }): Promise<Pair> {
-  const { authority, identity, hosts = [], subject, validDays } = facts;
+  const { authority, identity, hosts = [], subject, validDays, isServer = identity !== undefined } = facts;
   // The numbers of the kinds of alternative names, in RFC 5280.
   const altNames = [
-    { type: 6, value: identity },
+    ...(identity === undefined ? [] : [{ type: 6, value: identity }]),
     ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
   ];
   return sign({
@@ -53,8 +55,9 @@ export function issueCertificate(facts: {
     extensions: [
       { name: "basicConstraints", cA: false, critical: true },
       { name: "keyUsage", digitalSignature: true, critical: true },
-      { name: "extKeyUsage", serverAuth: identity !== undefined, clientAuth: true },
-      ...(identity === undefined ? [] : [{ name: "subjectAltName", altNames }]),
+      { name: "extKeyUsage", serverAuth: isServer, clientAuth: true },
+      // RFC 5280 4.2.1.6: without a subject, the alternative names are critical.
+      ...(altNames.length === 0 ? [] : [{ name: "subjectAltName", altNames, critical: subject === undefined }]),
       { name: "subjectKeyIdentifier" },
       { name: "authorityKeyIdentifier", keyIdentifier: keyIdentifierOf(authority) },
     ],
@@ -76,7 +79,7 @@ export function isPair({ cert, key }: Pair): boolean {
 }
 
 async function sign(wish: {
-  readonly subject: string;
+  readonly subject: string | undefined;
   readonly validDays: number;
   readonly extensions: object[];
   /** Default: it signs itself. */
@@ -94,7 +97,7 @@ async function sign(wish: {
   // Clocks of other machines may be behind.
   certificate.validity.notBefore = new Date(Date.now() - 5 * minuteMs);
   certificate.validity.notAfter = new Date(Date.now() + wish.validDays * dayMs);
-  certificate.setSubject([{ name: "commonName", value: wish.subject }]);
+  certificate.setSubject(wish.subject === undefined ? [] : [{ name: "commonName", value: wish.subject }]);
   const issuer = wish.authority === undefined ? certificate : pki.certificateFromPem(wish.authority.cert);
   certificate.setIssuer(issuer.subject.attributes);
   certificate.setExtensions(wish.extensions);

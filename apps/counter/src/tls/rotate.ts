@@ -18,6 +18,9 @@ export type RotationStep = {
   isLoadedBy(certificates: readonly LoadedCertificate[]): boolean;
 };
 
+/** The extended key usage of a TLS server, in RFC 5280. */
+const serverAuth = "1.3.6.1.5.5.7.3.1";
+
 type Rotation = {
   readonly path: (name: string) => string;
   readonly next: Pair;
@@ -89,7 +92,9 @@ async function reissue({ path, next, old, validDays }: Rotation, keyName: string
   const [identity] = identitiesOf(certificate);
   const names = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];
   const facts = {
-    subject: oneLine(certificate.subject).replace(/^CN=/, ""),
+    // Node returns undefined for a missing subject, and for missing uses, which permits all.
+    subject: certificate.subject && oneLine(certificate.subject).replace(/^CN=/, ""),
+    isServer: identity !== undefined || (certificate.keyUsage?.includes(serverAuth) ?? true),
     hosts: Array.from(names, ([, host = ""]) => host),
     ...(identity !== undefined && { identity }),
   };

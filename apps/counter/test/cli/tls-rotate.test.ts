@@ -1,10 +1,11 @@
 // quorate tls rotate, against nodes that load the files of the folder when the test lets them.
 
 import { X509Certificate } from "node:crypto";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { makeCredentials } from "@quorate/connection/certificates";
+import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
 import { run } from "./run.ts";
@@ -51,6 +52,35 @@ test("nodes and clients get certificates of a new authority with the same names,
   }
   expect(readdirSync(join(directory, "tls"))).toEqual(readdirSync(join(directory, "old")));
   expect(await init(join(directory, "tls"))).toMatchObject({ exitCode: 0 });
+});
+
+test("a certificate without a subject is shown by its node, and is replaced by one without a subject", async () => {
+  const file = join(directory, "tls/n1.pem");
+  const nameless = forge.pki.certificateFromPem(read("tls/n1.pem"));
+  nameless.setSubject([]);
+  nameless.sign(forge.pki.privateKeyFromPem(read("tls/ca-key.pem")), forge.md.sha256.create());
+  writeFileSync(file, forge.pki.certificateToPem(nameless));
+  expect((await run(["tls", "show", file], {})).stdout).toMatch(/^quorate:\/\/demo\/n1 {2}until /);
+  expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
+  const now = certificate("tls/n1.pem");
+  expect([now.subject, now.subjectAltName]).toEqual([undefined, certificate("old/n1.pem").subjectAltName]);
+  expect(now.verify(certificate("tls/ca.pem").publicKey)).toBe(true);
+  // RFC 5280 4.2.1.6.
+  expect(forge.pki.certificateFromPem(String(now)).getExtension("subjectAltName")).toMatchObject({ critical: true });
+});
+
+test("a certificate for HTTPS that names no node keeps its hosts and its uses", async () => {
+  const https = forge.pki.certificateFromPem(read("tls/n1.pem"));
+  https.setExtensions([
+    { name: "extKeyUsage", serverAuth: true, clientAuth: true },
+    { name: "subjectAltName", altNames: [{ type: 2, value: "a.test" }] },
+  ]);
+  https.sign(forge.pki.privateKeyFromPem(read("tls/ca-key.pem")), forge.md.sha256.create());
+  writeFileSync(join(directory, "tls/https.pem"), forge.pki.certificateToPem(https));
+  cpSync(join(directory, "tls/n1-key.pem"), join(directory, "tls/https-key.pem"));
+  expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
+  const now = certificate("tls/https.pem");
+  expect([now.subjectAltName, now.keyUsage]).toEqual(["DNS:a.test", certificate("old/n1.pem").keyUsage]);
 });
 
 test("each step waits for every member, and a repeated command continues with the same authority", async () => {
