@@ -3,6 +3,7 @@
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
+import { logStorageFiles } from "@quorate/contracts/adapter-kit";
 import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
@@ -16,10 +17,10 @@ export type StorageType = Config["storage"]["type"];
 /** The files of each storage in a data directory. A storage refuses a directory with the `identity` of another one. */
 export const filesOfStorage: Readonly<Record<StorageType, { readonly identity: string; readonly names: RegExp }>> = {
   file: {
-    identity: "identity.json",
+    identity: identityOf("@quorate/storage-file"),
     names: /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
   },
-  sqlite: { identity: "log.sqlite", names: /^(log|snapshots)\.sqlite/ },
+  sqlite: { identity: identityOf("@quorate/storage-sqlite"), names: /^(log|snapshots)\.sqlite/ },
 };
 
 /** Identifies files of the log and the snapshots in a data directory. A store without one of the `identities` is unused. */
@@ -102,4 +103,10 @@ function peersOf(members: Config["members"], id: string): Readonly<Record<string
 function addressOf(address: TcpAddress | undefined): TcpAddress {
   if (address === undefined) throw new Error("a configuration without peer addresses was accepted for TCP");
   return address;
+}
+
+function identityOf(adapter: string): string {
+  const file = Object.keys(logStorageFiles).find((name) => logStorageFiles[name] === adapter);
+  if (file === undefined) throw new Error(`logStorageFiles does not list ${adapter}`);
+  return file;
 }
