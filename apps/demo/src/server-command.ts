@@ -7,8 +7,12 @@ import type { ServerCommand } from "./node-process.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
 
-/** The command `quorate` of the installed service. Its bundle starts in half the time of its sources. */
-export function serverCommand({ isBuilt = !isSource }: { readonly isBuilt?: boolean } = {}): ServerCommand {
+/**
+ * The command `quorate` of the installed service. Its bundle starts in half the time of its sources, so tests run the bundle too
+ * if the test command of the workspace has just built it.
+ */
+export function serverCommand(): ServerCommand {
+  const isBuilt = !isSource || process.env["QUORATE_BUILT"] === "true";
   const service = dirname(createRequire(import.meta.url).resolve("@quorate/counter/package.json"));
   return commandFor(join(service, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }

@@ -28,7 +28,7 @@ export class ClusterUnderLoad {
   /** Writes the configuration of three nodes; starts nothing. */
   static async create(options: Partial<ClusterOptions> = {}): Promise<ClusterUnderLoad> {
     const cluster = await Cluster.create({
-      command: serverCommand({ isBuilt: process.env["QUORATE_BUILT"] === "true" }),
+      command: serverCommand(),
       nodes: 3,
       transport: "tcp",
       storage: "file",

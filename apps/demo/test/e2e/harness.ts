@@ -20,7 +20,7 @@ export type TestCluster = {
 export type TransportName = "tcp" | "tcp+tls" | "nats";
 
 /** The bundle that users run, if the test command of the workspace has just built it. Otherwise the sources. */
-export const testedCommand = serverCommand({ isBuilt: process.env["QUORATE_BUILT"] === "true" });
+export const testedCommand = serverCommand();
 
 /** The variants of a test: all with CI=true, otherwise the first. */
 export function variants<const T>(all: readonly T[]): readonly T[] {
