@@ -57,9 +57,6 @@ catalogs:
     axe-core:
       specifier: 4.14.1
       version: 4.14.1
-    cli-table3:
-      specifier: ^0.6.5
-      version: 0.6.5
     close-with-grace:
       specifier: ^2.5.0
       version: 2.5.0
@@ -213,9 +210,6 @@ importers:
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
-      cli-table3:
-        specifier: 'catalog:'
-        version: 0.6.5
       close-with-grace:
         specifier: 'catalog:'
         version: 2.5.0

@@ -20,7 +20,6 @@ catalog:
   "@vitest/coverage-v8": 5.1.1
   "@types/node-forge": ^1.3.14
   axe-core: 4.14.1
-  cli-table3: ^0.6.5
   close-with-grace: ^2.5.0
   commander: ^15.1.0
   croner: 11.2.0

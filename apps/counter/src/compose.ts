@@ -32,40 +32,10 @@ export const storeFiles = {
     names.includes(filesOfStorage.sqlite.identity) ? "sqlite" : "file",
 };
 
-/** The exchangeable parts of a node. */
-export type Adapters = {
-  readonly storage: LogStorage;
-  readonly snapshots: SnapshotStore;
-  readonly transport: Transport;
-};
+type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
-/** Events of the storage that are not errors. */
-export type StorageNotice = FileLogEvent;
-
-/** Makes the adapters that the configuration asks for. Nothing is opened yet. */
-export async function composeAdapters(
-  config: Config,
-  onNotice: (notice: StorageNotice) => void = () => {},
-): Promise<Adapters> {
-  const { storage, data } = config;
-  return { ...composeStores(storage.type, data, onNotice), transport: await composeTransport(config) };
-}
-
-/** Log and snapshots in a directory, for a program that closes them itself. Nothing is opened yet. */
-export function storesIn(
-  type: StorageType,
-  directory: string,
-): Pick<Adapters, "storage" | "snapshots"> & AsyncDisposable {
-  const { storage, snapshots } = composeStores(type, directory);
-  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
-  return { storage, snapshots, [Symbol.asyncDispose]: close };
-}
-
-function composeStores(
-  type: StorageType,
-  directory: string,
-  onEvent: (notice: StorageNotice) => void = () => {},
-): Pick<Adapters, "storage" | "snapshots"> {
+/** Makes log and snapshots in a directory; nothing is opened yet. `onEvent` gets the events of the storage that are not errors. */
+export function composeStores(type: StorageType, directory: string, onEvent = (_event: FileLogEvent) => {}): Stores {
   switch (type) {
     case "file":
       return { storage: fileLogStorage({ directory, onEvent }), snapshots: fileSnapshotStore({ directory }) };
@@ -74,7 +44,14 @@ function composeStores(
   }
 }
 
-async function composeTransport({ transport, id, listen, members }: Config): Promise<Transport> {
+/** Like `composeStores`, for a program that closes them itself. */
+export function storesIn(type: StorageType, directory: string): Stores & AsyncDisposable {
+  const { storage, snapshots } = composeStores(type, directory);
+  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
+  return { storage, snapshots, [Symbol.asyncDispose]: close };
+}
+
+export async function composeTransport({ transport, id, listen, members }: Config): Promise<Transport> {
   switch (transport.type) {
     case "tcp":
       return tcpTransport({

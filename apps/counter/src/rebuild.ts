@@ -3,14 +3,15 @@
 
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { memberFetch } from "@quorate/server";
+import { urlOf } from "@quorate/server/http";
 import type { Logger } from "pino";
 import { storeFiles } from "./compose.ts";
 import type { Config } from "./config/types.ts";
 import { syncDirectory } from "./output-file.ts";
-import { memberFetch } from "@quorate/server";
-import { urlOf } from "@quorate/server/http";
 
 type Context = {
   readonly config: Config;
@@ -44,10 +45,9 @@ export async function startOrRebuild<Service>(
   } catch (error) {
     const { config, logger } = context;
     if (!(error instanceof Error) || !isDamage(error)) throw error;
-    const { code, message } = error;
-    if (config.storage.onCorruption === "halt") throw withAdvice({ code, message }, config, error);
-    logger.error({ code, detail: message }, "storeDamaged");
-    logger.warn(await setDamageAside(context, { code, message }), "rebuilding");
+    if (config.storage.onCorruption === "halt") throw withAdvice(error, config);
+    logger.error({ code: error.code, detail: error.message }, "storeDamaged");
+    logger.warn(await setDamageAside(context, error), "rebuilding");
     return start();
   }
 }
@@ -56,36 +56,27 @@ export async function startOrRebuild<Service>(
  * Moves the damaged files away, so that the node can start with an empty store. Resolves with their folder and the leader of the
  * other members. No process may have the files open.
  */
-export async function setDamageAside(
-  context: Context,
-  damage: Damage,
-): Promise<{ readonly keptIn: string; readonly leader: string }> {
-  const { config } = context;
+export async function setDamageAside(context: Context, damage: Damage): Promise<{ keptIn: string; leader: string }> {
   const leader = await findLeader(context);
-  if (leader === undefined) throw impossible(damage, config);
-  return { keptIn: await setAside(config.data), leader };
+  if (leader === undefined) throw impossible(damage, context.config);
+  return { keptIn: await setAside(context.config.data), leader };
 }
 
 /** Returns whether an error reports that the stored data is damaged or an older copy. */
 export function isDamage<Failure>(failure: Failure): failure is Failure & { readonly code: string } {
-  const code = codeOf(failure);
-  return damageCodes.includes(code ?? "");
+  return damageCodes.includes(codeOf(failure) ?? "");
 }
 
 type Damage = { readonly code: string; readonly message: string };
 
-function withAdvice({ code, message }: Damage, { data, storage }: Config, cause: unknown): QuorateError {
+function withAdvice(cause: Damage, { data, storage }: Config): QuorateError {
   const look = storage.type === "file" ? `To inspect the damage: quorate log verify ${data}. ` : "";
-  return new QuorateError({
-    code,
-    message,
-    hint:
-      `The node did not start, and its files were not changed. ${look}` +
-      "If a majority of the nodes has intact files, start this node with --rebuild, or with " +
-      '"storage": {"onCorruption": "rebuild"}. It moves the damaged files to a folder in the data directory, and copies ' +
-      "all data from the other nodes.",
-    cause,
-  });
+  const hint =
+    `The node did not start, and its files were not changed. ${look}` +
+    "If a majority of the nodes has intact files, start this node with --rebuild, or with " +
+    '"storage": {"onCorruption": "rebuild"}. It moves the damaged files to a folder in the data directory, and copies ' +
+    "all data from the other nodes.";
+  return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
 }
 
 function impossible({ message }: Damage, { id, members, data }: Config): QuorateError {
@@ -105,16 +96,14 @@ function impossible({ message }: Damage, { id, members, data }: Config): Quorate
 }
 
 /** The id of a leader that another member knows: proof that a majority has intact stores without this one. */
-async function findLeader(context: Context): Promise<string | undefined> {
-  const { config, leaderWithinMs = defaultLeaderWithinMs } = context;
-  const members = Object.entries(config.members);
-  const others = members.filter(([id]) => id !== config.id).map(([, { http }]) => urlOf(http));
+async function findLeader({ config, leaderWithinMs = defaultLeaderWithinMs }: Context): Promise<string | undefined> {
+  const others = Object.entries(config.members).flatMap(([id, { http }]) => (id === config.id ? [] : urlOf(http)));
   const deadlineMs = performance.now() + (others.length === 0 ? 0 : leaderWithinMs);
   for (;;) {
     const leaders = await Promise.all(others.map((url) => askForLeader(url, config)));
     const leader = leaders.find((one) => one !== undefined);
     if (leader !== undefined || performance.now() >= deadlineMs) return leader;
-    await new Promise((done) => setTimeout(done, askEveryMs));
+    await pause(askEveryMs);
   }
 }
 

@@ -3,9 +3,9 @@
 import type { Transport } from "@quorate/contracts";
 import { type MemberAddress, type MetricTable, NodeMonitor } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/http";
-import type { DestinationStream, Logger } from "pino";
+import type { DestinationStream } from "pino";
 import { AccessFiles } from "./access-files.ts";
-import { composeAdapters } from "./compose.ts";
+import { composeStores, composeTransport } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
@@ -50,9 +50,18 @@ export async function startServer(
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService> => {
     await convertStorage(config, (conversion) => logger.info(conversion, "convertingStorage"));
+    const { storage, data, listen, http, client } = config;
+    const stores = composeStores(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
+    const onDisconnected = (facts: object): void => logger.warn(facts, "clientDisconnected");
     return startService({
-      ...(await nodeOptionsOf(config, logger, wrap)),
-      ...portsOf(config, logger, access),
+      ...nodeOptionsOf(config),
+      storage: stores.storage,
+      snapshots: { ...config.snapshots, store: stores.snapshots },
+      transport: wrap(await composeTransport(config)),
+      http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
+      ...(listen.client && {
+        client: { ...listen.client, limits: client.limits, ...access.ports.client, onDisconnected },
+      }),
       access: config.access,
       onAudit: (record) => audit.info(record, "audit"),
       monitor,
@@ -72,8 +81,7 @@ export async function startServer(
     throw error;
   }
   access.follow(service);
-  const { url = "", clientUrl } = service;
-  audit.info(factsOf(config, { url, clientUrl }), "ready");
+  audit.info(factsOf(config, service), "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
@@ -82,64 +90,29 @@ export async function startServer(
     await service.close();
     logger.info("stopped");
   };
-  const close = (): Promise<void> => {
-    closing ??= stop();
-    return closing;
-  };
+  const close = (): Promise<void> => (closing ??= stop());
+  const { url = "", clientUrl } = service;
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-type NodeOptions = Omit<ServiceOptions, "http" | "client" | "onDefect" | "onEvent" | "onNotice">;
-
-async function nodeOptionsOf(
-  config: Config,
-  logger: Logger,
-  wrap: (transport: Transport) => Transport,
-): Promise<NodeOptions> {
-  const { maxStateBytes, ...limits } = config.limits;
-  const adapters = await composeAdapters(config, ({ type, ...facts }) => logger.warn(facts, type));
+function nodeOptionsOf({ cluster, id, members, join, addresses, raft, limits: { maxStateBytes, ...limits } }: Config) {
   return {
-    cluster: config.cluster,
-    id: config.id,
-    members: Object.fromEntries(Object.entries(config.members).map(([id, member]) => [id, addressOf(member)])),
-    joins: config.join,
-    addressesFrom: config.addresses === "log" ? "log" : "options",
-    storage: adapters.storage,
-    snapshots: { ...config.snapshots, store: adapters.snapshots },
-    transport: wrap(adapters.transport),
-    raft: config.raft,
+    cluster,
+    id,
+    members: Object.fromEntries(Object.entries(members).map(([name, member]) => [name, addressOf(member)])),
+    joins: join,
+    addressesFrom: addresses === "log" ? "log" : "options",
+    raft,
     limits,
     ...(maxStateBytes !== undefined && { stateLimits: { maxStateBytes } }),
-  };
+  } satisfies Partial<ServiceOptions>;
 }
 
-function portsOf(
-  { listen, http, client }: Config,
-  logger: Logger,
-  { ports }: AccessFiles,
-): Pick<ServiceOptions, "http" | "client"> {
-  const requests = { ...listen.http, hosts: http.hosts, limits: http.limits, ...ports.http };
-  if (listen.client === undefined) return { http: requests };
-  return {
-    http: requests,
-    client: {
-      ...listen.client,
-      limits: client.limits,
-      ...ports.client,
-      onDisconnected: (facts) => logger.warn(facts, "clientDisconnected"),
-    },
-  };
-}
-
-/** What operators should see of a node that answers requests. */
-function factsOf(
-  { transport, listen, data, members }: Config,
-  { url, clientUrl }: Pick<RunningServer, "url" | "clientUrl">,
-): object {
+/** Returns the fields of the line `ready`. The logger omits undefined ones. */
+function factsOf({ transport, listen, data, members }: Config, { url, clientUrl }: RunningService): object {
   // Other transports than TCP do not listen.
-  const peer = transport.type === "tcp" && listen.peer !== undefined ? { peer: formatHostPort(listen.peer) } : {};
-  const client = clientUrl === undefined ? {} : { client: clientUrl };
-  return { http: url, ...client, transport: transport.type, ...peer, data, members: Object.keys(members) };
+  const peer = transport.type === "tcp" ? listen.peer && formatHostPort(listen.peer) : undefined;
+  return { http: url, client: clientUrl, transport: transport.type, peer, data, members: Object.keys(members) };
 }
 
 function addressOf({ peer, http, client }: Member): MemberAddress {

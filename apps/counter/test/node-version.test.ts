@@ -1,7 +1,6 @@
 // An old Node is told about before anything is started.
 import { expect, test } from "vitest";
-import { manifest } from "../src/manifest.ts";
-import { nodeVersionProblem } from "../src/node-version.ts";
+import { manifest, nodeVersionProblem } from "../src/manifest.ts";
 
 test("a Node as new as the manifest demands will do", () => {
   expect(nodeVersionProblem("22.13.0", ">=22.13")).toBeUndefined();

@@ -1,7 +1,7 @@
 // quorate completion bash|zsh|fish. The scripts get their candidates from the program, so they stay correct after an upgrade.
 
 import { Argument, type Command, type Option } from "commander";
-import type { CliIo } from "./io.ts";
+import type { Cli } from "./cli.ts";
 
 // Without candidates, each script completes file names.
 const scripts = {
@@ -23,7 +23,7 @@ complete -c quorate -f -a '(__quorate)'
 };
 
 /** Adds the command that prints a script, and the hidden one that the script calls. */
-export function addCompletion(program: Command, io: CliIo): void {
+export function addCompletion({ program, io }: Cli): void {
   program
     .command("completion")
     .addArgument(new Argument("<shell>").choices(Object.keys(scripts)))

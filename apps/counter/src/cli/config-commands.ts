@@ -5,8 +5,8 @@ import { configOptions, type Unchecked } from "../config/flags.ts";
 import { loadConfigs } from "../config/load.ts";
 import { optional, schemaOf, text } from "../config/option.ts";
 import { options } from "../config/options.ts";
-import type { CliIo } from "./io.ts";
-import { outputOption, reportOf } from "./options.ts";
+import type { Cli } from "./cli.ts";
+import { addOutputOption } from "./options.ts";
 
 type Flags = Unchecked & { readonly config?: string };
 
@@ -14,35 +14,36 @@ const variablesHelp = `
 Each key of the file is also a variable: --raft-heartbeat-ms is QUORATE_RAFT_HEARTBEAT_MS.
 Flags override variables, and variables override the file. {id} in a path is the id of the node.`;
 
-/** Adds `start`. `setExitCode` is called when the node has stopped. */
-export function addStartCommand(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
-  addConfigOptions(program.command("start"))
+export function addStartCommand(cli: Cli): void {
+  addConfigOptions(cli.program.command("start"))
     .description("run one node of a cluster")
-    .action(async (flags: Flags) => setExitCode(await io.startNode(fileOf(io, flags), flags)));
+    .action(async (flags: Flags) => {
+      cli.exitCode = await cli.io.startNode(fileOf(cli, flags), flags);
+    });
 }
 
-export function addConfigCommands(program: Command, io: CliIo): void {
-  const config = program.command("config").description("check a configuration, or print its JSON schema");
-  addConfigOptions(config.command("check [file]").addOption(outputOption()))
+export function addConfigCommands(cli: Cli): void {
+  const config = cli.program.command("config").description("check a configuration, or print its JSON schema");
+  addConfigOptions(addOutputOption(config.command("check [file]")))
     .description("check the configuration and the certificates of a node; without an id, the configuration of all")
-    .action(async (file: string | undefined, flags: Flags, command: Command) => {
-      const { checked, isShared } = loadConfigs(file ?? fileOf(io, flags), flags, io.env);
+    .action(async (file: string | undefined, flags: Flags) => {
+      const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.io.env);
       const { checkCertificates } = await import("../config/certificates.ts");
       // The certificates of a node are only on its own machine.
       const expiries = isShared ? [] : await Promise.all(checked.map((one) => checkCertificates(one.config)));
       const nodes = checked.map((one) => one.config.id);
       const warnings = [...new Set(checked.flatMap((one) => one.warnings)), ...expiries.flat()];
-      for (const warning of warnings) io.stderr(`warning: ${warning}\n`);
-      io.stdout(reportOf(command, { nodes, warnings }, `The configuration is valid for ${nodes.join(", ")}.\n`));
+      for (const warning of warnings) cli.io.stderr(`warning: ${warning}\n`);
+      cli.report({ nodes, warnings }, `The configuration is valid for ${nodes.join(", ")}.\n`);
     });
   config
     .command("schema")
     .description("print the JSON schema of the configuration file, for editors")
-    .action(() => io.stdout(`${JSON.stringify(fileSchema(), undefined, 2)}\n`));
+    .action(() => cli.io.stdout(`${JSON.stringify(fileSchema(), undefined, 2)}\n`));
 }
 
-function fileOf({ env }: CliIo, flags: Flags): string | undefined {
-  return flags.config ?? (env["QUORATE_CONFIG"] || undefined);
+function fileOf({ io }: Cli, flags: Flags): string | undefined {
+  return flags.config ?? (io.env["QUORATE_CONFIG"] || undefined);
 }
 
 function addConfigOptions(command: Command): Command {

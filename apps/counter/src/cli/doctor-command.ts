@@ -1,17 +1,12 @@
 // quorate doctor: asks every reachable node, names the cause of a missing leader, and lists each problem with its remedy.
 
-import { QuorateError } from "@quorate/contracts";
 import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
-import type { Command } from "commander";
 import { describeCode, exitCodes } from "../errors/catalogue.ts";
 import { writeOutputFile } from "../output-file.ts";
-import { repeatWhileLimited } from "./cluster-calls.ts";
-import { type ClusterHealth, clusterHealth, summaryOf } from "./cluster-health.ts";
-import { type CliIo, fetchOf } from "./io.ts";
-import { collectReports, type NodeReport } from "./node-reports.ts";
-import { addClusterOptions, endpointsOf, valuesOf } from "./options.ts";
-import { problemIn, readBody } from "./problem-body.ts";
-import { jsonOf } from "./status-command.ts";
+import type { Cli } from "./cli.ts";
+import { checkHealth, type ClusterHealth, jsonOf, type NodeReport, summaryOf } from "./cluster-health.ts";
+import { addClusterOptions } from "./options.ts";
+import { openResponse } from "./requests.ts";
 
 type Finding = { readonly node: string; readonly detail: string; readonly hint?: string };
 
@@ -19,25 +14,22 @@ const TIMEOUT_MS = 5000;
 const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
 
-/** Adds `quorate doctor`. */
-export function addDoctorCommand(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
-  addClusterOptions(program.command("doctor"))
+export function addDoctorCommand(cli: Cli): void {
+  addClusterOptions(cli.program.command("doctor"))
     .description("explain problems, such as a missing leader")
     .option("--bundle <file>", "also save status, events and metrics of all nodes; contains no secrets and no data")
-    .action(async ({ bundle }: { readonly bundle?: string }, command: Command) => {
-      const values = valuesOf(command);
-      const health = clusterHealth(await collectReports(io, endpointsOf(io, values), { confirm: true }));
+    .action(async ({ bundle }: { readonly bundle?: string }) => {
+      const health = await checkHealth(cli);
       const findings = health.reports.flatMap((report) => findingsOf(report, health));
-      const events = Object.values(await download(io, health, "/v1/events?follow=false"))
-        .flatMap(eventsIn)
-        .toSorted((a, b) => a.timeMs - b.timeMs);
+      const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
+      const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health) ?? null, findings };
-      io.stdout(values.output === "json" ? `${JSON.stringify(result)}\n` : textOf(health, findings, events));
-      setExitCode(health.exitCode === exitCodes.ok && findings.length > 0 ? exitCodes.failure : health.exitCode);
+      cli.print(result, textOf(health, findings, events));
+      cli.exitCode = health.exitCode === exitCodes.ok && findings.length > 0 ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
-      const contents = { ...result, time: new Date(), events, metrics: await download(io, health, "/metrics") };
+      const contents = { ...result, time: new Date(), events, metrics: await download(cli, health, "/metrics") };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
-      io.stderr(`wrote ${bundle}\n`);
+      cli.io.stderr(`wrote ${bundle}\n`);
     });
 }
 
@@ -47,11 +39,7 @@ function causeOf({ leaderId, view, statuses, voters, quorum, connected }: Cluste
   if (view === undefined) return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
   const running = statuses.filter(({ id }) => voters.includes(id));
   const down = voters.filter((id) => !running.some((status) => status.id === id));
-  const names = (test: (status: NodeStatus) => boolean) =>
-    running
-      .filter(test)
-      .map(({ id }) => id)
-      .join(", ");
+  const names = (test: (node: NodeStatus) => boolean) => running.flatMap((one) => (test(one) ? one.id : [])).join(", ");
   const foreign = names(({ cluster }) => cluster !== view.cluster);
   const brokerless = names(({ broker }) => broker?.connected === false);
   const full = names(({ problems }) => problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"));
@@ -72,10 +60,7 @@ function causeOf({ leaderId, view, statuses, voters, quorum, connected }: Cluste
   return "Enough voters run, but their votes do not arrive in time. If this lasts, check for packet loss, slow disks and CPU load.";
 }
 
-function findingsOf(
-  { id, endpoint, status, error, confirmsLeader }: NodeReport,
-  { view }: ClusterHealth,
-): readonly Finding[] {
+function findingsOf({ id, endpoint, status, error, confirmsLeader }: NodeReport, { view }: ClusterHealth): Finding[] {
   const node = id ?? endpoint;
   const problems = error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
   const findings: Finding[] = problems.map(({ code, detail }) => ({
@@ -90,17 +75,10 @@ function findingsOf(
     if (status[key] !== view[key])
       findings.push({ node, detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}` });
   }
-  if (
-    status.cluster === view.cluster &&
-    status.lastApplied === view.lastApplied &&
-    status.stateHash !== view.stateHash
-  ) {
-    const detail = `its state differs from that of ${view.id} at index ${view.lastApplied}`;
-    findings.push({
-      node,
-      detail,
-      hint: "Rebuild the node whose state differs from the majority: quorate start --rebuild.",
-    });
+  const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
+  if (isComparable && status.stateHash !== view.stateHash) {
+    const hint = "Rebuild the node whose state differs from the majority: quorate start --rebuild.";
+    findings.push({ node, detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`, hint });
   }
   return findings;
 }
@@ -129,18 +107,14 @@ function textOf(health: ClusterHealth, findings: readonly Finding[], events: rea
 }
 
 /** Returns the text at `path` of each node that answers, by its id. */
-async function download(io: CliIo, { reports }: ClusterHealth, path: string): Promise<Record<string, string>> {
-  const get = async (endpoint: string): Promise<string> => {
-    const response = await fetchOf(io)(new URL(path, endpoint).href, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    if (response.ok) return response.text();
-    throw new QuorateError(problemIn((await readBody(response)) ?? {}, { endpoint, status: response.status }));
-  };
+async function download(cli: Cli, { reports }: ClusterHealth, path: string): Promise<Record<string, string>> {
   const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
     if (status === undefined) return [];
     try {
-      return [[status.id, await repeatWhileLimited(() => get(endpoint))]];
+      const response = await openResponse(cli, { endpoint, path, timeoutMs: TIMEOUT_MS });
+      return [[status.id, await response.text()]];
     } catch (error) {
-      io.stderr(`${status.id}: cannot read ${path}: ${String(error)}\n`);
+      cli.io.stderr(`${status.id}: cannot read ${path}: ${String(error)}\n`);
       return [];
     }
   };

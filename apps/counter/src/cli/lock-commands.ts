@@ -1,17 +1,16 @@
 // quorate lock NAME -- COMMAND…, and quorate locks show|release
 
-import { hostname } from "node:os";
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { constants, hostname } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "@quorate/contracts";
-import { type Locks, locks } from "@quorate/locks";
-import type { Command } from "commander";
-import type { serviceState } from "../state/service-state.ts";
-import { askCluster } from "./cluster-calls.ts";
-import { type CliIo, fetchOf } from "./io.ts";
-import { runLocked } from "./locked-program.ts";
-import { addClusterOptions, endpointsOf, reportOf, valuesOf, wholeNumber } from "./options.ts";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { type Lock, type Locks, locks } from "@quorate/locks";
+import type { Cli, CliIo } from "./cli.ts";
+import { addClusterOptions, wholeNumber } from "./options.ts";
+import { askCluster, connectClient } from "./requests.ts";
 
-type LockValues = { readonly ttlMs: number; readonly wait: boolean };
+type LockFlags = { readonly ttlMs: number; readonly wait: boolean; readonly owner?: string };
 
 /** Shares of the time to live. The lock is given up so early that the program has time to stop before the lock passes on. */
 const GRACE = 0.15;
@@ -19,71 +18,123 @@ const CLOCK_DRIFT = 0.1;
 /** Long enough for a change of the leader. A lock that is not released expires. */
 const RELEASE_WITHIN_MS = 2000;
 
-/** Adds the commands about locks. */
-export function addLockCommands(program: Command, io: CliIo, setExitCode: (code: number) => void): void {
-  addClusterOptions(program.command("lock <name> <command...>"))
+const hasGroups = process.platform !== "win32";
+/** SIGTSTP must not stop the renewals while the program runs. */
+const forwarded = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGTSTP"] as const;
+
+export function addLockCommands(cli: Cli): void {
+  addClusterOptions(cli.program.command("lock <name> <command...>"))
     .usage("[options] <name> -- <command...>")
     .description("run a program while holding a lock, and stop it if the lock is lost")
     .option("--ttl-ms <ms>", "how long the lock outlives this process", wholeNumber(100), 10_000)
     .option("--no-wait", "exit with code 5 if the lock is held")
     .option("--owner <name>", "name that others see (default: host and process id)")
-    .action(async (name: string, argv: string[], values: LockValues, command: Command) => {
-      setExitCode(await withLocks(io, command, (api) => lockAndRun(io, api, { ...values, name, argv })));
+    .action(async (name: string, argv: string[], flags: LockFlags) => {
+      await using session = await openLocks(cli, flags.owner);
+      const lock = await acquire(cli, session.locks, { ...flags, name });
+      try {
+        cli.exitCode = await runLocked(cli.io, argv, { lock, graceMs: GRACE * flags.ttlMs });
+      } finally {
+        await Promise.race([
+          lock.release(),
+          pause(Math.min(flags.ttlMs, RELEASE_WITHIN_MS), undefined, { ref: false }),
+        ]);
+      }
     });
 
-  const group = program.command("locks").description("inspect and release locks");
+  const group = cli.program.command("locks").description("inspect and release locks");
   addClusterOptions(group.command("show <name>"))
     .description("print the owner, token and remaining time of a lock, and the waiting owners")
-    .action(async (name: string, _options: unknown, command: Command) => {
-      const lock = await withLocks(io, command, (api) => api.inspect(name));
-      io.stdout(reportOf(command, { lock: lock ?? null }, describeLock(lock)));
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      const lock = await session.locks.inspect(name);
+      cli.report({ lock: lock ?? null }, describeLock(lock));
     });
+
   addClusterOptions(group.command("release <name>"))
     .description("take a lock from its holder; it passes on when the holder has stopped or its time is over")
     .option("--immediately", "pass it on at once, although the holder may still work")
-    .action(async (name: string, options: { readonly immediately?: boolean }, command: Command) => {
-      const wasHeld = await withLocks(io, command, (api) => api.revoke(name, options));
-      io.stdout(reportOf(command, { name, wasHeld }, wasHeld ? "revoked\n" : "free\n"));
+    .action(async (name: string, flags: { readonly immediately?: boolean }) => {
+      await using session = await openLocks(cli);
+      const wasHeld = await session.locks.revoke(name, flags);
+      cli.report({ name, wasHeld }, wasHeld ? "revoked\n" : "free\n");
     });
 }
 
-async function withLocks<T>(io: CliIo, command: Command, use: (api: Locks) => Promise<T>): Promise<T> {
-  const { connect } = await import("@quorate/client");
-  const values = valuesOf(command);
-  const { owner = `${hostname()}:${process.pid}` } = command.opts<{ owner?: string }>();
+async function openLocks(cli: Cli, owner = `${hostname()}:${process.pid}`) {
   // Reports wrong endpoints and certificates like every other command.
-  await askCluster(io, values, { method: "GET", path: "/v1/status" });
-  const client = connect<typeof serviceState>({
-    endpoints: endpointsOf(io, values),
-    fetch: fetchOf(io),
-    timeoutMs: values.timeoutMs ?? 10_000,
-  });
-  try {
-    return await use(locks(client, { owner, maxClockDrift: GRACE + CLOCK_DRIFT }));
-  } finally {
-    await client.close();
-  }
+  await askCluster(cli, { path: "/v1/status" });
+  const client = await connectClient(cli);
+  const options = { owner, maxClockDrift: GRACE + CLOCK_DRIFT };
+  return { locks: locks(client, options), [Symbol.asyncDispose]: () => client.close() };
 }
 
-async function lockAndRun(
-  io: CliIo,
-  api: Locks,
-  values: LockValues & { readonly name: string; readonly argv: readonly string[] },
-): Promise<number> {
-  const { name, argv, ttlMs, wait } = values;
+async function acquire(cli: Cli, api: Locks, { name, ttlMs, wait }: LockFlags & { name: string }): Promise<Lock> {
   // Unlike waiting, this fails if the cluster has no leader.
-  let lock = await api.tryAcquire(name, { ttlMs });
-  if (lock === undefined && !wait) {
+  const lock = await api.tryAcquire(name, { ttlMs });
+  if (lock !== undefined) return lock;
+  if (!wait) {
     const hint = "Wait for it without --no-wait. `quorate locks show` prints its owner.";
     throw new QuorateError({ code: "QUORATE_PRECONDITION", message: `the lock "${name}" is held`, hint });
   }
-  if (lock === undefined) io.stderr(`waiting for the lock "${name}"\n`);
-  lock ??= await api.acquire(name, { ttlMs });
+  cli.io.stderr(`waiting for the lock "${name}"\n`);
+  return api.acquire(name, { ttlMs });
+}
+
+/**
+ * Runs a program in a process group of its own, so that its children stop with it. Resolves with the exit code as a shell reports it.
+ * If the lock is lost, stops the program and rejects with `QUORATE_LOCK_LOST`.
+ */
+async function runLocked(
+  io: CliIo,
+  [file = "", ...args]: readonly string[],
+  { lock, graceMs }: { readonly lock: Lock; readonly graceMs: number },
+): Promise<number> {
+  lock.signal.throwIfAborted();
+  const env = { ...io.env, QUORATE_LOCK_TOKEN: String(lock.token) };
+  let child: ChildProcess;
   try {
-    return await runLocked(io, argv, { lock, graceMs: GRACE * ttlMs });
-  } finally {
-    await Promise.race([lock.release(), pause(Math.min(ttlMs, RELEASE_WITHIN_MS), undefined, { ref: false })]);
+    child = spawn(file, args, { env, stdio: "inherit", detached: hasGroups });
+  } catch (error) {
+    return cannotRun(io, file, error);
   }
+  const { pid } = child;
+  if (pid === undefined) return cannotRun(io, file, (await once(child, "error"))[0]);
+  const send = (signal: NodeJS.Signals): void => {
+    try {
+      process.kill(hasGroups ? -pid : pid, signal);
+    } catch {
+      // The group has ended.
+    }
+  };
+  let timer: NodeJS.Timeout | undefined;
+  const stop = (): void => {
+    send("SIGTERM");
+    timer = setTimeout(send, graceMs, "SIGKILL");
+  };
+  lock.signal.addEventListener("abort", stop);
+  for (const signal of forwarded) process.on(signal, send);
+  // Its input ends if this process is killed. Without a shell there is no such protection.
+  const watchdog = spawn("/bin/sh", ["-c", `read line; kill -9 -${pid}`], {
+    stdio: ["pipe", "ignore", "ignore"],
+    detached: true,
+  });
+  watchdog.on("error", () => {});
+  await once(child, "exit");
+  // Its children must not continue without the lock.
+  if (hasGroups) send("SIGKILL");
+  if (watchdog.pid !== undefined) watchdog.kill("SIGKILL");
+  clearTimeout(timer);
+  lock.signal.removeEventListener("abort", stop);
+  for (const signal of forwarded) process.off(signal, send);
+  lock.signal.throwIfAborted();
+  return child.exitCode ?? 128 + constants.signals[child.signalCode ?? "SIGKILL"];
+}
+
+function cannotRun(io: CliIo, file: string, error: unknown): number {
+  const code = file === "" ? "ENOENT" : codeOf(error);
+  io.stderr(`error: cannot run "${file}": ${code}\n  Check its name, its permissions and PATH.\n`);
+  return code === "ENOENT" ? 127 : 126;
 }
 
 function describeLock(lock: Awaited<ReturnType<Locks["inspect"]>>): string {

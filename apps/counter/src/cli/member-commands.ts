@@ -1,228 +1,93 @@
 // quorate members list|add|promote|demote|remove|change|replace|move|prioritize|readmit|wait
 
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { setTimeout as pause } from "node:timers/promises";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { ListedMember } from "@quorate/server/http";
-import { UsageError } from "./failure.ts";
-import type { CliIo } from "./io.ts";
-import { askCluster, type ClusterRequest } from "./cluster-calls.ts";
-import { membersIn, waitForMembers } from "./member-wait.ts";
-import { addClusterOptions, type SharedValues, valuesOf } from "./options.ts";
-import type { BodyFacts } from "./problem-body.ts";
-import { durationText, tableText } from "./table.ts";
+import type { Command } from "commander";
+import { type Cli, UsageError } from "./cli.ts";
+import { addAddresses, addClusterOptions, type Addresses, wholeNumber } from "./options.ts";
+import { askCluster, type Body, type ClusterRequest } from "./requests.ts";
+import { durationText, membersText, tableText } from "./table.ts";
 
-type MemberValues = SharedValues & {
-  readonly peer?: string;
-  readonly http?: string;
-  readonly client?: string;
-  readonly learner?: boolean;
-  readonly force?: boolean;
-  readonly wait?: boolean;
-  readonly stale?: boolean;
-  readonly ifMatch?: number;
-  readonly promote?: readonly string[];
-  readonly demote?: readonly string[];
-  readonly remove?: readonly string[];
-};
+type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: number }>;
+type GroupFlags = Flags & Readonly<{ promote?: string[]; demote?: string[]; remove?: string[] }>;
+/** `--wait` waits for the member `awaited`, or else for all. */
+type Change = ClusterRequest & { readonly awaited?: string };
+type MemberList = Body & { readonly members: readonly ListedMember[] };
 
 const route = "/v1/cluster/members";
+const pathOf = (id: string): string => `${route}/${encodeURIComponent(id)}`;
+const parseIndex = wholeNumber(0, { expected: "the index that quorate members list prints" });
+const parsePriority = wholeNumber(0, { to: 100, expected: "a whole number from 0 to 100" });
+const parseIds = (text: string): string[] => text.split(",");
 
-/** Adds the commands about the membership. */
-export function addMemberCommands(program: Command, io: CliIo): void {
-  const members = program.command("members").description("list and change the members of the cluster");
+const WAIT_MS = 60_000;
+const POLL_MS = 100;
+/** Under load no member has the whole log. It has caught up if it lacks only commits that are younger than this. */
+const MAX_LAG_MS = 1000;
+
+export function addMemberCommands(cli: Cli): void {
+  const members = cli.program.command("members").description("list and change the members of the cluster");
+  const patch = (id: string, body: object, flags: Flags) =>
+    change(cli, { method: "PATCH", path: pathOf(id), body, awaited: id }, flags);
 
   addClusterOptions(members.command("list"))
     .description("print every member, its role and its lag")
     .option("--stale", "accept possibly outdated data from any node; works without a leader")
-    .action((_options: unknown, command: Command) => {
-      const { stale } = memberValues(command);
-      const path = stale === true ? `${route}?consistency=stale` : route;
-      return run(io, command, { method: "GET", path });
-    });
+    .action(async ({ stale }) =>
+      print(cli, await askMembers(cli, { path: stale ? `${route}?consistency=stale` : route })),
+    );
 
   addAddresses(addChangeOptions(members.command("add <id>")))
     .description("add a node that was started with --join; it becomes a voter when it has caught up")
     .option("--learner", "add it as a learner, without a vote until it is promoted")
-    .action((id: string, _options: unknown, command: Command) =>
-      run(io, command, { method: "POST", path: route, body: newMember(id, memberValues(command)) }),
-    );
+    .action((id: string, flags: Flags) => change(cli, { ...additionOf(id, flags), awaited: id }, flags));
 
-  for (const [name, role, description] of [
-    ["promote", "voter", "make a learner a voter; it must have caught up"],
-    ["demote", "learner", "make a voter a learner; it continues to receive the log"],
-  ] as const) {
-    addForce(addChangeOptions(members.command(`${name} <id>`)))
-      .description(description)
-      .action((id: string, _options: unknown, command: Command) =>
-        run(io, command, { method: "PATCH", path: pathOf(id, memberValues(command)), body: { role } }),
-      );
-  }
+  addForce(addChangeOptions(members.command("promote <id>")))
+    .description("make a learner a voter; it must have caught up")
+    .action((id: string, flags: Flags) => patch(id, { role: "voter" }, flags));
+
+  addForce(addChangeOptions(members.command("demote <id>")))
+    .description("make a voter a learner; it continues to receive the log")
+    .action((id: string, flags: Flags) => patch(id, { role: "learner" }, flags));
 
   addForce(addChangeOptions(members.command("remove <id>")))
     .description("remove a node from the cluster; stop it afterwards")
-    .action((id: string, _options: unknown, command: Command) =>
-      run(io, command, { method: "DELETE", path: pathOf(id, memberValues(command)) }),
-    );
+    .action((id: string, flags: Flags) => change(cli, { method: "DELETE", path: pathOf(id) }, flags));
 
-  addChange(members, io);
-  addWait(members, io);
+  addForce(addChangeOptions(members.command("change")))
+    .description("change several members in one step, such as --promote n4,n5 --remove n1,n2")
+    .option("--promote <ids>", "learners to make voters; they must have caught up", parseIds)
+    .option("--demote <ids>", "voters to make learners", parseIds)
+    .option("--remove <ids>", "members to remove from the cluster", parseIds)
+    .action((flags: GroupFlags) => change(cli, groupChangeOf(flags), flags));
+
+  addClusterOptions(members.command("wait [ids...]"))
+    .description("wait until these members, or all, respond, have caught up and count; by default for at most 60 s")
+    .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
 
   addAddresses(addChangeOptions(members.command("move <id>")))
     .description("change the addresses of a node; omitted addresses stay the same")
-    .action((id: string, _options: unknown, command: Command) => {
-      const values = memberValues(command);
-      return run(io, command, { method: "PATCH", path: pathOf(id, values), body: addressesOf(values) });
-    });
+    .action((id: string, { peer, http, client, ...flags }: Flags) => patch(id, { peer, http, client }, flags));
 
   addChangeOptions(members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority))
     .description("set the priority of a voter: leaders with a lower priority transfer leadership to it")
-    .action((id: string, priority: number, _options: unknown, command: Command) =>
-      run(io, command, { method: "PATCH", path: pathOf(id, {}), body: { priority } }),
-    );
+    .action((id: string, priority: number, flags: Flags) => patch(id, { priority }, flags));
 
   addChangeOptions(members.command("readmit <id>"))
     .description('readmit a node that lost its disk; only needed with raft.readmission "manual"')
-    .action((id: string, _options: unknown, command: Command) =>
-      run(io, command, { method: "POST", path: `${pathOf(id, {})}/readmission` }),
+    .action((id: string, flags: Flags) =>
+      change(cli, { method: "POST", path: `${pathOf(id)}/readmission`, awaited: id }, flags),
     );
 
   addAddresses(addClusterOptions(members.command("replace <old> <new>")))
     .description("add a node, wait until it is a voter, then remove the old one")
-    .action((old: string, id: string, _options: unknown, command: Command) => replace(io, command, { old, id }));
-}
-
-function addWait(members: Command, io: CliIo): void {
-  addClusterOptions(members.command("wait [ids...]"))
-    .description("wait until these members, or all, respond, have caught up and count; by default for at most 60 s")
-    .action(async (ids: readonly string[], _options: unknown, command: Command) => {
-      const values = valuesOf(command);
-      print(io, values, await waitForMembers(io, values, ids));
-    });
-}
-
-function addChange(members: Command, io: CliIo): void {
-  addForce(addChangeOptions(members.command("change")))
-    .description("change several members in one step, such as --promote n4,n5 --remove n1,n2")
-    .addOption(idsOption("--promote <ids>", "learners to make voters; they must have caught up"))
-    .addOption(idsOption("--demote <ids>", "voters to make learners"))
-    .addOption(idsOption("--remove <ids>", "members to remove from the cluster"))
-    .action((_options: unknown, command: Command) => {
-      const values = memberValues(command);
-      const { promote = [], demote = [], remove = [], force } = values;
-      if (promote.length + demote.length + remove.length === 0) {
-        throw new UsageError("nothing to change", "Use --promote, --demote or --remove with the ids of members.");
-      }
-      const path = `${route}${force === true ? "?force=true" : ""}`;
-      return run(io, command, { method: "PATCH", path, body: { promote, demote, remove } });
-    });
-}
-
-/** Changes have no idempotency key: one that may have taken effect is not repeated. */
-async function askMembers(io: CliIo, values: SharedValues, request: ClusterRequest): Promise<BodyFacts> {
-  const unknownOutcomeHint = "Check quorate members list before you repeat it: the change may have taken effect.";
-  return (await askCluster(io, values, { ...request, unknownOutcomeHint })).body;
-}
-
-async function run(io: CliIo, command: Command, request: ClusterRequest): Promise<void> {
-  const values = memberValues(command);
-  const { ifMatch } = values;
-  const headers = ifMatch === undefined ? {} : { "if-match": `"${ifMatch}"` };
-  const answer = await askMembers(io, values, { ...request, headers });
-  const named = request.method === "DELETE" ? [] : command.args.slice(0, 1);
-  print(io, values, values.wait === true ? await waitForMembers(io, values, named) : answer);
-}
-
-async function replace(io: CliIo, command: Command, { old, id }: { old: string; id: string }): Promise<void> {
-  const values = memberValues(command);
-  const before = membersIn(await askMembers(io, values, { method: "GET", path: route }));
-  if (!before.some((member) => member.id === old)) {
-    throw new UsageError(`${old} is not a member`, `The members are ${before.map((member) => member.id).join(", ")}.`);
-  }
-  // After an interruption, the same command can be run again.
-  if (!before.some((member) => member.id === id)) {
-    await askMembers(io, values, { method: "POST", path: route, body: newMember(id, values) });
-  }
-  io.stderr(`${id} was added; waiting until it has caught up\n`);
-  const members = membersIn(
-    await waitForMembers(io, values, [id]).catch((error: unknown) => {
-      io.stderr(`${old} was not removed; run the same command again when ${id} runs with --join\n`);
-      throw error;
-    }),
-  );
-  if (!members.some((member) => member.id === id && member.role === "voter")) {
-    throw new UsageError(`${id} is a learner; ${old} was not removed`, `Run quorate members promote ${id} first.`);
-  }
-  io.stderr(`${id} is a voter; removing ${old}\n`);
-  // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
-  // the meantime. The user has to decide whether to give that voter up.
-  print(io, values, await askMembers(io, values, { method: "DELETE", path: pathOf(old, {}) }));
-}
-
-function print(io: CliIo, { output }: SharedValues, answer: BodyFacts): void {
-  if (output === "json") {
-    io.stdout(`${JSON.stringify({ schemaVersion: 1, ...answer })}\n`);
-    return;
-  }
-  const members = membersIn(answer);
-  const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
-  const voters = members.filter(({ role }) => role === "voter").length;
-  const learners = members.length - voters;
-  const listening = learners === 0 ? "" : ` and ${learners} learner${learners === 1 ? "" : "s"}`;
-  const pending = answer["committed"] === true ? "" : ", not committed yet";
-  io.stdout(tableText(head, members.map(rowOf)));
-  io.stdout(
-    `${voters} voter${voters === 1 ? "" : "s"}${listening}, configuration at index ${String(answer["configurationIndex"])}${pending}\n`,
-  );
-}
-
-function rowOf(member: ListedMember): readonly string[] {
-  const { id, role, promotes, priority, leaving, peer, http, matchIndex, lagEntries, lagMs, lastContactMs, store } =
-    member;
-  const wanted = priority === 0 ? "" : `, priority ${priority}`;
-  const suffix = promotes ? " (to be promoted)" : leaving ? " (leaving)" : wanted;
-  const isKnown = matchIndex !== undefined;
-  return [
-    id,
-    `${role}${suffix}`,
-    peer ?? "-",
-    http?.replace(/^http:\/\//, "") ?? "?",
-    isKnown ? String(matchIndex) : "-",
-    lagEntries === undefined ? "-" : String(lagEntries),
-    lagMs === undefined ? (isKnown ? "long" : "-") : durationText(lagMs),
-    lastContactMs === undefined ? "-" : durationText(lastContactMs),
-    store === "replaced" ? "replaced, waits for readmission" : store === "current" ? "ok" : "-",
-  ];
-}
-
-function newMember(id: string, values: MemberValues): object {
-  if (values.http === undefined) {
-    throw new UsageError("no HTTP address", `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`);
-  }
-  return { id, ...addressesOf(values), role: values.learner === true ? "learner" : "voter" };
-}
-
-function addressesOf({ peer, http, client }: MemberValues): object {
-  return {
-    ...(peer !== undefined && { peer }),
-    ...(http !== undefined && { http }),
-    ...(client !== undefined && { client }),
-  };
-}
-
-function pathOf(id: string, { force }: MemberValues): string {
-  return `${route}/${encodeURIComponent(id)}${force === true ? "?force=true" : ""}`;
-}
-
-function memberValues(command: Command): MemberValues {
-  return { ...command.opts<MemberValues>(), ...valuesOf(command) };
+    .action((old: string, id: string, flags: Flags) => replace(cli, { old, id }, flags));
 }
 
 function addChangeOptions(command: Command): Command {
-  const option = new Option(
-    "--if-match <index>",
-    "only if the members have not changed since this configuration index",
-  );
   return addClusterOptions(command)
-    .addOption(option.argParser(parseIndex))
+    .option("--if-match <index>", "only if the members have not changed since this configuration index", parseIndex)
     .option("--wait", "then wait like quorate members wait: for this member, or for all that remain");
 }
 
@@ -230,25 +95,131 @@ function addForce(command: Command): Command {
   return command.option("--force", "even if the nodes that respond now would not be a majority afterwards");
 }
 
-function addAddresses(command: Command): Command {
-  return command
-    .option("--peer <address>", "its address for other nodes, HOST:PORT")
-    .option("--http <address>", "its HTTP address, HOST:PORT")
-    .option("--client <address>", "its address for the binary protocol, HOST:PORT");
+function additionOf(id: string, { peer, http, client, learner }: Flags): ClusterRequest {
+  if (http === undefined) {
+    throw new UsageError("no HTTP address", `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`);
+  }
+  return { method: "POST", path: route, body: { id, peer, http, client, role: learner ? "learner" : "voter" } };
 }
 
-function idsOption(flags: string, description: string): Option {
-  return new Option(flags, description).argParser((text) => text.split(","));
+function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): ClusterRequest {
+  if (promote.length + demote.length + remove.length === 0) {
+    throw new UsageError("nothing to change", "Use --promote, --demote or --remove with the ids of members.");
+  }
+  return { method: "PATCH", path: route, body: { promote, demote, remove } };
 }
 
-function parsePriority(text: string): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && value <= 100) return value;
-  throw new InvalidArgumentError("It must be a whole number from 0 to 100.");
+/**
+ * Resolves with the list of members, which is also the response to each change. Changes have no idempotency key: one that may have
+ * taken effect is not repeated.
+ */
+export async function askMembers(cli: Cli, request: ClusterRequest = { path: route }, withinMs?: number) {
+  const unknownOutcomeHint = "Check quorate members list before you repeat it: the change may have taken effect.";
+  const { body } = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
+  // The service writes this list; `schemaVersion` identifies its format.
+  if (Array.isArray(body["members"])) return body as MemberList;
+  const hint = "Check that the endpoint is a Quorate node of this version.";
+  throw new QuorateError({
+    code: "QUORATE_ANSWER_INVALID",
+    message: "The response contains no list of members.",
+    hint,
+  });
 }
 
-function parseIndex(text: string): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw new InvalidArgumentError("It must be the index that quorate members list prints.");
+/** Makes a change and prints the members. */
+async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): Promise<void> {
+  const path = flags.force ? `${request.path}?force=true` : request.path;
+  const headers = flags.ifMatch === undefined ? {} : { "if-match": `"${flags.ifMatch}"` };
+  const list = await askMembers(cli, { ...request, path, headers });
+  print(cli, flags.wait ? await waitForMembers(cli, awaited === undefined ? [] : [awaited]) : list);
+}
+
+async function replace(cli: Cli, { old, id }: { old: string; id: string }, flags: Flags): Promise<void> {
+  const before = await askMembers(cli);
+  requireMembers(before, [old]);
+  // After an interruption, the same command can be run again.
+  if (!before.members.some((member) => member.id === id)) await askMembers(cli, additionOf(id, flags));
+  cli.io.stderr(`${id} was added; waiting until it has caught up\n`);
+  const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
+    cli.io.stderr(`${old} was not removed; run the same command again when ${id} runs with --join\n`);
+    throw error;
+  });
+  if (!members.some((member) => member.id === id && member.role === "voter")) {
+    throw new UsageError(`${id} is a learner; ${old} was not removed`, `Run quorate members promote ${id} first.`);
+  }
+  cli.io.stderr(`${id} is a voter; removing ${old}\n`);
+  // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
+  // the meantime. The user has to decide whether to give that voter up.
+  print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(old) }));
+}
+
+/**
+ * Returns the list once `ids`, or all members if it is empty, respond to the leader, have caught up, and have the vote that they
+ * are due. Rejects with `QUORATE_MEMBER_BEHIND`.
+ */
+async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberList> {
+  const timeoutMs = cli.timeoutMs(WAIT_MS);
+  const startMs = performance.now();
+  let obstacles = "";
+  let printed = "";
+  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
+    const list = await askMembers(cli, { path: route }, timeoutMs - waitedMs).catch((error: unknown) => {
+      // The time may end during a request. The last obstacle is then the better explanation.
+      if (obstacles === "" || codeOf(error) !== "QUORATE_UNREACHABLE") throw error;
+    });
+    if (list === undefined) break;
+    requireMembers(list, ids);
+    const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
+    const pending = list["committed"] === true ? [] : ["a change of the members is not committed"];
+    obstacles = [...awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []), ...pending].join("; ");
+    if (obstacles === "") return list;
+    if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
+      cli.io.stderr(`waiting: ${obstacles}\n`);
+      printed = obstacles;
+    }
+    await pause(POLL_MS);
+  }
+  throw new QuorateError({
+    code: "QUORATE_MEMBER_BEHIND",
+    message: `After ${timeoutMs} ms, ${obstacles}.`,
+    hint: "Run quorate doctor for the cause, or wait longer with quorate members wait. A change that was made stays in effect.",
+  });
+}
+
+function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {
+  const { id, store, promotes, matchIndex, lastContactMs = Infinity, lagMs = Infinity } = member;
+  // An earlier response may have come from the disk that was just replaced.
+  const responds = lastContactMs < Math.min(waitedMs, MAX_LAG_MS);
+  if (!responds) return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
+  if (matchIndex === 0 || lagMs >= MAX_LAG_MS) return `${id} has not caught up`;
+  return promotes ? `${id} waits for its promotion` : undefined;
+}
+
+function requireMembers({ members }: MemberList, ids: readonly string[]): void {
+  const known = members.map(({ id }) => id);
+  const unknown = ids.find((id) => !known.includes(id));
+  if (unknown !== undefined) throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
+}
+
+function print(cli: Cli, list: MemberList): void {
+  const { members, configurationIndex, committed } = list;
+  const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
+  const counts = membersText({ voters: members.filter(({ role }) => role === "voter").length, all: members.length });
+  const summary = `${counts}, configuration at index ${String(configurationIndex)}${committed === true ? "" : ", not committed yet"}`;
+  cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n`);
+}
+
+function rowOf({ id, role, promotes, priority, leaving, peer, http, matchIndex, store, ...lag }: ListedMember) {
+  const wanted = priority === 0 ? "" : `, priority ${priority}`;
+  return [
+    id,
+    `${role}${promotes ? " (to be promoted)" : leaving ? " (leaving)" : wanted}`,
+    peer ?? undefined,
+    http?.replace(/^http:\/\//, "") ?? "?",
+    matchIndex,
+    lag.lagEntries,
+    durationText(lag.lagMs) ?? (matchIndex === undefined ? "-" : "long"),
+    durationText(lag.lastContactMs),
+    store === "replaced" ? "replaced, waits for readmission" : store === "current" ? "ok" : "-",
+  ];
 }

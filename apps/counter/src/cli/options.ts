@@ -1,121 +1,48 @@
-// The options that several commands share, and what their values mean.
+// The options that several commands share.
 
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { describeInexact, findInexactInteger, type JsonValue } from "@quorate/server/http";
-import { addCredentialOptions } from "./credentials.ts";
-import { UsageError } from "./failure.ts";
-import type { CliIo } from "./io.ts";
+import { nameHint, namePattern } from "../config/option.ts";
+import { UsageError } from "./cli.ts";
 
-/** The shared options as commander collects them. */
-export type SharedValues = {
-  readonly output?: "text" | "json";
-  readonly endpoints?: string;
-  readonly timeoutMs?: number;
-  readonly consistency?: "linearizable" | "lease" | "stale";
-  readonly maxAgeMs?: number;
-  readonly minIndex?: number;
-  readonly forward?: boolean;
-  readonly idempotencyKey?: string;
-};
+/** The values of `addAddresses`. */
+export type Addresses = { readonly peer?: string; readonly http?: string; readonly client?: string };
 
-/** The options of every command that talks to a cluster. */
+export const milliseconds = wholeNumber(1, { expected: "a whole number of milliseconds, 1 or more" });
+
+/** Adds the options of every command that sends requests to a cluster. `Cli` reads their values. */
 export function addClusterOptions(command: Command): Command {
-  command
-    .addOption(outputOption())
-    .addOption(
-      new Option("--endpoints <urls>", "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS)"),
-    )
-    .addOption(new Option("--timeout-ms <ms>", "time limit (default: 10000)").argParser(parseMs));
-  return addCredentialOptions(command);
+  return addOutputOption(command)
+    .option("--endpoints <urls>", "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS)")
+    .option("--timeout-ms <ms>", "time limit (default: 10000)", milliseconds)
+    .option("--token-file <file>", "file with the token (default: QUORATE_TOKEN, or QUORATE_TOKEN_FILE)")
+    .option("--ca-file <file>", "authorities of the nodes' certificates (default: QUORATE_CA_FILE)")
+    .option("--cert-file <file>", "client certificate, instead of a token (default: QUORATE_CERT_FILE)")
+    .option("--key-file <file>", "its private key (default: QUORATE_KEY_FILE)")
+    .option("--insecure", "send the token without TLS beyond loopback addresses (or QUORATE_INSECURE=true)");
 }
 
-/** The form of what is printed. */
-export function outputOption(): Option {
-  return new Option("-o, --output <format>", "output format").choices(["text", "json"]);
+export function addOutputOption(command: Command): Command {
+  return command.addOption(new Option("-o, --output <format>", "output format").choices(["text", "json"]));
 }
 
-/** The options of reads. */
-export function addReadOptions(command: Command): Command {
-  return addClusterOptions(command)
-    .addOption(
-      new Option("--consistency <level>", "consistency of the read (default: linearizable)").choices([
-        "linearizable",
-        "lease",
-        "stale",
-      ]),
-    )
-    .addOption(
-      new Option("--max-age-ms <ms>", "maximum age of the value; only with --consistency stale").argParser(parseMs),
-    )
-    .addOption(
-      new Option(
-        "--min-index <index>",
-        "minimum log index of the state, such as the index of your last write",
-      ).argParser(wholeNumber(0)),
-    )
-    .option("--forward", "let a follower answer; not with --consistency stale");
+/** Adds the options for the addresses of a member. */
+export function addAddresses(command: Command): Command {
+  return command
+    .option("--peer <address>", "its address for other nodes, HOST:PORT")
+    .option("--http <address>", "its HTTP address, HOST:PORT")
+    .option("--client <address>", "its address for the binary protocol, HOST:PORT");
 }
 
-/** The options of writes. */
-export function addWriteOptions(command: Command): Command {
-  return addClusterOptions(command).option(
-    "--idempotency-key <key>",
-    "key for safe retries: the write takes effect once per key",
-  );
-}
-
-/** Returns the options of this command and of the program: they may precede or follow the command's name. */
-export function valuesOf(command: Command): SharedValues {
-  return command.optsWithGlobals<SharedValues>();
-}
-
-/** Returns the output of a command: one line of JSON with `-o json`, or else the text. */
-export function reportOf(command: Command, facts: object, text: string): string {
-  return valuesOf(command).output === "json" ? `${JSON.stringify({ schemaVersion: 1, ...facts })}\n` : text;
-}
-
-/** The addresses to ask. */
-export function endpointsOf(io: CliIo, values: SharedValues): readonly string[] {
-  const text = values.endpoints ?? io.env["QUORATE_ENDPOINTS"] ?? "";
-  const endpoints = text.split(",").map((part) => part.trim());
-  const named = endpoints.filter((part) => part !== "").map((part) => (part.includes("://") ? part : `http://${part}`));
-  if (named.length > 0) return named;
-  throw new UsageError(
-    "no endpoints",
-    "Add the addresses of the nodes: --endpoints http://127.0.0.1:8101,http://127.0.0.1:8102",
-  );
-}
-
-/** A value of the command line: JSON, or else the text itself. Throws `UsageError` for an integer that would be changed. */
-export function parseValue(text: string): JsonValue {
-  let value: JsonValue;
-  try {
-    value = JSON.parse(text) as JsonValue; // JSON.parse makes nothing else
-  } catch {
-    return text;
-  }
-  const inexact = findInexactInteger(text);
-  if (inexact === undefined) return value;
-  throw new UsageError(describeInexact(inexact), "--string takes the whole value as a string.");
-}
-
-/** An integer within ±(2^53−1). */
-export function parseInteger(text: string): number {
-  const value = Number(text);
-  if (text.trim() !== "" && Number.isSafeInteger(value)) return value;
-  throw new InvalidArgumentError("It must be an integer within ±(2^53−1).");
-}
-
-/** Returns the parser of an argument that is a whole number, `from` or more. */
-export function wholeNumber(from: number): (text: string) => number {
-  return (text) => {
-    if (/^\d{1,15}$/.test(text) && Number(text) >= from) return Number(text);
-    throw new InvalidArgumentError(`It must be a whole number, ${from} or more.`);
+/** Returns the parser of a whole number from `from` to `to`, both inclusive. */
+export function wholeNumber(from: number, { to = Infinity, expected = `a whole number, ${from} or more` } = {}) {
+  return (text: string): number => {
+    const value = Number(text);
+    if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= from && value <= to) return value;
+    throw new InvalidArgumentError(`It must be ${expected}.`);
   };
 }
 
-function parseMs(text: string): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && value >= 1) return value;
-  throw new InvalidArgumentError("It must be a whole number of milliseconds, 1 or more.");
+/** Throws `UsageError` unless this may be the name of a cluster, node or token. */
+export function requireName(name: string): void {
+  if (!namePattern.test(name)) throw new UsageError(`"${name}" is not a valid name`, nameHint);
 }

@@ -2,9 +2,9 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf, type Transport } from "@quorate/contracts";
-import { manifest } from "../manifest.ts";
-import { nodeVersionProblem } from "../node-version.ts";
-import { UsageError } from "./failure.ts";
+import { loadConfig } from "../config/load.ts";
+import { manifest, nodeVersionProblem } from "../manifest.ts";
+import { type CliIo, UsageError } from "./cli.ts";
 import { runCli } from "./program.ts";
 
 const flushNodeWithinMs = 1000;
@@ -17,28 +17,22 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
     if (codeOf(error) !== "EPIPE") throw error;
   });
   process.stderr.on("error", () => {});
-  const exitCode = await runCli(
-    process.argv.slice(2),
-    {
-      stdout: (text) => process.stdout.write(text),
-      stderr: (text) => process.stderr.write(text),
-      env: process.env,
-      isTerminal: process.stdout.isTTY,
-      startNode: async (file, flags) => {
-        isNode = true;
-        const problem = nodeVersionProblem(process.versions.node);
-        if (problem !== undefined)
-          throw new UsageError(
-            problem,
-            "Use a newer version of Node to start a node. The other commands work with this version.",
-          );
-        // Loaded only here: the other commands need neither the server nor its adapters.
-        const { startNode } = await import("./start-node.ts");
-        return startNode(file, flags, { tell: (text) => process.stderr.write(text), wrap });
-      },
+  const io: CliIo = {
+    stdout: (text) => process.stdout.write(text),
+    stderr: (text) => process.stderr.write(text),
+    env: process.env,
+    isTerminal: process.stdout.isTTY,
+    startNode: async (file, flags) => {
+      isNode = true;
+      const problem = nodeVersionProblem(process.versions.node);
+      const hint = "Use a newer version of Node to start a node. The other commands work with this version.";
+      if (problem !== undefined) throw new UsageError(problem, hint);
+      // Loaded only here: the other commands need neither the server nor its adapters.
+      const { startNode } = await import("./start-node.ts");
+      return startNode(loadConfig(file, flags), wrap);
     },
-    manifest().version,
-  );
+  };
+  const exitCode = await runCli(process.argv.slice(2), io, manifest().version);
   // A command waits until its output is read. A node that has ended must not: its log may have no reader.
   await Promise.race([flushed(), ...(isNode ? [delay(flushNodeWithinMs)] : [])]);
   // Not left to Node: the channel to a process manager, or a socket that did not close, would keep the process alive.

@@ -1,77 +1,85 @@
 // The command `quorate`: its commands, and how any of them ends.
 
-import { Command, CommanderError } from "commander";
-import { exitCodes } from "../errors/catalogue.ts";
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { CommanderError } from "commander";
+import { describeCode, exitCodes } from "../errors/catalogue.ts";
+import { Cli, type CliIo, UsageError } from "./cli.ts";
 import { addCompletion } from "./completion.ts";
 import { addConfigCommands, addStartCommand } from "./config-commands.ts";
-import { addCounterCommands } from "./counter-commands.ts";
-import { withCredentials } from "./credentials.ts";
 import { addDiskCommands } from "./disk-commands.ts";
 import { addDoctorCommand } from "./doctor-command.ts";
-import { reportFailure } from "./failure.ts";
-import type { CliIo } from "./io.ts";
 import { addLeaderCommands } from "./leader-commands.ts";
 import { addLockCommands } from "./lock-commands.ts";
 import { addMemberCommands } from "./member-commands.ts";
 import { addOfflineCommands } from "./offline-commands.ts";
 import { addClusterOptions } from "./options.ts";
-import { addRegisterCommands } from "./register-commands.ts";
-import { addStatusCommand } from "./status-command.ts";
 import { addSnapshotCommands } from "./snapshot-commands.ts";
+import { addCounterCommands, addRegisterCommands } from "./state-commands.ts";
+import { addStatusCommand } from "./status-command.ts";
 import { addTlsCommands } from "./tls-commands.ts";
 import { addTokenCommands } from "./token-commands.ts";
 
 /** Runs one command; `argv` begins after the program's name. Resolves with the exit code and never rejects. */
 export async function runCli(argv: readonly string[], io: CliIo, version: string): Promise<number> {
-  let exitCode: number = exitCodes.ok;
-  const program = createProgram(io, version, (code) => {
-    exitCode = code;
-  });
-  try {
-    await program.parseAsync([...argv], { from: "user" });
-    return exitCode;
-  } catch (error) {
-    // Commander has written its message already; help and version end with code 0.
-    if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
-    return reportFailure(io, error, wantsJson(argv) ? "json" : "text");
-  }
-}
-
-function createProgram(given: CliIo, version: string, setExitCode: (code: number) => void): Command {
-  const program = new Command("quorate");
-  const io = withCredentials(given, program);
+  const cli = new Cli(io);
   // Set first: subcommands inherit them when they are made.
-  program.exitOverride().configureOutput({
+  cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
     writeErr: (text) => io.stderr(text),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });
-  addClusterOptions(program)
+  addClusterOptions(cli.program)
     .description("Replicated counters and registers.")
     .version(version, "-V, --version", "print the version")
     .showHelpAfterError("(--help lists commands and options)");
-  addStartCommand(program, io, setExitCode);
-  addStatusCommand(program, io, setExitCode);
-  addDoctorCommand(program, io, setExitCode);
-  addLeaderCommands(program, io);
-  addMemberCommands(program, io);
-  addCounterCommands(program, io);
-  addRegisterCommands(program, io);
-  addLockCommands(program, io, setExitCode);
-  addSnapshotCommands(program, io);
-  addDiskCommands(program, io, setExitCode);
-  addOfflineCommands(program, io, setExitCode);
-  addTlsCommands(program, io);
-  addTokenCommands(program, io);
-  addConfigCommands(program, io);
-  addCompletion(program, io);
-  return program;
+  addStartCommand(cli);
+  addStatusCommand(cli);
+  addDoctorCommand(cli);
+  addLeaderCommands(cli);
+  addMemberCommands(cli);
+  addCounterCommands(cli);
+  addRegisterCommands(cli);
+  addLockCommands(cli);
+  const snapshot = cli.program.command("snapshot").description("take, save, restore and inspect snapshots");
+  addSnapshotCommands(cli, snapshot);
+  addDiskCommands(cli, snapshot);
+  addOfflineCommands(cli, snapshot);
+  addTlsCommands(cli);
+  addTokenCommands(cli);
+  addConfigCommands(cli);
+  addCompletion(cli);
+  try {
+    await cli.program.parseAsync([...argv], { from: "user" });
+    return cli.exitCode;
+  } catch (error) {
+    return reportFailure(cli, error);
+  }
 }
 
-function wantsJson(argv: readonly string[]): boolean {
-  return argv.some(
-    (word, i) =>
-      /^(?:-o=?json|--output=json)$/.test(word) || (/^(?:-o|--output)$/.test(word) && argv[i + 1] === "json"),
-  );
+/** Prints the error and its remedy, and returns the exit code. */
+function reportFailure(cli: Cli, error: unknown): number {
+  // Commander has written its message already; help and version end with code 0.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
+  const print = (message: string, hint: string) =>
+    cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
+  if (error instanceof UsageError) {
+    print(error.message, error.hint);
+    return exitCodes.usage;
+  }
+  const code = codeOf(error);
+  if (code === undefined || !(error instanceof Error)) {
+    cli.io.stderr(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+    return exitCodes.failure;
+  }
+  // Errors of the system have a code, but none of the other facts.
+  const facts: Partial<QuorateError> = error;
+  const { outcome = "none", retryable = false, details = {} } = facts;
+  const general = describeCode(code);
+  // The hint of a node is about HTTP headers.
+  const hint = code === "QUORATE_UNAUTHENTICATED" ? general.hint : facts.hint || general.hint;
+  cli.print({ error: { code, message: error.message, hint, outcome, retryable, details } }, "");
+  print(`${code}: ${error.message}`, hint);
+  // An unknown outcome matters more to a script than its cause.
+  return outcome === "unknown" ? exitCodes.outcomeUnknown : general.exitCode;
 }

@@ -4,7 +4,7 @@ import modules from "node:module";
 import { isatty } from "node:tty";
 import type { Transport } from "@quorate/contracts";
 import closeWithGrace from "close-with-grace";
-import { loadConfig } from "../config/load.ts";
+import type { CheckedConfig } from "../config/types.ts";
 import { exitCodes } from "../errors/catalogue.ts";
 import { isDamage, setDamageAside } from "../rebuild.ts";
 import { prettyLine } from "../log.ts";
@@ -18,19 +18,8 @@ const graceMs = 10_000;
  * Starts a node and resolves once it has stopped by itself. On SIGTERM or SIGINT it closes the node and ends the process
  * with code 0. Rejects if the node cannot start.
  */
-export async function startNode(
-  file: string | undefined,
-  flags: Readonly<Record<string, unknown>>,
-  {
-    tell,
-    wrap,
-  }: {
-    readonly tell: (text: string) => void;
-    /** Puts something around the transport, for demonstrations. */
-    readonly wrap: (transport: Transport) => Transport;
-  },
-): Promise<number> {
-  const checked = loadConfig(file, flags);
+export async function startNode(checked: CheckedConfig, wrap: (transport: Transport) => Transport): Promise<number> {
+  const tell = (text: string): void => void process.stderr.write(text);
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
   const { cluster, id, log } = checked.config;
   const isPretty = log.format === "auto" ? isatty(1) : log.format === "pretty";

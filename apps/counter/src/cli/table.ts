@@ -1,41 +1,28 @@
-// Tables without lines, as every command prints them.
+// Tables, durations and counts, as every command prints them.
 
-import Table from "cli-table3";
+import { stripVTControlCharacters } from "node:util";
 
-/** Columns under their heads, two blanks between them, nothing at the ends of lines. */
-export function tableText(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const table = new Table({
-    head: [...head],
-    chars: noBorders,
-    style: { head: [], border: [], "padding-left": 0, "padding-right": 2 },
-  });
-  for (const row of rows) table.push([...row]);
-  const lines = table
-    .toString()
-    .split("\n")
-    .map((line) => line.trimEnd());
-  return `${lines.join("\n")}\n`;
+type Row = readonly (string | number | undefined)[];
+
+/** Returns columns with two blanks between them and none at the ends of lines. An undefined cell is a dash. */
+export function tableText(head: Row, body: readonly Row[]): string {
+  const rows = [head, ...body].map((row) => row.map((cell) => String(cell ?? "-")));
+  const widthOf = (cell = ""): number => stripVTControlCharacters(cell).length;
+  const widths = head.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]))));
+  const padded = (cell: string, column: number): string => cell + " ".repeat((widths[column] ?? 0) - widthOf(cell));
+  return rows.map((row) => `${row.map(padded).join("  ").trimEnd()}\n`).join("");
 }
 
-/** A duration that people read. */
-export function durationText(ms: number): string {
+export function durationText(ms: number | undefined): string | undefined {
+  if (ms === undefined) return undefined;
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`;
 }
 
-const noBorders = {
-  top: "",
-  "top-mid": "",
-  "top-left": "",
-  "top-right": "",
-  bottom: "",
-  "bottom-mid": "",
-  "bottom-left": "",
-  "bottom-right": "",
-  left: "",
-  "left-mid": "",
-  mid: "",
-  "mid-mid": "",
-  right: "",
-  "right-mid": "",
-  middle: "",
-};
+export function countText(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** Returns a text such as "3 voters and 1 learner". */
+export function membersText({ voters, all }: { readonly voters: number; readonly all: number }): string {
+  return `${countText(voters, "voter")}${all === voters ? "" : ` and ${countText(all - voters, "learner")}`}`;
+}

@@ -1,33 +1,33 @@
-// quorate tls init|rotate|show
+// quorate tls init|rotate|show. Each loads its part of ../tls when it runs: no other command needs it.
 
-import { readFileSync } from "node:fs";
-import { type Command, Option } from "commander";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "@quorate/contracts";
+import { type ListedMember, type NodeStatus, parseHttpAddress } from "@quorate/server/http";
+import { Option } from "commander";
+import { loadRaw } from "../config/load.ts";
+import { isObject } from "../config/option.ts";
+import { valueAt } from "../config/read.ts";
 import type { InitOptions, InitResult } from "../tls/init.ts";
-import type { CertificateFacts } from "../tls/show.ts";
-import { loadConfigNames } from "../config/load.ts";
-import { UsageError } from "./failure.ts";
-import type { CliIo } from "./io.ts";
-import { addClusterOptions, outputOption, reportOf, valuesOf } from "./options.ts";
+import type { RotationStep } from "../tls/rotate.ts";
+import { type Cli, UsageError } from "./cli.ts";
+import { askMembers } from "./member-commands.ts";
+import { addClusterOptions, addOutputOption } from "./options.ts";
+import { askNode } from "./requests.ts";
 
-const defaultDays = "365";
+type Flags = { readonly directory: string; readonly days: string };
+type NameFlags = Readonly<{ config?: string; cluster?: string; nodes?: string; hosts?: string; clients?: string }>;
 
-type InitValues = {
-  readonly directory: string;
-  readonly config?: string;
-  readonly cluster?: string;
-  readonly nodes?: string;
-  readonly hosts?: string;
-  readonly clients?: string;
-  readonly days: string;
-  readonly renew?: true;
-};
+const DEFAULT_DAYS = "365";
+/** Kubernetes needs up to two minutes to update the files of a secret. */
+const STEP_TIMEOUT_MS = 300_000;
+const POLL_MS = 200;
 
-/** Adds the commands about certificates. */
-export function addTlsCommands(program: Command, io: CliIo): void {
-  const tls = program.command("tls").description("create, replace and show certificates for nodes and clients");
+export function addTlsCommands(cli: Cli): void {
+  const tls = cli.program.command("tls").description("create, replace and show certificates for nodes and clients");
 
-  tls
-    .command("init")
+  addOutputOption(tls.command("init"))
     .description("create a certificate authority and a certificate per node, if missing; for development")
     .option("--directory <folder>", "folder of the files", "tls")
     .option("--config <file>", "configuration file with the names of the cluster and its nodes")
@@ -35,93 +35,116 @@ export function addTlsCommands(program: Command, io: CliIo): void {
     .option("--nodes <id,id>", "ids of the nodes")
     .option("--hosts <host,host>", "host names and IP addresses for HTTPS, besides those in the configuration")
     .option("--clients <name,name>", "also create certificates for these clients")
-    .option("--days <n>", "days for which the nodes' certificates are valid, 1 to 3650", defaultDays)
+    .option("--days <n>", "days for which the nodes' certificates are valid, 1 to 3650", DEFAULT_DAYS)
     .option("--renew", "replace existing certificates too")
-    .addOption(outputOption())
-    .action(async (values: InitValues, command: Command) => {
-      // Loaded only here: no other command makes certificates.
+    .action(async ({ directory, days, renew = false, ...names }: Flags & NameFlags & { renew?: boolean }) => {
       const { initTls } = await import("../tls/init.ts");
-      const { directory } = values;
-      const made = await initTls({
-        directory,
-        ...whoseOf(values),
-        validDays: daysOf(values.days),
-        renew: values.renew === true,
-      });
-      if (valuesOf(command).output === "json") io.stdout(`${JSON.stringify({ schemaVersion: 1, ...made })}\n`);
-      else io.stdout(describeMade(made));
+      const made = await initTls({ directory, ...namesOf(names), validDays: daysOf(days), renew });
+      cli.report(made, describeMade(made));
     });
 
-  addRotateCommand(tls, io);
-
-  tls
-    .command("show <file>")
-    .description("print the node names in a certificate file, and when the certificates expire")
-    .addOption(outputOption())
-    .action(async (file: string, _values: unknown, command: Command) => {
-      const { describeCertificates } = await import("../tls/show.ts");
-      const certificates = describeCertificates(readFileSync(file, "utf8"), file);
-      const isJson = valuesOf(command).output === "json";
-      if (isJson) io.stdout(`${JSON.stringify({ schemaVersion: 1, certificates })}\n`);
-      else io.stdout(certificates.map(describeCertificate).join(""));
-    });
-}
-
-function addRotateCommand(tls: Command, io: CliIo): void {
   addClusterOptions(tls.command("rotate"))
     .description("replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step")
     .option("--directory <folder>", "folder of quorate tls init", "tls")
     .option("--copy <command>", "shell command that copies the files to nodes and clients; runs at each step")
     .addOption(new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]))
-    .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", defaultDays)
-    .action(async (values: { readonly directory: string; readonly days: string }, command: Command) => {
-      const { rotateAuthority } = await import("./tls-rotation.ts");
-      const steps = await rotateAuthority(io, { ...values, ...valuesOf(command), validDays: daysOf(values.days) });
+    .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", DEFAULT_DAYS)
+    .action(async ({ directory, days, copy, until }: Flags & { copy?: string; until?: string }) => {
+      const validDays = daysOf(days);
+      // Without endpoints, no file may change.
+      cli.endpoints();
+      const { rotationSteps } = await import("../tls/rotate.ts");
+      let steps = 0;
+      for await (const step of rotationSteps(directory, validDays)) {
+        await step.write();
+        if (copy !== undefined) await runCopy(copy);
+        await waitUntilLoaded(cli, step);
+        steps += 1;
+        cli.io.stderr(`Step ${steps} of 3: every member ${step.result}.\n`);
+        if (String(steps) === until) break;
+      }
       const text = steps === 3 ? "The authority is replaced." : "Update the clients, then run this command again.";
-      io.stdout(reportOf(command, { steps }, `${text}\n`));
+      cli.report({ steps }, `${text}\n`);
+    });
+
+  addOutputOption(tls.command("show <file>"))
+    .description("print the node names in a certificate file, and when the certificates expire")
+    .action(async (file: string) => {
+      const { describeCertificate, inspectCertificates } = await import("../tls/show.ts");
+      const certificates = inspectCertificates(file);
+      cli.report({ certificates }, certificates.map(describeCertificate).join(""));
     });
 }
 
-function describeCertificate({ name, validUntil, usableUntil }: CertificateFacts): string {
-  const limit = usableUntil === validUntil ? "" : `, usable until ${usableUntil}: a certificate that signed it expires`;
-  return `${name}  until ${validUntil}${limit}\n`;
-}
-
-function whoseOf({
-  config,
-  cluster,
-  nodes,
-  hosts,
-  clients,
-}: InitValues): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
-  const named = config === undefined ? undefined : loadConfigNames(config);
-  const whose = { cluster: cluster ?? named?.cluster, nodes: nodes?.split(",") ?? named?.nodes };
-  if (whose.cluster === undefined || whose.nodes === undefined) {
-    throw new UsageError(
-      "The names of the cluster and its nodes are missing.",
-      "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.",
-    );
+/** Takes each name from its flag, or else from the configuration, which need not be complete. */
+function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
+  const { members, cluster: configured } = loadRaw(flags.config);
+  const cluster = flags.cluster ?? configured;
+  const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : undefined);
+  if (typeof cluster !== "string" || nodes === undefined) {
+    const hint = "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.";
+    throw new UsageError("The names of the cluster and its nodes are missing.", hint);
   }
-  const hostsOf = (id: string): readonly string[] => [...(named?.hostsOf(id) ?? []), ...(hosts?.split(",") ?? [])];
-  return { cluster: whose.cluster, nodes: whose.nodes, hostsOf, clients: clients?.split(",") ?? [] };
+  const hostsOf = (id: string): readonly string[] => {
+    const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
+    const own = addresses.filter((one) => typeof one === "string").flatMap((one) => parseHttpAddress(one)?.host ?? []);
+    return [...own, ...(flags.hosts?.split(",") ?? [])];
+  };
+  return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
 }
 
 function daysOf(text: string): number {
   const days = Number(text);
   if (Number.isInteger(days) && days >= 1 && days <= 3650) return days;
-  throw new UsageError(
-    `--days must be a whole number from 1 to 3650, not "${text}".`,
-    `The default is ${defaultDays}.`,
-  );
+  const message = `--days must be a whole number from 1 to 3650, not "${text}".`;
+  throw new UsageError(message, `The default is ${DEFAULT_DAYS}.`);
 }
 
 function describeMade({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
-  const lines = nodes.map(({ id, cert, key, isNew }) => {
-    const transport = { type: "tcp", tls: { ca, cert, key } };
-    return `${id}  ${isNew ? "created" : "kept"}  "transport": ${JSON.stringify(transport)}`;
-  });
-  for (const { id, cert, key, isNew } of clients)
-    lines.push(`${id}  ${isNew ? "created" : "kept"}  --cert-file ${cert} --key-file ${key}`);
-  const authority = `ca  ${isNewAuthority ? "created" : "kept"}  ${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`;
-  return [authority, ...lines, ""].join("\n");
+  const line = (id: string, isNew: boolean, text: string) => `${id}  ${isNew ? "created" : "kept"}  ${text}\n`;
+  return [
+    line("ca", isNewAuthority, `${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`),
+    ...nodes.map(({ id, isNew, cert, key }) =>
+      line(id, isNew, `"transport": ${JSON.stringify({ type: "tcp", tls: { ca, cert, key } })}`),
+    ),
+    ...clients.map(({ id, isNew, cert, key }) => line(id, isNew, `--cert-file ${cert} --key-file ${key}`)),
+  ].join("");
+}
+
+async function runCopy(command: string): Promise<void> {
+  // Its output goes to standard error, so that standard output stays valid JSON.
+  const [code, signal] = await once(spawn(command, { shell: true, stdio: ["inherit", 2, 2] }), "exit");
+  if (code === 0) return;
+  throw new UsageError(`the command of --copy ended with ${signal ?? code}`, "Correct it, and run this command again.");
+}
+
+/** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */
+async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
+  const timeoutMs = cli.timeoutMs(STEP_TIMEOUT_MS);
+  const deadlineMs = performance.now() + timeoutMs;
+  for (let printed = ""; ; await pause(POLL_MS)) {
+    const { members } = await askMembers(cli);
+    const obstacles = (await Promise.all(members.map((member) => obstaclesOf(cli, member, step)))).flat().join(" ");
+    if (obstacles === "") return;
+    if (performance.now() >= deadlineMs) {
+      throw new QuorateError({
+        code: "QUORATE_MEMBER_BEHIND",
+        message: `Not every member ${step.result} after ${timeoutMs} ms. ${obstacles}`,
+        hint: "The cluster keeps working. Check that each node runs and gets the files of the folder, then run this command again.",
+      });
+    }
+    if (cli.io.isTerminal && obstacles !== printed) cli.io.stderr(`waiting: ${obstacles}\n`);
+    printed = obstacles;
+  }
+}
+
+async function obstaclesOf(cli: Cli, { id, http }: ListedMember, step: RotationStep): Promise<readonly string[]> {
+  try {
+    const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
+    const { certificates = {} } = status as NodeStatus; // the body of every node's status
+    return step.isLoadedBy(Object.values(certificates)) ? [] : [`${id} has not loaded the files.`];
+  } catch (error) {
+    if (error instanceof QuorateError) return [`${id}: ${error.message}`];
+    throw error;
+  }
 }

@@ -2,42 +2,34 @@
 
 import { writeFileSync } from "node:fs";
 import { accessMistake, type AccessRules, createToken, type Role, roles } from "@quorate/server/http";
-import { type Command, Option } from "commander";
+import { Option } from "commander";
 import { loadRaw } from "../config/load.ts";
-import { nameHint, namePattern } from "../config/option.ts";
 import { writeOutputFile } from "../output-file.ts";
-import { UsageError } from "./failure.ts";
-import type { CliIo } from "./io.ts";
-import { outputOption, reportOf } from "./options.ts";
+import { type Cli, UsageError } from "./cli.ts";
+import { addOutputOption, requireName } from "./options.ts";
 
 type Tokens = NonNullable<AccessRules["tokens"]>;
-type CreateValues = { readonly role: Role; readonly config?: string; readonly save?: string };
+type CreateFlags = { readonly role: Role; readonly config?: string; readonly save?: string };
 
-export function addTokenCommands(program: Command, io: CliIo): void {
-  const group = program.command("token").description("create and revoke the tokens of clients");
-  group
-    .command("create <name>")
+export function addTokenCommands(cli: Cli): void {
+  const group = cli.program.command("token").description("create and revoke the tokens of clients");
+  const roleOption = new Option("--role <role>", "each role includes the ones before it").choices(roles);
+
+  addOutputOption(group.command("create <name>"))
     .description("print a new token; the nodes need only its hash")
-    .addOption(
-      new Option("--role <role>", "each role includes the ones before it").choices(roles).makeOptionMandatory(),
-    )
+    .addOption(roleOption.makeOptionMandatory())
     .option("--config <file>", "add the hash to this configuration file")
     .option("--save <file>", "write the token to a file that only you can read, instead of printing it")
-    .addOption(outputOption())
-    .action(async (name: string, { role, config, save }: CreateValues, command: Command) => {
-      if (!namePattern.test(name)) throw new UsageError(`"${name}" is not a valid name`, nameHint);
+    .action(async (name: string, { role, config, save }: CreateFlags) => {
+      requireName(name);
       const { token, hash } = createToken();
       const entry = { name, role, hash };
       if (config !== undefined) changeTokens(config, (tokens) => [...tokens, entry]);
       if (save !== undefined) await writeOutputFile(save, [`${token}\n`], 0o600);
-      io.stdout(
-        save === undefined ? reportOf(command, { ...entry, token }, `${token}\n`) : reportOf(command, entry, ""),
-      );
-      io.stderr(
-        config === undefined
-          ? `Add to access.tokens of every node: ${JSON.stringify(entry)}\n`
-          : `Added ${name} to ${config}; copy the change to every node.\n`,
-      );
+      if (save === undefined) cli.report({ ...entry, token }, `${token}\n`);
+      else cli.report(entry, "");
+      if (config === undefined) cli.io.stderr(`Add to access.tokens of every node: ${JSON.stringify(entry)}\n`);
+      else cli.io.stderr(`Added ${name} to ${config}; copy the change to every node.\n`);
     });
 
   group
@@ -49,12 +41,10 @@ export function addTokenCommands(program: Command, io: CliIo): void {
       changeTokens(config, (tokens) => {
         const revoked = tokens.filter((token) => token.name === name).slice(0, keepLatest === true ? -1 : undefined);
         if (revoked.length > 0) return tokens.filter((token) => !revoked.includes(token));
-        throw new UsageError(
-          `${config} has no token of ${name} to revoke`,
-          `Its tokens: ${tokens.map((token) => token.name).join(", ")}.`,
-        );
+        const hint = `Its tokens: ${tokens.map((token) => token.name).join(", ")}.`;
+        throw new UsageError(`${config} has no token of ${name} to revoke`, hint);
       });
-      io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
+      cli.io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
     });
 }
 

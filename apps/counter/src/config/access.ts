@@ -2,7 +2,7 @@
 
 import { type Access, accessMistake, formatHostPort, isLoopback, roles } from "@quorate/server/http";
 import { InvalidArgumentError } from "commander";
-import { choice, enabled, type Kind, optional, required, schemaOf, text, whole } from "./option.ts";
+import { choice, enabled, isObject, type Kind, optional, required, schemaOf, text, whole } from "./option.ts";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 
@@ -28,10 +28,7 @@ export const accessKind: Kind<Access> = {
   schema: { anyOf: [{ const: "open" }, { type: "object", properties, additionalProperties: false }] },
   // `fault` and `checkAccess` report mistakes without quoting the value, which may be a token in the wrong place.
   accepts: (value): value is Access => value !== undefined,
-  fault: (value) =>
-    value === "open" || (typeof value === "object" && value !== null && !Array.isArray(value))
-      ? undefined
-      : 'must be "open" or an object',
+  fault: (value) => (value === "open" || isObject(value) ? undefined : 'must be "open" or an object'),
   hint: "See ACCESS.md.",
   argument: "open",
   parse: (value) => {
@@ -40,47 +37,35 @@ export const accessKind: Kind<Access> = {
   },
 };
 
-/** Returns `access` with its defaults, and warnings. Reports mistakes in it, and addresses that it does not protect. */
-export function checkAccess(
-  config: Config,
-  problems: Problems,
-): { readonly access: Access | undefined; readonly warnings: readonly string[] } {
+/** Returns `access` with its defaults. Reports mistakes in it, and addresses that it does not protect. */
+export function checkAccess(config: Config, problems: Problems): Access | undefined {
   const { access, listen, members, id, transport } = config;
-  const own = members[id];
   const create = "Create a token with quorate token create NAME --role admin --config FILE";
-  if (access === "open")
-    return { access, warnings: ["access is open: every client that reaches this node can read and change everything"] };
+  if (access === "open") {
+    problems.warnings.push("access is open: every client that reaches this node can read and change everything");
+    return access;
+  }
   if (access === undefined) {
-    const exposed = Object.values({ ...own })
-      .concat(Object.values(listen))
-      .find((address) => address !== undefined && !isLoopback(address.host));
-    if (exposed !== undefined) {
-      problems.add(
-        "access",
-        `is missing, and other machines can reach ${formatHostPort(exposed)}`,
-        `${create}, or set "access": "open" in a trusted network.`,
-      );
-    }
-    return { access, warnings: [] };
+    const addresses = [...Object.values({ ...members[id] }), ...Object.values(listen)];
+    const exposed = addresses.find((address) => address !== undefined && !isLoopback(address.host));
+    const hint = `${create}, or set "access": "open" in a trusted network.`;
+    if (exposed) problems.add("access", `is missing, and other machines can reach ${formatHostPort(exposed)}`, hint);
+    return access;
   }
   const mistake = accessMistake(access);
   if (mistake !== undefined) {
     problems.add(mistake.path, mistake.message, `${create}; see ACCESS.md.`);
-    return { access, warnings: [] };
+    return access;
   }
   if ((access.certificates ?? []).length > 0 && (config.http.tls?.ca ?? config.client.tls?.ca) === undefined) {
     problems.add("access.certificates", "needs an authority", "Set http.tls.ca or client.tls.ca.");
   }
   const { insecure = transport.type === "tcp" && transport.insecure } = access;
-  const plain = (["http", "client"] as const).filter(
-    (port) => config[port].tls === undefined && !isLoopback(listen[port]?.host ?? "localhost"),
-  );
-  for (const port of insecure ? [] : plain) {
+  for (const port of ["http", "client"] as const) {
+    if (config[port].tls !== undefined || isLoopback(listen[port]?.host ?? "localhost")) continue;
     const hint = 'Create certificates with quorate tls init, or add "insecure": true to "access" in a trusted network.';
-    problems.add(`${port}.tls`, "is missing: tokens would travel between machines unencrypted", hint);
+    if (insecure) problems.warnings.push(`the ${port} port has no TLS: any device in its network can read tokens`);
+    else problems.add(`${port}.tls`, "is missing: tokens would travel between machines unencrypted", hint);
   }
-  return {
-    access: { ...access, insecure },
-    warnings: plain.map((port) => `the ${port} port has no TLS: any device in its network can read tokens`),
-  };
+  return { ...access, insecure };
 }

@@ -2,10 +2,9 @@
 // and QUORATE_RAFT_HEARTBEAT_MS. Key by key, flags override variables, and variables override the file.
 
 import { Option as Flag, InvalidArgumentError } from "commander";
-import { nearest } from "./nearest.ts";
-import { boolean, type Option } from "./option.ts";
-import { Problems } from "./problems.ts";
-import { isObject, listOptions, type ListedOption, valueAt } from "./read.ts";
+import { boolean, isObject, type Option } from "./option.ts";
+import { nearest, Problems } from "./problems.ts";
+import { listOptions, type ListedOption, valueAt } from "./read.ts";
 
 /** A configuration as it was written: its types are not checked yet. */
 export type Unchecked = { [key: string]: unknown };

@@ -2,10 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { jsonErrorPosition, parseHttpAddress } from "@quorate/server/http";
+import { jsonErrorPosition } from "@quorate/server/http";
 import { checkConfig } from "./check.ts";
 import { type Environment, fillInId, misspelledVariables, override, type Unchecked } from "./flags.ts";
-import { isObject, valueAt } from "./read.ts";
+import { isObject } from "./option.ts";
+import { seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
 /** Reads and checks the configuration of one node. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
@@ -15,11 +16,7 @@ export function loadConfig(file: string | undefined, flags: Unchecked, env: Envi
 }
 
 /** Like `loadConfig`. If no id is set, the configuration is shared, and is checked for each member. */
-export function loadConfigs(
-  file: string | undefined,
-  flags: Unchecked,
-  env: Environment,
-): { readonly checked: readonly CheckedConfig[]; readonly isShared: boolean } {
+export function loadConfigs(file: string | undefined, flags: Unchecked, env: Environment) {
   const raw = override(loadRaw(file), env, flags);
   const ids = raw["id"] === undefined && isObject(raw["members"]) ? Object.keys(raw["members"]) : [];
   const isShared = ids.length > 0;
@@ -41,29 +38,11 @@ export function loadRaw(file: string | undefined): Unchecked {
   try {
     value = JSON.parse(text);
   } catch {
-    throw invalid(
-      `${file}: ${describeJsonError(text)}`,
-      "Correct the file; JSON has no comments and no trailing commas.",
-    );
+    const hint = "Correct the file; JSON has no comments and no trailing commas.";
+    throw invalid(`${file}: ${describeJsonError(text)}`, hint);
   }
   if (isObject(value)) return value;
-  throw invalid(`${file}: must be a JSON object`, "See the example in the README.");
-}
-
-/** The cluster's name, and the ids and hosts of its members, as far as they are there. */
-export function loadConfigNames(file: string): {
-  readonly cluster: string | undefined;
-  readonly nodes: readonly string[] | undefined;
-  readonly hostsOf: (id: string) => readonly string[];
-} {
-  const { cluster, members } = loadRaw(file);
-  const hostOf = (address: unknown) =>
-    (typeof address === "string" ? parseHttpAddress(address)?.host : undefined) ?? [];
-  return {
-    hostsOf: (id) => ["http", "client"].flatMap((port) => hostOf(valueAt(members, [id, port]))),
-    cluster: typeof cluster === "string" ? cluster : undefined,
-    nodes: typeof members === "object" && members !== null ? Object.keys(members) : undefined,
-  };
+  throw invalid(`${file}: must be a JSON object`, seeExample);
 }
 
 function readText(file: string): string {

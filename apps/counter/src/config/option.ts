@@ -61,12 +61,10 @@ export function limits<Key extends string>(
   helps: Readonly<Record<Key, string>>,
   defaults: Readonly<Record<Key, number>>,
 ): { readonly [Name in Key]: WithDefault<number> } {
-  const entries = Object.entries<string>(helps).map(([key, help]) => [
-    key,
-    withDefault(defaults[key as Key], whole(1), help), // a key of `helps`
-  ]);
-  // Object.fromEntries forgets the keys.
-  return Object.fromEntries(entries) as { [Name in Key]: WithDefault<number> };
+  // Object.keys and Object.fromEntries forget the keys.
+  const keys = Object.keys(helps) as Key[];
+  const entries = keys.map((key) => [key, withDefault(defaults[key], whole(1), helps[key])]);
+  return Object.fromEntries(entries) as Record<Key, WithDefault<number>>;
 }
 
 type Defaults<Table> = {
@@ -75,9 +73,7 @@ type Defaults<Table> = {
 
 /** The defaults of the options in one object of the table. */
 export function defaultsOf<Table extends Options>(table: Table): Defaults<Table> {
-  const entries = Object.entries(table).flatMap(([key, { default: value }]) =>
-    value === undefined ? [] : [[key, value]],
-  );
+  const entries = Object.entries(table).flatMap(([key, node]) => ("default" in node ? [[key, node.default]] : []));
   return Object.fromEntries(entries) as Defaults<Table>; // Object.fromEntries forgets the keys
 }
 
@@ -183,6 +179,10 @@ export const share: Kind<number> = {
   fault: (value) =>
     value >= 0 && value < 1 ? undefined : `must be a share of elapsed time from 0 to below 1, found ${value}`,
 };
+
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
 
 function isString(value: unknown): value is string {
   return typeof value === "string";

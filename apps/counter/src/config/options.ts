@@ -10,6 +10,7 @@ import {
   boolean,
   choice,
   enabled,
+  isObject,
   type Kind,
   limits,
   milliseconds,
@@ -39,7 +40,7 @@ const members: Kind<Members> = {
   expected: "an object",
   schema: { type: "object", additionalProperties: schemaOf(memberOptions), minProperties: 1 },
   // read.ts checks each member.
-  accepts: (value): value is Members => typeof value === "object" && value !== null && !Array.isArray(value),
+  accepts: (value): value is Members => isObject(value),
   argument: "id=peer,http[,client]",
   parse: parseMember,
 };
@@ -189,12 +190,8 @@ export type Given = ValuesOf<typeof options>;
 
 function parseMember(argument: string, previous: unknown): unknown {
   const match = /^([^=,]+)=([^=,]+),([^=,]+)(?:,([^=,]+))?$/.exec(argument);
-  if (match === null) {
-    throw new InvalidArgumentError(
-      "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.",
-    );
-  }
+  const usage = "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.";
+  if (match === null) throw new InvalidArgumentError(usage);
   const [, id = "", peer, http, client] = match;
-  const others = typeof previous === "object" && previous !== null ? previous : {};
-  return { ...others, [id]: { peer, http, ...(client !== undefined && { client }) } };
+  return { ...(isObject(previous) && previous), [id]: { peer, http, ...(client !== undefined && { client }) } };
 }

@@ -1,11 +1,8 @@
 // Reads values by the table of options: reports unknown keys, missing keys, wrong types and values out of bounds.
 
-import { nearest } from "./nearest.ts";
-import { isOption, type Option, type Options } from "./option.ts";
+import { isObject, isOption, type Option, type Options } from "./option.ts";
 import { type Given, memberOptions, options } from "./options.ts";
-import type { Problems } from "./problems.ts";
-
-const seeExample = "See the example in the README.";
+import { didYouMean, type Problems, seeExample } from "./problems.ts";
 
 /** One option and its path, such as `["raft", "heartbeatMs"]`. */
 export type ListedOption = { readonly path: readonly string[]; readonly option: Option };
@@ -50,35 +47,25 @@ function readObject(table: Options, value: unknown, { path, problems }: Place): 
   }
   const known = Object.keys(table);
   for (const key of Object.keys(value).filter((name) => !known.includes(name))) {
-    const meant = nearest(key, known);
-    problems.add(
-      path,
-      `unknown key "${key}"${meant === undefined ? "" : `; did you mean "${meant}"?`}`,
-      `Keys ${path === "" ? "of a configuration" : `of "${path}"`}: ${known.join(", ")}.`,
-    );
+    const hint = `Keys ${path === "" ? "of a configuration" : `of "${path}"`}: ${known.join(", ")}.`;
+    problems.add(path, `unknown key "${key}"${didYouMean(key, known)}`, hint);
   }
-  const entries = Object.entries(table).flatMap(([key, node]) => {
-    const place = { path: path === "" ? key : `${path}.${key}`, problems };
+  const read: Record<string, unknown> = {};
+  for (const [key, node] of Object.entries(table)) {
+    const place = path === "" ? key : `${path}.${key}`;
     const child = value[key];
     if (child === undefined) {
-      if (isOption(node) && node.isRequired)
-        problems.add(place.path, `is missing, must be ${node.expected}`, node.hint ?? seeExample);
-      return [];
-    }
-    if (!isOption(node)) return [[key, readObject(node, child, place)]];
-    if (node.accepts(child)) return [[key, child]];
-    problems.add(place.path, `must be ${node.expected}, found ${shortJson(child)}`, seeExample);
-    return [];
-  });
-  return Object.fromEntries(entries) as Record<string, unknown>;
+      if (!isOption(node) || !node.isRequired) continue;
+      problems.add(place, `is missing, must be ${node.expected}`, node.hint ?? seeExample);
+    } else if (!isOption(node)) read[key] = readObject(node, child, { path: place, problems });
+    else if (node.accepts(child)) read[key] = child;
+    else problems.add(place, `must be ${node.expected}, found ${shortJson(child)}`, seeExample);
+  }
+  return read;
 }
 
 export function valueAt(config: unknown, path: readonly string[]): unknown {
   return path.reduce<unknown>((parent, key) => (isObject(parent) ? parent[key] : undefined), config);
-}
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function shortJson(value: unknown): string {

@@ -16,7 +16,7 @@ export type Member = {
 type Group<Key extends keyof Given> = NonNullable<Given[Key]>;
 
 /** The way between the nodes. */
-export type TransportConfig =
+type TransportConfig =
   | {
       readonly type: "tcp";
       /** Plain TCP through any network. */
@@ -29,11 +29,7 @@ export type TransportConfig =
 /** Everything that `quorate start` needs to know. */
 export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "addresses">> & {
   readonly members: Readonly<Record<string, Member>>;
-  readonly listen: {
-    readonly peer: HostPort | undefined;
-    readonly http: HostPort;
-    readonly client: HostPort | undefined;
-  };
+  readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
   readonly transport: TransportConfig;
   /** How the binary protocol is served, where there is an address to listen on. Limits that are not given have their defaults. */
   readonly client: { readonly tls: Group<"client">["tls"]; readonly limits: Omit<Group<"client">, "tls"> };

@@ -27,11 +27,11 @@ function entry(exitCode: number, title: string, hint: string): Description {
  * An error that the HTTP interface describes too. A hint here names the commands and settings of the service. Those without an entry
  * are failures.
  */
-function known(exitCode: number, hint?: string): Pick<Description, "exitCode"> & Partial<Description> {
+function known(exitCode: number, hint?: string): Partial<Description> {
   return { exitCode, ...(hint !== undefined && { hint }) };
 }
 
-const entries: Readonly<Record<string, Pick<Description, "exitCode"> & Partial<Description>>> = {
+const entries: Readonly<Record<string, Partial<Description>>> = {
   QUORATE_COUNTER_RANGE: entry(failure, "The counter would leave its range", "Counters stay within ±(2^53−1)."),
   QUORATE_CONFIG_INVALID: entry(usage, "The configuration is not valid", "Correct the configuration."),
   QUORATE_ADVERTISE_INVALID: entry(

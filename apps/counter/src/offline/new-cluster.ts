@@ -5,20 +5,14 @@ import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { type Beginning, beginFromSnapshot, type Founder, readBeginning, writeNewCluster } from "@quorate/node";
+import { openSnapshotFile } from "@quorate/server/snapshot-file";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../compose.ts";
 import { renameDurably } from "../output-file.ts";
-import { openSnapshotFile } from "@quorate/server/snapshot-file";
 
 export type NewCluster = {
   readonly directory: string;
-  /** Where the state came from: whose it was, and up to where. */
-  readonly from: {
-    readonly cluster: string;
-    readonly node: string;
-    readonly members: readonly string[];
-    readonly index: number;
-    readonly term: number;
-  };
+  /** The origin of the state, and its last entry. */
+  readonly from: Readonly<{ cluster: string; node: string; members: readonly string[]; index: number; term: number }>;
   /** Log index of the new cluster's configuration. */
   readonly index: number;
   readonly term: number;
@@ -117,18 +111,12 @@ async function refuseUsed(directory: string): Promise<void> {
     throw error;
   });
   if (names.length === 0) return;
-  throw new QuorateError({
-    code: "QUORATE_CONFIG_INVALID",
-    message: `${directory} is not empty`,
-    hint: "Use a directory that does not exist yet: existing files are never overwritten.",
-  });
+  const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
+  throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message: `${directory} is not empty`, hint });
 }
 
 function noStore(data: string, cause?: unknown): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CONFIG_INVALID",
-    message: `${data} contains no data of a node`,
-    hint: "Use the data directory of a node: the value of `data` in its configuration.",
-    cause,
-  });
+  const message = `${data} contains no data of a node`;
+  const hint = "Use the data directory of a node: the value of `data` in its configuration.";
+  return new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint, cause });
 }

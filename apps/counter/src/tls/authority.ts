@@ -2,28 +2,32 @@
 // node-forge writes the certificates, because Node can read them but not make them; the keys are Node's own.
 
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
+import { join } from "node:path";
 import { promisify } from "node:util";
+import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
+import { writeOutputFile } from "../output-file.ts";
 
 const { pki, md } = forge;
 const makeKeys = promisify(generateKeyPair);
 
 /** An authority is valid this many times as long as the certificates that it signs. */
-export const authorityLifetimes = 10;
+const authorityLifetimes = 10;
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 
-/** A certificate and its private key, as PEM. */
+/** A certificate and its private key: as PEM, or the paths of their files. */
 export type Pair = { readonly cert: string; readonly key: string };
 
-/** Makes an authority that signs no other authorities. */
+/** Makes an authority for certificates that are valid for `validDays`. It signs no other authorities. */
 export function createAuthority(facts: { readonly cluster: string; readonly validDays: number }): Promise<Pair> {
   return sign({
     // Two authorities of one cluster need different subjects: a verifier looks for the signer of a certificate by its subject.
     subject: `Quorate development CA of ${facts.cluster} (${randomBytes(4).toString("hex")})`,
-    validDays: facts.validDays,
+    validDays: facts.validDays * authorityLifetimes,
     extensions: [
       { name: "basicConstraints", cA: true, pathLenConstraint: 0, critical: true },
       { name: "keyUsage", keyCertSign: true, cRLSign: true, critical: true },
@@ -35,7 +39,7 @@ export function createAuthority(facts: { readonly cluster: string; readonly vali
 /** Makes a certificate for the node of this identity (see `certificateIdentity`) and these hosts, or for a client without them. */
 export function issueCertificate(facts: {
   readonly authority: Pair;
-  readonly identity?: string;
+  readonly identity?: string | undefined;
   readonly hosts?: readonly string[];
   readonly subject: string | undefined;
   readonly validDays: number;
@@ -48,6 +52,7 @@ export function issueCertificate(facts: {
     ...(identity === undefined ? [] : [{ type: 6, value: identity }]),
     ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
   ];
+  const keyIdentifier = pki.certificateFromPem(authority.cert).generateSubjectKeyIdentifier().getBytes();
   return sign({
     subject,
     validDays,
@@ -59,18 +64,36 @@ export function issueCertificate(facts: {
       // RFC 5280 4.2.1.6: without a subject, the alternative names are critical.
       ...(altNames.length === 0 ? [] : [{ name: "subjectAltName", altNames, critical: subject === undefined }]),
       { name: "subjectKeyIdentifier" },
-      { name: "authorityKeyIdentifier", keyIdentifier: keyIdentifierOf(authority) },
+      { name: "authorityKeyIdentifier", keyIdentifier },
     ],
   });
 }
 
-/** The bytes of the authority's `subjectKeyIdentifier`. */
-function keyIdentifierOf({ cert }: Pair): string {
-  return pki.certificateFromPem(cert).generateSubjectKeyIdentifier().getBytes();
+/** Returns undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if they are no pair. */
+export function readAuthority(files: Pair): Pair | undefined {
+  if (!existsSync(files.cert) && !existsSync(files.key)) return undefined;
+  const read = (file: string): string => (existsSync(file) ? readFileSync(file, "utf8") : "");
+  const pair = { cert: read(files.cert), key: read(files.key) };
+  if (isPair(pair)) return pair;
+  throw new QuorateError({
+    code: "QUORATE_TLS_UNUSABLE",
+    message: `${files.cert} and ${files.key} do not belong together, or one of them is missing.`,
+    hint: "Restore the missing file, or choose another folder: with a new authority, all nodes need new certificates.",
+  });
 }
 
-/** Whether certificate and key belong together. */
-export function isPair({ cert, key }: Pair): boolean {
+/** Returns the paths of NAME.pem and NAME-key.pem. */
+export function filesOf(directory: string, name: string): Pair {
+  return { cert: join(directory, `${name}.pem`), key: join(directory, `${name}-key.pem`) };
+}
+
+/** The key first, so that a running node never sees a new certificate without it for long; each file appears whole. */
+export async function writePair(paths: Pair, pair: Pair): Promise<void> {
+  await writeOutputFile(paths.key, [pair.key], 0o600);
+  await writeOutputFile(paths.cert, [pair.cert], 0o644);
+}
+
+function isPair({ cert, key }: Pair): boolean {
   try {
     return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));
   } catch {

@@ -1,12 +1,11 @@
 // A folder of certificates for a cluster: the authority's, and one per node. Run again, it adds what is missing.
 
 import { existsSync, mkdirSync } from "node:fs";
-import { join } from "node:path";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { authorityLifetimes, createAuthority, issueCertificate } from "./authority.ts";
-import { readAuthority, writePair } from "./pair-files.ts";
+import { nameHint, namePattern } from "../config/option.ts";
+import { createAuthority, filesOf, issueCertificate, readAuthority, writePair } from "./authority.ts";
 
 export type InitOptions = {
   readonly directory: string;
@@ -34,7 +33,12 @@ export type InitResult = {
   readonly clients: readonly NodeFiles[];
 };
 
-const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
+const optionsShape = shape.object({
+  directory: shape.text,
+  cluster: shape.string,
+  nodes: shape.listOf(shape.string),
+  validDays: shape.number,
+});
 
 /**
  * Makes what is missing in the folder. Nothing that exists is overwritten but, with `renew`, the nodes' certificates.
@@ -43,54 +47,30 @@ const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
  * authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
-  checkArgument(
-    shape.object({
-      directory: shape.text,
-      cluster: shape.string,
-      nodes: shape.listOf(shape.string),
-      validDays: shape.number,
-    }),
-    "options",
-    options,
-  );
-  const { cluster, validDays, clients = [], hostsOf } = options;
-  for (const name of [cluster, ...options.nodes, ...clients]) checkName(name);
-  const path = (name: string): string => join(options.directory, name);
-  const [ca, caKey] = [path("ca.pem"), path("ca-key.pem")];
-  mkdirSync(options.directory, { recursive: true, mode: 0o700 });
-  const known = readAuthority(ca, caKey);
-  const authority = known ?? (await createAuthority({ ...options, validDays: options.validDays * authorityLifetimes }));
-  if (known === undefined) await writePair({ cert: ca, key: caKey }, authority);
-  const issue = async (
-    id: string,
-    file: string,
-    facts: { subject: string; identity?: string; hosts?: readonly string[] },
-  ): Promise<NodeFiles> => {
-    const files = { cert: path(`${file}.pem`), key: path(`${file}-key.pem`) };
+  checkArgument(optionsShape, "options", options);
+  const { directory, cluster, validDays, hostsOf } = options;
+  const [ids, names] = [[...new Set(options.nodes)], [...new Set(options.clients)]];
+  const wrong = [cluster, ...ids, ...names].find((name) => !namePattern.test(name));
+  if (wrong !== undefined) {
+    const message = `"${wrong}" is not a valid name.`;
+    throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
+  }
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const ca = filesOf(directory, "ca");
+  const known = readAuthority(ca);
+  const authority = known ?? (await createAuthority(options));
+  if (known === undefined) await writePair(ca, authority);
+  const issue = async (id: string, file: string, facts: { subject: string; identity?: string; hosts?: string[] }) => {
+    const files = filesOf(directory, file);
     const isNew = options.renew || !existsSync(files.cert) || !existsSync(files.key);
     if (isNew) await writePair(files, await issueCertificate({ authority, validDays, ...facts }));
     return { id, ...files, isNew };
   };
-  const nodes = await Promise.all(
-    [...new Set(options.nodes)].map((id) => {
-      const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
-      return issue(id, id, { subject: `${id} of ${cluster}`, identity, hosts: [...new Set(hostsOf?.(id))] });
-    }),
-  );
-  return {
-    ca,
-    caKey,
-    isNewAuthority: known === undefined,
-    nodes,
-    clients: await Promise.all([...new Set(clients)].map((name) => issue(name, `client-${name}`, { subject: name }))),
+  const issueNode = (id: string): Promise<NodeFiles> => {
+    const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
+    return issue(id, id, { subject: `${id} of ${cluster}`, identity, hosts: [...new Set(hostsOf?.(id))] });
   };
-}
-
-function checkName(name: string): void {
-  if (namePattern.test(name)) return;
-  throw new QuorateError({
-    code: "QUORATE_CONFIG_INVALID",
-    message: `"${name}" is not a valid name.`,
-    hint: "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.",
-  });
+  const nodes = await Promise.all(ids.map(issueNode));
+  const clients = await Promise.all(names.map((name) => issue(name, `client-${name}`, { subject: name })));
+  return { ca: ca.cert, caKey: ca.key, isNewAuthority: known === undefined, nodes, clients };
 }

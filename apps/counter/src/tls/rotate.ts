@@ -3,13 +3,11 @@
 
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
-import { certificatesIn } from "@quorate/connection";
 import { identitiesOf, oneLine } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../output-file.ts";
-import { authorityLifetimes, createAuthority, issueCertificate, type Pair } from "./authority.ts";
-import { readAuthority, writePair } from "./pair-files.ts";
+import { createAuthority, filesOf, issueCertificate, type Pair, readAuthority, writePair } from "./authority.ts";
+import { readCertificates } from "./show.ts";
 
 /** A change of the files, and how to recognise a node that has loaded it. */
 export type RotationStep = {
@@ -22,7 +20,7 @@ export type RotationStep = {
 const serverAuth = "1.3.6.1.5.5.7.3.1";
 
 type Rotation = {
-  readonly path: (name: string) => string;
+  readonly directory: string;
   readonly next: Pair;
   readonly old: X509Certificate;
   readonly validDays: number;
@@ -33,15 +31,19 @@ type Rotation = {
  * has no authority with its key.
  */
 export async function* rotationSteps(directory: string, validDays: number): AsyncIterable<RotationStep> {
-  const rotation = await begin(directory, validDays);
-  const { path, next, old } = rotation;
-  const [oldName, nextName] = [oneLine(old.subject), oneLine(new X509Certificate(next.cert).subject)];
-  const present = readCertificates(path("ca.pem"));
+  const [ca, caNext] = [filesOf(directory, "ca"), filesOf(directory, "ca-next")];
+  if (!existsSync(caNext.cert)) await writePair(caNext, await createSuccessor(ca, validDays));
+  const [successor, old] = readCertificates(caNext.cert);
+  if (successor === undefined || old === undefined) throw noAuthority(caNext.cert);
+  const next = { cert: String(successor), key: readFileSync(caNext.key, "utf8") };
+  const rotation = { directory, next, old, validDays };
+  const [oldName, nextName] = [oneLine(old.subject), oneLine(successor.subject)];
+  const present = readCertificates(ca.cert);
   const others = present.filter(({ subject }) => ![oldName, nextName].includes(oneLine(subject)));
   // A repeated run must not make the nodes trust the old authority again.
   const before = present.filter(({ subject }) => subject === old.subject);
   const trust = (authorities: readonly (X509Certificate | string)[]): Promise<void> =>
-    writeOutputFile(path("ca.pem"), [...authorities, ...others].map(String), 0o644);
+    writeOutputFile(ca.cert, [...authorities, ...others].map(String), 0o644);
   yield {
     result: "trusts the new authority",
     write: () => trust([...before, next.cert]),
@@ -60,32 +62,26 @@ export async function* rotationSteps(directory: string, validDays: number): Asyn
     result: "rejects the old authority",
     write: async () => {
       await trust([next.cert]);
-      await writeOutputFile(path("ca-key.pem"), [next.key], 0o600);
+      await writeOutputFile(ca.key, [next.key], 0o600);
     },
     isLoadedBy: (all) => all.every(({ authorities }) => !authorities.includes(oldName)),
   };
-  for (const name of ["ca-next.pem", "ca-next-key.pem"]) rmSync(path(name));
+  for (const file of [caNext.cert, caNext.key]) rmSync(file);
 }
 
-/** Returns the rotation in progress, or begins one. */
-async function begin(directory: string, validDays: number): Promise<Rotation> {
-  const path = (name: string): string => join(directory, name);
-  const files = { cert: path("ca-next.pem"), key: path("ca-next-key.pem") };
-  if (!existsSync(files.cert)) {
-    if (readAuthority(path("ca.pem"), path("ca-key.pem")) === undefined) throw noAuthority(path("ca.pem"));
-    const current = new X509Certificate(readFileSync(path("ca.pem")));
-    const cluster = / of (\S+) \(/.exec(current.subject)?.[1] ?? "a cluster";
-    const { cert, key } = await createAuthority({ cluster, validDays: validDays * authorityLifetimes });
-    await writePair(files, { cert: cert + String(current), key });
-  }
-  const [next, old] = readCertificates(files.cert);
-  if (next === undefined || old === undefined) throw noAuthority(files.cert);
-  return { path, next: { cert: String(next), key: readFileSync(files.key, "utf8") }, old, validDays };
+/** Returns a new authority, with the certificate of the current one after its own. */
+async function createSuccessor(ca: Pair, validDays: number): Promise<Pair> {
+  const authority = readAuthority(ca);
+  if (authority === undefined) throw noAuthority(ca.cert);
+  const current = new X509Certificate(authority.cert);
+  const cluster = / of (\S+) \(/.exec(current.subject)?.[1] ?? "a cluster";
+  const { cert, key } = await createAuthority({ cluster, validDays });
+  return { cert: cert + String(current), key };
 }
 
 /** If `keyName` is the key of a node or client of the old authority, replaces it and its certificate. */
-async function reissue({ path, next, old, validDays }: Rotation, keyName: string): Promise<void> {
-  const files = { cert: path(keyName.replace(/-key\.pem$/, ".pem")), key: path(keyName) };
+async function reissue({ directory, next, old, validDays }: Rotation, keyName: string): Promise<void> {
+  const files = filesOf(directory, keyName.replace(/-key\.pem$/, ""));
   if (!keyName.endsWith("-key.pem") || !existsSync(files.cert)) return;
   const certificate = new X509Certificate(readFileSync(files.cert));
   if (certificate.ca || !certificate.checkIssued(old)) return;
@@ -96,19 +92,13 @@ async function reissue({ path, next, old, validDays }: Rotation, keyName: string
     subject: certificate.subject && oneLine(certificate.subject).replace(/^CN=/, ""),
     isServer: identity !== undefined || (certificate.keyUsage?.includes(serverAuth) ?? true),
     hosts: Array.from(names, ([, host = ""]) => host),
-    ...(identity !== undefined && { identity }),
+    identity,
   };
   await writePair(files, await issueCertificate({ authority: next, validDays, ...facts }));
 }
 
-function readCertificates(file: string): readonly X509Certificate[] {
-  return certificatesIn(readFileSync(file, "utf8"), file).map((pem) => new X509Certificate(pem));
-}
-
 function noAuthority(file: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_TLS_UNUSABLE",
-    message: `The authority to replace is not in ${file}.`,
-    hint: "Name the folder of quorate tls init with --directory.",
-  });
+  const message = `The authority to replace is not in ${file}.`;
+  const hint = "Name the folder of quorate tls init with --directory.";
+  return new QuorateError({ code: "QUORATE_TLS_UNUSABLE", message, hint });
 }

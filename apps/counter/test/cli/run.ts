@@ -1,7 +1,7 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
 import { runCli } from "../../src/cli/program.ts";
-import type { CliIo } from "../../src/cli/io.ts";
+import type { CliIo } from "../../src/cli/cli.ts";
 import { FakeService } from "../http/fake-node.ts";
 
 /** How a command ended. */

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished, vi } from "vitest";
-import type { CliIo } from "../../src/cli/io.ts";
+import type { CliIo } from "../../src/cli/cli.ts";
 import { runCli } from "../../src/cli/program.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import type { CheckedConfig } from "../../src/config/types.ts";

@@ -1,0 +1,215 @@
+// Sends requests to the leader, or to any node that answers. A request that may have taken effect is repeated only if it has an
+// idempotency key, by which the nodes recognise it.
+
+import { setTimeout as pause } from "node:timers/promises";
+import { codeOf, type ErrorFacts, QuorateError } from "@quorate/contracts";
+import type { ServiceState } from "../service.ts";
+import { type Cli, systemCodeOf, UsageError } from "./cli.ts";
+
+export type ClusterRequest = {
+  /** Default: GET. */
+  readonly method?: "POST" | "PUT" | "PATCH" | "DELETE";
+  readonly path: string;
+  readonly body?: object | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** The remedy if the outcome is unknown. Default: repeat it with its idempotency key, or read back. */
+  readonly unknownOutcomeHint?: string;
+};
+
+/** The members of a JSON object. */
+export type Body = Readonly<Record<string, unknown>>;
+type Answer = { readonly body: Body; readonly headers: Headers };
+type Attempt = ClusterRequest & { readonly endpoint: string; readonly timeoutMs: number };
+
+/** How long a node may take in the first round. Each further round doubles it: a suspended node must not use up the time. */
+const firstAttemptMs = 1000;
+/** A node that takes longer to report about itself counts as unreachable. */
+const answerWithinMs = 2000;
+const pauseMs = 150;
+const maxRedirects = 4;
+const maxRateLimitPauses = 20;
+/** After these errors, nothing was sent. */
+const refusals = ["ECONNREFUSED", "ENOTFOUND", "EHOSTUNREACH", "ENETUNREACH"];
+
+/** Sends the request until it is answered. Waits while there is no leader, or while another change is in progress. */
+export async function askCluster(cli: Cli, request: ClusterRequest, withinMs = cli.timeoutMs()): Promise<Answer> {
+  const deadline = performance.now() + withinMs;
+  const endpoints = cli.endpoints().map(originOf);
+  let last: QuorateError | undefined;
+  let unknown: QuorateError | undefined;
+  for (let attemptMs = firstAttemptMs; ; attemptMs *= 2) {
+    let mayPass = false;
+    for (const endpoint of endpoints) {
+      const leftMs = deadline - performance.now();
+      const timeoutMs = isRepeatable(request) ? Math.min(leftMs, attemptMs) : leftMs;
+      const result = await send(cli, { ...request, endpoint, timeoutMs }, maxRedirects);
+      if (!(result instanceof QuorateError)) return result;
+      mayPass ||= result.retryable;
+      if (result.outcome === "unknown") unknown = result;
+      // Prefer an error that a node returned to an unreachable endpoint.
+      if (last === undefined || result.code !== "QUORATE_UNREACHABLE") last = result;
+      if (performance.now() >= deadline) break;
+    }
+    if (!mayPass || performance.now() >= deadline) throw unknown === undefined ? last : unanswered(request, unknown);
+    await pause(pauseMs);
+  }
+}
+
+/** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
+export function askNode(cli: Cli, { endpoint, path }: Pick<Attempt, "endpoint" | "path">): Promise<Body> {
+  return repeatWhileLimited(async () => {
+    const result = await send(cli, { path, endpoint: originOf(endpoint), timeoutMs: answerWithinMs }, 0);
+    if (result instanceof QuorateError) throw result;
+    return result.body;
+  });
+}
+
+/**
+ * Resolves with the unread response of one node, if it is a success and has `header`. The request must be safe to repeat: no error
+ * has an unknown outcome.
+ */
+export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promise<Response> {
+  const { method = "GET", endpoint, path, timeoutMs } = attempt;
+  return repeatWhileLimited(async () => {
+    const init = { method, signal: AbortSignal.timeout(timeoutMs) };
+    const response = await cli.fetch(endpoint.replace(/\/$/, "") + path, init).catch((cause: unknown) => {
+      if (cause instanceof QuorateError) throw cause;
+      const message = `${endpoint} did not respond: ${cause instanceof Error ? cause.message : String(cause)}.`;
+      const hint =
+        "Check that the node is running and that this is its HTTP address. You can safely repeat the command.";
+      throw new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true, cause });
+    });
+    if (response.status === 200 && (header === undefined || response.headers.has(header))) return response;
+    const problem = problemIn((await readBody(response)) ?? {}, endpoint, response.status);
+    const hint = problem.hint || "Check that the endpoint is the HTTP address of a Quorate node.";
+    throw new QuorateError({ ...problem, hint, outcome: "none" });
+  });
+}
+
+/** Returns a client of the service's state, for locks and watches. */
+export async function connectClient(cli: Cli) {
+  // Loaded only here: the other commands do not need it.
+  const { connect } = await import("@quorate/client");
+  return connect<ServiceState>({ endpoints: cli.endpoints(), fetch: cli.fetch, timeoutMs: cli.timeoutMs() });
+}
+
+/** Repeats a request to one node for about 3 s while it rejects with `QUORATE_RATE_LIMITED`. */
+async function repeatWhileLimited<T>(request: () => Promise<T>): Promise<T> {
+  for (let pauses = 0; ; pauses += 1) {
+    try {
+      return await request();
+    } catch (error) {
+      if (codeOf(error) !== "QUORATE_RATE_LIMITED" || pauses === maxRateLimitPauses) throw error;
+    }
+    await pause(pauseMs);
+  }
+}
+
+/** Resolves with an error if the request may be sent again. Rejects with all other errors. */
+async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<Answer | QuorateError> {
+  const { method = "GET", endpoint, path } = attempt;
+  let response: Response;
+  try {
+    response = await cli.fetch(endpoint + path, {
+      method,
+      redirect: "manual",
+      headers: { ...(attempt.body !== undefined && { "content-type": "application/json" }), ...attempt.headers },
+      ...(attempt.body !== undefined && { body: JSON.stringify(attempt.body) }),
+      signal: AbortSignal.timeout(Math.max(1, Math.ceil(attempt.timeoutMs))),
+    });
+  } catch (cause) {
+    if (cause instanceof QuorateError) return cause;
+    const error = unreachable(attempt, cause);
+    if (error.outcome === "none" || isRepeatable(attempt)) return error;
+    throw unanswered(attempt, error);
+  }
+  const { status, headers } = response;
+  const location = headers.get("location");
+  if (status === 307 && location !== null) {
+    const to = new URL(location, endpoint).origin;
+    return (
+      refuseRedirect({ endpoint, to, redirectsLeft }) ?? send(cli, { ...attempt, endpoint: to }, redirectsLeft - 1)
+    );
+  }
+  const body = status === 204 ? {} : await readBody(response);
+  if (body === undefined) {
+    const message = `${endpoint} responded with status ${status} and without JSON.`;
+    const hint = "Check that the endpoint is a Quorate node.";
+    throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, outcome: "unknown" });
+  }
+  if (response.ok) return { body, headers };
+  const error = new QuorateError(problemIn(body, endpoint, status));
+  if (error.retryable && (error.outcome === "none" || isRepeatable(attempt))) return error;
+  // Other nodes may have loaded a new token already.
+  if (status === 401) return error;
+  throw error;
+}
+
+function isRepeatable({ method, headers }: ClusterRequest): boolean {
+  return method === undefined || headers?.["idempotency-key"] !== undefined;
+}
+
+function refuseRedirect(redirect: { endpoint: string; to: string; redirectsLeft: number }): QuorateError | undefined {
+  const { endpoint, to, redirectsLeft } = redirect;
+  if (endpoint.startsWith("https:") && !to.startsWith("https:")) {
+    const message = `${endpoint} redirects to the leader at ${to}, which would receive the request unencrypted.`;
+    const hint = "Use the https:// address of every node in --endpoints.";
+    return new QuorateError({ code: "QUORATE_TLS_REQUIRED", message, hint });
+  }
+  if (redirectsLeft > 0) return undefined;
+  const message = `the nodes point to each other, the last to ${to}`;
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: "Try again in a moment.", retryable: true });
+}
+
+function originOf(endpoint: string): string {
+  const url = URL.parse(endpoint);
+  if (url !== null && /^https?:$/.test(url.protocol)) return url.origin;
+  const hint = "This command uses HTTP: write the endpoints as http://HOST:PORT.";
+  throw new UsageError(`${endpoint} is not an HTTP address`, hint);
+}
+
+/** Returns undefined if the body is no JSON object. */
+async function readBody(response: Response): Promise<Body | undefined> {
+  const body: unknown = await response.json().catch(() => undefined);
+  return typeof body === "object" && body !== null ? { ...body } : undefined;
+}
+
+/** Returns the error in a response. Members may be missing, if a proxy or another version wrote it. */
+function problemIn(body: Body, endpoint: string, status: number): ErrorFacts {
+  const text = (name: string): string => (typeof body[name] === "string" ? body[name] : "");
+  return {
+    code: text("code") || "QUORATE_ANSWER_INVALID",
+    message: text("detail") || `${endpoint} responded with status ${status}.`,
+    hint: text("hint"),
+    retryable: body["retryable"] === true,
+    outcome: body["outcome"] === "none" ? "none" : "unknown",
+    details: body,
+  };
+}
+
+function unreachable({ endpoint, method }: Attempt, cause: unknown): QuorateError {
+  const code = systemCodeOf(cause);
+  // A port that expects TLS closes a plain connection without a response.
+  const mayNeedTls = endpoint.startsWith("http:") && code === "UND_ERR_SOCKET";
+  return new QuorateError({
+    code: "QUORATE_UNREACHABLE",
+    message: `${endpoint} did not respond (${code ?? String(cause)}).`,
+    hint: `Check that the nodes are running and that the endpoints are correct.${mayNeedTls ? " With TLS, they begin with https://." : ""}`,
+    retryable: true,
+    outcome: method === undefined || refusals.includes(code ?? "") ? "none" : "unknown",
+    cause,
+  });
+}
+
+function unanswered(request: ClusterRequest, cause: QuorateError): QuorateError {
+  const key = request.headers?.["idempotency-key"];
+  const repeat = `Repeat it with --idempotency-key ${key}, or read back before assuming failure.`;
+  return new QuorateError({
+    code: "QUORATE_PROPOSAL_TIMEOUT",
+    message: `${request.method ?? "GET"} ${request.path} was sent, but its outcome is unknown: ${cause.message}`,
+    hint: request.unknownOutcomeHint ?? (key === undefined ? cause.hint : repeat),
+    outcome: "unknown",
+    details: key === undefined ? {} : { idempotencyKey: key },
+    cause,
+  });
+}
