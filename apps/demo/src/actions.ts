@@ -1,7 +1,7 @@
 // The actions that are possible at this moment. The page shows them as buttons, and the terminal has keys for some of them.
 
 import { type Action, listOf } from "@quorate/dashboard";
-import { type Direction, faultOf, linkSettings, type LinkSettings } from "./network-plan.ts";
+import { type Direction, faultOf, linkSettings, type LinkSettings } from "./network.ts";
 import { leaderOf } from "./observer.ts";
 import type { Session } from "./session.ts";
 
@@ -13,7 +13,7 @@ type Offer = Omit<Action, "id"> & { readonly run: () => Promise<void> | void };
 
 export function actionsOf(session: Session): readonly (Action & Offer)[] {
   if (session.ending.signal.aborted) return [];
-  const ids = session.cluster.members.map(({ id }) => id);
+  const ids = session.cluster.ids;
   const offers = [
     ...ids.flatMap((id) => repairsOf(session, id)),
     ...ids.flatMap((id) => faultsOf(session, id)),
@@ -66,13 +66,13 @@ function changesOfLink(session: Session, { from, to }: Direction): readonly (Off
     ...both.map((link) => offer(`Cut ${link.from}→${link.to}`, linkSettings.cut, [link], `${link.from}→${link.to}`)),
     offer("Lossy", linkSettings.bad),
     offer("Slow", linkSettings.slow),
-    offer("Repair", linkSettings.whole),
+    offer("Repair", linkSettings.good),
   ];
 }
 
 function changesOfNetwork(session: Session, ids: readonly string[]): readonly (Offer | false)[] {
   const { network } = session;
-  const isGood = network.links.every(({ delayMs }) => delayMs[1] === 0);
+  const isGood = network.links.every(({ faults }) => faults.delayMs[1] === 0);
   const leader = leaderOf(session.recorder.statuses)?.id;
   // The largest group without a majority, with the leader in it.
   const minority = ids

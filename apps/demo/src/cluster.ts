@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { initTls } from "@quorate/counter/tls";
 import type { FaultCounts } from "@quorate/memory";
-import { type NetworkOrder, sumOf } from "./network.ts";
+import type { NetworkOrder } from "./network.ts";
 import { describeExit, NodeProcess, type ServerCommand } from "./node-process.ts";
 import { findFreePorts } from "./ports.ts";
 
@@ -35,62 +35,57 @@ export type ClusterMember = {
   readonly data: string;
 };
 
+type Addresses = Record<string, Readonly<Record<"peer" | "http" | "client", string>>>;
+
+const clusterName = "demo";
 /** Time for a process to print its `ready` line; a busy machine needs seconds to load the program. */
 const readyWithinMs = 60_000;
 
 /** Server processes on loopback ports with data in a temporary directory. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
-  readonly #directory: string;
+  readonly #directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
   readonly #options: ClusterOptions;
-  readonly #processes = new Map<string, NodeProcess>();
+  /** All processes that were started, the latest last. */
+  readonly #processes: { readonly id: string; readonly node: NodeProcess }[] = [];
   readonly #expectedExits = new WeakSet<NodeProcess>();
-  readonly #faultCounts = new Map<NodeProcess, FaultCounts>();
   #network: NetworkOrder | undefined;
   readonly #removeDirectory = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
 
-  private constructor(options: ClusterOptions, directory: string, members: readonly ClusterMember[]) {
+  private constructor(options: ClusterOptions, addresses: Addresses) {
     this.#options = options;
-    this.#directory = directory;
-    this.members = members;
+    this.members = Object.entries(addresses).map(([id, { peer, http, client }]) => {
+      const data = join(this.#directory, id);
+      return { id, peer, url: `http://${http}`, clientUrl: `tcp://${client}`, configFile: `${data}.json`, data };
+    });
     process.once("exit", this.#removeDirectory);
   }
 
   /** Writes the configuration of a new cluster; starts nothing. */
   static async create(options: ClusterOptions): Promise<Cluster> {
-    const ports = await findFreePorts(options.nodes * 3);
-    const directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
-    const address = (index: number): string => `127.0.0.1:${ports[index]}`;
-    const addresses = Array.from({ length: options.nodes }, (_, at) => ({
-      id: `n${at + 1}`,
-      peer: address(at * 3),
-      http: address(at * 3 + 1),
-      client: address(at * 3 + 2),
-    }));
-    const members = addresses.map(({ id, http, client, peer }) => ({
-      id,
-      peer,
-      url: `http://${http}`,
-      clientUrl: `tcp://${client}`,
-      configFile: join(directory, `${id}.json`),
-      data: join(directory, id),
-    }));
-    const cluster = new Cluster(options, directory, members);
-    const transportOf = await transportsOf(options, directory, addresses);
-    for (const { id, configFile, data } of members) {
+    const free = (await findFreePorts(options.nodes * 3)).map((port) => `127.0.0.1:${port}`);
+    const members: Addresses = {};
+    while (free.length > 0) {
+      const [peer = "", http = "", client = ""] = free.splice(0, 3);
+      members[`n${Object.keys(members).length + 1}`] = { peer, http, client };
+    }
+    const cluster = new Cluster(options, members);
+    const tls = { directory: join(cluster.#directory, "tls"), cluster: clusterName, validDays: 1, renew: false };
+    const made = options.transport === "tcp+tls" ? await initTls({ ...tls, nodes: cluster.ids }) : undefined;
+    for (const { id, configFile, data } of cluster.members) {
       mkdirSync(data, { recursive: true });
-      const config = {
-        cluster: clusterName,
-        id,
-        data,
-        members: Object.fromEntries(addresses.map(({ id: name, ...rest }) => [name, rest])),
-        transport: transportOf(id),
-        storage: { type: options.storage },
-        ...options.config,
-      };
-      writeFileSync(configFile, JSON.stringify(config, undefined, 2));
+      const own = made?.nodes.find((node) => node.id === id);
+      const transport = own
+        ? { type: "tcp", tls: { ca: made?.ca, cert: own.cert, key: own.key } }
+        : { type: options.transport, servers: options.brokers };
+      const config = { cluster: clusterName, id, data, members, transport, storage: { type: options.storage } };
+      writeFileSync(configFile, JSON.stringify({ ...config, ...options.config }, undefined, 2));
     }
     return cluster;
+  }
+
+  get ids(): readonly string[] {
+    return this.members.map(({ id }) => id);
   }
 
   get urls(): readonly string[] {
@@ -105,7 +100,7 @@ export class Cluster {
 
   /** The latest process of a member; undefined before its first start. */
   process(id: string): NodeProcess | undefined {
-    return this.#processes.get(id);
+    return this.#processes.findLast((one) => one.id === id)?.node;
   }
 
   isRunning(id: string): boolean {
@@ -114,6 +109,11 @@ export class Cluster {
 
   isPaused(id: string): boolean {
     return this.process(id)?.paused === true;
+  }
+
+  /** True if the process runs and is not paused. */
+  isAwake(id: string): boolean {
+    return this.isRunning(id) && !this.isPaused(id);
   }
 
   /** Changes keys of a member's configuration; they count from its next start. */
@@ -125,22 +125,26 @@ export class Cluster {
 
   /** Starts all members and resolves when all are ready. */
   async startAll(): Promise<void> {
-    await Promise.all(this.members.map(({ id }) => this.start(id)));
+    await Promise.all(this.ids.map((id) => this.start(id)));
   }
 
   /** Starts a member that is not running; resolves when it is ready. */
   async start(id: string): Promise<NodeProcess> {
     const node = this.launch(id);
-    await withDeadline(node.ready, readyWithinMs, () => `${id} printed no ready line.\n${node.output}`);
+    const late = Promise.withResolvers<never>();
+    const onLate = () =>
+      late.reject(new Error(`${id} printed no ready line.\n${node.output}\nwaited ${readyWithinMs} ms`));
+    const timer = setTimeout(onLate, readyWithinMs);
+    await Promise.race([node.ready, late.promise]).finally(() => clearTimeout(timer));
     return node;
   }
 
   /** Starts a member without waiting for anything. */
   launch(id: string): NodeProcess {
     const node = new NodeProcess(id, this.#options.command, this.member(id).configFile);
-    this.#processes.set(id, node);
+    this.#processes.push({ id, node });
     void this.#watch(id, node);
-    if (this.#network !== undefined) void this.#tell(node, this.#network);
+    if (this.#network !== undefined) void node.tell(this.#network);
     return node;
   }
 
@@ -152,7 +156,7 @@ export class Cluster {
 
   /** Ends a member's process with SIGKILL, or as given, and resolves when it has ended. */
   async kill(id: string, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
-    const node = this.#processes.get(id);
+    const node = this.process(id);
     if (node === undefined) return;
     this.#expectedExits.add(node);
     node.kill(signal);
@@ -170,69 +174,25 @@ export class Cluster {
 
   /**
    * Applies the faults of `order` to the network, also for nodes that start later. Only for nodes of `demoNodeCommand`.
-   * Resolves when all running nodes have applied them; then `faultCounts` is up to date.
+   * Resolves when all running nodes have applied them; then `countOf` is up to date.
    */
   async setNetwork(order: NetworkOrder): Promise<void> {
     this.#network = order;
-    const told = [...this.#processes.values()]
-      .filter((node) => node.running)
-      .map((node) => ({ answer: this.#tell(node, order), isAwake: !node.paused }));
-    // Who is paused obeys first thing when it wakes.
-    await Promise.all(told.filter(({ isAwake }) => isAwake).map(({ answer }) => answer));
+    const running = this.#processes.map(({ node }) => node).filter((node) => node.running);
+    // A paused node applies the order when it resumes.
+    for (const node of running) if (node.paused) void node.tell(order);
+    await Promise.all(running.filter((node) => !node.paused).map((node) => node.tell(order)));
   }
 
-  /** The sum of the faults that all processes have reported, including ended ones. */
-  get faultCounts(): FaultCounts {
-    return sumOf([...this.#faultCounts.values()]);
-  }
-
-  async #tell(node: NodeProcess, request: NetworkOrder): Promise<void> {
-    const counts = await node.tell(request);
-    if (counts !== undefined) this.#faultCounts.set(node, counts);
+  /** Returns how often a fault has happened in all processes, including ended ones. */
+  countOf(fault: keyof FaultCounts): number {
+    return this.#processes.reduce((sum, { node }) => sum + (node.faultCounts?.[fault] ?? 0), 0);
   }
 
   /** Kills every process and removes the data. Idempotent. */
   async close(): Promise<void> {
-    await Promise.all(this.members.map(({ id }) => this.kill(id)));
+    await Promise.all(this.ids.map((id) => this.kill(id)));
     this.#removeDirectory();
     process.off("exit", this.#removeDirectory);
-  }
-}
-
-/** The cluster's name in every configuration. */
-const clusterName = "demo";
-
-/** Returns the transport section of each node's configuration. */
-async function transportsOf(
-  { transport, brokers }: ClusterOptions,
-  directory: string,
-  members: readonly { readonly id: string }[],
-): Promise<(id: string) => object> {
-  if (transport !== "tcp+tls") {
-    return () => ({ type: transport, ...(brokers === undefined ? {} : { servers: brokers }) });
-  }
-  const nodes = members.map(({ id }) => id);
-  const made = await initTls({
-    directory: join(directory, "tls"),
-    cluster: clusterName,
-    nodes,
-    validDays: 1,
-    renew: false,
-  });
-  return (id) => {
-    const { cert, key } = made.nodes.find((node) => node.id === id) ?? {};
-    return { type: "tcp", tls: { ca: made.ca, cert, key } };
-  };
-}
-
-async function withDeadline(promise: Promise<void>, ms: number, describe: () => string): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error(`${describe()}\nwaited ${ms} ms`)), ms);
-  });
-  try {
-    await Promise.race([promise, late]);
-  } finally {
-    clearTimeout(timer);
   }
 }

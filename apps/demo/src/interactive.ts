@@ -1,12 +1,11 @@
 // The interactive demo: press keys to inject faults, and watch the cluster recover.
 
+import { setTimeout as delay } from "node:timers/promises";
 import { actionsOf, keysHelp } from "./actions.ts";
-import { listenForKeys } from "./keys.ts";
 import type { DemoOptions } from "./options.ts";
 import type { Verdict } from "./proof.ts";
-import { Screen } from "./screen.ts";
+import { draw } from "./screen.ts";
 import type { Session } from "./session.ts";
-import { delay } from "./wait.ts";
 
 const redrawEveryMs = 200;
 
@@ -21,17 +20,14 @@ export async function runInteractive(options: {
   readonly signal: AbortSignal;
 }): Promise<Verdict> {
   const { session, demo, events, page, signal } = options;
-  const { cluster, ledger, recorder, story } = session;
-  const stopListening = listenForKeys(process.stdin, (key) => {
-    const action = actionsOf(session).find((each) => each.key === key);
-    if (key === "\u0003") process.emit("SIGINT");
-    else if (action !== undefined) void action.run();
-    else if ("kphsr".includes(key)) story.tell(`the key ${key} has no effect now`);
-  });
+  const { cluster, ledger, recorder } = session;
+  const onKeys = (data: Buffer): void => {
+    for (const key of data.toString()) press(session, key);
+  };
+  process.stdin.setRawMode(true).on("data", onKeys).resume();
   session.startLoad();
-  const screen = new Screen(process.stdout);
-  while (!signal.aborted && !session.ending.signal.aborted) {
-    screen.draw({
+  for (let drawnLines = 0; !signal.aborted && !session.ending.signal.aborted; await delay(redrawEveryMs)) {
+    const picture = {
       title: `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory, ${demo.network} network`,
       rows: cluster.members.map(({ id, url }) => ({ id, url, condition: session.conditionOf(id) })),
       statuses: recorder.statuses,
@@ -41,11 +37,19 @@ export async function runInteractive(options: {
       events,
       keys: keysHelp,
       page,
-    });
-    await delay(redrawEveryMs);
+    };
+    drawnLines = draw(process.stdout, picture, drawnLines);
   }
-  stopListening();
+  process.stdin.off("data", onKeys).setRawMode(false).pause();
   signal.throwIfAborted();
   console.log("\nproving: ending the load and reading every acknowledged write from each replica …\n");
   return session.prove();
+}
+
+function press(session: Session, key: string): void {
+  const action = actionsOf(session).find((each) => each.key === key);
+  // In raw mode, Ctrl-C arrives as a key.
+  if (key === "\u0003") process.emit("SIGINT");
+  else if (action !== undefined) void action.run();
+  else if ("kphsr".includes(key)) session.story.tell(`the key ${key} has no effect now`);
 }

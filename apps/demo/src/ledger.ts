@@ -1,7 +1,6 @@
 // The record of the load: every acknowledged write with its answer, and every write with an unknown outcome.
 
 import type { JsonValue } from "@quorate/counter";
-import { largestGap, type Period } from "./write-gap.ts";
 
 /** A position in the replicated log. */
 export type LogPosition = { readonly index: number; readonly term: number };
@@ -11,24 +10,29 @@ export type OpenWrite =
   | { readonly kind: "addition"; readonly counter: string }
   | { readonly kind: "set"; readonly key: string };
 
+/** An addition of 1, with the value that the cluster answered. */
+type Addition = { readonly counter: string; readonly value: number };
+type RegisterSet = { readonly key: string; readonly value: JsonValue; readonly revision: number };
+
 /** The facts that a proof starts from. */
 export type LedgerFacts = {
-  /** Additions of 1 with the value that the cluster answered. */
-  readonly additions: readonly { readonly counter: string; readonly value: number }[];
-  readonly sets: readonly { readonly key: string; readonly value: JsonValue; readonly revision: number }[];
+  readonly additions: readonly Addition[];
+  readonly sets: readonly RegisterSet[];
   /** Writes that may or may not have taken effect. */
   readonly open: readonly OpenWrite[];
   /** Writes that the cluster refused although there was no reason to. */
   readonly refusals: readonly string[];
 };
 
+type Period = { readonly fromMs: number; readonly toMs: number };
+
 /** A time without acknowledgements, in milliseconds since 1970. */
 type Pause = { readonly fromMs: number; readonly untilMs: number };
 
 /** Collects what the workers report. */
 export class Ledger implements LedgerFacts {
-  readonly additions: { readonly counter: string; readonly value: number }[] = [];
-  readonly sets: { readonly key: string; readonly value: JsonValue; readonly revision: number }[] = [];
+  readonly additions: Addition[] = [];
+  readonly sets: RegisterSet[] = [];
   readonly refusals: string[] = [];
   /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
   readonly acknowledgedAtMs: number[] = [];
@@ -39,8 +43,10 @@ export class Ledger implements LedgerFacts {
   lost = 0;
   /** In milliseconds since 1970. */
   lastWriteAtMs: number | undefined;
-  #lastIndex = 0;
-  #lastTerm = 0;
+  /** The highest log index of an acknowledged write. */
+  lastIndex = 0;
+  /** The highest term in which a write was acknowledged. */
+  lastTerm = 0;
 
   get acknowledged(): number {
     return this.additions.length + this.sets.length;
@@ -50,23 +56,11 @@ export class Ledger implements LedgerFacts {
     return [...this.#open];
   }
 
-  /** The highest log index of an acknowledged write. */
-  get lastIndex(): number {
-    return this.#lastIndex;
-  }
-
-  /** The highest term in which a write was acknowledged. */
-  get lastTerm(): number {
-    return this.#lastTerm;
-  }
-
   /** Values of counters that neither an acknowledged nor an open addition explains. */
   get duplicated(): number {
-    const openOf = (name: string) => this.open.filter((write) => write.kind === "addition" && write.counter === name);
-    return [...this.#counters].reduce(
-      (sum, [name, { missing }]) => sum + Math.max(0, missing.size - openOf(name).length),
-      0,
-    );
+    let sum = 0;
+    for (const [name, { missing }] of this.#counters) sum += Math.max(0, missing.size - openAdditions(this, name));
+    return sum;
   }
 
   /**
@@ -78,10 +72,8 @@ export class Ledger implements LedgerFacts {
     const [firstMs = Infinity] = this.acknowledgedAtMs;
     if (firstMs + offsetMs >= toMs) return null;
     if ([...this.#counters.values()].some(({ atMs }) => atMs <= toMs)) return undefined;
-    const gap = largestGap(this.acknowledgedAtMs, {
-      fromMs: Math.max(firstMs, fromMs - offsetMs),
-      toMs: toMs - offsetMs,
-    });
+    const window = { fromMs: Math.max(firstMs, fromMs - offsetMs), toMs: toMs - offsetMs };
+    const gap = largestGap(this.acknowledgedAtMs, window);
     return { fromMs: gap.fromMs + offsetMs, untilMs: gap.toMs + offsetMs };
   }
 
@@ -94,7 +86,7 @@ export class Ledger implements LedgerFacts {
     this.#open.add(write);
   }
 
-  added(write: OpenWrite, addition: LedgerFacts["additions"][number], position: LogPosition): void {
+  added(write: OpenWrite, addition: Addition, position: LogPosition): void {
     this.additions.push(addition);
     const { counter, value } = addition;
     const { highest = 0, missing = new Set<number>() } = this.#counters.get(counter) ?? {};
@@ -104,7 +96,7 @@ export class Ledger implements LedgerFacts {
     this.#acknowledge(write, position);
   }
 
-  wasSet(write: OpenWrite, set: LedgerFacts["sets"][number], position: LogPosition): void {
+  wasSet(write: OpenWrite, set: RegisterSet, position: LogPosition): void {
     this.sets.push(set);
     this.#acknowledge(write, position);
   }
@@ -118,7 +110,27 @@ export class Ledger implements LedgerFacts {
     this.#open.delete(write);
     this.acknowledgedAtMs.push(performance.now());
     this.lastWriteAtMs = Date.now();
-    this.#lastIndex = Math.max(this.#lastIndex, index);
-    this.#lastTerm = Math.max(this.#lastTerm, term);
+    this.lastIndex = Math.max(this.lastIndex, index);
+    this.lastTerm = Math.max(this.lastTerm, term);
   }
+}
+
+/** Returns the number of additions to a counter that may or may not have taken effect. */
+export function openAdditions({ open }: LedgerFacts, counter: string): number {
+  return open.filter((write) => write.kind === "addition" && write.counter === counter).length;
+}
+
+/** The length of `largestGap`, in ms. */
+export function largestGapMs(acknowledgedAtMs: readonly number[], window: Period): number {
+  const { fromMs, toMs } = largestGap(acknowledgedAtMs, window);
+  return toMs - fromMs;
+}
+
+/** The largest gap between consecutive acknowledgements that touches the window. Without a later one, it ends with the window. */
+function largestGap(acknowledgedAtMs: readonly number[], window: Period): Period {
+  const before = acknowledgedAtMs.findLast((atMs) => atMs <= window.fromMs) ?? window.fromMs;
+  const after = acknowledgedAtMs.find((atMs) => atMs >= window.toMs) ?? window.toMs;
+  const inside = acknowledgedAtMs.filter((atMs) => atMs > window.fromMs && atMs < window.toMs);
+  const gaps = [...inside, after].map((toMs, each) => ({ fromMs: inside[each - 1] ?? before, toMs }));
+  return gaps.reduce((largest, gap) => (gap.toMs - gap.fromMs > largest.toMs - largest.fromMs ? gap : largest));
 }

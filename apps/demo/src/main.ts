@@ -1,16 +1,16 @@
 #!/usr/bin/env node
 // The entry point of the demo: options, signals, exit code, and the promise that no process outlives it.
 
+import { once } from "node:events";
 import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { runInteractive } from "./interactive.ts";
 import { type DemoOptions, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";
-import { describeVerdict, reportOf } from "./report.ts";
+import { describeVerdict } from "./proof.ts";
 import { shownEvents } from "./screen.ts";
 import { Session } from "./session.ts";
-import { timedStory } from "./story.ts";
-import { runUnattended } from "./unattended.ts";
+import { reportOf, runUnattended } from "./unattended.ts";
 
 const usageExitCode = 2;
 
@@ -55,9 +55,9 @@ async function run(demo: DemoOptions): Promise<number> {
   const keep = (line: string): void => {
     if (events.push(line) > shownEvents) events.shift();
   };
-  const story = timedStory(demo.once ? print : keep);
+  const story = { tell: (line: string) => (demo.once ? print : keep)(withTime(line)) };
   const title = `${demo.nodes} ${demo.nodes === 1 ? "node" : "nodes"}, ${demo.transport}, ${demo.storage} storage`;
-  timedStory(print).tell(`starting ${title} in a temporary directory`);
+  print(withTime(`starting ${title} in a temporary directory`));
   const onFailure = (message: string): void => stopped.abort(new Error(message));
   const session = await orStopped(Session.start({ demo, story, signal, onFailure }));
   let page: OpenPage | undefined;
@@ -81,10 +81,11 @@ async function run(demo: DemoOptions): Promise<number> {
 /** Rejects as soon as the demo is stopped, whatever `work` waits for. */
 async function orStopped<Result>(work: Promise<Result>): Promise<Result> {
   const { signal } = stopped;
-  const stopping = new Promise<never>((_resolve, reject) => {
-    const onAbort = (): void => reject(signal.reason);
-    if (signal.aborted) onAbort();
-    else signal.addEventListener("abort", onAbort, { once: true });
-  });
-  return Promise.race([work, stopping]);
+  const stopping = signal.aborted ? Promise.resolve() : once(signal, "abort");
+  return Promise.race([work, stopping.then(() => Promise.reject(signal.reason))]);
+}
+
+function withTime(line: string): string {
+  const now = new Date();
+  return `${now.toTimeString().slice(0, 8)}${now.toISOString().slice(19, 23)}  ${line}`;
 }

@@ -1,50 +1,121 @@
-// Messages of the demo to its nodes about faults of the network, and their answers, over the channel between parent and child
-// process. Only the demo's own nodes handle them.
+// The intended faults of the network by direction. Keys, page and unattended runs change this plan. The demo sends it to each of its
+// nodes, also to one that starts later, over the channel between parent and child process.
 
 import type { FaultCounts, FaultyNetwork, LinkFaults } from "@quorate/memory";
 import * as v from "valibot";
 
+/** `bad` loses, doubles, delays and reorders messages. */
+export const networkQualities = ["good", "bad"] as const;
+export type NetworkQuality = (typeof networkQualities)[number];
+
+/** One direction between two nodes. */
+export type Direction = { readonly from: string; readonly to: string };
+export type LinkSettings = { readonly cut: boolean; readonly faults: Required<LinkFaults> };
+type Link = Direction & LinkSettings;
+
 /** The faults of the network from now on; a missing direction has none. */
-export type NetworkOrder = {
-  readonly type: "network";
-  readonly links: readonly {
-    readonly from: string;
-    readonly to: string;
-    readonly cut: boolean;
-    readonly faults: Required<LinkFaults>;
-  }[];
+export type NetworkOrder = { readonly type: "network"; readonly links: readonly Link[] };
+
+const none = { drop: 0, duplicate: 0, reorder: 0, delayMs: [0, 0] } as const;
+
+/** The settings that the page offers for a link. */
+export const linkSettings: Readonly<Record<NetworkQuality | "slow" | "cut", LinkSettings>> = {
+  good: { cut: false, faults: none },
+  // Bad enough that every kind of fault happens many times a second, good enough that a leader can stay one.
+  bad: { cut: false, faults: { drop: 0.1, duplicate: 0.1, reorder: 0.1, delayMs: [0, 10] } },
+  slow: { cut: false, faults: { ...none, delayMs: [40, 60] } },
+  cut: { cut: true, faults: none },
 };
 
+/** Returns the fault of a direction in one word; undefined if it has none. */
+export function faultOf({ cut, faults }: LinkSettings): string | undefined {
+  if (cut) return "cut";
+  if (faults.drop > 0) return "lossy";
+  return faults.delayMs[1] > 0 ? "slow" : undefined;
+}
+
+export class NetworkPlan {
+  /** Every direction between two nodes. */
+  links: readonly Link[];
+  readonly #nodes: readonly string[];
+  #base: LinkSettings;
+
+  constructor(nodes: readonly string[], quality: NetworkQuality) {
+    this.#nodes = nodes;
+    this.#base = linkSettings[quality];
+    this.links = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to, ...this.#base })));
+  }
+
+  /** Changes the directions that are named. */
+  set(directions: readonly Direction[], settings: LinkSettings): void {
+    this.#change((link) => (directions.some(({ from, to }) => from === link.from && to === link.to) ? settings : {}));
+  }
+
+  /** Makes all directions good or bad; cuts remain. */
+  setQuality(quality: NetworkQuality): void {
+    this.#base = linkSettings[quality];
+    this.#change(() => ({ faults: this.#base.faults }));
+  }
+
+  /** Cuts a group off from the others; within the group and among the others nothing is cut. */
+  partition(group: readonly string[]): void {
+    this.#change(({ from, to }) => ({ cut: group.includes(from) !== group.includes(to) }));
+  }
+
+  /** Cuts all links of a node; other cuts remain. */
+  isolate(id: string): void {
+    this.#change(({ cut, from, to }) => ({ cut: cut || from === id || to === id }));
+  }
+
+  /** Ends all cuts. */
+  heal(): void {
+    this.#change(() => ({ cut: false }));
+  }
+
+  /** Ends all cuts, and gives every direction the quality that was set last. */
+  reset(): void {
+    this.#change(() => this.#base);
+  }
+
+  get hasCuts(): boolean {
+    return this.links.some(({ cut }) => cut);
+  }
+
+  /** The nodes that are connected to this one in both directions, including itself. */
+  companionsOf(id: string): readonly string[] {
+    const isCut = (from: string, to: string) =>
+      this.links.some((link) => link.from === from && link.to === to && (link.cut || link.faults.drop === 1));
+    return this.#nodes.filter((other) => !isCut(id, other) && !isCut(other, id));
+  }
+
+  /** Whether a node has no connection to any other node. */
+  isCutOff(id: string): boolean {
+    return this.#nodes.length > 1 && this.companionsOf(id).length === 1;
+  }
+
+  order(): NetworkOrder {
+    return { type: "network", links: this.links.filter(({ cut, faults }) => cut || faults !== none) };
+  }
+
+  #change(changeOf: (link: Link) => Partial<LinkSettings>): void {
+    this.links = this.links.map((link) => ({ ...link, ...changeOf(link) }));
+  }
+}
+
 const chance = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
-const milliseconds = v.pipe(v.number(), v.minValue(0));
-const linkSchema = v.strictObject({
-  from: v.string(),
-  to: v.string(),
-  cut: v.boolean(),
-  faults: v.strictObject({
-    drop: chance,
-    duplicate: chance,
-    reorder: chance,
-    delayMs: v.tuple([milliseconds, milliseconds]),
-  }),
-});
+const ms = v.pipe(v.number(), v.minValue(0));
+const faultsSchema = v.strictObject({ drop: chance, duplicate: chance, reorder: chance, delayMs: v.tuple([ms, ms]) });
+const linkSchema = v.strictObject({ from: v.string(), to: v.string(), cut: v.boolean(), faults: faultsSchema });
 const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
-const count = v.pipe(v.number(), v.integer());
-const answerSchema = v.strictObject({
-  dropped: count,
-  duplicated: count,
-  delayed: count,
-  reordered: count,
-  cut: count,
-  overflowed: count,
-});
+const countNames = ["dropped", "duplicated", "delayed", "reordered", "cut", "overflowed"] as const;
+const answerSchema = v.strictObject(v.entriesFromList(countNames, v.pipe(v.number(), v.integer())));
 
-/** In a node: makes the network what the demo wants. Throws if `message` is no request. */
+/** In a node: applies an order to its network, and returns the answer. Throws if `message` is no order. */
 export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
-  const request = v.parse(orderSchema, message);
+  const { links } = v.parse(orderSchema, message);
   network.heal();
-  for (const { from, to, cut, faults } of request.links) {
+  for (const { from, to, cut, faults } of links) {
     network.set({ from, to }, faults);
     if (cut) network.cut({ from, to });
   }
@@ -54,17 +125,4 @@ export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
 /** Parses a node's answer. Throws on anything else. */
 export function parseAnswer(message: unknown): FaultCounts {
   return v.parse(answerSchema, message);
-}
-
-/** The faults of all nodes together. */
-export function sumOf(counts: readonly FaultCounts[]): FaultCounts {
-  const total = (name: keyof FaultCounts): number => counts.reduce((sum, one) => sum + one[name], 0);
-  return {
-    dropped: total("dropped"),
-    duplicated: total("duplicated"),
-    delayed: total("delayed"),
-    reordered: total("reordered"),
-    cut: total("cut"),
-    overflowed: total("overflowed"),
-  };
 }

@@ -10,44 +10,56 @@ import { type NetworkOrder, parseAnswer } from "./network.ts";
 /** How to start a server: program and arguments before `start --config FILE`. */
 export type ServerCommand = readonly [program: string, ...args: readonly string[]];
 
-/** How a process ended. */
-export type ExitStatus = {
-  readonly code: number | null;
-  readonly signal: NodeJS.Signals | null;
-};
+type ExitStatus = { readonly code: number | null; readonly signal: NodeJS.Signals | null };
 
 /** Lines of output that are kept to explain a failure. */
 const keptLines = 30;
 
 /** A running or ended server process. */
 export class NodeProcess {
+  /** Resolves when the node answers requests; rejects if it ends before. */
+  readonly ready: Promise<void>;
+  readonly exited: Promise<ExitStatus>;
+  /** The faults of its network, as it reported them last. */
+  faultCounts: FaultCounts | undefined;
   readonly #child: ChildProcess;
   readonly #lines: string[] = [];
-  readonly #ready = Promise.withResolvers<void>();
-  readonly #exited = Promise.withResolvers<ExitStatus>();
-  readonly #name: string;
   /** Answers come in the order of what was asked. */
   readonly #awaiting: ((counts: FaultCounts) => void)[] = [];
   #running = true;
   #paused = false;
 
-  constructor(name: string, command: ServerCommand, configFile: string) {
-    const [program, ...args] = command;
-    this.#name = name;
-    this.#child = spawn(program, [...args, "start", "--config", configFile], {
+  constructor(name: string, [program, ...args]: ServerCommand, configFile: string) {
+    const child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       // Variables for a real node, such as QUORATE_DATA, would override the file of the demo.
       env: Object.fromEntries(Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_"))),
     });
-    killWithParent(this.#child);
+    killWithParent(child);
+    const [ready, exited] = [Promise.withResolvers<void>(), Promise.withResolvers<ExitStatus>()];
+    this.#child = child;
+    this.ready = ready.promise;
+    this.exited = exited.promise;
     // Without a caller that awaits it, the rejection must not end this process.
-    this.#ready.promise.catch(() => {});
-    this.#child.once("error", (error) => this.#onEnd({ code: null, signal: null }, error));
-    this.#child.once("close", (code, signal) => this.#onEnd({ code, signal }));
-    this.#child.on("message", (answer) => this.#awaiting.shift()?.(parseAnswer(answer)));
-    for (const stream of [this.#child.stdout, this.#child.stderr]) {
-      if (stream !== null) createInterface({ input: stream }).on("line", (line) => this.#onLine(line));
-    }
+    this.ready.catch(() => {});
+    const onEnd = (status: ExitStatus, cause?: Error): void => {
+      this.#running = false;
+      const message = `${name} ended (${describeExit(status)}) before it was ready.\n${this.output}`;
+      const hint = "Its last output is above.";
+      ready.reject(new QuorateError({ code: "QUORATE_DEMO_NODE_ENDED", message, hint, cause }));
+      exited.resolve(status);
+    };
+    const onLine = (line: string): void => {
+      if (this.#lines.push(line) > keptLines) this.#lines.shift();
+      if (isReadyLine(line)) ready.resolve();
+    };
+    child.once("error", (error) => onEnd({ code: null, signal: null }, error));
+    child.once("close", (code, signal) => onEnd({ code, signal }));
+    child.on("message", (answer) => {
+      this.faultCounts = parseAnswer(answer);
+      this.#awaiting.shift()?.(this.faultCounts);
+    });
+    for (const input of [child.stdout, child.stderr]) if (input !== null) createInterface({ input }).on("line", onLine);
   }
 
   get pid(): number | undefined {
@@ -60,15 +72,6 @@ export class NodeProcess {
 
   get paused(): boolean {
     return this.#running && this.#paused;
-  }
-
-  /** Resolves when the node answers requests; rejects if it ends before. */
-  get ready(): Promise<void> {
-    return this.#ready.promise;
-  }
-
-  get exited(): Promise<ExitStatus> {
-    return this.#exited.promise;
   }
 
   /** The last lines that the process printed. */
@@ -97,26 +100,6 @@ export class NodeProcess {
     // An ending process has no channel; its exit is reported soon.
     if (this.#running) this.#child.send(request, () => {});
     return Promise.race([promise, this.exited.then(() => undefined)]);
-  }
-
-  #onLine(line: string): void {
-    this.#lines.push(line);
-    if (this.#lines.length > keptLines) this.#lines.shift();
-    if (isReadyLine(line)) this.#ready.resolve();
-  }
-
-  #onEnd(status: ExitStatus, cause?: Error): void {
-    if (!this.#running) return;
-    this.#running = false;
-    this.#ready.reject(
-      new QuorateError({
-        code: "QUORATE_DEMO_NODE_ENDED",
-        message: `${this.#name} ended (${describeExit(status)}) before it was ready.\n${this.output}`,
-        hint: "Its last output is above.",
-        cause,
-      }),
-    );
-    this.#exited.resolve(status);
   }
 }
 

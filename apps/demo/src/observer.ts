@@ -19,21 +19,15 @@ export class Observer {
   }
 
   async statuses(): Promise<Statuses> {
-    const asked = this.#cluster.members.filter(({ id }) => this.#cluster.isRunning(id) && !this.#cluster.isPaused(id));
-    const answers = await Promise.all(
-      asked.map(async ({ id, url }) => {
-        const status = await statusOf(url).catch(() => undefined);
-        return status === undefined ? [] : [[id, status] as const];
-      }),
-    );
-    return new Map(answers.flat());
+    const asked = this.#cluster.members.filter(({ id }) => this.#cluster.isAwake(id));
+    const answers = await Promise.all(asked.map(({ url }) => statusOf(url).catch(() => undefined)));
+    return new Map(asked.flatMap(({ id }, at) => (answers[at] === undefined ? [] : [[id, answers[at]]])));
   }
 
   /** Waits for a leader of a later term than `afterTerm`. */
   async leader(afterTerm = 0, signal?: AbortSignal): Promise<NodeStatus> {
-    return until({ what: `a leader of a later term than ${afterTerm}`, withinMs: 20_000, signal }, async () =>
-      leaderOf(await this.statuses(), afterTerm),
-    );
+    const what = `a leader of a later term than ${afterTerm}`;
+    return until({ what, withinMs: 20_000, signal }, async () => leaderOf(await this.statuses(), afterTerm));
   }
 
   /** Waits until every one of `ids` has applied the log up to `index`. */
@@ -46,11 +40,7 @@ export class Observer {
   }
 
   /** Waits until all members, or those with these ids, answer and have applied the same index, `index` or later. */
-  async settled(
-    index: number,
-    signal?: AbortSignal,
-    ids: readonly string[] = this.#cluster.members.map(({ id }) => id),
-  ): Promise<Statuses> {
+  async settled(index: number, signal?: AbortSignal, ids: readonly string[] = this.#cluster.ids): Promise<Statuses> {
     const what = `all nodes to have applied the same index, ${index} or later`;
     return until({ what, withinMs: 30_000, everyMs: 50, signal }, async () => {
       const all = await this.statuses();

@@ -2,7 +2,7 @@
 
 import { parseArgs } from "node:util";
 import { QuorateError } from "@quorate/contracts";
-import { networkQualities, type NetworkQuality } from "./network-plan.ts";
+import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
   /** Runs by itself and exits with a verdict, instead of waiting for keys. */
@@ -36,50 +36,41 @@ Starts a cluster, writes to it, kills the leader, and proves that nothing was lo
   --kills K          unattended: how many times the leader is killed, 0 to 100 (default 1)
   --help             print this text`;
 
-const available = {
-  transport: ["tcp", "tcp+tls", "nats"],
-  storage: ["file", "sqlite"],
-  network: networkQualities,
+const flags = {
+  once: { type: "boolean", default: false },
+  page: { type: "boolean", default: false },
+  nodes: { type: "string", default: "3" },
+  transport: { type: "string", default: "tcp" },
+  storage: { type: "string", default: "file" },
+  network: { type: "string", default: "good" },
+  partitions: { type: "string", default: "0" },
+  seconds: { type: "string", default: "5" },
+  kills: { type: "string", default: "1" },
+  help: { type: "boolean", default: false },
 } as const;
 
 /** Parses the command line; undefined if it asks for help. Throws `QUORATE_USAGE`. */
 export function parseOptions(args: readonly string[], isTerminal: boolean): DemoOptions | undefined {
   const values = parse(args);
-  if (values.help === true) return undefined;
-  const once = values.once === true || !isTerminal;
+  if (values.help) return undefined;
+  const once = values.once || !isTerminal;
   return {
     once,
-    page: values.page === true || !once,
-    nodes: integer("--nodes", values.nodes ?? "3", 1, 9),
-    transport: choice("transport", values.transport ?? "tcp"),
-    storage: choice("storage", values.storage ?? "file"),
-    network: choice("network", values.network ?? "good"),
-    partitions: integer("--partitions", values.partitions ?? "0", 0, 100),
-    seconds: seconds(values.seconds ?? "5"),
-    kills: integer("--kills", values.kills ?? "1", 0, 100),
+    page: values.page || !once,
+    nodes: integer("--nodes", values.nodes, 1, 9),
+    transport: choice("--transport", values.transport, ["tcp", "tcp+tls", "nats"]),
+    storage: choice("--storage", values.storage, ["file", "sqlite"]),
+    network: choice("--network", values.network, networkQualities),
+    partitions: integer("--partitions", values.partitions, 0, 100),
+    seconds: seconds(values.seconds),
+    kills: integer("--kills", values.kills, 0, 100),
   };
 }
 
 function parse(args: readonly string[]) {
   try {
-    return parseArgs({
-      // pnpm passes its own separator on.
-      args: args.filter((arg) => arg !== "--"),
-      strict: true,
-      allowPositionals: false,
-      options: {
-        once: { type: "boolean" },
-        page: { type: "boolean" },
-        nodes: { type: "string" },
-        transport: { type: "string" },
-        storage: { type: "string" },
-        network: { type: "string" },
-        partitions: { type: "string" },
-        seconds: { type: "string" },
-        kills: { type: "string" },
-        help: { type: "boolean" },
-      },
-    }).values;
+    // pnpm passes its own separator on.
+    return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags }).values;
   } catch (error) {
     throw usageError(error instanceof Error ? error.message : String(error));
   }
@@ -93,14 +84,14 @@ function integer(name: string, text: string, least: number, most: number): numbe
 
 function seconds(text: string): number {
   const value = Number(text);
-  if (text.trim() !== "" && Number.isFinite(value) && value > 0 && value <= 86_400) return value;
+  if (value > 0 && value <= 86_400) return value;
   throw usageError(`--seconds must be a number above 0 and at most 86400, not "${text}"`);
 }
 
-function choice<Kind extends keyof typeof available>(kind: Kind, name: string): (typeof available)[Kind][number] {
-  const chosen = available[kind].find((one) => one === name);
+function choice<Name extends string>(name: string, text: string, available: readonly Name[]): Name {
+  const chosen = available.find((one) => one === text);
   if (chosen !== undefined) return chosen;
-  throw usageError(`--${kind} must be one of ${available[kind].join(", ")}, not "${name}"`);
+  throw usageError(`${name} must be one of ${available.join(", ")}, not "${text}"`);
 }
 
 function usageError(message: string): QuorateError {

@@ -2,13 +2,13 @@
 // of this run, in a header that pages of other sites cannot send.
 
 import { randomBytes } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
 import { listenHttp } from "@quorate/counter/http";
 import { pageResponse, type Picture } from "@quorate/dashboard";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { actionsOf } from "./actions.ts";
 import type { Session } from "./session.ts";
-import { delay } from "./wait.ts";
 
 /** Time for open pages to fetch the verdict. Browsers run the timers of hidden tabs once a second. */
 const graceMs = 1500;

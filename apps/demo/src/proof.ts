@@ -6,7 +6,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { JsonValue } from "@quorate/counter";
-import type { LedgerFacts } from "./ledger.ts";
+import { type LedgerFacts, openAdditions } from "./ledger.ts";
 
 /** The content of one replica, read from that replica alone. */
 export type ReplicaContents = {
@@ -36,13 +36,16 @@ export type Verdict = {
 
 /** Checks every acknowledged write against every replica. */
 export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]): Verdict {
-  const lost = new Set<string>();
-  const duplicated = new Set<string>();
-  for (const [counter, values] of valuesByCounter(facts)) {
-    const openCount = facts.open.filter((write) => write.kind === "addition" && write.counter === counter).length;
-    checkCounter({ counter, values, openCount, replicas, lost, duplicated });
+  const findings = { lost: new Set<string>(), duplicated: new Set<string>() };
+  const { lost, duplicated } = findings;
+  checkCounters(facts, replicas, findings);
+  for (const { key, value, revision } of facts.sets) {
+    for (const { registers } of replicas) {
+      const held = registers.get(key);
+      if (held === undefined || !isDeepStrictEqual(held.value, value)) lost.add(key);
+      else if (held.revision !== revision) duplicated.add(key);
+    }
   }
-  for (const set of facts.sets) checkRegister(set, replicas, lost, duplicated);
 
   const acknowledged = facts.additions.length + facts.sets.length;
   const hashes = new Set(replicas.map(({ lastApplied, stateHash }) => `${stateHash} at index ${lastApplied}`));
@@ -65,52 +68,33 @@ export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]):
   };
 }
 
-function valuesByCounter(facts: LedgerFacts): ReadonlyMap<string, readonly number[]> {
-  const byCounter = new Map<string, number[]>();
-  for (const { counter, value } of facts.additions) {
-    const values = byCounter.get(counter);
-    if (values === undefined) byCounter.set(counter, [value]);
-    else values.push(value);
-  }
-  return byCounter;
+/** The verdict for people. */
+export function describeVerdict(verdict: Verdict, nodes: number): readonly string[] {
+  if (!verdict.holds) return ["PROOF FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
+  return [
+    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, each exactly once on each of ${nodes} replicas`,
+    `            0 lost, 0 duplicated, state ${verdict.stateHash?.slice(0, 16)} on all`,
+  ];
 }
 
-function checkCounter(check: {
-  readonly counter: string;
-  readonly values: readonly number[];
-  /** Additions that may or may not have taken effect: as many gaps are no evidence of duplication. */
-  readonly openCount: number;
-  readonly replicas: readonly ReplicaContents[];
-  readonly lost: Set<string>;
-  readonly duplicated: Set<string>;
-}): void {
-  const { counter, values, openCount, replicas, lost, duplicated } = check;
-  const distinct = new Set<number>();
-  values.forEach((value, each) => {
-    // Two additions with the same answer: the state went back in between, so the first of them is gone.
-    if (distinct.has(value)) lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
-    distinct.add(value);
-  });
-  for (const { counters } of replicas) {
-    const held = counters.get(counter) ?? 0;
-    for (const value of distinct) if (value > held) lost.add(`${counter} = ${value}`);
-    const unexplained: number[] = [];
-    for (let value = 1; value <= held; value += 1) if (!distinct.has(value)) unexplained.push(value);
-    // A value that no acknowledged addition produced was produced by one that took effect a second time.
-    for (const value of unexplained.slice(openCount)) duplicated.add(`${counter} = ${value}`);
-  }
-}
+type Findings = { readonly lost: Set<string>; readonly duplicated: Set<string> };
 
-function checkRegister(
-  set: LedgerFacts["sets"][number],
-  replicas: readonly ReplicaContents[],
-  lost: Set<string>,
-  duplicated: Set<string>,
-): void {
-  for (const { registers } of replicas) {
-    const held = registers.get(set.key);
-    if (held === undefined || !isDeepStrictEqual(held.value, set.value)) lost.add(set.key);
-    else if (held.revision !== set.revision) duplicated.add(set.key);
+function checkCounters(facts: LedgerFacts, replicas: readonly ReplicaContents[], { lost, duplicated }: Findings): void {
+  for (const [counter, additions] of Map.groupBy(facts.additions, (addition) => addition.counter)) {
+    const answers = new Set<number>();
+    for (const [each, { value }] of additions.entries()) {
+      // Two additions with the same answer: the state went back in between, so the first of them is gone.
+      if (answers.has(value)) lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
+      answers.add(value);
+    }
+    for (const { counters } of replicas) {
+      const held = counters.get(counter) ?? 0;
+      for (const value of answers) if (value > held) lost.add(`${counter} = ${value}`);
+      const unexplained: number[] = [];
+      for (let value = 1; value <= held; value += 1) if (!answers.has(value)) unexplained.push(value);
+      // Each open addition may have produced one of these values. The others come from additions that took effect twice.
+      for (const value of unexplained.slice(openAdditions(facts, counter))) duplicated.add(`${counter} = ${value}`);
+    }
   }
 }
 

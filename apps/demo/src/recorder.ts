@@ -1,19 +1,13 @@
 // Combines the statuses of all nodes, the injected faults and the ledger into the picture of the page, and explains elections.
 
-import {
-  type Election,
-  History,
-  type Incident,
-  type Link,
-  type Member,
-  nodeOf,
-  type Picture,
-  whyLine,
-} from "@quorate/dashboard";
+import { History, nodeOf, whyLine } from "@quorate/dashboard";
+import type { Election, Incident, Link, Member, Picture } from "@quorate/dashboard";
 import type { Ledger } from "./ledger.ts";
-import { faultOf, type NetworkPlan } from "./network-plan.ts";
+import { faultOf, type NetworkPlan } from "./network.ts";
 import { leaderOf, type Statuses } from "./observer.ts";
-import type { Story } from "./story.ts";
+
+/** Receives each event of the demo as one line. */
+export type Story = { tell(line: string): void };
 
 /** The condition of a node's process and of its connections. */
 export type Condition = "running" | "cut off" | "paused" | "down";
@@ -64,9 +58,8 @@ export class Recorder {
     const links = network.links.flatMap(({ from, to, ...settings }): Link[] => {
       const fault = faultOf(settings);
       const isBothWays = network.links.some((back) => back.from === to && back.to === from && faultOf(back) === fault);
-      return fault === undefined
-        ? []
-        : [{ from, to, isCut: settings.cut, label: isBothWays ? fault : `${from}→${to} ${fault}` }];
+      if (fault === undefined) return [];
+      return [{ from, to, isCut: settings.cut, label: isBothWays ? fault : `${from}→${to} ${fault}` }];
     });
     const total = this.#ledger.acknowledged;
     return { timeMs: Date.now(), members: this.#members, links, problems: [], elections, lanes, bars, total };
@@ -86,10 +79,8 @@ export class Recorder {
     const { term, leaderId, wonAtMs, committedAtMs, pauseMs } = election;
     const pause = this.#ledger.pauseAround({ fromMs: committedAtMs - pauseMs, toMs: committedAtMs });
     const previous = this.#history.elections.findLast((each) => each.term < term);
-    const sinceMs = Math.max(
-      previous?.wonAtMs ?? 0,
-      Math.min(pause?.fromMs ?? Infinity, committedAtMs - pauseMs) - causeWithinMs,
-    );
+    const pausedAtMs = Math.min(pause?.fromMs ?? Infinity, committedAtMs - pauseMs);
+    const sinceMs = Math.max(previous?.wonAtMs ?? 0, pausedAtMs - causeWithinMs);
     const incidents = this.#incidents.filter(({ atMs }) => atMs >= sinceMs && atMs <= wonAtMs);
     const explained = { ...election, incidents, writes: pause ? { ...pause, lost: this.#ledger.lost } : null };
     this.#history.addElection(explained);

@@ -1,8 +1,8 @@
 // Reads everything that the load has written from one replica, and from that one alone: stale reads are answered by the
 // node that is asked, out of its own state.
 
-import { connect, type StateClient } from "@quorate/client";
-import type { Register, ServiceState } from "@quorate/counter";
+import { connect } from "@quorate/client";
+import type { ServiceState } from "@quorate/counter";
 import type { Cluster } from "./cluster.ts";
 import type { LedgerFacts } from "./ledger.ts";
 import type { Observer } from "./observer.ts";
@@ -20,58 +20,32 @@ export async function readReplicas(options: {
   readonly signal: AbortSignal;
   readonly ids?: readonly string[];
 }): Promise<readonly ReplicaContents[]> {
-  const { cluster, observer, facts, index, signal } = options;
-  const { ids = cluster.members.map(({ id }) => id) } = options;
+  const { cluster, observer, facts, index, signal, ids = cluster.ids } = options;
   const statuses = await observer.settled(index, signal, ids);
-  return Promise.all(
-    ids
-      .map((id) => cluster.member(id))
-      .map(async ({ id, url }) => {
-        await using client = connect<ServiceState>({ endpoints: [url] });
-        const status = statuses.get(id);
-        const counters = await readCounters(client, new Set(facts.additions.map(({ counter }) => counter)), signal);
-        const registers = await readRegisters(client, new Set(facts.sets.map(({ key }) => key)), signal);
-        return {
-          id,
-          lastApplied: status?.lastApplied ?? 0,
-          stateHash: status?.stateHash ?? "",
-          counters,
-          registers,
-        };
-      }),
-  );
-}
-
-async function readCounters(
-  client: StateClient<ServiceState>,
-  names: ReadonlySet<string>,
-  signal: AbortSignal,
-): Promise<ReplicaContents["counters"]> {
-  const found = new Map<string, number>();
-  await forEachConcurrently(names, async (name) => {
-    const value = await client.read.counters.get(name, { consistency: "stale", signal });
-    if (value !== undefined) found.set(name, value);
-  });
-  return found;
-}
-
-async function readRegisters(
-  client: StateClient<ServiceState>,
-  keys: ReadonlySet<string>,
-  signal: AbortSignal,
-): Promise<ReplicaContents["registers"]> {
-  const found = new Map<string, Register>();
-  await forEachConcurrently(keys, async (key) => {
-    const register = await client.read.registers.get(key, { consistency: "stale", signal });
-    if (register !== undefined) found.set(key, register);
-  });
-  return found;
-}
-
-async function forEachConcurrently<Item>(items: Iterable<Item>, work: (item: Item) => Promise<void>): Promise<void> {
-  const iterator = items[Symbol.iterator]();
-  const worker = async (): Promise<void> => {
-    for (let next = iterator.next(); next.done !== true; next = iterator.next()) await work(next.value);
+  const names = new Set(facts.additions.map(({ counter }) => counter));
+  const keys = new Set(facts.sets.map(({ key }) => key));
+  const stale = { consistency: "stale", signal } as const;
+  const readReplica = async (id: string): Promise<ReplicaContents> => {
+    await using client = connect<ServiceState>({ endpoints: [cluster.member(id).url] });
+    const { lastApplied = 0, stateHash = "" } = statuses.get(id) ?? {};
+    const counters = await readAll(names, (name) => client.read.counters.get(name, stale));
+    const registers = await readAll(keys, (key) => client.read.registers.get(key, stale));
+    return { id, lastApplied, stateHash, counters, registers };
   };
-  await Promise.all(Array.from({ length: concurrency }, worker));
+  return Promise.all(ids.map(readReplica));
+}
+
+/** Returns the values that exist, by key. */
+async function readAll<Value>(keys: ReadonlySet<string>, read: (key: string) => Promise<Value | undefined>) {
+  const found = new Map<string, Value>();
+  // The workers share one iterator, so each key is read once.
+  const remaining = keys.values();
+  const work = async (): Promise<void> => {
+    for (const key of remaining) {
+      const value = await read(key);
+      if (value !== undefined) found.set(key, value);
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, work));
+  return found;
 }

@@ -6,12 +6,7 @@ import type { Condition } from "./recorder.ts";
 
 type Statuses = ReadonlyMap<string, Pick<NodeStatus, "role" | "term" | "commitIndex" | "lastApplied">>;
 
-/** One node as the picture shows it. */
-export type NodeRow = {
-  readonly id: string;
-  readonly url: string;
-  readonly condition: Condition;
-};
+type NodeRow = { readonly id: string; readonly url: string; readonly condition: Condition };
 
 /** Everything that a picture shows. */
 export type Picture = {
@@ -48,23 +43,13 @@ export function linesOf(picture: Picture, width: number = Infinity): readonly st
   ];
 }
 
-/** Draws pictures over each other on a terminal. */
-export class Screen {
-  readonly #output: NodeJS.WriteStream;
-  #drawnLines = 0;
-
-  constructor(output: NodeJS.WriteStream) {
-    this.#output = output;
-  }
-
-  draw(picture: Picture): void {
-    const width = this.#output.columns;
-    const lines = linesOf(picture, width);
-    const up = this.#drawnLines === 0 ? "" : `\u001b[${this.#drawnLines}A`;
-    // Each line is cut to the terminal's width: a wrapped line would break the count of lines to go up.
-    this.#output.write(`${up}\r${lines.map((line) => `${cut(line, width)}\u001b[K\n`).join("")}`);
-    this.#drawnLines = lines.length;
-  }
+/** Draws a picture over the previous one, which had `drawnLines` lines, and returns the number of its own. */
+export function draw(output: NodeJS.WriteStream, picture: Picture, drawnLines: number): number {
+  const lines = linesOf(picture, output.columns);
+  const up = drawnLines === 0 ? "" : `\u001b[${drawnLines}A`;
+  // Each line is cut to the terminal's width: a wrapped line would break the count of lines to go up.
+  output.write(`${up}\r${lines.map((line) => `${cut(line, output.columns)}\u001b[K\n`).join("")}`);
+  return lines.length;
 }
 
 function nodeLine({ id, url, condition }: NodeRow, statuses: Statuses): string {
@@ -74,19 +59,13 @@ function nodeLine({ id, url, condition }: NodeRow, statuses: Statuses): string {
     return styleText("dim", columns(id, word, "-", "-", "-", url));
   }
   const { role, term, commitIndex, lastApplied } = status;
-  const line = columns(
-    id,
-    role === "leader" ? "LEADER" : role,
-    String(term),
-    String(commitIndex),
-    String(lastApplied),
-    condition === "cut off" ? `${url}  cut off` : url,
-  );
+  const address = condition === "cut off" ? `${url}  cut off` : url;
+  const line = columns(id, role === "leader" ? "LEADER" : role, term, commitIndex, lastApplied, address);
   return role === "leader" ? styleText("green", line) : line;
 }
 
-function columns(...cells: readonly [string, string, string, string, string, string]): string {
-  const [id, role, term, commit, applied, address] = cells;
+function columns(...cells: readonly (string | number)[]): string {
+  const [id = "", role = "", term = "", commit = "", applied = "", address] = cells.map(String);
   return `  ${id.padEnd(5)} ${role.padEnd(12)} ${term.padStart(5)} ${commit.padStart(8)} ${applied.padStart(8)}   ${address}`;
 }
 

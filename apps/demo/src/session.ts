@@ -1,19 +1,18 @@
 // One run of the demo: the cluster, its load, and the actions on both.
 
+import { setTimeout as delay } from "node:timers/promises";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { Cluster } from "./cluster.ts";
-import { Ledger } from "./ledger.ts";
-import { NetworkPlan, type NetworkQuality } from "./network-plan.ts";
+import { largestGapMs, Ledger } from "./ledger.ts";
+import { NetworkPlan, type NetworkQuality } from "./network.ts";
 import { Observer } from "./observer.ts";
 import type { DemoOptions } from "./options.ts";
 import { prove, type Verdict } from "./proof.ts";
-import { type Condition, Recorder } from "./recorder.ts";
+import { type Condition, Recorder, type Story } from "./recorder.ts";
 import { readReplicas } from "./replicas.ts";
 import { demoNodeCommand } from "./server-command.ts";
-import type { Story } from "./story.ts";
-import { delay, until } from "./wait.ts";
+import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
-import { largestGapMs } from "./write-gap.ts";
 
 /** Modest enough that three servers and their clients leave a small machine time for heartbeats. */
 const workers = 8;
@@ -24,6 +23,14 @@ const settleWithinMs = 30_000;
 
 /** The interval between requests for the status of each node. */
 const sampleEveryMs = 100;
+
+type SessionOptions = {
+  readonly demo: DemoOptions;
+  readonly story: Story;
+  readonly signal: AbortSignal;
+  /** Called if a process ends by itself. */
+  readonly onFailure: (message: string) => void;
+};
 
 /** A cluster under load. */
 export class Session {
@@ -44,30 +51,18 @@ export class Session {
   #workload: Workload | undefined;
   #isClosed = false;
 
-  private constructor(parts: {
-    readonly cluster: Cluster;
-    readonly broker: NatsServer | undefined;
-    readonly quality: NetworkQuality;
-    readonly story: Story;
-    readonly signal: AbortSignal;
-  }) {
-    this.cluster = parts.cluster;
-    this.observer = new Observer(parts.cluster);
-    this.#broker = parts.broker;
-    const nodes = parts.cluster.members.map(({ id }) => id);
-    this.network = new NetworkPlan(nodes, parts.quality);
-    this.story = parts.story;
-    this.recorder = new Recorder(this.ledger, parts.story);
-    this.#signal = parts.signal;
+  private constructor({ demo, story, signal }: SessionOptions, cluster: Cluster, broker: NatsServer | undefined) {
+    this.cluster = cluster;
+    this.observer = new Observer(cluster);
+    this.network = new NetworkPlan(cluster.ids, demo.network);
+    this.story = story;
+    this.recorder = new Recorder(this.ledger, story);
+    this.#signal = signal;
+    this.#broker = broker;
   }
 
-  /** Starts the processes. Calls `onFailure` if a process ends by itself. */
-  static async start(options: {
-    readonly demo: DemoOptions;
-    readonly story: Story;
-    readonly signal: AbortSignal;
-    readonly onFailure: (message: string) => void;
-  }): Promise<Session> {
+  /** Starts the processes, and resolves when they have formed the cluster. */
+  static async start(options: SessionOptions): Promise<Session> {
     const { demo, story, signal, onFailure } = options;
     const broker = demo.transport === "nats" ? await NatsServer.start() : undefined;
     if (broker !== undefined) story.tell(`broker  nats-server at ${broker.url}`);
@@ -79,14 +74,13 @@ export class Session {
       ...(broker === undefined ? {} : { brokers: [broker.url] }),
       onUnexpectedExit: (id, detail) => onFailure(`${id} ended by itself: ${detail}`),
     });
-    const session = new Session({ cluster, broker, quality: demo.network, story, signal });
+    const session = new Session(options, cluster, broker);
     try {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
       // All initial members form the cluster together, so wait until each has the first entry before any fault.
-      const ids = cluster.members.map((member) => member.id);
-      await session.observer.applied(1, ids, signal);
+      await session.observer.applied(1, cluster.ids, signal);
       for (const { id, url } of cluster.members) story.tell(`${id}  ${url}`);
       await session.#sample();
       void session.#keepSampling();
@@ -181,9 +175,8 @@ export class Session {
   async catchUp(id: string, sinceMs: number = performance.now()): Promise<void> {
     const { lastIndex } = this.ledger;
     await this.observer.applied(lastIndex, [id], this.#signal);
-    this.story.tell(
-      `${id} is back and has applied index ${lastIndex}, after ${Math.round(performance.now() - sinceMs)} ms`,
-    );
+    const tookMs = Math.round(performance.now() - sinceMs);
+    this.story.tell(`${id} is back and has applied index ${lastIndex}, after ${tookMs} ms`);
   }
 
   /** Ends the load, starts missing nodes, reads all replicas and compares them. */
@@ -192,21 +185,16 @@ export class Session {
     if (this.network.hasCuts) await this.heal();
     this.network.reset();
     await this.#applyNetwork();
-    const ids = this.cluster.members.map(({ id }) => id);
-    for (const id of ids) if (this.cluster.isPaused(id)) this.resume(id);
-    await Promise.all(ids.filter((id) => !this.cluster.isRunning(id)).map((id) => this.restart(id)));
+    const { cluster, observer, ledger } = this;
+    for (const id of cluster.ids) if (cluster.isPaused(id)) this.resume(id);
+    await Promise.all(cluster.ids.filter((id) => !cluster.isRunning(id)).map((id) => this.restart(id)));
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
-    this.story.tell(`load ended, reading ${this.ledger.acknowledged} acknowledged writes from each replica`);
-    const replicas = await readReplicas({
-      cluster: this.cluster,
-      observer: this.observer,
-      facts: this.ledger,
-      index: this.ledger.lastIndex,
-      signal: this.#signal,
-    });
+    this.story.tell(`load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`);
+    const index = ledger.lastIndex;
+    const replicas = await readReplicas({ cluster, observer, facts: ledger, index, signal: this.#signal });
     await this.#sample();
-    this.verdict = prove(this.ledger, replicas);
+    this.verdict = prove(ledger, replicas);
     return this.verdict;
   }
 
@@ -223,12 +211,9 @@ export class Session {
    * that is down, paused or cut off has failed.
    */
   get spareNodes(): number {
-    const { members } = this.cluster;
-    const works = (id: string) => this.cluster.isRunning(id) && !this.cluster.isPaused(id);
-    const groups = members
-      .filter(({ id }) => works(id))
-      .map(({ id }) => this.network.companionsOf(id).filter(works).length);
-    const majority = Math.floor(members.length / 2) + 1;
+    const isAwake = (id: string): boolean => this.cluster.isAwake(id);
+    const groups = this.cluster.ids.filter(isAwake).map((id) => this.network.companionsOf(id).filter(isAwake).length);
+    const majority = Math.floor(this.cluster.ids.length / 2) + 1;
     return Math.max(-1, Math.max(0, ...groups) - majority);
   }
 
@@ -238,7 +223,7 @@ export class Session {
 
   async #sample(): Promise<void> {
     const statuses = await this.observer.statuses();
-    this.recorder.sample(statuses, new Map(this.cluster.members.map(({ id }) => [id, this.conditionOf(id)])));
+    this.recorder.sample(statuses, new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)])));
   }
 
   /** Waits until a leader of a later term has acknowledged a write, and the story has reported it. */
@@ -255,9 +240,15 @@ export class Session {
   async #endFaults(): Promise<void> {
     this.network.setQuality("good");
     await this.#applyNetwork();
-    const { dropped, duplicated, delayed, reordered, cut, overflowed } = this.cluster.faultCounts;
-    if (dropped + duplicated + delayed + reordered + cut + overflowed === 0) return;
-    const lost = `${dropped + overflowed} messages lost, ${duplicated} doubled, ${delayed} delayed, ${reordered} overtaken`;
-    this.story.tell(`network: ${lost}, ${cut} kept away by cuts`);
+    const { cluster } = this;
+    const counts = {
+      "messages lost": cluster.countOf("dropped") + cluster.countOf("overflowed"),
+      doubled: cluster.countOf("duplicated"),
+      delayed: cluster.countOf("delayed"),
+      overtaken: cluster.countOf("reordered"),
+      "kept away by cuts": cluster.countOf("cut"),
+    };
+    const texts = Object.entries(counts).map(([what, count]) => `${count} ${what}`);
+    if (Object.values(counts).some((count) => count > 0)) this.story.tell(`network: ${texts.join(", ")}`);
   }
 }

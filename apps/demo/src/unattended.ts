@@ -1,9 +1,10 @@
 // The unattended demo: applies load, injects faults into the leader at regular intervals, and checks the replicas.
 
+import { setTimeout as delay } from "node:timers/promises";
 import type { DemoOptions } from "./options.ts";
 import type { Verdict } from "./proof.ts";
 import type { Session } from "./session.ts";
-import { delay, delayUnless } from "./wait.ts";
+import { delayUnless } from "./wait.ts";
 
 /** How long a node stays down or cut off after the others have recovered, so that it has something to catch up. */
 const downMs = 500;
@@ -44,4 +45,31 @@ async function killAndRestart(session: Session): Promise<void> {
   if (session.cluster.isRunning(dead)) return;
   await delay(downMs);
   await session.restart(dead);
+}
+
+/** Returns the JSON object that ends an unattended run; its shape is part of the published interface. */
+export function reportOf(demo: DemoOptions, verdict: Verdict, failoversMs: readonly number[]): object {
+  const failoverMs = median(failoversMs);
+  return {
+    ok: verdict.holds,
+    nodes: demo.nodes,
+    transport: demo.transport,
+    storage: demo.storage,
+    acknowledged: verdict.acknowledged,
+    lost: verdict.lost,
+    duplicated: verdict.duplicated,
+    // The longest pause between acknowledged writes around a kill, the median over all kills; null without a kill.
+    failover_ms: failoverMs === undefined ? null : Math.round(failoverMs),
+    // Null if the replicas differ or could not be read.
+    state_hash: verdict.stateHash ?? null,
+  };
+}
+
+/** The middle value; of an even count the mean of the two in the middle. Undefined for none. */
+export function median(values: readonly number[]): number | undefined {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = Math.floor(sorted.length / 2);
+  const upper = sorted[middle];
+  const lower = sorted.length % 2 === 0 ? sorted[middle - 1] : upper;
+  return upper === undefined || lower === undefined ? undefined : (lower + upper) / 2;
 }

@@ -1,5 +1,6 @@
 // Waits for a condition, with a deadline whose error names the condition.
 
+import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 
 /** Name, deadline and polling interval of a condition. */
@@ -34,23 +35,7 @@ export async function until<Value>(
   }
 }
 
-/** Resolves after `ms`. */
-export function delay(ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, ms);
-  });
-}
-
 /** Resolves after `ms`, at once if that is negative, or when `signal` is aborted. */
 export function delayUnless(signal: AbortSignal, ms: number): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  return new Promise((resolve) => {
-    const end = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", end);
-      resolve();
-    };
-    const timer = setTimeout(end, Math.max(0, ms));
-    signal.addEventListener("abort", end);
-  });
+  return delay(Math.max(0, ms), undefined, { signal }).catch(() => {});
 }

@@ -1,11 +1,11 @@
 // The load: workers that add to shared counters and set registers of their own, each write with a key of its own, and each
 // repeated with that key until the cluster has settled it.
 
+import { setTimeout as delay } from "node:timers/promises";
 import { connect, type StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
 import type { Ledger, LogPosition, OpenWrite } from "./ledger.ts";
-import { delay } from "./wait.ts";
 
 /** Size and pace of the load. */
 export type WorkloadOptions = {

@@ -2,17 +2,10 @@
 import { faultyNetwork } from "@quorate/memory";
 import { systemClock } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
-import { obey } from "../src/network.ts";
-import { type LinkSettings, NetworkPlan } from "../src/network-plan.ts";
+import { type LinkSettings, NetworkPlan, obey } from "../src/network.ts";
 
 const nodes = ["n1", "n2", "n3", "n4", "n5"];
-const lossy: LinkSettings = {
-  cut: false,
-  lossPercent: 25,
-  duplicatePercent: 0,
-  reorderPercent: 0,
-  delayMs: [5, 20],
-};
+const lossy: LinkSettings = { cut: false, faults: { drop: 0.25, duplicate: 0, reorder: 0, delayMs: [5, 20] } };
 
 const cutsIn = (plan: NetworkPlan) => plan.links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`);
 
@@ -55,7 +48,7 @@ describe("the plan of the network", () => {
 
   test("counts no node as a companion that loses every message", () => {
     const plan = new NetworkPlan(["n1", "n2"], "good");
-    plan.set([{ from: "n1", to: "n2" }], { ...lossy, lossPercent: 100 });
+    plan.set([{ from: "n1", to: "n2" }], { cut: false, faults: { ...lossy.faults, drop: 1 } });
     expect(plan.isCutOff("n1")).toBe(true);
   });
 
@@ -70,7 +63,7 @@ describe("the plan of the network", () => {
     expect(plan.hasCuts).toBe(true);
     plan.heal();
     expect(plan.hasCuts).toBe(false);
-    expect(plan.links.every(({ lossPercent }) => lossPercent === 10)).toBe(true);
+    expect(plan.links.every(({ faults }) => faults.drop === 0.1)).toBe(true);
     plan.setQuality("good");
     expect(plan.order().links).toEqual([]);
   });

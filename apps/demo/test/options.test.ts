@@ -1,7 +1,7 @@
 // The demo's command line: defaults, limits, and refusals that say what is available.
 import { describe, expect, test } from "vitest";
 import { parseOptions } from "../src/options.ts";
-import { reportOf } from "../src/report.ts";
+import { reportOf } from "../src/unattended.ts";
 
 const defaults = {
   once: false,

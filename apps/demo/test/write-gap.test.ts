@@ -1,6 +1,7 @@
 // The failover time that the demo reports, from known acknowledgement times.
 import { describe, expect, test } from "vitest";
-import { largestGapMs, median } from "../src/write-gap.ts";
+import { largestGapMs } from "../src/ledger.ts";
+import { median } from "../src/unattended.ts";
 
 describe("the largest gap between acknowledgements", () => {
   test("includes the silence that began before the kill", () => {
