@@ -2,18 +2,28 @@
 // The option for its size works only on the command line of Node, so this file stops its growth instead.
 
 import { PerformanceObserver } from "node:perf_hooks";
-import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 
 /** Both halves together. Enough for hundreds of pending calls of binary clients. */
 const USUAL_BYTES = 16 * 1024 * 1024;
 /** The generation grows further if a quarter of a half is in use after this many collections in a row, as with many HTTP requests. */
 const CROWDED_COLLECTIONS = 8;
 
+/** The rest of the memory is for requests, entries that are not committed yet, and snapshots. */
+const STATE_SHARE = 0.2;
+const MAX_STATE_BYTES = 2 ** 30;
+
+/** Returns how large the state may grow by default in this process. */
+export function defaultMaxStateBytes(): number {
+  // V8's limit includes the young generation, which holds no state. If only the old one was reduced, that may be half of it.
+  const oldMiB = [...nodeOptions().matchAll(/--max.old.space.size=([1-9]\d*)/g)].at(-1)?.[1] ?? Infinity;
+  const heapBytes = Math.min(getHeapStatistics().heap_size_limit, Number(oldMiB) * 2 ** 20);
+  return Math.min(MAX_STATE_BYTES, Math.floor(STATE_SHARE * heapBytes));
+}
+
 /** Applies to the whole process. Does nothing in other runtimes, or if Node was started with `--max-semi-space-size`. */
 export function tuneHeap(): void {
-  const { execArgv, env, versions } = process;
-  if ("bun" in versions || "deno" in versions || /semi.space/.test([...execArgv, env["NODE_OPTIONS"]].join(" ")))
-    return;
+  if ("bun" in process.versions || "deno" in process.versions || /semi.space/.test(nodeOptions())) return;
   // After one slow commit, V8 would allocate all later calls in the old generation, where they stay long after their end.
   setFlagsFromString("--no-allocation-site-pretenuring");
   let factor = 2;
@@ -30,4 +40,9 @@ export function tuneHeap(): void {
     if (wanted !== factor) setFlagsFromString(`--semi-space-growth-factor=${wanted}`);
     factor = wanted;
   }).observe({ entryTypes: ["gc"] });
+}
+
+/** Returns the options of Node itself. Later ones override earlier ones. */
+function nodeOptions(): string {
+  return [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
 }

@@ -1,9 +1,9 @@
 // One running node of the service, independent of how it was configured: counters and registers over given adapters.
 
-import { getHeapStatistics } from "node:v8";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type StartNodeOptions, startNode, type StateNode } from "@quorate/node";
 import type { CommandFailure, RefusalsOf } from "@quorate/state";
+import { defaultMaxStateBytes } from "./heap.ts";
 import { manifest } from "./manifest.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 import { type RunningService as Served, serve, type ServeOptions } from "@quorate/server";
@@ -25,20 +25,12 @@ export type RunningService = Served & { readonly node: StateNode<ServiceState> }
  */
 const maxCommandBytes = 2.5 * 1024 * 1024;
 
-/**
- * The share of the memory for JavaScript that the state may take by default. The rest is for requests, entries that are not committed
- * yet, and snapshots.
- */
-const STATE_SHARE = 0.2;
-const MAX_STATE_BYTES = 2 ** 30;
-
 /** Starts a node of the service. Rejects with what `startNode` and `serve` reject with. */
 export async function startService(options: ServiceOptions): Promise<RunningService> {
   checkArgument(shape.anyObject, "options", options);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes, ...options.limits };
-  const maxStateBytes = Math.min(MAX_STATE_BYTES, Math.floor(STATE_SHARE * getHeapStatistics().heap_size_limit));
-  const stateLimits = { maxStateBytes, ...options.stateLimits };
+  const stateLimits = { maxStateBytes: defaultMaxStateBytes(), ...options.stateLimits };
   const onCommandFailed = ({ path, index, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} at index ${index} has thrown`, { cause: error }));
   const node = await startNode({ onCommandFailed, ...options, limits, stateLimits, state: serviceState });

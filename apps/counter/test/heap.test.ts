@@ -1,11 +1,13 @@
-// The limit on the young generation depends on V8, so a new version of Node may break it.
+// The limits on the heap depend on V8, so a new version of Node may break them.
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+
+const heap = JSON.stringify(new URL("../src/heap.ts", import.meta.url).href);
 
 /** Keeps objects for a while, as pending calls do, and prints the largest size of the young generation in MiB. */
 const program = `
   import { getHeapSpaceStatistics } from "node:v8";
-  import { tuneHeap } from ${JSON.stringify(new URL("../src/heap.ts", import.meta.url).href)};
+  import { tuneHeap } from ${heap};
   tuneHeap();
   const pending = [];
   let largest = 0;
@@ -19,4 +21,14 @@ const program = `
 test("the young generation stops growing under load", () => {
   const output = execFileSync(process.execPath, ["--input-type=module", "--eval", program], { encoding: "utf8" });
   expect(Number(output)).toBeLessThanOrEqual(32);
+});
+
+test.each([
+  { flags: ["--max-old-space-size=100"], variable: "" },
+  { flags: [], variable: "--max_old_space_size=100" },
+  { flags: ["--max-old-space-size=100"], variable: "--max-old-space-size=50" },
+])("the state may take a fifth of an old generation of 100 MiB: %j", ({ flags, variable }) => {
+  const code = `process.stdout.write(String((await import(${heap})).defaultMaxStateBytes() / 2 ** 20))`;
+  const options = { encoding: "utf8", env: { ...process.env, NODE_OPTIONS: variable } } as const;
+  expect(execFileSync(process.execPath, [...flags, "--input-type=module", "--eval", code], options)).toBe("20");
 });
