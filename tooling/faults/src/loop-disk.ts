@@ -22,15 +22,15 @@ process.prependListener("exit", () => {
 export async function whyNoLoopDisks(): Promise<string | undefined> {
   if (process.platform !== "linux") return `loop devices need Linux, this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "mounting needs root";
-  return obstacleOf("no ext4 on a loop device", async () => {
-    using folder = temporaryFolder("probe");
-    const disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
-    try {
-      await disk.cutPower();
-    } finally {
-      await disk.close();
-    }
+  using folder = temporaryFolder("probe");
+  let disk: LoopDisk | undefined;
+  const obstacle = await obstacleOf("no ext4 on a loop device", async () => {
+    disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
+    await disk.cutPower();
   });
+  // A disk that stays mounted is a failure, not a reason to skip tests.
+  await disk?.close();
+  return obstacle;
 }
 
 export class LoopDisk {
