@@ -3,10 +3,9 @@
 import type { Socket } from "node:net";
 import {
   describeAddress,
-  type FrameLimits,
   frameOf,
   FrameReader,
-  type FrameType,
+  handshakeFrame,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
@@ -14,70 +13,44 @@ import {
   protocolVersion,
   refusalFrame,
 } from "@quorate/connection";
-import type { Envelope, TransportIdentity } from "@quorate/contracts";
-import { codeOf } from "@quorate/contracts";
-import { codes, type Failure } from "./failure.ts";
-import { type Hello, readHello, welcomeFrame } from "./handshake.ts";
-import { maxControlBytes, type Settings } from "./options.ts";
-import type { PeerRegistry, RegisteredConnection } from "./peer-registry.ts";
-
-export type AcceptFacts = {
-  readonly identity: TransportIdentity;
-  readonly settings: Settings;
-  readonly registry: PeerRegistry;
-};
-
-/** Events of an accepted connection. */
-export type AcceptEvents = {
-  /** The handshake with this peer is complete. */
-  onAdmitted(peer: string): void;
-  onMessage(envelope: Envelope): void;
-  /** The connection was closed because it received invalid data. */
-  onGarbage(from: string, failure: Failure): void;
-  /** The handshake was understood and refused. */
-  onRefused(hello: Hello, from: string, failure: Failure): void;
-};
-
-const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
+import type { Envelope } from "@quorate/contracts";
+import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
+import type { Listener } from "./listener.ts";
+import { maxBytesOn } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
 
 /** Receives from one peer on one lane. */
-export class AcceptedConnection implements RegisteredConnection {
-  readonly #facts: AcceptFacts;
-  readonly #events: AcceptEvents;
+export class AcceptedConnection {
+  readonly #context: Context;
+  readonly #listener: Listener;
   readonly #socket: Socket;
-  readonly #reader: FrameReader;
   readonly #remote: string;
-  #hello: Hello | undefined;
+  readonly #reader: FrameReader;
   readonly #liveness: Liveness;
-  #unwatch: () => void = () => {};
-  #bytesRead = 0;
+  #hello: Hello | undefined;
+  #hasReceived = false;
   #answeredMs = -Infinity;
   #isEnded = false;
 
-  constructor(socket: Socket, facts: AcceptFacts, events: AcceptEvents) {
-    const { clock, timeouts } = facts.settings;
-    this.#facts = facts;
-    this.#events = events;
+  constructor(context: Context, listener: Listener, socket: Socket) {
+    const { clock, timeouts } = context.settings;
+    this.#context = context;
+    this.#listener = listener;
     this.#socket = socket;
-    this.#remote = describeAddress({
-      host: socket.remoteAddress ?? "an unknown address",
-      port: socket.remotePort ?? 0,
+    this.#remote = remoteOf(socket);
+    this.#reader = new FrameReader({ hello: maxHandshakeBytes }, (type, payload) => {
+      if (type === "hello") this.#onHello(readHello(payload));
+      if (type === "message") this.#onMessage(context.settings.codec.decode(payload));
     });
-    this.#reader = new FrameReader(beforeHello, (type, payload) => this.#onFrame(type, payload));
-    this.#liveness = new Liveness({
-      clock,
-      timeouts,
-      reader: this.#reader,
-      onCheck: () => {},
-      onOverdue: (what) => this.#onOverdue(what),
-    });
+    const onOverdue = (what: Overdue): void => this.#onOverdue(what);
+    this.#liveness = new Liveness({ clock, timeouts, reader: this.#reader, onCheck: () => {}, onOverdue });
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     // An error is always followed by `close`, and what to do about both is the same.
     socket.on("error", () => {});
     socket.on("close", () => this.#onClose());
   }
 
-  /** False until a peer has proved to belong here. */
+  /** False until the hello was accepted. */
   get isIdentified(): boolean {
     return this.#hello !== undefined;
   }
@@ -88,93 +61,65 @@ export class AcceptedConnection implements RegisteredConnection {
     this.#socket.destroy();
   }
 
-  /** A newer connection of the same peer and lane has taken this one's place. */
-  replace(): void {
-    this.close();
-  }
-
   /** Sends the reason and closes the connection. The other side reports it and tries again. */
-  disconnect(failure: Failure): void {
-    if (!this.#isEnded) this.#refuse(failure);
+  refuse(failure: Failure): void {
+    const { clusterId, nodeId } = this.#context.identity;
+    this.#stop();
+    this.#socket.write(refusalFrame({ ...failure, clusterId, nodeId }));
+    this.#socket.destroySoon();
   }
 
   #onData(chunk: Buffer): void {
     if (this.#isEnded) return;
-    this.#bytesRead += chunk.length;
+    this.#hasReceived = true;
     try {
       this.#reader.push(chunk);
     } catch (error) {
-      this.#onUnreadable(error);
-      return;
+      return this.#refuseGarbage(failureOf(error));
     }
     this.#liveness.heard();
     if (this.isIdentified) this.#answerAlive();
   }
 
-  #onFrame(type: FrameType, payload: Uint8Array): void {
-    if (type === "hello") this.#onHello(readHello(payload));
-    if (type === "message") this.#onMessage(payload);
-  }
-
   #onHello(hello: Hello): void {
-    const { identity, settings, registry } = this.#facts;
+    const { identity, settings, certificates, links } = this.#context;
+    const { nodeId } = hello;
+    const onUntrusted = ({ code, detail }: Failure) =>
+      this.#refuseHello(hello, { code, detail: `${nodeId}: ${detail}` });
     // Check the certificate first: an unauthenticated server must not learn anything about the peers.
-    const verdict = this.#judgeProof(hello) ?? registry.refusalOf(hello);
-    if (verdict !== undefined) {
-      // The text contains names from an unauthenticated server.
-      const failure = { ...verdict, detail: printable(verdict.detail) };
-      this.#refuse(failure);
-      this.#events.onRefused(hello, this.#remote, failure);
-      return;
-    }
+    const untrusted = certificates?.refusalOf(this.#socket, nodeId);
+    if (untrusted !== undefined) return onUntrusted(untrusted);
+    const failure = this.#listener.admit(this, hello);
+    if (failure !== undefined) return this.#refuseHello(hello, failure);
     this.#hello = hello;
-    this.#reader.limits = {
-      message: hello.lane === "control" ? maxControlBytes : settings.limits.maxMessageBytes,
-      ping: 0,
-    };
-    registry.add(hello, this);
-    this.#unwatch = settings.security.watch(this.#socket, hello.nodeId, (failure) => this.#onDoubt(hello, failure));
+    this.#reader.limits = { message: maxBytesOn(hello.lane, settings), ping: 0 };
+    certificates?.watched.set(this.#socket, { nodeId, onUntrusted });
     this.#liveness.opened();
     this.#answeredMs = settings.clock.now();
-    this.#socket.write(welcomeFrame({ ...identity, version: protocolVersion }));
-    this.#events.onAdmitted(hello.nodeId);
+    this.#socket.write(handshakeFrame("welcome", { ...identity, version: protocolVersion }));
+    links.get(nodeId)?.dial();
   }
 
-  #judgeProof(hello: Hello): Failure | undefined {
-    const failure = this.#facts.settings.security.judge(this.#socket, hello.nodeId);
-    return failure === undefined ? undefined : { ...failure, detail: `${hello.nodeId}: ${failure.detail}` };
-  }
-
-  /** The certificate has expired, or its authority is no longer trusted. */
-  #onDoubt(hello: Hello, { code, detail }: Failure): void {
-    const failure = { code, detail: printable(`${hello.nodeId}: ${detail}`) };
-    this.disconnect(failure);
-    this.#events.onRefused(hello, this.#remote, failure);
-  }
-
-  #onMessage(payload: Uint8Array): void {
-    const envelope = this.#facts.settings.codec.decode(payload);
-    const problem = this.#findForgery(envelope);
-    if (problem === undefined) this.#events.onMessage(envelope);
-    else this.#refuseGarbage({ code: codes.peerMismatch, detail: problem });
+  #onMessage(envelope: Envelope): void {
+    const detail = this.#findForgery(envelope);
+    if (detail === undefined) this.#context.deliver(envelope);
+    else this.#refuseGarbage({ code: codes.peerMismatch, detail });
   }
 
   /** A message must come from the peer that introduced itself, and be for this server. */
-  #findForgery(envelope: Envelope): string | undefined {
-    const { identity } = this.#facts;
-    const { message } = envelope;
+  #findForgery({ message, clusterId, incarnation, groupId }: Envelope): string | undefined {
+    const { identity } = this.#context;
     const hello = this.#hello;
-    if (message.from !== hello?.nodeId)
-      return `a message from ${message.from} on the connection of ${hello?.nodeId ?? "an unknown server"}`;
+    if (message.from !== hello?.nodeId) return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
     if (message.to !== identity.nodeId) return `a message to ${message.to}, but this is ${identity.nodeId}`;
-    if (envelope.clusterId !== identity.clusterId) return `a message of cluster ${envelope.clusterId}`;
-    if (envelope.incarnation !== hello.incarnation) return `a message of incarnation ${envelope.incarnation}`;
-    return envelope.groupId === 0 ? undefined : `a message of group ${envelope.groupId}`;
+    if (clusterId !== identity.clusterId) return `a message of cluster ${clusterId}`;
+    if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
+    return groupId === 0 ? undefined : `a message of group ${groupId}`;
   }
 
   /** Confirms received data, at most once per half keep-alive time, so that the other side can detect a dead connection. */
   #answerAlive(): void {
-    const { clock, timeouts } = this.#facts.settings;
+    const { clock, timeouts } = this.#context.settings;
     const nowMs = clock.now();
     if (this.#isEnded || nowMs - this.#answeredMs < timeouts.keepAliveMs / 2) return;
     this.#answeredMs = nowMs;
@@ -183,54 +128,46 @@ export class AcceptedConnection implements RegisteredConnection {
   }
 
   #onOverdue(what: Overdue): void {
-    const { handshakeMs, frameMs } = this.#facts.settings.timeouts;
-    switch (what) {
-      case "handshake":
-        return this.#refuseGarbage({ code: codes.garbage, detail: `no complete handshake within ${handshakeMs} ms` });
-      case "frame":
-        return this.#refuseGarbage({
-          code: codes.garbage,
-          detail: `a frame that was not complete after ${frameMs} ms`,
-        });
-      case "silence":
-        return this.close();
-    }
+    if (what === "silence") return this.close();
+    const { handshakeMs, frameMs } = this.#context.settings.timeouts;
+    const problems = {
+      handshake: `no complete handshake within ${handshakeMs} ms`,
+      frame: `a frame that was not complete after ${frameMs} ms`,
+    };
+    this.#refuseGarbage({ code: codes.garbage, detail: problems[what] });
   }
 
-  #onUnreadable(error: unknown): void {
-    const detail = printable(error instanceof Error ? error.message : String(error));
-    this.#refuseGarbage({ code: codeOf(error) ?? codes.garbage, detail });
-  }
-
-  /** Sends the reason before closing. The other side may have another version. */
-  #refuse(failure: Failure): void {
-    const { clusterId, nodeId } = this.#facts.identity;
-    this.#stop();
-    this.#socket.write(refusalFrame({ ...failure, clusterId, nodeId }));
-    this.#socket.destroySoon();
+  #refuseHello(hello: Hello, reason: Failure): void {
+    // The text contains names from an unauthenticated server.
+    const failure = { ...reason, detail: printable(reason.detail) };
+    this.refuse(failure);
+    this.#listener.reportRefusal(hello, this.#remote, failure);
   }
 
   #refuseGarbage(failure: Failure): void {
     if (this.#isEnded) return;
     const from = this.#hello === undefined ? this.#remote : `${this.#hello.nodeId} (${this.#remote})`;
-    this.#refuse(failure);
-    this.#events.onGarbage(printable(from), failure);
+    this.refuse(failure);
+    this.#context.emit({ type: "garbageReceived", from: printable(from), ...failure });
   }
 
   #onClose(): void {
-    const isCutOff = !this.#isEnded && this.#hello === undefined && this.#bytesRead > 0;
+    const isCutOff = !this.#isEnded && !this.isIdentified && this.#hasReceived;
     this.#stop();
-    if (isCutOff) {
-      this.#events.onGarbage(this.#remote, { code: codes.garbage, detail: "it ended in the middle of the handshake" });
-    }
+    const detail = "it ended in the middle of the handshake";
+    if (isCutOff) this.#context.emit({ type: "garbageReceived", from: this.#remote, code: codes.garbage, detail });
   }
 
   #stop(): void {
-    if (this.#isEnded) return;
     this.#isEnded = true;
     this.#liveness.stop();
-    this.#unwatch();
     this.#reader.stop();
-    if (this.#hello !== undefined) this.#facts.registry.remove(this.#hello, this);
+    this.#context.certificates?.watched.delete(this.#socket);
+    this.#context.admitted.delete(this);
   }
+}
+
+/** Describes the other end of a socket. */
+export function remoteOf(socket: Socket): string {
+  return describeAddress({ host: socket.remoteAddress ?? "an unknown address", port: socket.remotePort ?? 0 });
 }

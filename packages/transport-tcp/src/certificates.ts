@@ -1,126 +1,98 @@
 // TLS 1.3 with certificates on both sides. Open connections are checked again whenever the files are read.
 
-import type { Server, Socket } from "node:net";
-import { connect, createServer, TLSSocket } from "node:tls";
-import type { TransportIdentity } from "@quorate/contracts";
+import type { Socket } from "node:net";
+import { connect, createServer, type Server, TLSSocket } from "node:tls";
 import { printable } from "@quorate/connection";
-import { codeOf, QuorateError } from "@quorate/contracts";
 import {
   CertificateFiles,
-  type CertificateFilesOptions,
   certificateIdentity,
   type Credentials,
   identitiesOf,
   PeerTrust,
 } from "@quorate/connection/certificates";
-import { codes, type Failure } from "./failure.ts";
-import type { TcpAddress } from "./options.ts";
-import type { AcceptHooks, Security, SecurityEvents } from "./security.ts";
+import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
+import { codes, type Failure } from "./handshake.ts";
+import type { TcpAddress, TcpTls } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
 
-type Settings = CertificateFilesOptions & { readonly wallClock: () => number };
-
-type Watched = { readonly socket: Socket; readonly nodeId: string; readonly onDoubt: (failure: Failure) => void };
+type Owner = Pick<Context, "identity" | "settings" | "emit">;
 
 /** Accepts servers whose certificate names them and is signed by a trusted authority. */
-export class Certificates implements Security {
-  readonly readyEvent = "secureConnect";
-  readonly #settings: Settings;
-  readonly #handshakeMs: number;
-  readonly #watched: Set<Watched> = new Set();
+export class Certificates {
+  readonly files: CertificateFiles;
+  /** The open connections. `onUntrusted` is called if a certificate has expired or its authority is no longer trusted. */
+  readonly watched: Map<Socket, { readonly nodeId: string; readonly onUntrusted: (failure: Failure) => void }> =
+    new Map();
+  readonly #owner: Owner;
   readonly #trust: PeerTrust;
-  #clusterId = "";
   #credentials: Credentials | undefined;
-  #server: ReturnType<typeof createServer> | undefined;
-  #files: CertificateFiles | undefined;
+  #server: Server | undefined;
 
-  constructor(settings: Settings, handshakeMs: number) {
-    this.#settings = settings;
-    this.#handshakeMs = handshakeMs;
-    this.#trust = new PeerTrust(settings.wallClock);
-  }
-
-  async start(identity: TransportIdentity, events: SecurityEvents): Promise<void> {
-    this.#clusterId = identity.clusterId;
-    const expected = certificateIdentity(identity);
-    this.#files = new CertificateFiles(this.#settings, {
-      check: ({ identities }) => checkOwnName(identities, expected),
-      onLoaded: (credentials) => this.#use(credentials, events),
-      onWarning: (warning) => events.onWarning(warning),
-      onLooked: () => this.#judgeAll(),
+  constructor({ ca, cert, key, ...timing }: Required<TcpTls>, owner: Owner) {
+    this.#owner = owner;
+    this.#trust = new PeerTrust(timing.wallClock);
+    const ownName = certificateIdentity(owner.identity);
+    const options = { ...timing, files: { ca, cert, key }, clock: owner.settings.clock };
+    this.files = new CertificateFiles(options, {
+      check: ({ identities }) => checkOwnName(identities, ownName),
+      onLoaded: (credentials) => this.#use(credentials),
+      onWarning: (warning) => owner.emit({ type: "transportWarning", ...warning }),
+      onLooked: () => this.#checkWatched(),
     });
-    await this.#files.start();
   }
 
-  close(): void {
-    this.#files?.close();
-    this.#watched.clear();
+  get loaded(): LoadedCertificate | undefined {
+    return this.#credentials?.loaded;
   }
 
-  createServer(hooks: AcceptHooks): Server {
-    const server = createServer({
-      ...this.#credentials?.tlsOptions,
+  /** Call before the files are read: the server receives its certificate then. */
+  createServer(): Server {
+    this.#server = createServer({
       requestCert: true,
       // Checked after the handshake, so that a refused server can receive the reason.
       rejectUnauthorized: false,
-      handshakeTimeout: this.#handshakeMs,
+      handshakeTimeout: this.#owner.settings.timeouts.handshakeMs,
       noDelay: true,
     });
-    server.on("connection", (socket: Socket) => hooks.onConnection(socket));
-    server.on("secureConnection", (socket) => hooks.onReady(socket));
-    server.on("tlsClientError", (error, socket) => hooks.onUnreadable(socket, describeBadStart(error)));
-    this.#server = server;
-    return server;
+    return this.#server;
   }
 
-  dial(address: TcpAddress): Socket {
-    const context = this.#credentials?.context;
-    const socket = connect({
-      host: address.host,
-      port: address.port,
-      ...(context === undefined ? {} : { secureContext: context }),
+  dial({ host, port }: TcpAddress): Socket {
+    return connect({
+      host,
+      port,
+      secureContext: this.#credentials?.context,
       minVersion: "TLSv1.3",
-      // Checked by `judge`, which returns the reason. Nothing is written before.
+      // Checked by `refusalOf`, which returns the reason. Nothing is written before.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
-    });
-    socket.setNoDelay(true);
-    return socket;
+    }).setNoDelay(true);
   }
 
-  judge(socket: Socket, nodeId: string): Failure | undefined {
-    if (!(socket instanceof TLSSocket)) return refused("it is not encrypted");
+  /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
+  refusalOf(socket: Socket, nodeId: string): Failure | undefined {
+    if (!(socket instanceof TLSSocket)) return { code: codes.certificateRefused, detail: "it is not encrypted" };
     const reason = this.#trust.refusalOf(socket);
-    return reason === undefined ? this.#judgeName(socket, nodeId) : refused(printable(reason));
-  }
-
-  watch(socket: Socket, nodeId: string, onDoubt: (failure: Failure) => void): () => void {
-    const watched = { socket, nodeId, onDoubt };
-    this.#watched.add(watched);
-    return () => this.#watched.delete(watched);
-  }
-
-  #judgeName(socket: TLSSocket, nodeId: string): Failure | undefined {
+    if (reason !== undefined) return { code: codes.certificateRefused, detail: printable(reason) };
+    const { clusterId } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
-    if (names.includes(certificateIdentity({ clusterId: this.#clusterId, nodeId }))) return undefined;
-    const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${this.#clusterId}`;
+    if (names.includes(certificateIdentity({ clusterId, nodeId }))) return undefined;
+    const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${clusterId}`;
     return { code: codes.certificateMismatch, detail };
   }
 
-  #use(credentials: Credentials, events: SecurityEvents): void {
-    const { loaded, authorities, tlsOptions } = credentials;
+  #use(credentials: Credentials): void {
     this.#credentials = credentials;
-    this.#trust.setAuthorities(authorities);
-    this.#server?.setSecureContext(tlsOptions);
-    events.onCertificate(loaded);
+    this.#trust.setAuthorities(credentials.authorities);
+    this.#server?.setSecureContext(credentials.tlsOptions);
+    this.#owner.emit({ type: "certificateLoaded", ...credentials.loaded });
   }
 
-  #judgeAll(): void {
-    for (const watched of this.#watched) {
-      const failure = this.judge(watched.socket, watched.nodeId);
-      if (failure === undefined) continue;
-      this.#watched.delete(watched);
-      watched.onDoubt(failure);
+  #checkWatched(): void {
+    for (const [socket, { nodeId, onUntrusted }] of this.watched) {
+      const failure = this.refusalOf(socket, nodeId);
+      if (failure !== undefined) onUntrusted(failure);
     }
   }
 }
@@ -133,19 +105,6 @@ function checkOwnName(identities: readonly string[], expected: string): void {
     message: `The certificate of tls.cert names ${listed(identities)}, but this server is ${expected}.`,
     hint: "Give each server its own certificate, of its own cluster.",
   });
-}
-
-function refused(detail: string): Failure {
-  return { code: codes.certificateRefused, detail };
-}
-
-function describeBadStart(error: Error): Failure {
-  const code = codeOf(error) ?? "";
-  const detail =
-    code === "ERR_TLS_HANDSHAKE_TIMEOUT"
-      ? "no complete TLS handshake in time"
-      : `not the beginning of a TLS 1.3 connection (${printable(code === "" ? error.message : code)})`;
-  return { code: codes.garbage, detail };
 }
 
 function listed(names: readonly string[]): string {

@@ -1,12 +1,11 @@
 // One attempt to connect to a peer: connects, sends `hello` and checks the identity of the peer.
 
-import type { Socket } from "node:net";
+import { connect, type Socket } from "node:net";
 import {
   describeAddress,
-  type FrameLimits,
   frameOf,
   FrameReader,
-  type FrameType,
+  handshakeFrame,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
@@ -15,124 +14,111 @@ import {
   readRefusal,
   type Refusal,
 } from "@quorate/connection";
-import type { Lane, TransportIdentity } from "@quorate/contracts";
-import { codeOf } from "@quorate/contracts";
-import { codes, describeSocketError, type Failure } from "./failure.ts";
-import { helloFrame, readWelcome, type Welcome } from "./handshake.ts";
-import type { Settings, TcpAddress } from "./options.ts";
+import { codeOf, type Lane } from "@quorate/contracts";
+import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
+import { findDuplicate } from "./listener.ts";
+import { checkPlainText, type TcpAddress } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
 
-/** Whom to dial, and as whom. */
-export type DialFacts = {
-  readonly identity: TransportIdentity;
-  readonly settings: Settings;
-  readonly peer: string;
-  readonly lane: Lane;
-  readonly address: TcpAddress;
-  /** The incarnation under which this peer is connected to us, if it is. */
-  readonly liveIncarnation: () => string | undefined;
-  /** The latest term of a message to any peer; 0 before the first one. */
-  readonly term: () => number;
-};
+export type Route = { readonly peer: string; readonly lane: Lane };
 
-/** Events of an outgoing connection. `onEnd` is called exactly once, unless `close` is called first. */
-export type DialEvents = {
+type DialEvents = {
   onOpen(): void;
-  onDrain(): void;
-  onEnd(failure: Failure): void;
+  /** Called after `onOpen`, and whenever a full socket has drained. */
+  onWritable(): void;
+  /** Called exactly once, unless `close` is called first. */
+  onEnd(failure: Failure, openForMs: number): void;
 };
 
-const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes };
-// A refusal may still come: membership changes while connections are open.
-const afterWelcome: FrameLimits = { alive: 0, refusal: maxHandshakeBytes };
+/** The text after the peer's name and address, by system error codes. */
+const socketProblems: readonly (readonly [RegExp, string])[] = [
+  [/^ECONNREFUSED$/, " refused the connection: no server listens there"],
+  [/^ETIMEDOUT$/, " timed out"],
+  [/^(ENOTFOUND|EAI_AGAIN|EAI_NODATA)$/, ": the name was not found"],
+  [/^(EHOSTUNREACH|ENETUNREACH)$/, ": the network has no way there"],
+  [/^(ECONNRESET|EPIPE)$/, " broke the connection"],
+];
+const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /** A connection that this server opened: messages go out, signs of life come back. */
 export class DialledConnection {
-  /** Resolves when the socket is gone. */
-  readonly closed: Promise<void>;
-  readonly #facts: DialFacts;
+  readonly #context: Context;
+  readonly #route: Route;
   readonly #events: DialEvents;
+  /** The peer's address, for messages. */
+  readonly #at: string;
   readonly #socket: Socket;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
-  #unwatch: () => void = () => {};
   #state: "connecting" | "greeting" | "open" | "ended" = "connecting";
-  #wrote = false;
+  #openedMs: number | undefined;
+  #hasWritten = false;
+  #isFull = false;
 
-  constructor(facts: DialFacts, events: DialEvents) {
-    this.#facts = facts;
+  /** @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain text. */
+  constructor(context: Context, route: Route & { readonly address: TcpAddress }, events: DialEvents) {
+    const { certificates, closings, settings } = context;
+    const { host, port } = route.address;
+    if (certificates === undefined) checkPlainText(route.address, settings.insecure);
+    this.#context = context;
+    this.#route = route;
     this.#events = events;
-    const { clock, timeouts } = facts.settings;
-    this.#reader = new FrameReader(beforeWelcome, (type, payload) => this.#onFrame(type, payload));
-    this.#socket = facts.settings.security.dial(facts.address);
-    this.closed = new Promise((resolve) => this.#socket.once("close", () => resolve()));
+    this.#at = describeAddress(route.address);
+    this.#reader = new FrameReader({ welcome: maxHandshakeBytes, refusal: maxHandshakeBytes }, (type, payload) => {
+      if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
+      if (type === "welcome") this.#onWelcome(readWelcome(payload));
+    });
+    const socket = certificates?.dial(route.address) ?? connect({ host, port, noDelay: true });
+    this.#socket = socket;
+    const closing = new Promise<void>((resolve) => socket.once("close", () => resolve()));
+    closings.add(closing);
+    void closing.then(() => closings.delete(closing));
     this.#liveness = new Liveness({
-      clock,
-      timeouts,
+      clock: settings.clock,
+      timeouts: settings.timeouts,
       reader: this.#reader,
       onCheck: () => this.#pingIfQuiet(),
       onOverdue: (what) => this.#onOverdue(what),
     });
-    this.#listen();
+    socket.on(certificates === undefined ? "connect" : "secureConnect", () => this.#sendHello());
+    socket.on("data", (chunk: Buffer) => this.#onData(chunk));
+    socket.on("drain", () => this.#onDrain());
+    socket.on("error", (error) => this.#lose(describeSocketError(error)));
+    for (const event of ["end", "close"]) socket.on(event, () => this.#lose(" closed the connection"));
   }
 
-  /** Writes in one system call if the system takes it; false if the socket wants to be drained before more comes. */
-  write(bytes: Uint8Array): boolean {
-    this.#wrote = true;
-    return this.#socket.write(bytes);
+  /** Whether the handshake is complete and the socket has room. */
+  get isWritable(): boolean {
+    return this.#state === "open" && !this.#isFull;
+  }
+
+  write(bytes: Uint8Array): void {
+    this.#hasWritten = true;
+    this.#isFull = !this.#socket.write(bytes);
   }
 
   /** Closes the connection without an event. Data that the system has not accepted yet is lost. */
   close(): void {
     if (this.#state === "ended") return;
-    const isOpen = this.#state === "open";
+    if (this.#state === "open" && this.#socket.writableLength === 0) this.#socket.destroySoon();
+    else this.#socket.destroy();
     this.#stop();
-    if (!isOpen || this.#socket.writableLength > 0) this.#socket.destroy();
-    else this.#socket.destroySoon();
-  }
-
-  #listen(): void {
-    const socket = this.#socket;
-    socket.on(this.#facts.settings.security.readyEvent, () => this.#onReady());
-    socket.on("data", (chunk: Buffer) => this.#onData(chunk));
-    socket.on("drain", () => {
-      if (this.#state === "open") this.#events.onDrain();
-    });
-    socket.on("error", (error) => this.#end(describeSocketError(error, this.#where())));
-    socket.on("end", () => this.#end(this.#unreachable("closed the connection")));
-    socket.on("close", () => this.#end(this.#unreachable("closed the connection")));
   }
 
   /** Sends `hello`, but only to a server whose certificate belongs to the peer. */
-  #onReady(): void {
+  #sendHello(): void {
     if (this.#state !== "connecting") return;
-    const { settings, peer } = this.#facts;
-    const failure = settings.security.judge(this.#socket, peer);
-    if (failure === undefined) this.#sayHello();
-    else this.#doubt(failure);
-  }
-
-  #doubt({ code, detail }: Failure): void {
-    const { peer, at } = this.#where();
-    this.#end({ code, detail: `dialled ${at} expecting ${peer}: ${detail}` });
-  }
-
-  #sayHello(): void {
-    const { identity, settings, peer, lane } = this.#facts;
-    const { name, version } = settings.codec;
-    const term = this.#facts.term();
+    const { identity, settings, certificates, term } = this.#context;
+    const { peer, lane } = this.#route;
+    const untrusted = certificates?.refusalOf(this.#socket, peer);
+    if (untrusted !== undefined) return this.#onUntrusted(untrusted);
     this.#state = "greeting";
-    const hello = {
-      ...identity,
-      expects: peer,
-      lane,
-      versions: [protocolVersion],
-      codec: { name, version },
-      ...(term > 0 && { term }),
-    };
+    const codec = { name: settings.codec.name, version: settings.codec.version };
+    const hello = { ...identity, expects: peer, lane, versions: [protocolVersion], codec, ...(term > 0 && { term }) };
     try {
-      this.#socket.write(helloFrame(hello));
+      this.#socket.write(handshakeFrame("hello", hello));
     } catch (error) {
-      this.#end({ code: codeOf(error) ?? codes.unreachable, detail: messageOf(error) });
+      this.#end(failureOf(error));
     }
   }
 
@@ -141,118 +127,112 @@ export class DialledConnection {
       this.#reader.push(chunk);
       this.#liveness.heard();
     } catch (error) {
-      const { peer, at } = this.#where();
-      const detail = `dialled ${at} expecting ${peer}, but the answer is not understood. ${messageOf(error)}`;
-      this.#end({ code: codeOf(error) ?? codes.garbage, detail });
+      const { code, detail } = failureOf(error);
+      this.#end({ code, detail: `${this.#attempt}, but the answer is not understood. ${detail}` });
     }
-  }
-
-  #onFrame(type: FrameType, payload: Uint8Array): void {
-    if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
-    if (type === "welcome") this.#onWelcome(readWelcome(payload));
   }
 
   #onWelcome(welcome: Welcome): void {
-    const failure = this.#judgeWelcome(welcome);
-    if (failure !== undefined) {
-      this.#end(failure);
-      return;
-    }
-    const { peer, settings } = this.#facts;
+    const failure = this.#refusalOf(welcome);
+    if (failure !== undefined) return this.#end(failure);
+    const { certificates, settings } = this.#context;
     this.#state = "open";
-    this.#unwatch = settings.security.watch(this.#socket, peer, (doubt) => this.#doubt(doubt));
-    this.#reader.limits = afterWelcome;
+    this.#openedMs = settings.clock.now();
+    const onUntrusted = (untrusted: Failure): void => this.#onUntrusted(untrusted);
+    certificates?.watched.set(this.#socket, { nodeId: this.#route.peer, onUntrusted });
+    // A refusal may still come: membership changes while connections are open.
+    this.#reader.limits = { alive: 0, refusal: maxHandshakeBytes };
     this.#liveness.opened();
     this.#events.onOpen();
+    this.#events.onWritable();
   }
 
-  /** The other side has checked us; now we check it, so that a mistake in either's settings is found. */
-  #judgeWelcome(welcome: Welcome): Failure | undefined {
-    const { identity, peer, liveIncarnation } = this.#facts;
-    if (welcome.version !== protocolVersion) return { code: codes.versionMismatch, detail: this.#speaks(welcome) };
-    if (welcome.clusterId !== identity.clusterId) return this.#otherCluster(welcome);
-    if (welcome.nodeId !== peer) return this.#otherNode(welcome.nodeId);
-    const live = liveIncarnation();
-    if (live === undefined || live === welcome.incarnation) return undefined;
-    const incarnations = `incarnations ${live} and ${printable(welcome.incarnation)}`;
-    return { code: codes.duplicateId, detail: `two servers have the name ${peer}: ${incarnations}` };
+  #onDrain(): void {
+    this.#isFull = false;
+    if (this.isWritable) this.#events.onWritable();
   }
 
-  #describeRefusal(refusal: Refusal): Failure {
-    if (refusal.code === codes.clusterMismatch) return this.#otherCluster(refusal);
-    if (refusal.code === codes.peerMismatch) return this.#otherNode(refusal.nodeId);
-    const isKnown = Object.values<string>(codes).includes(refusal.code);
-    const { peer, at } = this.#where();
-    const detail = `${peer} at ${at} refuses this server: ${refusal.detail}`;
-    if (!isKnown) return { code: codes.unreachable, detail };
-    const { code, configurationIndex } = refusal;
+  /** Both sides check the other one, so that a mistake in the settings of either is found. */
+  #refusalOf(welcome: Welcome): Failure | undefined {
+    if (welcome.version !== protocolVersion) {
+      const detail = `${this.#name} chose protocol ${welcome.version}, but this server offered ${protocolVersion}`;
+      return { code: codes.versionMismatch, detail };
+    }
+    if (welcome.clusterId !== this.#context.identity.clusterId) return this.#otherCluster(welcome.clusterId);
+    if (welcome.nodeId !== this.#route.peer) return this.#otherNode(welcome.nodeId);
+    return findDuplicate(this.#context, welcome);
+  }
+
+  #describeRefusal({ code, clusterId, nodeId, configurationIndex, detail: reason }: Refusal): Failure {
+    if (code === codes.clusterMismatch) return this.#otherCluster(clusterId);
+    if (code === codes.peerMismatch) return this.#otherNode(nodeId);
+    const detail = `${this.#name} refuses this server: ${reason}`;
+    if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
     return { code, detail, ...(configurationIndex !== undefined && { configurationIndex }) };
   }
 
-  #otherCluster(other: { readonly clusterId: string }): Failure {
-    const { peer, at } = this.#where();
-    const theirs = printable(other.clusterId);
-    const detail = `dialled ${at} expecting ${peer} of cluster ${this.#facts.identity.clusterId}, but it is in cluster ${theirs}`;
+  #otherCluster(clusterId: string): Failure {
+    const own = this.#context.identity.clusterId;
+    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${printable(clusterId)}`;
     return { code: codes.clusterMismatch, detail };
   }
 
   #otherNode(nodeId: string): Failure {
-    const { peer, at } = this.#where();
-    const self = nodeId === this.#facts.identity.nodeId ? ", this server itself," : "";
-    return {
-      code: codes.peerMismatch,
-      detail: `dialled ${at} expecting ${peer}, but ${printable(nodeId)}${self} answered`,
-    };
+    const self = nodeId === this.#context.identity.nodeId ? ", this server itself," : "";
+    return { code: codes.peerMismatch, detail: `${this.#attempt}, but ${printable(nodeId)}${self} answered` };
   }
 
-  #speaks(welcome: Welcome): string {
-    const { peer, at } = this.#where();
-    return `${peer} at ${at} chose protocol ${welcome.version}, but this server offered ${protocolVersion}`;
+  #onUntrusted({ code, detail }: Failure): void {
+    this.#end({ code, detail: `${this.#attempt}: ${detail}` });
   }
 
   #onOverdue(what: Overdue): void {
-    const { handshakeMs, frameMs, idleMs } = this.#facts.settings.timeouts;
+    const { handshakeMs, frameMs, idleMs } = this.#context.settings.timeouts;
+    const missing = this.#state === "greeting" ? "it accepted the connection but did not answer" : "no connection";
     const problems = {
-      handshake:
-        this.#state === "greeting"
-          ? `timed out: it accepted the connection but did not answer within ${handshakeMs} ms`
-          : `timed out: no connection within ${handshakeMs} ms`,
-      frame: `sent a frame that was not complete after ${frameMs} ms`,
-      silence: `is silent: nothing was received for ${idleMs} ms`,
+      handshake: ` timed out: ${missing} within ${handshakeMs} ms`,
+      frame: ` sent a frame that was not complete after ${frameMs} ms`,
+      silence: ` is silent: nothing was received for ${idleMs} ms`,
     };
-    this.#end(this.#unreachable(problems[what]));
+    this.#lose(problems[what]);
   }
 
   #pingIfQuiet(): void {
     // A socket that is still full has something to carry already.
-    if (!this.#wrote && this.#socket.writableLength === 0) this.#socket.write(frameOf("ping"));
-    this.#wrote = false;
+    if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(frameOf("ping"));
+    this.#hasWritten = false;
   }
 
-  #unreachable(what: string): Failure {
-    const { peer, at } = this.#where();
-    return { code: codes.unreachable, detail: `${peer} at ${at} ${what}` };
+  get #name(): string {
+    return `${this.#route.peer} at ${this.#at}`;
   }
 
-  #where(): { readonly peer: string; readonly at: string } {
-    return { peer: this.#facts.peer, at: describeAddress(this.#facts.address) };
+  get #attempt(): string {
+    return `dialled ${this.#at} expecting ${this.#route.peer}`;
+  }
+
+  #lose(problem: string): void {
+    this.#end({ code: codes.unreachable, detail: `${this.#name}${problem}` });
   }
 
   #end(failure: Failure): void {
     if (this.#state === "ended") return;
     this.#stop();
     this.#socket.destroy();
-    this.#events.onEnd(failure);
+    const nowMs = this.#context.settings.clock.now();
+    this.#events.onEnd(failure, nowMs - (this.#openedMs ?? nowMs));
   }
 
   #stop(): void {
     this.#state = "ended";
     this.#liveness.stop();
-    this.#unwatch();
     this.#reader.stop();
+    this.#context.certificates?.watched.delete(this.#socket);
   }
 }
 
-function messageOf(error: unknown): string {
-  return printable(error instanceof Error ? error.message : String(error));
+function describeSocketError(error: Error): string {
+  const code = codeOf(error) ?? "unknown error";
+  if (notTlsCodes.includes(code)) return ` does not support TLS 1.3 (${code})`;
+  return socketProblems.find(([pattern]) => pattern.test(code))?.[1] ?? ` failed: ${code}`;
 }

@@ -1,19 +1,17 @@
 // The peers and their addresses: initially from the options, later from the cluster's configuration.
 
 import { describeAddress, printable } from "@quorate/connection";
-import type { PeerDirectory } from "@quorate/contracts";
-import { QuorateError } from "@quorate/contracts";
-import { codes } from "./failure.ts";
-import { parseAddress, type Settings, type TcpAddress } from "./options.ts";
+import { type PeerDirectory, QuorateError } from "@quorate/contracts";
+import { codes } from "./handshake.ts";
+import { parseAddress, type TcpAddress, type TcpPeers } from "./options.ts";
 
-/** Knows the addresses of the peers. */
 export class Directory {
-  readonly #settings: Pick<Settings, "lookUp" | "knownPeers">;
+  readonly #option: TcpPeers;
   #peers: PeerDirectory | undefined;
   #configurationIndex: number | undefined;
 
-  constructor(settings: Pick<Settings, "lookUp" | "knownPeers">) {
-    this.#settings = settings;
+  constructor(option: TcpPeers) {
+    this.#option = option;
   }
 
   /** From now on these are the peers. Undefined addresses are looked up in the options. */
@@ -24,13 +22,13 @@ export class Directory {
 
   /** The peers to dial without being asked; others are dialled when something is sent to them. */
   get standing(): readonly string[] {
-    return this.#peers === undefined ? this.#settings.knownPeers : [...this.#peers.keys()];
+    if (this.#peers !== undefined) return [...this.#peers.keys()];
+    return typeof this.#option === "function" ? [] : Object.keys(this.#option);
   }
 
   /** Whether this server talks to that one: it is a peer, and there is an address at which it can be answered. */
   isKnown(nodeId: string): boolean {
-    if (this.#peers === undefined) return this.#settings.lookUp(nodeId) !== undefined;
-    return this.#peers.has(nodeId) && (this.#given(nodeId) ?? this.#settings.lookUp(nodeId)) !== undefined;
+    return this.isAllowed(nodeId) && this.#find(nodeId) !== undefined;
   }
 
   /** The log index as of which a server is not a member; undefined for a peer, or if the index is not known. */
@@ -44,7 +42,7 @@ export class Directory {
       const address = this.lookUp(nodeId);
       return address === undefined ? undefined : describeAddress(address);
     } catch {
-      return this.#given(nodeId);
+      return this.#peers?.get(nodeId);
     }
   }
 
@@ -59,9 +57,8 @@ export class Directory {
    * @throws QuorateError `QUORATE_PEER_UNREACHABLE` if the address in the configuration is invalid.
    */
   lookUp(nodeId: string): TcpAddress | undefined {
-    if (!this.isAllowed(nodeId)) return undefined;
-    const given = this.#given(nodeId);
-    if (given === undefined) return this.#settings.lookUp(nodeId);
+    const given = this.isAllowed(nodeId) ? this.#find(nodeId) : undefined;
+    if (typeof given !== "string") return given;
     const address = parseAddress(given);
     if (address !== undefined) return address;
     throw new QuorateError({
@@ -71,7 +68,11 @@ export class Directory {
     });
   }
 
-  #given(nodeId: string): string | undefined {
-    return this.#peers?.get(nodeId);
+  #find(nodeId: string): string | TcpAddress | undefined {
+    const option = this.#option;
+    const given = this.#peers?.get(nodeId);
+    if (given !== undefined) return given;
+    if (typeof option === "function") return option(nodeId);
+    return Object.hasOwn(option, nodeId) ? option[nodeId] : undefined;
   }
 }

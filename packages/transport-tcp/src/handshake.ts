@@ -1,14 +1,8 @@
-// The hello and the welcome between servers: identity, lane and codec.
+// The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
 
-import { HandshakeFields, handshakeFrame } from "@quorate/connection";
-import type { Lane, TransportIdentity } from "@quorate/contracts";
+import { HandshakeFields, printable } from "@quorate/connection";
+import { codeOf, type Lane, type TransportIdentity } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
-
-/** The codec in use, as both sides name it. */
-export type CodecVersion = {
-  readonly name: string;
-  readonly version: number;
-};
 
 /** The dialler's first frame. */
 export type Hello = TransportIdentity & {
@@ -17,26 +11,36 @@ export type Hello = TransportIdentity & {
   readonly lane: Lane;
   /** The protocol versions that the dialler supports. */
   readonly versions: readonly number[];
-  readonly codec: CodecVersion;
+  readonly codec: { readonly name: string; readonly version: number };
   /** The latest term that the dialler has sent messages in; absent before the first one. */
   readonly term?: number;
 };
 
-/** The answer that lets messages flow. */
-export type Welcome = TransportIdentity & {
-  /** The version in use, one of the hello's. */
-  readonly version: number;
+/** The answer that accepts a hello. `version` is one of the hello's. */
+export type Welcome = TransportIdentity & { readonly version: number };
+
+/** The cause of a closed connection. */
+export type Failure = {
+  readonly code: string;
+  /** Names the peer and the address; without ports or times that change with every attempt. */
+  readonly detail: string;
+  /** If one server refuses the other one as a non-member: the log index of the configuration that it used. */
+  readonly configurationIndex?: number;
 };
 
-/** @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long for a handshake. */
-export function helloFrame(hello: Hello): Uint8Array {
-  return handshakeFrame("hello", hello);
-}
-
-/** @throws QuorateError as `helloFrame`. */
-export function welcomeFrame(welcome: Welcome): Uint8Array {
-  return handshakeFrame("welcome", welcome);
-}
+/** The error codes of this transport. */
+export const codes = {
+  unreachable: "QUORATE_PEER_UNREACHABLE",
+  unknownPeer: "QUORATE_PEER_UNKNOWN",
+  clusterMismatch: "QUORATE_CLUSTER_MISMATCH",
+  peerMismatch: "QUORATE_PEER_MISMATCH",
+  versionMismatch: "QUORATE_VERSION_MISMATCH",
+  duplicateId: "QUORATE_DUPLICATE_ID",
+  garbage: "QUORATE_DECODE_FAILED",
+  tlsRequired: "QUORATE_TLS_REQUIRED",
+  certificateMismatch: "QUORATE_CERTIFICATE_MISMATCH",
+  certificateRefused: "QUORATE_CERTIFICATE_REFUSED",
+} as const;
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
 export function readHello(payload: Uint8Array): Hello {
@@ -58,6 +62,12 @@ export function readHello(payload: Uint8Array): Hello {
 export function readWelcome(payload: Uint8Array): Welcome {
   const fields = HandshakeFields.read("welcome", payload);
   return { ...readIdentity(fields), version: fields.count("version") };
+}
+
+/** Describes an error that was thrown while a frame was read or written. */
+export function failureOf(error: unknown): Failure {
+  const detail = printable(error instanceof Error ? error.message : String(error));
+  return { code: codeOf(error) ?? codes.garbage, detail };
 }
 
 function readIdentity(fields: HandshakeFields): TransportIdentity {

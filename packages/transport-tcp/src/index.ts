@@ -9,7 +9,5 @@ export type {
   TcpTls,
   TcpTransportOptions,
 } from "./options.ts";
-export { tcp } from "./tcp.ts";
-export type { TcpOptions } from "./tcp.ts";
-export { tcpTransport } from "./tcp-transport.ts";
-export type { TcpTransport } from "./tcp-transport.ts";
+export { tcp, tcpTransport } from "./tcp-transport.ts";
+export type { TcpOptions, TcpTransport } from "./tcp-transport.ts";

@@ -1,73 +1,48 @@
 // The connection to one peer for one lane. Reconnects, queues messages, and sends them once per turn of the event loop.
 
 import { Backoff, frameHeader } from "@quorate/connection";
-import type { Lane, TransportIdentity } from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
-import { DialledConnection } from "./dial.ts";
-import type { Directory } from "./directory.ts";
-import { codes, type Failure } from "./failure.ts";
-import { Outbox } from "./outbox.ts";
-import type { Settings } from "./options.ts";
+import { DialledConnection, type Route } from "./dial.ts";
+import { codes, type Failure } from "./handshake.ts";
+import type { Context } from "./tcp-transport.ts";
 
-export type LaneFacts = {
-  readonly identity: TransportIdentity;
-  readonly settings: Settings;
-  readonly directory: Directory;
-  readonly peer: string;
-  readonly lane: Lane;
-  readonly liveIncarnation: () => string | undefined;
-  readonly term: () => number;
-  /** Called before every attempt: without messages for the peer, no connection is needed. */
-  readonly isWanted: () => boolean;
-};
-
-/** Events of a lane. */
-export type LaneEvents = {
-  onOpen(lane: Lane): void;
-  onFailure(lane: Lane, failure: Failure): void;
+type LaneOwner = {
+  /** Called after every pause: without messages for the peer, no connection is needed. */
+  isWanted(): boolean;
+  onOpen(): void;
+  onFailure(failure: Failure): void;
 };
 
 /** Several frames are joined up to about this size before they are written. */
 const writeTargetBytes = 256 * 1024;
 
-type Connected = { readonly type: "dialled"; readonly connection: DialledConnection; openedMs: number | undefined };
-type LaneState =
-  | { readonly type: "idle" }
-  | Connected
-  | { readonly type: "waiting"; readonly cancel: () => void }
-  | { readonly type: "closed" };
-
 /** Sends messages on one lane. Discards its queue when an attempt to connect fails, so that messages are never outdated. */
 export class LaneLink {
-  readonly #facts: LaneFacts;
-  readonly #events: LaneEvents;
-  readonly #outbox: Outbox;
+  readonly outbox: Outbox;
+  readonly #context: Context;
+  readonly #route: Route;
+  readonly #owner: LaneOwner;
   readonly #backoff: Backoff;
-  #state: LaneState = { type: "idle" };
-  #flushIsDue = false;
-  #isFull = false;
-  /** One promise for every socket that is not gone yet. */
-  readonly #sockets: Set<Promise<void>> = new Set();
+  #connection: DialledConnection | undefined;
+  /** Defined during the pause before the next attempt. */
+  #cancelPause: (() => void) | undefined;
+  #isFlushDue = false;
+  #isClosed = false;
 
-  constructor(facts: LaneFacts, events: LaneEvents) {
-    const { settings, lane } = facts;
-    this.#facts = facts;
-    this.#events = events;
-    const { controlQueueBytes: control, appendQueueBytes: append, snapshotQueueBytes: snapshot } = settings.limits;
-    this.#outbox = new Outbox({ control, append, snapshot }[lane]);
-    this.#backoff = new Backoff({ ...settings.backoff, random: settings.random });
-  }
-
-  /** Bytes that wait to be written. */
-  get queuedBytes(): number {
-    return this.#outbox.bytes;
+  constructor(context: Context, route: Route, owner: LaneOwner) {
+    const { limits, backoff, random } = context.settings;
+    this.#context = context;
+    this.#route = route;
+    this.#owner = owner;
+    this.outbox = new Outbox(limits[`${route.lane}QueueBytes`]);
+    this.#backoff = new Backoff({ ...backoff, random });
   }
 
   /** Queues a message that is written as soon as there is a connection; false if there is no room. */
   send(payload: Uint8Array): boolean {
-    if (this.#state.type === "closed" || !this.#outbox.push(frameHeader("message", payload), payload)) return false;
-    if (this.#state.type === "dialled" && !this.#flushIsDue && !this.#isFull) {
-      this.#flushIsDue = true;
+    if (this.#isClosed || !this.outbox.push(frameHeader("message", payload), payload)) return false;
+    if (this.#connection?.isWritable === true && !this.#isFlushDue) {
+      this.#isFlushDue = true;
       // A node sends all messages of its turn at once. The peer can work on them while this process goes on.
       process.nextTick(() => this.#flush());
     }
@@ -76,100 +51,113 @@ export class LaneLink {
 
   /** Dials if there is neither a connection nor a pause before the next attempt. */
   dialIfIdle(): void {
-    if (this.#state.type === "idle") this.dial();
+    if (this.#cancelPause === undefined) this.dial();
   }
 
-  /** Dials now if nothing is under way: at the start, or because the peer is known to be there. */
+  /** Dials if there is no connection, also during a pause. */
   dial(): void {
-    if (this.#state.type === "closed" || this.#state.type === "dialled") return;
-    if (this.#state.type === "waiting") this.#state.cancel();
+    if (this.#isClosed || this.#connection !== undefined) return;
+    this.#cancelPause?.();
+    this.#cancelPause = undefined;
     try {
       this.#connect();
     } catch (error) {
       // A look-up function of the user, or an address from it that cannot be dialled.
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
-        detail: `${this.#facts.peer} cannot be dialled: ${describe(error)}`,
+        detail: `${this.#route.peer} cannot be dialled: ${error instanceof Error ? error.message : String(error)}`,
       });
     }
   }
 
-  /** Writes what waits, as far as the system takes it at once, and ends everything. Resolves when no socket is left. */
-  async close(): Promise<void> {
+  /** Writes the queue, as far as the system takes it at once, and closes the connection. */
+  close(): void {
     this.#flush();
-    const { type } = this.#state;
-    if (this.#state.type === "dialled") this.#state.connection.close();
-    if (this.#state.type === "waiting") this.#state.cancel();
-    if (type !== "closed") this.#state = { type: "closed" };
-    this.#outbox.clear();
-    await Promise.all(this.#sockets);
+    this.#isClosed = true;
+    this.#connection?.close();
+    this.#cancelPause?.();
+    this.outbox.clear();
   }
 
   #connect(): void {
-    const { identity, settings, directory, peer, lane, liveIncarnation, term } = this.#facts;
-    const address = directory.lookUp(peer);
-    if (address === undefined) {
-      this.#retryLater({ code: codes.unknownPeer, detail: `no address is known for ${peer}` });
-      return;
-    }
-    const connection = new DialledConnection(
-      { identity, settings, peer, lane, address, liveIncarnation, term },
-      {
-        onOpen: () => this.#onOpen(),
-        onDrain: () => this.#onDrain(),
-        onEnd: (failure) => this.#onEnd(failure),
+    const { peer, lane } = this.#route;
+    const address = this.#context.directory.lookUp(peer);
+    if (address === undefined)
+      return this.#retryLater({ code: codes.unknownPeer, detail: `no address is known for ${peer}` });
+    const target = { peer, lane, address };
+    this.#connection = new DialledConnection(this.#context, target, {
+      onOpen: () => this.#owner.onOpen(),
+      onWritable: () => this.#flush(),
+      onEnd: (failure, openForMs) => {
+        this.#backoff.ended(openForMs);
+        this.#retryLater(failure);
       },
-    );
-    const { closed } = connection;
-    this.#sockets.add(closed);
-    void closed.then(() => this.#sockets.delete(closed));
-    this.#state = { type: "dialled", connection, openedMs: undefined };
+    });
   }
 
   #flush(): void {
-    this.#flushIsDue = false;
-    const state = this.#state;
-    if (state.type !== "dialled" || state.openedMs === undefined) return;
-    while (!this.#isFull) {
-      const bytes = this.#outbox.take(writeTargetBytes);
+    this.#isFlushDue = false;
+    while (this.#connection?.isWritable === true) {
+      const bytes = this.outbox.take(writeTargetBytes);
       if (bytes === undefined) return;
-      this.#isFull = !state.connection.write(bytes);
+      this.#connection.write(bytes);
     }
   }
 
-  #onOpen(): void {
-    if (this.#state.type !== "dialled") return;
-    this.#state.openedMs = this.#facts.settings.clock.now();
-    this.#isFull = false;
-    this.#events.onOpen(this.#facts.lane);
-    this.#flush();
-  }
-
-  #onDrain(): void {
-    this.#isFull = false;
-    this.#flush();
-  }
-
-  #onEnd(failure: Failure): void {
-    if (this.#state.type !== "dialled") return;
-    const { openedMs } = this.#state;
-    if (openedMs !== undefined) this.#backoff.ended(this.#facts.settings.clock.now() - openedMs);
-    this.#isFull = false;
-    this.#retryLater(failure);
-  }
-
   #retryLater(failure: Failure): void {
-    const { clock } = this.#facts.settings;
-    this.#outbox.clear();
-    const cancel = clock.schedule(clock.now() + this.#backoff.nextMs(), () => {
-      this.#state = { type: "idle" };
-      if (this.#facts.isWanted()) this.dial();
+    const { clock } = this.#context.settings;
+    this.#connection = undefined;
+    this.outbox.clear();
+    this.#cancelPause = clock.schedule(clock.now() + this.#backoff.nextMs(), () => {
+      this.#cancelPause = undefined;
+      if (this.#owner.isWanted()) this.dial();
     });
-    this.#state = { type: "waiting", cancel };
-    this.#events.onFailure(this.#facts.lane, failure);
+    this.#owner.onFailure(failure);
   }
 }
 
-function describe(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+/** A queue of frames, limited in bytes. */
+export class Outbox {
+  readonly #maxBytes: number;
+  #chunks: Uint8Array[] = [];
+  #bytes = 0;
+
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Adds a frame, or returns false and leaves the queue as it is. The header comes on top of the limit. */
+  push(header: Uint8Array, payload: Uint8Array): boolean {
+    if (this.#bytes + payload.length > this.#maxBytes) return false;
+    this.#chunks.push(header, payload);
+    this.#bytes += header.length + payload.length;
+    return true;
+  }
+
+  /**
+   * Takes the oldest bytes as one block of about `targetBytes`, or of one piece if that is larger; undefined if nothing
+   * waits. One block makes one system call, whatever the number of frames in it.
+   */
+  take(targetBytes: number): Uint8Array | undefined {
+    if (this.#chunks.length === 0) return undefined;
+    let count = 0;
+    let bytes = 0;
+    for (const chunk of this.#chunks) {
+      if (count > 0 && bytes + chunk.length > targetBytes) break;
+      bytes += chunk.length;
+      count += 1;
+    }
+    const taken = this.#chunks.splice(0, count);
+    this.#bytes -= bytes;
+    return count === 1 ? taken[0] : Buffer.concat(taken, bytes);
+  }
+
+  clear(): void {
+    this.#chunks = [];
+    this.#bytes = 0;
+  }
 }

@@ -1,102 +1,195 @@
-// The listening port. Limits the number of accepted connections and closes them at the end.
+// The listening port. Limits the number of accepted connections, decides which hellos are refused, and reports refusals.
 
-import { describeAddress, listenError } from "@quorate/connection";
-import type { Server, Socket } from "node:net";
-import { AcceptedConnection, type AcceptEvents, type AcceptFacts } from "./accepted-connection.ts";
-import { type Failure } from "./failure.ts";
+import { createServer, type Server, type Socket } from "node:net";
+import { chooseVersion, listenError, printable } from "@quorate/connection";
+import { codeOf, type TransportIdentity } from "@quorate/contracts";
+import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
+import { codes, type Failure, type Hello } from "./handshake.ts";
 import type { TcpAddress } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
 
-/** A connection, and who is on it once bytes can be read: with TLS that is a while after it was accepted. */
-type Guest = { readonly socket: Socket; connection: AcceptedConnection | undefined };
+/** An incoming socket. It has a connection once bytes can be read: with TLS, that is a while after it was accepted. */
+type Incoming = { readonly socket: Socket; connection?: AcceptedConnection };
 
-/** Listens for peers. */
+/** Unauthenticated servers choose the names in the log of refusals, so it is small. */
+const maxLoggedRefusals = 128;
+
 export class Listener {
-  readonly #facts: AcceptFacts;
-  readonly #events: AcceptEvents;
+  readonly #context: Context;
   readonly #server: Server;
   /** By the address on the other side, of which there is one per connection. */
-  readonly #guests: Map<string, Guest> = new Map();
+  readonly #incoming = new Map<string, Incoming>();
+  readonly #refusals = new RefusalLog();
 
-  constructor(facts: AcceptFacts, events: AcceptEvents) {
-    this.#facts = facts;
-    this.#events = events;
-    this.#server = facts.settings.security.createServer({
-      onConnection: (socket) => this.#onConnection(socket),
-      onReady: (socket) => this.#onReady(socket),
-      onUnreadable: (socket, failure) => this.#onUnreadable(socket, failure),
-    });
+  constructor(context: Context) {
+    this.#context = context;
+    this.#server = context.certificates?.createServer() ?? createServer({ noDelay: true });
+    this.#server.on("connection", (socket) => this.#onConnection(socket));
+    this.#server.on("secureConnection", (socket: Socket) => this.#onReadable(socket));
+    this.#server.on("tlsClientError", (error: Error, socket: Socket) => this.#onTlsError(socket, error));
   }
 
   /** Resolves with the address in use; rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. */
   listen(): Promise<TcpAddress> {
-    const { listen } = this.#facts.settings;
+    const { host, port } = this.#context.settings.listen;
     return new Promise((resolve, reject) => {
-      this.#server.on("error", (error) => reject(listenError(error, listen, "listen")));
-      this.#server.listen({ host: listen.host, port: listen.port, exclusive: true }, () => {
+      this.#server.on("error", (error) => reject(listenError(error, { host, port }, "listen")));
+      this.#server.listen({ host, port, exclusive: true }, () => {
         const address = this.#server.address();
-        const port = typeof address === "object" && address !== null ? address.port : listen.port;
-        resolve({ host: listen.host, port });
+        resolve({ host, port: typeof address === "object" && address !== null ? address.port : port });
       });
     });
   }
 
   /** Ends all connections. Resolves when the port and every socket are released. */
   close(): Promise<void> {
-    const closed = new Promise<void>((resolve) => {
-      // The only failure is that it does not listen, which is as good as closed.
-      this.#server.close(() => resolve());
-    });
-    for (const { socket, connection } of this.#guests.values()) {
-      connection?.close();
-      socket.destroy();
-    }
+    // The only failure is that it does not listen, which is as good as closed.
+    const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
+    for (const incoming of this.#incoming.values()) drop(incoming);
     return closed;
   }
 
-  #onConnection(socket: Socket): void {
-    if (!this.#makeRoom()) {
-      socket.destroy();
-      return;
+  /** Accepts the connection in place of an earlier one of the same peer and lane, or returns why its hello is refused. */
+  admit(connection: AcceptedConnection, hello: Hello): Failure | undefined {
+    const failure = this.#refusalOf(hello);
+    if (failure !== undefined) return failure;
+    const { admitted } = this.#context;
+    for (const [earlier, { nodeId, lane }] of admitted) {
+      if (nodeId === hello.nodeId && lane === hello.lane) earlier.close();
     }
-    const key = keyOf(socket);
-    const guest: Guest = { socket, connection: undefined };
-    this.#guests.set(key, guest);
+    admitted.set(connection, hello);
+    this.#refusals.forget(hello.nodeId);
+    return undefined;
+  }
+
+  /** Closes the connections of servers that are no longer peers. */
+  disconnectUnknownPeers(): void {
+    const { admitted, directory } = this.#context;
+    for (const [connection, { nodeId }] of admitted) {
+      if (!directory.isKnown(nodeId)) connection.refuse(this.#unknown(nodeId));
+    }
+  }
+
+  reportRefusal(hello: Hello, from: string, failure: Failure): void {
+    const { code, detail } = failure;
+    const peer = printable(hello.nodeId);
+    const term = code === codes.unknownPeer ? hello.term : undefined;
+    if (!this.#refusals.isNew(peer, failure, term)) return;
+    this.#context.emit({ type: "peerRefused", peer, from, code, detail, ...(term !== undefined && { term }) });
+  }
+
+  #refusalOf(hello: Hello): Failure | undefined {
+    const { identity, settings, directory } = this.#context;
+    const { clusterId, nodeId } = identity;
+    const peer = hello.nodeId;
+    if (chooseVersion(hello.versions) === undefined) {
+      return { code: codes.versionMismatch, detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1` };
+    }
+    if (hello.clusterId !== clusterId) {
+      return { code: codes.clusterMismatch, detail: `${peer} is in cluster ${hello.clusterId}, not ${clusterId}` };
+    }
+    if (hello.expects !== nodeId) {
+      return { code: codes.peerMismatch, detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}` };
+    }
+    if (peer === nodeId) return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
+    if (!directory.isKnown(peer)) return this.#unknown(peer);
+    const { name, version } = settings.codec;
+    if (hello.codec.name !== name || hello.codec.version > version) {
+      const theirs = `${hello.codec.name} ${hello.codec.version}`;
+      const detail = `${peer} writes messages as ${theirs}, but only ${name} up to ${version} is understood`;
+      return { code: codes.versionMismatch, detail };
+    }
+    return findDuplicate(this.#context, hello);
+  }
+
+  #unknown(nodeId: string): Failure {
+    const detail = `${nodeId} is not among the peers of ${this.#context.identity.nodeId}`;
+    const configurationIndex = this.#context.directory.removalIndex(nodeId);
+    if (configurationIndex === undefined) return { code: codes.unknownPeer, detail };
+    // With the index in the text, a refusal because of another configuration is reported as a new one.
+    return { code: codes.unknownPeer, detail: `${detail} as of index ${configurationIndex}`, configurationIndex };
+  }
+
+  #onConnection(socket: Socket): void {
+    if (!this.#makeRoom()) return drop({ socket });
+    const key = remoteOf(socket);
+    this.#incoming.set(key, { socket });
     // An error is always followed by `close`, and what to do about both is the same.
     socket.on("error", () => {});
     socket.once("close", () => {
-      if (this.#guests.get(key) === guest) this.#guests.delete(key);
+      if (this.#incoming.get(key)?.socket === socket) this.#incoming.delete(key);
     });
+    if (this.#context.certificates === undefined) this.#onReadable(socket);
   }
 
-  #onReady(socket: Socket): void {
-    const guest = this.#guests.get(keyOf(socket));
-    if (guest === undefined) socket.destroy();
-    else guest.connection = new AcceptedConnection(socket, this.#facts, this.#events);
+  /** `socket` is the accepted one, or the encrypted one on top of it. */
+  #onReadable(socket: Socket): void {
+    const incoming = this.#incoming.get(remoteOf(socket));
+    if (incoming === undefined) socket.destroy();
+    else incoming.connection = new AcceptedConnection(this.#context, this, socket);
   }
 
   /** Reports a connection only if it has sent data. The others are probes. */
-  #onUnreadable(socket: Socket, failure: Failure): void {
-    const guest = this.#guests.get(keyOf(socket));
-    const hasSpoken = socket.bytesRead > 0 || (guest?.socket.bytesRead ?? 0) > 0;
+  #onTlsError(socket: Socket, error: Error): void {
+    const accepted = this.#incoming.get(remoteOf(socket))?.socket;
+    const hasSentData = socket.bytesRead > 0 || (accepted?.bytesRead ?? 0) > 0;
     socket.destroy();
-    guest?.socket.destroy();
-    if (guest !== undefined && hasSpoken) this.#events.onGarbage(keyOf(guest.socket), failure);
+    accepted?.destroy();
+    if (accepted === undefined || !hasSentData) return;
+    const reason = printable(codeOf(error) ?? error.message);
+    const isLate = reason === "ERR_TLS_HANDSHAKE_TIMEOUT";
+    const detail = isLate
+      ? "no complete TLS handshake in time"
+      : `not the beginning of a TLS 1.3 connection (${reason})`;
+    this.#context.emit({ type: "garbageReceived", from: remoteOf(accepted), code: codes.garbage, detail });
   }
 
   /** At the limit, closes a connection without a handshake, so that idle connections cannot block peers. */
   #makeRoom(): boolean {
-    if (this.#guests.size < this.#facts.settings.limits.maxConnections) return true;
-    for (const [key, { socket, connection }] of this.#guests) {
-      if (connection?.isIdentified === true) continue;
-      this.#guests.delete(key);
-      connection?.close();
-      socket.destroy();
+    if (this.#incoming.size < this.#context.settings.limits.maxConnections) return true;
+    for (const [key, incoming] of this.#incoming) {
+      if (incoming.connection?.isIdentified === true) continue;
+      this.#incoming.delete(key);
+      drop(incoming);
       return true;
     }
     return false;
   }
 }
 
-function keyOf(socket: Socket): string {
-  return describeAddress({ host: socket.remoteAddress ?? "an unknown address", port: socket.remotePort ?? 0 });
+/** Detects two stores with the same id, by the open connections of that peer. The second may be a copy or a mistake. */
+export function findDuplicate({ admitted }: Context, { nodeId, incarnation }: TransportIdentity): Failure | undefined {
+  const live = [...admitted.values()].find((hello) => hello.nodeId === nodeId)?.incarnation;
+  if (live === undefined || live === incarnation) return undefined;
+  const detail = `two servers have the name ${nodeId}: incarnations ${live} and ${printable(incarnation)}`;
+  return { code: codes.duplicateId, detail };
+}
+
+function drop({ socket, connection }: Incoming): void {
+  connection?.close();
+  socket.destroy();
+}
+
+/** Remembers the reported refusals, so that a misconfigured peer that reconnects every second causes only one event. */
+export class RefusalLog {
+  readonly #reported: Map<string, string> = new Map();
+
+  /**
+   * True the first time a peer is refused for this reason, and again after it was refused for another one, or when it has
+   * reached its first term.
+   */
+  isNew(peer: string, { code, detail }: Failure, term = 0): boolean {
+    const reason = `${code} ${term > 0} ${detail}`;
+    if (this.#reported.get(peer) === reason) return false;
+    this.#reported.delete(peer);
+    this.#reported.set(peer, reason);
+    const [oldest] = this.#reported.keys();
+    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined) this.#reported.delete(oldest);
+    return true;
+  }
+
+  /** Call when the peer was accepted: its next refusal is reported again. */
+  forget(peer: string): void {
+    this.#reported.delete(peer);
+  }
 }

@@ -1,11 +1,11 @@
 // The options, with units, defaults and bounds. They are checked before any socket is opened.
 
-import type { Clock, Codec, Random } from "@quorate/contracts";
-import { QuorateError, systemClock } from "@quorate/contracts";
+import { isIP } from "node:net";
+import { describeAddress } from "@quorate/connection";
+import { type Clock, type Codec, type Lane, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, lanes, shape } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
-import { Certificates } from "./certificates.ts";
-import { checkPlainText, PlainText, type Security } from "./security.ts";
+import { codes } from "./handshake.ts";
 
 /** Where a server listens or is dialled. */
 export type TcpAddress = {
@@ -85,19 +85,16 @@ export type TcpTransportOptions = {
 };
 
 /** Options with every default filled in. */
-export type Settings = {
-  readonly listen: TcpAddress;
-  readonly lookUp: (nodeId: string) => TcpAddress | undefined;
-  /** Peers to dial from the start on; the others are dialled when something is sent to them. */
-  readonly knownPeers: readonly string[];
-  readonly codec: Codec;
-  readonly security: Security;
+export type Settings = Required<Omit<TcpTransportOptions, "tls">> & {
+  readonly tls: Required<TcpTls> | undefined;
   readonly limits: Required<TcpLimits>;
   readonly timeouts: Required<TcpTimeouts>;
   readonly backoff: Required<TcpBackoff>;
-  readonly clock: Clock;
-  readonly random: Random;
 };
+
+const MiB = 1024 * 1024;
+/** Control messages are small by nature; a larger one is a mistake or an attack. */
+const maxControlBytes = 64 * 1024;
 
 const hint = "Correct this option of tcpTransport; the other options were not looked at yet.";
 
@@ -123,110 +120,99 @@ const transportOptions = object<TcpTransportOptions>({
 /** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
 export function readOptions(options: TcpTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
-  const { peers } = options;
-  const isLookUp = typeof peers === "function";
-  const knownPeers = isLookUp ? [] : Object.keys(peers);
-  checkAddress("listen", options.listen, 0);
-  if (!isLookUp) for (const peer of knownPeers) checkAddress(`peers.${peer}`, peers[peer], 1);
-  const limits = readLimits(options.limits ?? {});
-  const timeouts = readTimeouts(options.timeouts ?? {});
-  const clock = options.clock ?? systemClock;
+  const { listen, peers, codec, insecure = false, clock = systemClock, random = Math.random } = options;
+  const fixedPeers = typeof peers === "function" ? {} : peers;
+  checkAddress("listen", listen, 0);
+  for (const [peer, address] of Object.entries(fixedPeers)) checkAddress(`peers.${peer}`, address, 1);
+  const limits = readLimits(options.limits);
+  const timeouts = readTimeouts(options.timeouts);
+  if (options.tls !== undefined && insecure) throw invalid("insecure has no meaning together with tls.");
+  const tls = options.tls && readTls(options.tls);
+  if (tls === undefined)
+    for (const address of [listen, ...Object.values(fixedPeers)]) checkPlainText(address, insecure);
   return {
-    listen: options.listen,
-    lookUp: isLookUp ? peers : (nodeId) => (Object.hasOwn(peers, nodeId) ? peers[nodeId] : undefined),
-    knownPeers,
-    codec: options.codec,
-    security: readSecurity(options, { clock, handshakeMs: timeouts.handshakeMs }),
+    listen,
+    peers,
+    codec,
+    tls,
+    insecure,
     limits,
     timeouts,
-    backoff: readBackoff(options.backoff ?? {}),
+    backoff: readBackoff(options.backoff),
     clock,
-    random: options.random ?? Math.random,
+    random,
   };
+}
+
+/** Returns the size of the largest message on a lane. */
+export function maxBytesOn(lane: Lane, { limits }: Settings): number {
+  return lane === "control" ? maxControlBytes : limits.maxMessageBytes;
 }
 
 /** Parses `HOST:PORT`, or `[HOST]:PORT` for IPv6. Returns undefined if it is not a valid address. */
 export function parseAddress(text: string): TcpAddress | undefined {
-  const {
-    bracketed,
-    plain,
-    port = "",
-  } = /^(?:\[(?<bracketed>[^\]\s]+)\]|(?<plain>[^:\s[\]]+)):(?<port>\d{1,5})$/.exec(text)?.groups ?? {};
-  const host = bracketed ?? plain;
-  if (host === undefined || Number(port) < 1 || Number(port) > 65_535) return undefined;
-  return { host, port: Number(port) };
+  const parts = /^(?:\[(?<bracketed>[^\]\s]+)\]|(?<plain>[^:\s[\]]+)):(?<port>\d{1,5})$/.exec(text)?.groups;
+  const host = parts?.["bracketed"] ?? parts?.["plain"];
+  const port = Number(parts?.["port"]);
+  return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
 }
 
-/** Control messages are small by nature; a larger one is a mistake or an attack. */
-export const maxControlBytes: number = 64 * 1024;
-
-function readSecurity(
-  options: TcpTransportOptions,
-  facts: { readonly clock: Clock; readonly handshakeMs: number },
-): Security {
-  const { tls, insecure = false, listen, peers } = options;
-  if (tls === undefined) {
-    const fixed = typeof peers === "function" ? [] : Object.values(peers);
-    for (const address of [listen, ...fixed]) checkPlainText(address, insecure);
-    return new PlainText(insecure);
-  }
-  if (insecure) throw invalid("insecure has no meaning together with tls.");
-  const { reloadMs = 5000, expiryWarningDays = 14, wallClock = Date.now, ca, cert, key } = tls;
-  checkRange("tls.reloadMs", reloadMs, { from: 100, to: 3_600_000 });
-  checkRange("tls.expiryWarningDays", expiryWarningDays, { from: 0, to: 365 });
-  const { clock, handshakeMs } = facts;
-  return new Certificates({ files: { ca, cert, key }, reloadMs, expiryWarningDays, wallClock, clock }, handshakeMs);
+/** @throws QuorateError `QUORATE_TLS_REQUIRED` unless the address never leaves the machine or plain text is allowed. */
+export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean): void {
+  const { host } = address;
+  const isLoopback = host === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."));
+  if (isAllowedAnywhere || isLoopback) return;
+  throw new QuorateError({
+    code: codes.tlsRequired,
+    message: `plain TCP would send everything unprotected through ${describeAddress(address)}`,
+    hint: "Set `tls`, or `insecure: true` if any device in that network may read and change your data.",
+  });
 }
 
-function readLimits(given: TcpLimits): Required<TcpLimits> {
-  const maxMessageBytes = given.maxMessageBytes ?? 8 * 1024 * 1024;
-  const limits = {
+function readTls({ ca, cert, key, wallClock = Date.now, ...given }: TcpTls): Required<TcpTls> {
+  const read = numbersOf("tls", given);
+  const reloadMs = read("reloadMs", 5000, { from: 100, to: 3_600_000 });
+  return { ca, cert, key, wallClock, reloadMs, expiryWarningDays: read("expiryWarningDays", 14, { from: 0, to: 365 }) };
+}
+
+function readLimits(given: TcpLimits = {}): Required<TcpLimits> {
+  const read = numbersOf("limits", given);
+  const maxMessageBytes = read("maxMessageBytes", 8 * MiB, { from: maxControlBytes, to: 64 * MiB });
+  return {
     maxMessageBytes,
-    controlQueueBytes: given.controlQueueBytes ?? 1024 * 1024,
-    appendQueueBytes: given.appendQueueBytes ?? Math.max(16 * 1024 * 1024, maxMessageBytes),
-    snapshotQueueBytes: given.snapshotQueueBytes ?? Math.max(8 * 1024 * 1024, maxMessageBytes),
-    maxConnections: given.maxConnections ?? 256,
+    controlQueueBytes: read("controlQueueBytes", MiB, { from: maxControlBytes }),
+    appendQueueBytes: read("appendQueueBytes", 16 * MiB, { from: maxMessageBytes }),
+    snapshotQueueBytes: read("snapshotQueueBytes", 8 * MiB, { from: maxMessageBytes }),
+    maxConnections: read("maxConnections", 256, { from: lanes.length }),
   };
-  checkRange("limits.maxMessageBytes", maxMessageBytes, { from: maxControlBytes, to: 64 * 1024 * 1024 });
-  checkRange("limits.controlQueueBytes", limits.controlQueueBytes, { from: maxControlBytes });
-  checkRange("limits.appendQueueBytes", limits.appendQueueBytes, { from: maxMessageBytes });
-  checkRange("limits.snapshotQueueBytes", limits.snapshotQueueBytes, { from: maxMessageBytes });
-  checkRange("limits.maxConnections", limits.maxConnections, { from: lanes.length });
-  return limits;
 }
 
-function readTimeouts(given: TcpTimeouts): Required<TcpTimeouts> {
-  const keepAliveMs = given.keepAliveMs ?? 2000;
-  const timeouts = {
-    handshakeMs: given.handshakeMs ?? 5000,
-    keepAliveMs,
-    idleMs: given.idleMs ?? Math.max(6000, 3 * keepAliveMs),
-    frameMs: given.frameMs ?? 30_000,
-  };
-  checkRange("timeouts.handshakeMs", timeouts.handshakeMs, { from: 1 });
-  checkRange("timeouts.keepAliveMs", keepAliveMs, { from: 1 });
-  checkRange("timeouts.idleMs", timeouts.idleMs, { from: 2 * keepAliveMs });
-  checkRange("timeouts.frameMs", timeouts.frameMs, { from: 1 });
-  return timeouts;
+function readTimeouts(given: TcpTimeouts = {}): Required<TcpTimeouts> {
+  const read = numbersOf("timeouts", given);
+  const handshakeMs = read("handshakeMs", 5000);
+  const keepAliveMs = read("keepAliveMs", 2000);
+  const idleMs = read("idleMs", Math.max(6000, 3 * keepAliveMs), { from: 2 * keepAliveMs });
+  return { handshakeMs, keepAliveMs, idleMs, frameMs: read("frameMs", 30_000) };
 }
 
-function readBackoff(given: TcpBackoff): Required<TcpBackoff> {
-  const minMs = given.minMs ?? 50;
-  const maxMs = given.maxMs ?? Math.max(1000, minMs);
-  checkRange("backoff.minMs", minMs, { from: 1 });
-  checkRange("backoff.maxMs", maxMs, { from: minMs });
-  return { minMs, maxMs };
+function readBackoff(given: TcpBackoff = {}): Required<TcpBackoff> {
+  const read = numbersOf("backoff", given);
+  const minMs = read("minMs", 50);
+  return { minMs, maxMs: read("maxMs", 1000, { from: minMs }) };
+}
+
+/** Returns a function that reads and checks one whole number of a group of options. A default is raised to its minimum. */
+function numbersOf<Name extends string>(group: string, given: { readonly [Key in Name]?: number }) {
+  return (name: Name, byDefault: number, bounds: Parameters<typeof wholeNumber>[0] = { from: 1 }): number => {
+    const value = given[name] ?? Math.max(byDefault, bounds.from);
+    check(wholeNumber(bounds), { name: `${group}.${name}`, value, hint });
+    return value;
+  };
 }
 
 function checkAddress(name: string, address: TcpAddress | undefined, firstPort: number): void {
-  if (address === undefined || typeof address.host !== "string" || address.host === "") {
-    throw invalid(`${name} needs a host.`);
-  }
-  checkRange(`${name}.port`, address.port, { from: firstPort, to: 65_535 });
-}
-
-function checkRange(option: string, value: number, range: { readonly from: number; readonly to?: number }): void {
-  check(wholeNumber(range), { name: option, value, hint });
+  if (typeof address?.host !== "string" || address.host === "") throw invalid(`${name} needs a host.`);
+  check(wholeNumber({ from: firstPort, to: 65_535 }), { name: `${name}.port`, value: address.port, hint });
 }
 
 function invalid(message: string): QuorateError {

@@ -1,147 +1,147 @@
 // All lanes to one peer. The peer is connected when all lanes are.
 
-import type { Lane, Transport, TransportEvent, TransportIdentity } from "@quorate/contracts";
-import { codeOf } from "@quorate/contracts";
+import { type Clock, codeOf, type DropReason, type Lane, type Message, type TransportEvent } from "@quorate/contracts";
 import { laneOf, lanes } from "@quorate/contracts/adapter-kit";
-import type { Directory } from "./directory.ts";
-import { DropReport } from "./drop-report.ts";
-import type { Failure } from "./failure.ts";
+import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
-import { maxControlBytes, type Settings } from "./options.ts";
+import { maxBytesOn } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
 
-type Message = Parameters<Transport["send"]>[0];
-
-/**
- * A peer that was not named by the options' record or by `setPeers` is dialled only while something was sent to it within
- * this time.
- */
+/** A peer that only the look-up function of the options names is dialled for this long after a message to it. */
 const interestMs = 60_000;
-
-export type PeerFacts = {
-  readonly identity: TransportIdentity;
-  readonly settings: Settings;
-  readonly directory: Directory;
-  readonly peer: string;
-  readonly liveIncarnation: () => string | undefined;
-  readonly term: () => number;
-  readonly onEvent: (event: TransportEvent) => void;
-};
+const dropReportMs = 1000;
 
 /** Sends to one peer, and reports changes of its state, each once. */
 export class PeerLink {
-  readonly #facts: PeerFacts;
+  readonly #context: Context;
+  readonly #peer: string;
   readonly #lanes: Readonly<Record<Lane, LaneLink>>;
   readonly #drops: DropReport;
-  readonly #openLanes: Set<Lane> = new Set();
-  readonly #toldFailures: Map<Lane, string> = new Map();
-  #isConnected = false;
+  readonly #openLanes = new Set<Lane>();
+  readonly #reportedFailures = new Map<Lane, string>();
   /** Lanes that are still closing, after `peerDisconnected` was emitted. */
-  readonly #expectedEnds: Set<Lane> = new Set();
+  #expectedEnds = new Set<Lane>();
   #lastSentMs = -Infinity;
 
-  constructor(facts: PeerFacts) {
-    const { settings, peer, onEvent } = facts;
-    this.#facts = facts;
-    this.#drops = new DropReport({ peer, clock: settings.clock, onEvent });
-    this.#lanes = {
-      control: this.#makeLane("control"),
-      append: this.#makeLane("append"),
-      snapshot: this.#makeLane("snapshot"),
-    };
+  constructor(context: Context, peer: string) {
+    this.#context = context;
+    this.#peer = peer;
+    this.#drops = new DropReport(peer, context.settings.clock, context.emit);
+    this.#lanes = { control: this.#link("control"), append: this.#link("append"), snapshot: this.#link("snapshot") };
   }
 
   /** Bytes that wait to be written on all lanes. */
   get queuedBytes(): number {
-    return lanes.reduce((sum, lane) => sum + this.#lanes[lane].queuedBytes, 0);
+    return lanes.reduce((sum, lane) => sum + this.#lanes[lane].outbox.bytes, 0);
   }
 
   /** Queues a message, or counts it as dropped. */
   send(message: Message): void {
     const lane = laneOf[message.type];
-    const { limits, clock } = this.#facts.settings;
-    this.#lastSentMs = clock.now();
+    const { settings, identity } = this.#context;
+    const { clusterId, incarnation } = identity;
+    this.#lastSentMs = settings.clock.now();
     // All, whatever the message: the peer counts as connected when all are.
     this.dialIfIdle();
-    const payload = this.#encode(message);
-    if (payload === undefined) return;
-    if (payload.length > (lane === "control" ? maxControlBytes : limits.maxMessageBytes)) {
-      this.#drops.add(lane, "tooLarge");
-    } else if (!this.#lanes[lane].send(payload)) {
-      this.#drops.add(lane, "queueFull");
+    let payload: Uint8Array;
+    try {
+      payload = settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
+    } catch (error) {
+      return this.#drops.add(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
     }
+    if (payload.length > maxBytesOn(lane, settings)) this.#drops.add(lane, "tooLarge");
+    else if (!this.#lanes[lane].send(payload)) this.#drops.add(lane, "queueFull");
   }
 
-  /** Dials what is neither connected nor waiting for its next attempt. */
+  /** Dials the lanes that are neither connected nor waiting for their next attempt. */
   dialIfIdle(): void {
     for (const lane of lanes) this.#lanes[lane].dialIfIdle();
   }
 
-  /** Dials what is not connected: the peer is known to be there. */
+  /** Dials the lanes that are not connected: the peer is known to be there. */
   dial(): void {
     for (const lane of lanes) this.#lanes[lane].dial();
   }
 
   /** Closes the link because the peer was removed or its address changed. */
-  retire(failure: Failure): Promise<void> {
-    const { peer, onEvent } = this.#facts;
-    if (this.#isConnected) onEvent({ type: "peerDisconnected", peer, ...failure });
-    this.#isConnected = false;
-    return this.close();
+  retire(failure: Failure): void {
+    if (this.#isConnected) this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
+    this.close();
   }
 
-  async close(): Promise<void> {
+  close(): void {
     this.#drops.close();
-    await Promise.all(lanes.map((lane) => this.#lanes[lane].close()));
+    for (const lane of lanes) this.#lanes[lane].close();
   }
 
-  #encode(message: Message): Uint8Array | undefined {
-    const { clusterId, incarnation } = this.#facts.identity;
-    try {
-      return this.#facts.settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
-    } catch (error) {
-      this.#drops.add(laneOf[message.type], codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
-      return undefined;
-    }
+  get #isConnected(): boolean {
+    return this.#openLanes.size === lanes.length;
   }
 
-  #makeLane(lane: Lane): LaneLink {
-    const { identity, settings, directory, peer, liveIncarnation, term } = this.#facts;
-    return new LaneLink(
-      { identity, settings, directory, peer, lane, liveIncarnation, term, isWanted: () => this.#isWanted() },
-      {
-        onOpen: (opened) => this.#onOpen(opened),
-        onFailure: (failed, failure) => this.#onFailure(failed, failure),
-      },
-    );
-  }
-
-  #isWanted(): boolean {
-    const { directory, peer, settings } = this.#facts;
-    return directory.standing.includes(peer) || settings.clock.now() - this.#lastSentMs < interestMs;
+  #link(lane: Lane): LaneLink {
+    const { directory, settings } = this.#context;
+    const route = { peer: this.#peer, lane };
+    return new LaneLink(this.#context, route, {
+      isWanted: () => directory.standing.includes(this.#peer) || settings.clock.now() - this.#lastSentMs < interestMs,
+      onOpen: () => this.#onOpen(lane),
+      onFailure: (failure) => this.#onFailure(lane, failure),
+    });
   }
 
   #onOpen(lane: Lane): void {
     this.#openLanes.add(lane);
-    if (this.#openLanes.size < lanes.length || this.#isConnected) return;
-    this.#isConnected = true;
-    this.#toldFailures.clear();
-    this.#expectedEnds.clear();
-    this.#facts.onEvent({ type: "peerConnected", peer: this.#facts.peer });
+    if (!this.#isConnected) return;
+    this.#reportedFailures.clear();
+    this.#context.emit({ type: "peerConnected", peer: this.#peer });
   }
 
   #onFailure(lane: Lane, failure: Failure): void {
-    const { peer, onEvent } = this.#facts;
+    const wasConnected = this.#isConnected;
     this.#openLanes.delete(lane);
-    if (this.#isConnected) {
-      this.#isConnected = false;
-      for (const open of this.#openLanes) this.#expectedEnds.add(open);
-      onEvent({ type: "peerDisconnected", peer, ...failure });
-      return;
+    if (wasConnected) {
+      this.#expectedEnds = new Set(this.#openLanes);
+      return this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
     }
     if (this.#expectedEnds.delete(lane)) return;
     const text = `${failure.code} ${failure.detail}`;
-    const isTold = [...this.#toldFailures.values()].includes(text);
-    this.#toldFailures.set(lane, text);
-    if (!isTold) onEvent({ type: "peerUnreachable", peer, ...failure });
+    const isReported = [...this.#reportedFailures.values()].includes(text);
+    this.#reportedFailures.set(lane, text);
+    if (!isReported) this.#context.emit({ type: "peerUnreachable", peer: this.#peer, ...failure });
+  }
+}
+
+/** Turns the dropped messages of one peer into few events: the first at once, then at most one per second with the sum. */
+export class DropReport {
+  readonly #peer: string;
+  readonly #clock: Clock;
+  readonly #emit: (event: TransportEvent) => void;
+  readonly #counts = new Map<string, { readonly lane: Lane; readonly reason: DropReason; readonly count: number }>();
+  #lastMs = -Infinity;
+  #cancel: (() => void) | undefined;
+
+  constructor(peer: string, clock: Clock, emit: (event: TransportEvent) => void) {
+    this.#peer = peer;
+    this.#clock = clock;
+    this.#emit = emit;
+  }
+
+  add(lane: Lane, reason: DropReason): void {
+    const key = `${lane} ${reason}`;
+    this.#counts.set(key, { lane, reason, count: (this.#counts.get(key)?.count ?? 0) + 1 });
+    this.#cancel ??= this.#clock.schedule(Math.max(this.#clock.now(), this.#lastMs + dropReportMs), () =>
+      this.#report(),
+    );
+  }
+
+  close(): void {
+    this.#cancel?.();
+  }
+
+  #report(): void {
+    this.#cancel = undefined;
+    this.#lastMs = this.#clock.now();
+    const counts = [...this.#counts.values()];
+    this.#counts.clear();
+    for (const dropped of counts) this.#emit({ type: "messagesDropped", peer: this.#peer, ...dropped });
   }
 }

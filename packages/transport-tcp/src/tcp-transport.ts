@@ -1,25 +1,25 @@
 // The TCP transport: one listener for incoming connections, and one link for each peer that it sends to.
 
-import { printable } from "@quorate/connection";
-import type {
-  Envelope,
-  LoadedCertificate,
-  PeerDirectory,
-  Transport,
-  TransportEvent,
-  TransportReceiver,
+import { handshakeFrame, printable } from "@quorate/connection";
+import {
+  type Envelope,
+  type LoadedCertificate,
+  type Message,
+  type PeerDirectory,
+  QuorateError,
+  type Transport,
+  type TransportEvent,
+  type TransportIdentity,
+  type TransportReceiver,
 } from "@quorate/contracts";
-import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { AcceptedConnection } from "./accepted-connection.ts";
+import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
-import { codes, type Failure } from "./failure.ts";
-import { helloFrame } from "./handshake.ts";
+import { codes, type Hello } from "./handshake.ts";
 import { Listener } from "./listener.ts";
-import { readOptions, type Settings, type TcpAddress, type TcpTransportOptions } from "./options.ts";
+import { parseAddress, readOptions, type Settings, type TcpAddress, type TcpTransportOptions } from "./options.ts";
 import { PeerLink } from "./peer-link.ts";
-import { PeerRegistry } from "./peer-registry.ts";
-import { RefusalLog } from "./refusal-log.ts";
-
-type Message = Parameters<Transport["send"]>[0];
 
 /** A transport over TCP. `await using` closes it. */
 export type TcpTransport = Transport & {
@@ -48,31 +48,70 @@ export function tcpTransport(options: TcpTransportOptions): TcpTransport {
   return new RunningTransport(readOptions(options));
 }
 
-type Parts = {
-  readonly receiver: TransportReceiver;
-  readonly registry: PeerRegistry;
-  readonly listener: Listener;
+/** Options of `tcp`: those of `tcpTransport` besides addresses. */
+export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
+  /** Where to listen, if not at the member's own address. */
+  readonly listen?: TcpAddress;
+};
+
+/**
+ * Returns a function that makes the transport of a member from its address, `host:port`. The addresses of the other members come
+ * from the node.
+ *
+ * The function throws `QUORATE_OPTIONS_INVALID` for an address that cannot be used, and what `tcpTransport` throws.
+ *
+ * @example
+ * await startNode({ members: { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" }, transport: tcp({ codec }), … });
+ */
+export function tcp(options: TcpOptions): (address: string) => TcpTransport {
+  checkArgument(shape.object({ codec: shape.anyObject }), "options", options);
+  return (address) => {
+    const listen = options.listen ?? parseAddress(address);
+    if (listen === undefined) {
+      throw new QuorateError({
+        code: "QUORATE_OPTIONS_INVALID",
+        message: `the member's address must be host:port, not ${JSON.stringify(address)}`,
+        hint: 'correct the address in `members`, for example "10.0.0.1:7100"',
+        details: { address },
+      });
+    }
+    return tcpTransport({ ...options, listen, peers: {} });
+  };
+}
+
+/** The state that all connections of a started transport share. */
+export type Context = {
+  readonly identity: TransportIdentity;
+  readonly settings: Settings;
+  readonly directory: Directory;
+  /** Undefined with plain TCP. */
+  readonly certificates: Certificates | undefined;
+  /** The outgoing links, by peer. */
   readonly links: Map<string, PeerLink>;
+  /** The open incoming connections whose hello was accepted: at most one per peer and lane. */
+  readonly admitted: Map<AcceptedConnection, Hello>;
+  /** One promise for every dialled socket that is not gone yet. */
+  readonly closings: Set<Promise<void>>;
+  /** The latest term of a message to any peer; 0 before the first one. */
+  term: number;
+  readonly deliver: (envelope: Envelope) => void;
+  readonly emit: (event: TransportEvent) => void;
 };
 
 class RunningTransport implements TcpTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
   readonly #directory: Directory;
-  /** Links that were given up while the transport went on, until their sockets are gone. */
-  readonly #retiring: Set<Promise<void>> = new Set();
   #address: TcpAddress | undefined;
-  #certificate: TcpTransport["certificate"];
-  #parts: Parts | undefined;
+  #context: Context | undefined;
+  #listener: Listener | undefined;
+  /** The port can be released only after the attempt to listen has ended, either way. */
+  #listening: Promise<TcpAddress> | undefined;
   #closing: Promise<void> | undefined;
-  /** The latest term of a message to any peer. */
-  #term = 0;
-  /** Settles when the attempt to listen has ended, either way: only then can the port be released. */
-  #listening: Promise<unknown> = Promise.resolve();
 
   constructor(settings: Settings) {
     this.#settings = settings;
-    this.#directory = new Directory(settings);
+    this.#directory = new Directory(settings.peers);
     this.maxMessageBytes = settings.limits.maxMessageBytes;
   }
 
@@ -80,43 +119,21 @@ class RunningTransport implements TcpTransport {
     return this.#address;
   }
 
-  get certificate(): TcpTransport["certificate"] {
-    return this.#certificate;
+  get certificate(): LoadedCertificate | undefined {
+    return this.#context?.certificates?.loaded;
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#parts !== undefined || this.#closing !== undefined) throw notStartable();
+    if (this.#context !== undefined || this.#closing !== undefined) throw notStartable();
     const { identity } = receiver;
-    const { codec } = this.#settings;
     // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
-    const longest = { lane: "snapshot", versions: [1], codec, term: Number.MAX_SAFE_INTEGER } as const;
-    helloFrame({ ...identity, expects: identity.nodeId, ...longest });
-    const registry = new PeerRegistry({ identity, codec, directory: this.#directory });
-    const links = new Map<string, PeerLink>();
-    const refusals = new RefusalLog();
-    const onEvent = (event: TransportEvent) => this.#tell(event);
-    const listener = new Listener(
-      { identity, settings: this.#settings, registry },
-      {
-        onAdmitted: (peer) => {
-          refusals.forget(peer);
-          links.get(peer)?.dial();
-        },
-        onMessage: (envelope) => this.#deliver(envelope),
-        onGarbage: (from, failure) => onEvent({ type: "garbageReceived", from, ...failure }),
-        onRefused: (hello, from, failure) => {
-          const peer = printable(hello.nodeId);
-          const term = failure.code === codes.unknownPeer ? hello.term : undefined;
-          if (!refusals.isNew(peer, failure, term)) return;
-          const { code, detail } = failure;
-          onEvent({ type: "peerRefused", peer, from, code, detail, ...(term !== undefined && { term }) });
-        },
-      },
-    );
-    this.#parts = { receiver, registry, listener, links };
-    const listening = this.#listen(receiver, listener);
-    this.#listening = Promise.allSettled([listening]);
-    const address = await listening;
+    const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec, term: Number.MAX_SAFE_INTEGER };
+    handshakeFrame("hello", { ...identity, expects: identity.nodeId, ...longest });
+    const context = this.#makeContext(receiver);
+    this.#context = context;
+    this.#listener = new Listener(context);
+    this.#listening = this.#listen(context, this.#listener);
+    const address = await this.#listening;
     if (this.#closing !== undefined) throw notStartable();
     this.#address = address;
     this.#dialStanding();
@@ -124,32 +141,33 @@ class RunningTransport implements TcpTransport {
 
   setPeers(peers: PeerDirectory, configurationIndex?: number): void {
     if (this.#closing !== undefined) return;
-    const { links, registry } = this.#parts ?? {};
+    const links = this.#context?.links;
     const places = [...(links?.keys() ?? [])].map((peer) => [peer, this.#directory.whereabouts(peer)] as const);
     this.#directory.replace(peers, configurationIndex);
     for (const [peer, place] of places) {
       const next = this.#directory.whereabouts(peer);
       if (next === place) continue;
-      const detail =
-        next === undefined ? `${peer} is no longer a peer` : `${peer} has the address ${printable(next)} now`;
-      this.#retire(peer, { code: next === undefined ? codes.unknownPeer : codes.unreachable, detail });
+      const link = links?.get(peer);
+      links?.delete(peer);
+      if (next === undefined) link?.retire({ code: codes.unknownPeer, detail: `${peer} is no longer a peer` });
+      else link?.retire({ code: codes.unreachable, detail: `${peer} has the address ${printable(next)} now` });
     }
-    registry?.disconnectUnknownPeers();
+    this.#listener?.disconnectUnknownPeers();
     if (this.#address !== undefined) this.#dialStanding();
   }
 
   send(message: Message): void {
-    if (this.#address === undefined || this.#closing !== undefined) return;
-    this.#term = Math.max(this.#term, message.term);
+    if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined) return;
+    this.#context.term = Math.max(this.#context.term, message.term);
     if (this.#directory.isAllowed(message.to)) this.#link(message.to)?.send(message);
   }
 
   queuedBytes(peer: string): number {
-    return this.#parts?.links.get(peer)?.queuedBytes ?? 0;
+    return this.#context?.links.get(peer)?.queuedBytes ?? 0;
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#closeParts();
+    this.#closing ??= this.#release();
     return this.#closing;
   }
 
@@ -157,65 +175,57 @@ class RunningTransport implements TcpTransport {
     return this.close();
   }
 
-  async #closeParts(): Promise<void> {
-    const parts = this.#parts;
-    this.#settings.security.close();
-    if (parts === undefined) return;
-    await this.#listening;
-    const links = [...parts.links.values()].map((link) => link.close());
-    await Promise.all([...links, ...this.#retiring, parts.listener.close()]);
+  #makeContext(receiver: TransportReceiver): Context {
+    const { identity } = receiver;
+    const settings = this.#settings;
+    const emit = (event: TransportEvent): void => {
+      if (this.#closing === undefined) receiver.onEvent(event);
+    };
+    return {
+      identity,
+      settings,
+      directory: this.#directory,
+      certificates: settings.tls && new Certificates(settings.tls, { identity, settings, emit }),
+      links: new Map(),
+      admitted: new Map(),
+      closings: new Set(),
+      term: 0,
+      deliver: ({ message, incarnation }) => {
+        if (this.#closing === undefined) receiver.onMessage(message, incarnation);
+      },
+      emit,
+    };
   }
 
-  async #listen({ identity }: TransportReceiver, listener: Listener): Promise<TcpAddress> {
-    await this.#settings.security.start(identity, {
-      onWarning: (warning) => this.#tell({ type: "transportWarning", ...warning }),
-      onCertificate: (certificate) => {
-        this.#certificate = certificate;
-        this.#tell({ type: "certificateLoaded", ...certificate });
-      },
-    });
+  async #listen(context: Context, listener: Listener): Promise<TcpAddress> {
+    if (this.#settings.insecure) {
+      const detail = "plain TCP between the servers: any device in that network can read and change the data";
+      context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
+    }
+    await context.certificates?.files.start();
     if (this.#closing !== undefined) throw notStartable();
     return listener.listen();
+  }
+
+  async #release(): Promise<void> {
+    if (this.#context === undefined) return;
+    const { certificates, links, closings } = this.#context;
+    certificates?.files.close();
+    await Promise.allSettled([this.#listening]);
+    for (const link of links.values()) link.close();
+    await Promise.all([...closings, this.#listener?.close()]);
   }
 
   #dialStanding(): void {
     for (const peer of this.#directory.standing) this.#link(peer)?.dialIfIdle();
   }
 
-  #retire(peer: string, failure: Failure): void {
-    const link = this.#parts?.links.get(peer);
-    if (link === undefined) return;
-    this.#parts?.links.delete(peer);
-    const retired = link.retire(failure);
-    this.#retiring.add(retired);
-    void retired.then(() => this.#retiring.delete(retired));
-  }
-
   /** The link to a peer, made at first use; undefined for this server itself. */
   #link(peer: string): PeerLink | undefined {
-    const parts = this.#parts;
-    if (parts === undefined || peer === parts.receiver.identity.nodeId) return undefined;
-    const known = parts.links.get(peer);
-    if (known !== undefined) return known;
-    const link = new PeerLink({
-      identity: parts.receiver.identity,
-      settings: this.#settings,
-      directory: this.#directory,
-      peer,
-      liveIncarnation: () => parts.registry.liveIncarnation(peer),
-      term: () => this.#term,
-      onEvent: (event) => this.#tell(event),
-    });
-    parts.links.set(peer, link);
-    return link;
-  }
-
-  #deliver({ message, incarnation }: Envelope): void {
-    if (this.#closing === undefined) this.#parts?.receiver.onMessage(message, incarnation);
-  }
-
-  #tell(event: TransportEvent): void {
-    if (this.#closing === undefined) this.#parts?.receiver.onEvent(event);
+    const context = this.#context;
+    if (context === undefined || peer === context.identity.nodeId) return undefined;
+    if (!context.links.has(peer)) context.links.set(peer, new PeerLink(context, peer));
+    return context.links.get(peer);
   }
 }
 

@@ -5,8 +5,7 @@ import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { headerBytes, refusalFrame } from "@quorate/connection";
-import { helloFrame, welcomeFrame } from "../src/handshake.ts";
+import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection";
 import { Authority, Files } from "./authority.ts";
 import { type Cut, Cutter, type Scissors } from "./cutter.ts";
 import { type Actor, addressOf, append, beat, chunk, eventOf, type Message, Stage } from "./stage.ts";
@@ -36,12 +35,12 @@ const helloOn = (lane: Lane) => ({ ...identityOf("n1"), expects: "n2", lane, ver
 
 /** The length of each frame, as the servers of this file write them. */
 const sizes = {
-  hello: (lane: Lane) => helloFrame(helloOn(lane)).length,
+  hello: (lane: Lane) => handshakeFrame("hello", helloOn(lane)).length,
   /** Of a server that has sent a message before. */
-  laterHello: (lane: Lane) => helloFrame({ ...helloOn(lane), term: messages[lane].term }).length,
+  laterHello: (lane: Lane) => handshakeFrame("hello", { ...helloOn(lane), term: messages[lane].term }).length,
   message: (lane: Lane) =>
     headerBytes + codec.encode({ clusterId: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] }).length,
-  welcome: welcomeFrame({ ...identityOf("n2"), version: 1 }).length,
+  welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   refusal: refusalFrame({
     code: "QUORATE_PEER_UNKNOWN",
     detail: "n1 is not among the peers of n2",

@@ -3,10 +3,10 @@
 import type { TransportEvent } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
-import { DropReport } from "../src/drop-report.ts";
+import { DropReport } from "../src/peer-link.ts";
 import { tcpTransport } from "../src/index.ts";
-import { Outbox } from "../src/outbox.ts";
-import { RefusalLog } from "../src/refusal-log.ts";
+import { Outbox } from "../src/lane-link.ts";
+import { RefusalLog } from "../src/listener.ts";
 import { ManualClock } from "./manual-clock.ts";
 
 const header = new Uint8Array(20);
@@ -41,7 +41,7 @@ describe("drop report", () => {
   test("tells the first drops at once and then the sum of every second", () => {
     const clock = new ManualClock();
     const events: TransportEvent[] = [];
-    const report = new DropReport({ peer: "n2", clock, onEvent: (event) => events.push(event) });
+    const report = new DropReport("n2", clock, (event) => events.push(event));
     for (let count = 0; count < 3; count += 1) report.add("append", "queueFull");
     clock.advance(0);
     for (let count = 0; count < 500; count += 1) report.add("append", "queueFull");
