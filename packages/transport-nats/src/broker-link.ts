@@ -1,40 +1,30 @@
 // The connection to the broker. It counts as connected only when the broker responds, accepts the subscription, and supports
 // the size of the messages.
 
+import { setTimeout as delay } from "node:timers/promises";
 import {
   connect,
+  type ConnectionOptions,
   headers,
   type Msg,
   type NatsConnection,
   type PublishOptions,
   type Subscription,
 } from "@nats-io/transport-node";
-import {
-  codes,
-  describeBrokerError,
-  describePayloadLimit,
-  describeViolation,
-  type Failure,
-  startError,
-} from "./failure.ts";
-import type { Reach, Settings } from "./options.ts";
+import type { TransportEvent } from "@quorate/contracts";
+import { codes, describeBrokerError, type Failure, startError } from "./failure.ts";
+import type { OwnReach, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
-import { Pause, within } from "./pause.ts";
 
-export type LinkFacts = {
+/** The callbacks run in the user's context, never inside another call. */
+type LinkOwner = {
   readonly settings: Settings;
   /** The subject that this server listens on. */
   readonly inbox: string;
   /** Shown in the broker's list of connections. */
   readonly clientName: string;
-};
-
-/** Callbacks of a link. Called from the user's context, never from inside another call. */
-export type LinkEvents = {
-  onUp(broker: string): void;
-  onDown(broker: string, failure: Failure): void;
-  /** An attempt failed while the link was down; reported once per reason. */
-  onUnreachable(broker: string, failure: Failure): void;
+  /** Receives the events about the broker. `brokerUnreachable` is reported once per reason. */
+  onEvent(event: TransportEvent): void;
   /** The broker discarded something that was published. */
   onPublishRefused(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
@@ -48,30 +38,27 @@ const refusalHeader = "Quorate-Not-Member-As-Of";
 /** Why the link is not up, and the error behind it if there is one. */
 type Obstacle = { readonly failure: Failure; readonly cause?: unknown };
 
-type OwnReach = Extract<Reach, { type: "own" }>;
-
 /** Keeps the way to the broker open. */
 export class BrokerLink {
-  readonly #facts: LinkFacts;
-  readonly #events: LinkEvents;
-  readonly #sockets: OwnedSockets = new OwnedSockets();
-  readonly #pause: Pause = new Pause();
-  /** Settled by the first answer: undefined if the link is up, else the reason and what caused it. */
+  /** Counts connections, to detect callbacks of an earlier one. */
+  epoch = 0;
+  readonly #owner: LinkOwner;
+  readonly #sockets = new OwnedSockets();
+  /** Ends every pause, so that `close` does not wait for a timer. */
+  readonly #closing = new AbortController();
+  /** Settled by the first answer: undefined if the link is up. */
   readonly #first = Promise.withResolvers<Obstacle | undefined>();
   #running: Promise<void> = Promise.resolve();
   #connection: NatsConnection | undefined;
+  #statuses: ReturnType<NatsConnection["status"]> | undefined;
   #subscription: Subscription | undefined;
   /** The broker does not let this server subscribe. */
   #refusal: Obstacle | undefined;
-  #told: string | undefined;
-  /** Counts connections, to detect callbacks of an earlier one. */
-  #epoch = 0;
+  #reported: string | undefined;
   #isUp = false;
-  #isClosed = false;
 
-  constructor(facts: LinkFacts, events: LinkEvents) {
-    this.#facts = facts;
-    this.#events = events;
+  constructor(owner: LinkOwner) {
+    this.#owner = owner;
   }
 
   /** False while the library reconnects: it would send messages that are published now much later. */
@@ -79,26 +66,17 @@ export class BrokerLink {
     return this.#isUp && this.#connection?.info !== undefined;
   }
 
-  get epoch(): number {
-    return this.#epoch;
-  }
-
-  /** Resolves after the first answer of a broker, or without one; rejects if the broker answered that it will not do. */
+  /** Resolves after the first answer of a broker, or without one; rejects if the broker refuses this server. */
   async start(): Promise<void> {
-    const { settings } = this.#facts;
-    const { reach, timeouts, limits } = settings;
-    this.#running = reach.type === "own" ? this.#keepConnected(reach) : this.#use(reach.connection);
-    const outcome = await within(this.#first.promise, timeouts.startMs, undefined);
-    if (outcome === undefined || outcome.failure.code === codes.unavailable) return;
-    throw startError(outcome.failure, { neededBytes: limits.maxMessageBytes, cause: outcome.cause });
+    const { reach, timeouts, limits } = this.#owner.settings;
+    this.#running = "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
+    const obstacle = await within(this.#first.promise, timeouts.startMs);
+    if (obstacle === undefined || obstacle.failure.code === codes.unavailable) return;
+    throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 
   /** Hands a message to the connection. Only while the link is up; the bytes must not be changed afterwards. */
-  publish(subject: string, bytes: Uint8Array): void {
-    this.#publish(subject, bytes);
-  }
-
-  #publish(subject: string, bytes: Uint8Array, options?: PublishOptions): void {
+  publish(subject: string, bytes: Uint8Array, options?: PublishOptions): void {
     try {
       this.#connection?.publish(subject, bytes, options);
     } catch {
@@ -110,7 +88,7 @@ export class BrokerLink {
   publishRefusal(subject: string, configurationIndex: number): void {
     const marked = headers();
     marked.set(refusalHeader, String(configurationIndex));
-    this.#publish(subject, new Uint8Array(0), { headers: marked });
+    this.publish(subject, new Uint8Array(0), { headers: marked });
   }
 
   /** Resolves when the broker has taken everything published so far; rejects if the connection is lost before. */
@@ -121,20 +99,26 @@ export class BrokerLink {
   /** Lets the broker take what was published, within a limit, then leaves nothing behind. Called once. */
   async close(): Promise<void> {
     const wasUp = this.isUp;
-    const { settings } = this.#facts;
-    const { closeMs } = settings.timeouts;
-    this.#isClosed = true;
+    const { reach, timeouts } = this.#owner.settings;
+    const { closeMs } = timeouts;
     this.#isUp = false;
-    this.#pause.cancel();
+    this.#closing.abort();
+    // A given connection outlives this link: its list of statuses then has no end of its own.
+    const statuses = this.#statuses;
+    if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function") statuses.stop();
     const connection = this.#connection;
     if (connection !== undefined && !connection.isClosed()) {
-      if (wasUp) await within(connection.flush().catch(ignore), closeMs, undefined);
+      if (wasUp) await within(connection.flush().catch(ignore), closeMs);
       if (!connection.isClosed()) this.#subscription?.unsubscribe();
-      if (settings.reach.type === "own") await within(connection.close().catch(ignore), closeMs, undefined);
+      if (!("connection" in reach)) await within(connection.close().catch(ignore), closeMs);
     }
     this.#sockets.close();
-    await within(this.#running, closeMs, undefined);
+    await within(this.#running, closeMs);
     this.#sockets.release();
+  }
+
+  get #isClosed(): boolean {
+    return this.#closing.signal.aborted;
   }
 
   async #keepConnected(reach: OwnReach): Promise<void> {
@@ -143,11 +127,11 @@ export class BrokerLink {
         const connection = await this.#sockets.run(() => connect(this.#connectOptions(reach)));
         if (this.#isClosed) await connection.close();
         else await this.#use(connection);
-      } catch (error) {
-        this.#fail(this.#describe(error), error);
+      } catch (cause) {
+        this.#fail({ failure: this.#describe(cause), cause });
         this.#sockets.destroyAll();
       }
-      if (!this.#isClosed) await this.#pause.for(this.#pauseMs());
+      await this.#pause();
     }
   }
 
@@ -155,14 +139,10 @@ export class BrokerLink {
   async #use(connection: NatsConnection): Promise<void> {
     this.#connection = connection;
     this.#subscription = undefined;
-    const statuses = connection.status();
+    this.#statuses = connection.status();
     if (connection.info !== undefined) void this.#settle(connection);
     let isSilent = false;
-    // A given connection outlives this link: its list of statuses then has no end of its own.
-    this.#pause.onCancel(() => {
-      if ("stop" in statuses && typeof statuses.stop === "function") statuses.stop();
-    });
-    for await (const status of statuses) {
+    for await (const status of this.#statuses) {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
       if (status.type === "disconnect") this.#lose(isSilent ? "it does not answer" : "the connection was lost");
@@ -177,8 +157,8 @@ export class BrokerLink {
 
   /** Checks a new connection for obstacles, and again from time to time while there is one. */
   async #settle(connection: NatsConnection): Promise<void> {
-    const epoch = this.#epoch;
-    const isCurrent = () => !this.#isClosed && !connection.isClosed() && this.#epoch === epoch;
+    const epoch = this.epoch;
+    const isCurrent = () => !this.#isClosed && !connection.isClosed() && this.epoch === epoch;
     while (isCurrent()) {
       try {
         this.#refusal = undefined;
@@ -190,24 +170,19 @@ export class BrokerLink {
       }
       if (!isCurrent()) return;
       const obstacle = this.#obstacle(connection);
-      if (obstacle === undefined) {
-        this.#succeed();
-        return;
-      }
-      this.#fail(obstacle.failure, obstacle.cause);
-      await this.#pause.for(this.#pauseMs());
+      if (obstacle === undefined) return this.#succeed();
+      this.#fail(obstacle);
+      await this.#pause();
     }
   }
 
   #subscribe(connection: NatsConnection): Subscription {
-    return connection.subscribe(this.#facts.inbox, {
+    const { inbox } = this.#owner;
+    return connection.subscribe(inbox, {
       callback: (error: Error | null, message: Msg) => {
         if (this.#isClosed) return;
-        if (error === null) {
-          OwnedSockets.outside(() => this.#onMessage(message));
-          return;
-        }
-        const failure = describeViolation(this.#broker(), { operation: "subscribe", subject: this.#facts.inbox });
+        if (error === null) return OwnedSockets.outside(() => this.#onMessage(message));
+        const failure = this.#notPermitted(`subscribe to ${inbox}`);
         this.#refusal = { failure, cause: error };
         this.#subscription = undefined;
         if (!this.#isUp) return;
@@ -220,84 +195,94 @@ export class BrokerLink {
 
   #onMessage({ subject, data, headers: given }: Msg): void {
     const index = given?.has(refusalHeader) === true ? Number(given.get(refusalHeader)) : undefined;
-    if (index === undefined) this.#events.onMessage(subject, data);
-    else if (Number.isSafeInteger(index)) this.#events.onRefusal(subject, index);
+    if (index === undefined) this.#owner.onMessage(subject, data);
+    else if (Number.isSafeInteger(index)) this.#owner.onRefusal(subject, index);
   }
 
   #onError(error: Error): void {
     if (error.name === "PermissionViolationError" && "subject" in error && "operation" in error) {
-      if (error.operation !== "publish") return; // the subscription hears of it itself
+      if (error.operation !== "publish") return; // the callback of the subscription receives it too
       const subject = String(error.subject);
-      const failure = describeViolation(this.#broker(), { operation: "publish", subject });
-      OwnedSockets.outside(() => this.#events.onPublishRefused(subject, failure));
+      const failure = this.#notPermitted(`publish to ${subject}`);
+      OwnedSockets.outside(() => this.#owner.onPublishRefused(subject, failure));
       return;
     }
     // A refused login while reconnecting; everything else is followed by a disconnect.
     const failure = this.#describe(error);
-    if (failure.code === codes.refused && !this.#isUp) this.#fail(failure, error);
+    if (failure.code === codes.refused && !this.#isUp) this.#fail({ failure, cause: error });
   }
 
   #succeed(): void {
-    this.#told = undefined;
+    this.#reported = undefined;
     this.#isUp = true;
     this.#first.resolve(undefined);
-    OwnedSockets.outside(() => this.#events.onUp(this.#broker()));
+    this.#emit({ type: "brokerConnected", broker: this.#broker });
   }
 
   /** Reports why the link is down, once until the reason changes. */
-  #fail(failure: Failure, cause?: unknown): void {
-    this.#first.resolve({ failure, cause });
-    if (this.#isClosed || this.#told === failure.detail) return;
-    this.#told = failure.detail;
-    OwnedSockets.outside(() => this.#events.onUnreachable(this.#broker(), failure));
+  #fail(obstacle: Obstacle): void {
+    this.#first.resolve(obstacle);
+    if (this.#isClosed || this.#reported === obstacle.failure.detail) return;
+    this.#reported = obstacle.failure.detail;
+    this.#emit({ type: "brokerUnreachable", broker: this.#broker, ...obstacle.failure });
   }
 
   #lose(reason: string): void {
-    this.#epoch += 1;
-    if (!this.#isUp) return;
-    const { inbox } = this.#facts;
-    this.#drop({ code: codes.unavailable, detail: `lost ${this.#broker()} for ${inbox}: ${reason}` });
+    this.epoch += 1;
+    const detail = `lost ${this.#broker} for ${this.#owner.inbox}: ${reason}`;
+    if (this.#isUp) this.#drop({ code: codes.unavailable, detail });
   }
 
   #drop(failure: Failure): void {
     this.#isUp = false;
-    OwnedSockets.outside(() => this.#events.onDown(this.#broker(), failure));
+    this.#emit({ type: "brokerDisconnected", broker: this.#broker, ...failure });
+  }
+
+  #emit(event: TransportEvent): void {
+    OwnedSockets.outside(() => this.#owner.onEvent(event));
   }
 
   /** Returns the reason why an open connection cannot be used, if there is one. */
   #obstacle(connection: NatsConnection): Obstacle | undefined {
     if (this.#refusal !== undefined) return this.#refusal;
-    const neededBytes = this.#facts.settings.limits.maxMessageBytes;
+    const neededBytes = this.#owner.settings.limits.maxMessageBytes;
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
-    return { failure: describePayloadLimit(this.#broker(), { brokerBytes, neededBytes }) };
+    const detail = `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), this server sends up to ${neededBytes}`;
+    return { failure: { code: codes.payloadLimit, detail } };
+  }
+
+  #notPermitted(action: string): Failure {
+    return { code: codes.refused, detail: `${this.#broker} does not permit this user to ${action}` };
   }
 
   #describe(error: unknown): Failure {
-    return describeBrokerError(error, { broker: this.#broker(), subject: this.#facts.inbox });
+    return describeBrokerError(error, { broker: this.#broker, inbox: this.#owner.inbox });
   }
 
   /** Where the broker is, for people. */
-  #broker(): string {
-    const { reach } = this.#facts.settings;
+  get #broker(): string {
+    const { reach } = this.#owner.settings;
     const connected = this.#connection?.getServer() ?? "";
-    if (connected !== "" || reach.type === "given") return `nats://${connected}`;
-    return reach.servers.addresses.map((address) => `nats://${address}`).join(", ");
+    if (connected !== "" || "connection" in reach) return `nats://${connected}`;
+    return reach.servers.map((address) => `nats://${address}`).join(", ");
+  }
+
+  #pause(): Promise<void> {
+    return delay(this.#pauseMs(), undefined, { signal: this.#closing.signal }).catch(ignore);
   }
 
   #pauseMs(): number {
-    const { minMs, maxMs } = this.#facts.settings.reconnect;
+    const { minMs, maxMs } = this.#owner.settings.reconnect;
     return minMs + Math.random() * (maxMs - minMs);
   }
 
-  #connectOptions({ servers, authenticator, tls }: OwnReach): Parameters<typeof connect>[0] {
-    const { connectMs, pingMs } = this.#facts.settings.timeouts;
+  #connectOptions(reach: OwnReach): ConnectionOptions {
+    const { connectMs, pingMs } = this.#owner.settings.timeouts;
     return {
-      name: this.#facts.clientName,
-      servers: [...servers.addresses],
-      ...servers.login,
-      ...(authenticator === undefined ? {} : { authenticator }),
-      ...(tls !== undefined || servers.isTls ? { tls: tls ?? {} } : {}),
+      ...reach,
+      servers: [...reach.servers],
+      name: this.#owner.clientName,
       noEcho: true,
       timeout: connectMs,
       pingInterval: pingMs,
@@ -309,6 +294,13 @@ export class BrokerLink {
       noAsyncTraces: true,
     };
   }
+}
+
+/** The promise's value, or undefined if it does not come within `ms`. */
+function within<Value>(promise: Promise<Value>, ms: number): Promise<Value | undefined> {
+  const expiry = Promise.withResolvers<undefined>();
+  const timer = setTimeout(() => expiry.resolve(undefined), ms);
+  return Promise.race([promise, expiry.promise]).finally(() => clearTimeout(timer));
 }
 
 function ignore(): void {}

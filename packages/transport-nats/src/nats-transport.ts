@@ -1,18 +1,24 @@
 // The transport as a whole: one connection to the broker, one subject to listen on, one subject per peer to publish on.
 
-import type { Lane, PeerDirectory, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
-import { codeOf, QuorateError } from "@quorate/contracts";
+import {
+  codeOf,
+  type DropReason,
+  type Lane,
+  type Message,
+  type PeerDirectory,
+  QuorateError,
+  type Transport,
+  type TransportEvent,
+  type TransportReceiver,
+} from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
-import { BrokerLink, type LinkEvents } from "./broker-link.ts";
+import { BrokerLink } from "./broker-link.ts";
 import { codes, type Failure, printable } from "./failure.ts";
-import { checkArrival } from "./inbox-check.ts";
-import { Incarnations } from "./incarnations.ts";
+import { Incarnations, readArrival } from "./inbox.ts";
 import { maxControlBytes, type NatsTransportOptions, readOptions, type Settings } from "./options.ts";
 import { Outflow } from "./outflow.ts";
 import { Reports } from "./reports.ts";
 import { Subjects, tokenOf } from "./subjects.ts";
-
-type Message = Parameters<Transport["send"]>[0];
 
 /** A transport over NATS. `await using` closes it. */
 export type NatsTransport = Transport & {
@@ -48,8 +54,8 @@ type Parts = {
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
-  readonly #reports: Reports = new Reports();
-  readonly #incarnations: Incarnations = new Incarnations();
+  readonly #reports = new Reports();
+  readonly #incarnations = new Incarnations();
   /** Subjects by peer; a name that cannot be part of one is remembered as undefined. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
   /** Undefined until the members are known; until then the broker's permissions alone decide. */
@@ -72,18 +78,23 @@ class RunningTransport implements NatsTransport {
   async start(receiver: TransportReceiver): Promise<void> {
     if (this.#parts !== undefined || this.#closing !== undefined) throw notStartable();
     const { clusterId, nodeId } = receiver.identity;
-    const { subjectPrefix: prefix, limits } = this.#settings;
-    const subjects = new Subjects({ prefix, clusterId, nodeId });
-    const link = new BrokerLink(
-      { settings: this.#settings, inbox: subjects.inbox, clientName: `quorate ${clusterId} ${nodeId}` },
-      this.#linkEvents(),
-    );
-    const outflow = new Outflow({
-      link,
-      limits,
-      onDropped: (peer, lane, reason) => this.#reportDrop(peer, lane, reason),
+    const settings = this.#settings;
+    const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterId, nodeId });
+    const link = new BrokerLink({
+      settings,
+      inbox: subjects.inbox,
+      clientName: `quorate ${clusterId} ${nodeId}`,
+      onEvent: (event) => {
+        if (event.type === "brokerDisconnected") outflow.clear();
+        this.#emit(event);
+      },
+      onPublishRefused: (subject, failure) => this.#reportPublishRefused(subject, failure),
+      onMessage: (subject, data) => this.#onArrival(parts, subject, data),
+      onRefusal: (subject, configurationIndex) => this.#onRefusal(subjects.senderToken(subject), configurationIndex),
     });
-    this.#parts = { receiver, subjects, link, outflow };
+    const outflow = new Outflow({ link, limits: settings.limits, onDropped: (...drop) => this.#reportDrop(...drop) });
+    const parts: Parts = { receiver, subjects, link, outflow };
+    this.#parts = parts;
     try {
       await link.start();
     } catch (error) {
@@ -104,19 +115,24 @@ class RunningTransport implements NatsTransport {
   }
 
   send(message: Message): void {
-    const parts = this.#parts;
-    if (parts === undefined || this.#closing !== undefined || !parts.link.isUp) return;
+    if (this.#parts === undefined || !this.isConnected) return;
+    const { receiver, subjects, outflow } = this.#parts;
+    const { clusterId, nodeId, incarnation } = receiver.identity;
     const { to } = message;
-    if (to === parts.receiver.identity.nodeId || this.#peers?.has(to) === false) return;
+    if (to === nodeId || this.#peers?.has(to) === false) return;
+    if (!this.#outboxes.has(to)) this.#outboxes.set(to, subjects.outbox(to));
+    const subject = this.#outboxes.get(to);
+    if (subject === undefined) return this.#reportDrop(to, "control", "notEncodable");
     const lane = laneOf[message.type];
-    const subject = this.#outbox(parts.subjects, to);
-    const bytes = subject === undefined ? undefined : this.#encode(message);
-    if (subject === undefined || bytes === undefined) return;
-    if (bytes.length > (lane === "control" ? maxControlBytes : this.maxMessageBytes)) {
-      this.#reportDrop(to, lane, "tooLarge");
-    } else {
-      parts.outflow.send(to, lane, { subject, bytes });
+    let bytes: Uint8Array;
+    try {
+      bytes = this.#settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
+    } catch (error) {
+      return this.#reportDrop(to, lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
     }
+    const maxBytes = lane === "control" ? maxControlBytes : this.maxMessageBytes;
+    if (bytes.length > maxBytes) this.#reportDrop(to, lane, "tooLarge");
+    else outflow.send(to, lane, { subject, bytes });
   }
 
   queuedBytes(peer: string): number {
@@ -138,104 +154,62 @@ class RunningTransport implements NatsTransport {
     await this.#parts?.link.close();
   }
 
-  #encode(message: Message): Uint8Array | undefined {
-    const identity = this.#parts?.receiver.identity;
-    if (identity === undefined) return undefined;
-    const { clusterId, incarnation } = identity;
-    try {
-      return this.#settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
-    } catch (error) {
-      const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
-      this.#reportDrop(message.to, laneOf[message.type], reason);
-      return undefined;
-    }
-  }
-
-  #outbox(subjects: Subjects, peer: string): string | undefined {
-    if (!this.#outboxes.has(peer)) this.#outboxes.set(peer, subjects.outbox(peer));
-    const subject = this.#outboxes.get(peer);
-    if (subject === undefined) this.#reportDrop(peer, "control", "notEncodable");
-    return subject;
-  }
-
-  #linkEvents(): LinkEvents {
-    return {
-      onUp: (broker) => this.#tell({ type: "brokerConnected", broker }),
-      onDown: (broker, failure) => {
-        this.#parts?.outflow.clear();
-        this.#tell({ type: "brokerDisconnected", broker, ...failure });
-      },
-      onUnreachable: (broker, failure) => this.#tell({ type: "brokerUnreachable", broker, ...failure }),
-      onPublishRefused: (subject, failure) => this.#reportPublishRefused(subject, failure),
-      onMessage: (subject, data) => this.#onArrival(subject, data),
-      onRefusal: (subject, configurationIndex) => this.#onRefusal(subject, configurationIndex),
-    };
-  }
-
-  #onArrival(subject: string, data: Uint8Array): void {
-    const parts = this.#parts;
-    if (parts === undefined || this.#closing !== undefined) return;
+  #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
+    if (this.#closing !== undefined) return;
     const { receiver, subjects } = parts;
-    const facts = { identity: receiver.identity, subjects, codec: this.#settings.codec };
-    const verdict = checkArrival({ subject, data }, facts);
-    if (verdict.type === "message") {
-      const { message, incarnation } = verdict;
-      if (this.#peers?.has(message.from) === false) this.#reportStranger(message, subject);
-      else if (this.#incarnations.admit(message.from, incarnation, performance.now()))
-        receiver.onMessage(message, incarnation);
-      else this.#reportDuplicate(message.from, subject);
-      return;
-    }
-    const { from, failure } = verdict;
-    this.#reports.add(`garbage ${from} ${failure.code}`, (count) => {
-      const detail = count === 1 ? failure.detail : `${failure.detail} (${count} such messages)`;
-      this.#tell({ type: "garbageReceived", from, code: failure.code, detail });
+    const found = readArrival({ sender: subjects.senderToken(subject), data }, receiver.identity, this.#settings.codec);
+    if (!("message" in found)) return this.#reportGarbage(printable(subject), found);
+    const { message, incarnation } = found;
+    if (this.#peers?.has(message.from) === false) return this.#refuseUnknown(parts, message, subject);
+    if (this.#incarnations.admit(message.from, incarnation, performance.now()))
+      receiver.onMessage(message, incarnation);
+    else this.#reportDuplicate(message.from, subject);
+  }
+
+  #reportGarbage(from: string, { code, detail }: Failure): void {
+    this.#reports.add(`garbage ${from} ${code}`, (count) => {
+      const text = count === 1 ? detail : `${detail} (${count} such messages)`;
+      this.#emit({ type: "garbageReceived", from, code, detail: text });
     });
   }
 
-  #reportStranger({ from: peer, term }: Message, from: string): void {
-    this.#reports.add(`stranger ${peer}`, (count) => {
+  #refuseUnknown({ link, subjects }: Parts, { from: peer, term }: Message, from: string): void {
+    this.#reports.add(`unknown ${peer}`, (count) => {
       const detail = `${count} messages of ${printable(peer)}, which is not among the peers`;
-      this.#tell({ type: "peerRefused", peer: printable(peer), from, code: codes.unknownPeer, detail, term });
-      this.#refuse(peer);
+      this.#emit({ type: "peerRefused", peer: printable(peer), from, code: codes.unknownPeer, detail, term });
+      const subject = subjects.outbox(peer);
+      if (subject === undefined || this.#configurationIndex === undefined || !link.isUp) return;
+      link.publishRefusal(subject, this.#configurationIndex);
     });
   }
 
-  #refuse(peer: string): void {
-    const { link, subjects } = this.#parts ?? {};
-    const subject = subjects?.outbox(peer);
-    if (subject === undefined || this.#configurationIndex === undefined || link?.isUp !== true) return;
-    link.publishRefusal(subject, this.#configurationIndex);
-  }
-
-  #onRefusal(subject: string, configurationIndex: number): void {
-    const token = this.#parts?.subjects.senderToken(subject);
+  #onRefusal(token: string, configurationIndex: number): void {
     const peer = [...(this.#peers ?? [])].find((each) => tokenOf(each) === token);
     if (peer === undefined || this.#refusals.get(peer) === configurationIndex) return;
     this.#refusals.set(peer, configurationIndex);
     const detail = `${peer} refuses this server: it is not a member as of index ${configurationIndex}`;
-    this.#tell({ type: "peerUnreachable", peer, code: codes.unknownPeer, detail, configurationIndex });
+    this.#emit({ type: "peerUnreachable", peer, code: codes.unknownPeer, detail, configurationIndex });
   }
 
   #reportDuplicate(peer: string, from: string): void {
     this.#reports.add(`duplicate ${peer}`, (count) => {
       const detail = `${count} messages of another ${peer}, on another store than the one that was active last`;
-      this.#tell({ type: "peerRefused", peer, from, code: codes.duplicateId, detail });
+      this.#emit({ type: "peerRefused", peer, from, code: codes.duplicateId, detail });
     });
   }
 
-  #reportDrop(peer: string, lane: Lane, reason: "queueFull" | "tooLarge" | "notEncodable"): void {
+  #reportDrop(peer: string, lane: Lane, reason: DropReason): void {
     this.#reports.add(`drop ${lane} ${reason} ${peer}`, (count) => {
-      this.#tell({ type: "messagesDropped", peer, lane, count, reason });
+      this.#emit({ type: "messagesDropped", peer, lane, count, reason });
     });
   }
 
   #reportPublishRefused(subject: string, failure: Failure): void {
     const peer = [...this.#outboxes].find(([, outbox]) => outbox === subject)?.[0] ?? subject;
-    this.#reports.add(`publish ${subject}`, () => this.#tell({ type: "peerUnreachable", peer, ...failure }));
+    this.#reports.add(`publish ${subject}`, () => this.#emit({ type: "peerUnreachable", peer, ...failure }));
   }
 
-  #tell(event: TransportEvent): void {
+  #emit(event: TransportEvent): void {
     if (this.#closing === undefined) this.#parts?.receiver.onEvent(event);
   }
 }

@@ -1,9 +1,8 @@
 // The options with their units, defaults and bounds, and the check that rejects invalid ones before anything is opened.
 
-import type { Authenticator, NatsConnection, TlsOptions } from "@nats-io/transport-node";
-import type { Codec } from "@quorate/contracts";
+import type { Authenticator, ConnectionOptions, NatsConnection, TlsOptions } from "@nats-io/transport-node";
+import { type Codec, QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { readServers, type Servers } from "./servers.ts";
 
 /** Bounds of what the transport holds and sends. */
 export type NatsLimits = {
@@ -79,19 +78,12 @@ export type GivenConnection = {
 /** Options of `natsTransport`. */
 export type NatsTransportOptions = CommonOptions & (OwnConnection | GivenConnection);
 
-/** How the broker is reached. */
-export type Reach =
-  | { readonly type: "given"; readonly connection: NatsConnection }
-  | {
-      readonly type: "own";
-      readonly servers: Servers;
-      readonly authenticator: Authenticator | undefined;
-      readonly tls: TlsOptions | undefined;
-    };
+/** The options of the client library that say where the brokers are and how to log in. */
+export type OwnReach = ConnectionOptions & { readonly servers: string[] };
 
 /** Options with every default filled in. */
 export type Settings = {
-  readonly reach: Reach;
+  readonly reach: { readonly connection: NatsConnection } | OwnReach;
   readonly codec: Codec;
   readonly subjectPrefix: string;
   readonly limits: Required<NatsLimits>;
@@ -99,6 +91,16 @@ export type Settings = {
   readonly reconnect: Required<NatsReconnect>;
 };
 
+/** The parts of the option `servers`. */
+type Servers = {
+  /** `host:port`, without anything secret. */
+  readonly addresses: string[];
+  readonly login: { readonly user?: string; readonly pass?: string; readonly token?: string };
+  /** True if a URL begins with `tls://`: the connection must be encrypted. */
+  readonly isTls: boolean;
+};
+
+const defaultPort = 4222;
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
@@ -121,65 +123,98 @@ const hint = "Correct this option of natsTransport; the other options were not l
 /** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
 export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
-  const reach: Reach =
-    options.connection === undefined
-      ? {
-          type: "own",
-          servers: readServers(options.servers),
-          authenticator: options.authenticator,
-          tls: options.tls,
-        }
-      : { type: "given", connection: options.connection };
-  const carriedBytes = reach.type === "given" ? reach.connection.info?.max_payload : undefined;
+  const carriedBytes = options.connection?.info?.max_payload ?? MiB;
   return {
-    reach,
+    reach: options.connection === undefined ? readOwnConnection(options) : { connection: options.connection },
     codec: options.codec,
     subjectPrefix: options.subjectPrefix ?? "raft",
-    limits: readLimits(options.limits ?? {}, Math.min(carriedBytes ?? MiB, 8 * MiB)),
-    timeouts: readTimeouts(options.timeouts ?? {}),
-    reconnect: readReconnect(options.reconnect ?? {}),
+    limits: readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB)),
+    timeouts: readTimeouts(options.timeouts),
+    reconnect: readReconnect(options.reconnect),
+  };
+}
+
+function readOwnConnection({ servers, authenticator, tls }: OwnConnection): OwnReach {
+  const { addresses, login, isTls } = readServers(servers);
+  return {
+    servers: addresses,
+    ...login,
+    ...(authenticator !== undefined && { authenticator }),
+    ...((tls !== undefined || isTls) && { tls: tls ?? {} }),
   };
 }
 
 function readLimits(given: NatsLimits, defaultMessageBytes: number): Required<NatsLimits> {
-  const maxMessageBytes = given.maxMessageBytes ?? defaultMessageBytes;
-  const appendQueueBytes = given.appendQueueBytes ?? Math.max(16 * MiB, maxMessageBytes);
-  const limits = {
+  const read = numbersOf("limits", given);
+  const maxMessageBytes = read("maxMessageBytes", defaultMessageBytes, { from: maxControlBytes, to: 64 * MiB });
+  const appendQueueBytes = read("appendQueueBytes", Math.max(16 * MiB, maxMessageBytes), { from: maxMessageBytes });
+  return {
     maxMessageBytes,
-    controlInFlightBytes: given.controlInFlightBytes ?? MiB,
+    controlInFlightBytes: read("controlInFlightBytes", MiB, { from: maxControlBytes }),
     appendQueueBytes,
-    snapshotQueueBytes: given.snapshotQueueBytes ?? Math.max(8 * MiB, maxMessageBytes),
-    totalQueueBytes: given.totalQueueBytes ?? Math.max(64 * MiB, appendQueueBytes),
-    windowBytes: given.windowBytes ?? MiB,
+    snapshotQueueBytes: read("snapshotQueueBytes", Math.max(8 * MiB, maxMessageBytes), { from: maxMessageBytes }),
+    totalQueueBytes: read("totalQueueBytes", Math.max(64 * MiB, appendQueueBytes), { from: appendQueueBytes }),
+    windowBytes: read("windowBytes", MiB, { from: 64 * KiB }),
   };
-  checkRange("limits.maxMessageBytes", maxMessageBytes, { from: maxControlBytes, to: 64 * MiB });
-  checkRange("limits.controlInFlightBytes", limits.controlInFlightBytes, { from: maxControlBytes });
-  checkRange("limits.appendQueueBytes", appendQueueBytes, { from: maxMessageBytes });
-  checkRange("limits.snapshotQueueBytes", limits.snapshotQueueBytes, { from: maxMessageBytes });
-  checkRange("limits.totalQueueBytes", limits.totalQueueBytes, { from: appendQueueBytes });
-  checkRange("limits.windowBytes", limits.windowBytes, { from: 64 * KiB });
-  return limits;
 }
 
-function readTimeouts(given: NatsTimeouts): Required<NatsTimeouts> {
-  const timeouts = {
-    connectMs: given.connectMs ?? 2000,
-    startMs: given.startMs ?? 2000,
-    pingMs: given.pingMs ?? 1000,
-    closeMs: given.closeMs ?? 1000,
+function readTimeouts(given: NatsTimeouts = {}): Required<NatsTimeouts> {
+  const read = numbersOf("timeouts", given);
+  return {
+    connectMs: read("connectMs", 2000),
+    startMs: read("startMs", 2000),
+    pingMs: read("pingMs", 1000),
+    closeMs: read("closeMs", 1000),
   };
-  for (const [name, value] of Object.entries(timeouts)) checkRange(`timeouts.${name}`, value, { from: 1 });
-  return timeouts;
 }
 
-function readReconnect(given: NatsReconnect): Required<NatsReconnect> {
-  const minMs = given.minMs ?? 100;
-  const maxMs = given.maxMs ?? Math.max(300, minMs);
-  checkRange("reconnect.minMs", minMs, { from: 1 });
-  checkRange("reconnect.maxMs", maxMs, { from: minMs });
-  return { minMs, maxMs };
+function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
+  const read = numbersOf("reconnect", given);
+  const minMs = read("minMs", 100);
+  return { minMs, maxMs: read("maxMs", Math.max(300, minMs), { from: minMs }) };
 }
 
-function checkRange(option: string, value: number, range: { readonly from: number; readonly to?: number }): void {
-  check(wholeNumber(range), { name: option, value, hint });
+/** Returns a function that reads and checks one whole number of a group of options. */
+function numbersOf<Name extends string>(group: string, given: { readonly [Key in Name]?: number }) {
+  return (name: Name, byDefault: number, bounds: Parameters<typeof wholeNumber>[0] = { from: 1 }): number => {
+    const value = given[name] ?? byDefault;
+    check(wholeNumber(bounds), { name: `${group}.${name}`, value, hint });
+    return value;
+  };
+}
+
+/** Reads the option `servers`. @throws QuorateError `QUORATE_OPTIONS_INVALID` naming the URL without its password. */
+export function readServers(servers: string | readonly string[]): Servers {
+  const texts = typeof servers === "string" ? [servers] : servers;
+  if (texts.length === 0) throw invalid("servers is empty.");
+  const urls = texts.map(readUrl);
+  const logins = urls.map(loginOf).filter((login) => Object.keys(login).length > 0);
+  const [login = {}] = logins;
+  if (logins.some((other) => JSON.stringify(other) !== JSON.stringify(login))) {
+    throw invalid("servers has different users or tokens: all brokers are given the same login.");
+  }
+  return {
+    addresses: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
+    login,
+    isTls: urls.some((url) => url.protocol === "tls:"),
+  };
+}
+
+function readUrl(text: string, position: number): URL {
+  const full = text.includes("://") ? text : `nats://${text}`;
+  const url = URL.canParse(full) ? new URL(full) : undefined;
+  const isBroker = url !== undefined && ["nats:", "tls:"].includes(url.protocol) && url.hostname !== "";
+  if (isBroker && ["", "/"].includes(url.pathname) && url.search === "" && url.hash === "") return url;
+  throw invalid(`servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`);
+}
+
+function loginOf(url: URL): Servers["login"] {
+  if (url.username === "") return {};
+  const user = decodeURIComponent(url.username);
+  return url.password === "" ? { token: user } : { user, pass: decodeURIComponent(url.password) };
+}
+
+function invalid(message: string): QuorateError {
+  const remedy = "Give natsTransport at least one address such as nats://127.0.0.1:4222.";
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: remedy });
 }

@@ -11,13 +11,8 @@ export type Parcel = { readonly subject: string; readonly bytes: Uint8Array };
 /** The messages that wait for one peer on one bulk lane. */
 type Queue = { readonly parcels: Parcel[]; bytes: number };
 
-type Peer = {
-  readonly queues: Readonly<Record<BulkLane, Queue>>;
-  /** On the control lane, published and not confirmed. */
-  controlBytes: number;
-};
-
-type BulkLane = Exclude<Lane, "control">;
+/** `controlBytes` were published on the control lane and are not confirmed. */
+type Peer = { readonly append: Queue; readonly snapshot: Queue; controlBytes: number };
 
 type Facts = {
   readonly link: Pick<BrokerLink, "isUp" | "epoch" | "publish" | "confirm">;
@@ -44,7 +39,7 @@ export class Outflow {
   /** Bytes that are held for a peer: waiting, or not confirmed on the control lane. */
   heldBytes(name: string): number {
     const peer = this.#peers.get(name);
-    return peer === undefined ? 0 : peer.queues.append.bytes + peer.queues.snapshot.bytes + peer.controlBytes;
+    return peer === undefined ? 0 : peer.append.bytes + peer.snapshot.bytes + peer.controlBytes;
   }
 
   /** Publishes, queues or drops a message. While the link is down, everything is dropped. */
@@ -53,13 +48,13 @@ export class Outflow {
     if (!link.isUp) return;
     if (link.epoch !== this.#epoch) this.clear();
     const peer = this.#peer(name);
-    const isTaken = lane === "control" ? this.#sendControl(peer, parcel) : this.#queue(peer.queues[lane], lane, parcel);
+    const isTaken = lane === "control" ? this.#sendControl(peer, parcel) : this.#queue(peer, lane, parcel);
     if (!isTaken) this.#facts.onDropped(name, lane, "queueFull");
   }
 
   /** Drops the queue of a peer. Messages that were already published are still delivered. */
   forget(name: string): void {
-    const { append, snapshot } = this.#peer(name).queues;
+    const { append, snapshot } = this.#peer(name);
     for (const queue of [append, snapshot]) {
       this.#queuedBytes -= queue.bytes;
       this.#waiting.delete(queue);
@@ -84,11 +79,12 @@ export class Outflow {
     return true;
   }
 
-  #queue(queue: Queue, lane: BulkLane, parcel: Parcel): boolean {
-    const { appendQueueBytes, snapshotQueueBytes, totalQueueBytes } = this.#facts.limits;
+  #queue(peer: Peer, lane: Exclude<Lane, "control">, parcel: Parcel): boolean {
+    const { limits } = this.#facts;
+    const queue = peer[lane];
     const size = parcel.bytes.length;
-    const mostBytes = lane === "append" ? appendQueueBytes : snapshotQueueBytes;
-    if (queue.bytes + size > mostBytes || this.#queuedBytes + size > totalQueueBytes) return false;
+    const maxBytes = lane === "append" ? limits.appendQueueBytes : limits.snapshotQueueBytes;
+    if (queue.bytes + size > maxBytes || this.#queuedBytes + size > limits.totalQueueBytes) return false;
     queue.parcels.push(parcel);
     queue.bytes += size;
     this.#queuedBytes += size;
@@ -154,8 +150,7 @@ export class Outflow {
   #peer(name: string): Peer {
     const known = this.#peers.get(name);
     if (known !== undefined) return known;
-    const queues = { append: { parcels: [], bytes: 0 }, snapshot: { parcels: [], bytes: 0 } };
-    const peer: Peer = { queues, controlBytes: 0 };
+    const peer = { append: { parcels: [], bytes: 0 }, snapshot: { parcels: [], bytes: 0 }, controlBytes: 0 };
     this.#peers.set(name, peer);
     return peer;
   }

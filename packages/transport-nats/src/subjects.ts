@@ -55,17 +55,11 @@ export class Subjects {
 export function tokenOf(name: string): string | undefined {
   checkArgument(shape.string, "name", name);
   if (name === "" || !name.isWellFormed()) return undefined;
-  return name.replaceAll(/[^A-Za-z0-9_-]/gu, (character) =>
-    [...new TextEncoder().encode(character)]
-      .map((byte) => `=${byte.toString(16).toUpperCase().padStart(2, "0")}`)
-      .join(""),
-  );
+  const escape = (character: string) => Buffer.from(character).toString("hex").toUpperCase().replaceAll(/../g, "=$&");
+  return name.replaceAll(/[^A-Za-z0-9_-]/gu, escape);
 }
 
 function invalid(message: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message,
-    hint: "Use short names of letters, digits, '_' and '-'.",
-  });
+  const hint = "Use short names of letters, digits, '_' and '-'.";
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

@@ -2,6 +2,7 @@
 // tracks and started again at the same address, and that never outlives this process, even if that is killed.
 
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,9 +10,6 @@ import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { killWithParent } from "./kill-with-parent.ts";
-
-export { killWithParent } from "./kill-with-parent.ts";
 
 /** How to start a broker. */
 export type NatsServerOptions = {
@@ -81,7 +79,7 @@ export class NatsServer {
   /** Starts it again at the same address; resolves when it accepts connections. */
   async restart(): Promise<void> {
     await this.kill();
-    await this.#run(this.#port);
+    await this.#run();
   }
 
   /** Stops it in the middle of whatever it does: connections stay open, nothing moves. */
@@ -106,11 +104,9 @@ export class NatsServer {
 
   async #startOnFreePort(): Promise<void> {
     for (let tries = 1; ; tries += 1) {
-      const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
+      this.#port = randomInt(lowestPort, highestPort + 1);
       try {
-        await this.#run(port);
-        this.#port = port;
-        return;
+        return await this.#run();
       } catch (error) {
         const isTaken = error instanceof Error && error.message.includes("address already in use");
         if (!isTaken || tries >= 50) throw error;
@@ -118,8 +114,8 @@ export class NatsServer {
     }
   }
 
-  async #run(port: number): Promise<void> {
-    const args = ["-c", join(this.#directory, "nats.conf"), "-a", "127.0.0.1", "-p", String(port)];
+  async #run(): Promise<void> {
+    const args = ["-c", join(this.#directory, "nats.conf"), "-a", "127.0.0.1", "-p", String(this.#port)];
     const { NATS_SERVER: named = "", PATH = "" } = process.env;
     const program = named === "" ? "nats-server" : named;
     // Debian installs it in a folder that only the administrator has in the PATH.
@@ -134,20 +130,45 @@ export class NatsServer {
     child.once("error", (error) =>
       ready.reject(notStarted(`The program ${program} cannot be started: ${error.message}.`, installHint, error)),
     );
-    child.once("close", (code, signal) => {
-      fail(`nats-server ended with ${signal ?? `exit code ${code}`}.`);
-    });
+    child.once("close", (code, signal) => fail(`nats-server ended with ${signal ?? `exit code ${code}`}.`));
     createInterface({ input: child.stderr }).on("line", (line) => {
       lines.push(line);
       if (lines.length > keptLines) lines.shift();
       if (line.includes("Server is ready")) ready.resolve();
     });
-    try {
-      await ready.promise;
-    } finally {
-      clearTimeout(timer);
-    }
+    await ready.promise.finally(() => clearTimeout(timer));
   }
+}
+
+/** A line calls the guard off; the end of its input without one means that the parent is gone. */
+const guardScript = 'read -r line || kill -KILL "$1"';
+
+const living = new Set<ChildProcess>();
+// An orderly end takes the children along at once, and also where there is no shell.
+process.on("exit", () => {
+  for (const child of living) child.kill("SIGKILL");
+});
+
+/**
+ * Kills a child that was just started when this process ends, also after SIGKILL: the system then closes a pipe, and a small
+ * shell that reads from it kills the child.
+ */
+export function killWithParent(child: ChildProcess): void {
+  checkArgument(shape.port("a child process", "kill"), "child", child);
+  if (child.pid === undefined) return;
+  living.add(child);
+  // In a session of its own: a Ctrl-C at the terminal is not for the guard.
+  const guard = spawn("sh", ["-c", guardScript, "guard", String(child.pid)], {
+    stdio: ["pipe", "ignore", "ignore"],
+    detached: true,
+  });
+  guard.once("error", () => {});
+  guard.stdin.on("error", () => {});
+  child.once("exit", () => {
+    living.delete(child);
+    // From now on another process may get the number.
+    guard.stdin.end("\n");
+  });
 }
 
 const outputHint = "The last lines of its output are above.";

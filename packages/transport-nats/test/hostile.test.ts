@@ -3,7 +3,7 @@
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
-import { Incarnations } from "../src/incarnations.ts";
+import { Incarnations } from "../src/inbox.ts";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
 

@@ -3,7 +3,7 @@
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
 import { natsTransport, tokenOf } from "../src/index.ts";
-import { readServers } from "../src/servers.ts";
+import { readServers } from "../src/options.ts";
 import { Subjects } from "../src/subjects.ts";
 
 test.each([

@@ -1,0 +1,59 @@
+// Authenticates the sender of a message. The broker has checked who may publish on a subject; this file compares the
+// sender in the envelope with the one in the subject, and with the store of its earlier messages.
+
+import { type Codec, codeOf, type Envelope, type TransportIdentity } from "@quorate/contracts";
+import { codes, type Failure, printable } from "./failure.ts";
+import { tokenOf } from "./subjects.ts";
+
+/** Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never throws. */
+export function readArrival(
+  { sender, data }: { readonly sender: string; readonly data: Uint8Array },
+  { clusterId, nodeId }: TransportIdentity,
+  codec: Codec,
+): Envelope | Failure {
+  let envelope: Envelope;
+  try {
+    // A plain view of the library's Buffer.
+    envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
+  } catch (error) {
+    return garbage(codeOf(error) ?? codes.garbage, error instanceof Error ? error.message : String(error));
+  }
+  const { from, to } = envelope.message;
+  if (envelope.clusterId !== clusterId) {
+    return garbage(codes.clusterMismatch, `a message of cluster ${envelope.clusterId}, this is cluster ${clusterId}`);
+  }
+  if (tokenOf(from) !== sender || from === nodeId) {
+    return garbage(codes.senderForged, `a message from ${from}, published as ${sender}`);
+  }
+  return to === nodeId ? envelope : garbage(codes.senderForged, `a message for ${to}, published for ${nodeId}`);
+}
+
+function garbage(code: string, detail: string): Failure {
+  return { code, detail: printable(detail) };
+}
+
+/** Longer than any pause of a live server, short enough for a server whose disk was replaced. */
+const keepMs = 6000;
+/** Bounds the memory if the broker does not check who publishes. */
+const maxNames = 1024;
+
+/**
+ * Two servers that run under one name, each with its own store, would vote twice. The broker cannot distinguish them, but
+ * their messages carry the incarnation of the store: after a message, other incarnations are rejected for a few seconds.
+ */
+export class Incarnations {
+  readonly #live: Map<string, { readonly incarnation: string; heardMs: number }> = new Map();
+
+  /** Returns false if a message of another incarnation of this server arrived within the last seconds. */
+  admit(nodeId: string, incarnation: string, nowMs: number): boolean {
+    const live = this.#live.get(nodeId);
+    if (live?.incarnation === incarnation) {
+      live.heardMs = nowMs;
+      return true;
+    }
+    if (live !== undefined && nowMs - live.heardMs < keepMs) return false;
+    if (live === undefined && this.#live.size >= maxNames) return false;
+    this.#live.set(nodeId, { incarnation, heardMs: nowMs });
+    return true;
+  }
+}
