@@ -1,78 +1,63 @@
-// The log in SQL, run by the worker. Each group of calls is one transaction and one sync. Entries that are read are verified
-// with the chain of checksums.
+// The log in SQL, run by the worker. Each group of calls is one transaction and one sync. SQLite has no checksums, so each
+// entry has one that covers its index and the previous checksum: damaged, missing and moved rows are detected. The state
+// contains both ends of this chain.
 
-import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
-import type { Entry, EntryId, TermRun } from "@quorate/contracts";
-import { logCorrupt } from "@quorate/contracts/adapter-kit";
-import {
-  baseLink,
-  type ChainLink,
-  decodeState,
-  encodeState,
-  entryChecksum,
-  freshState,
-  hardStateOf,
-  kindOf,
-  logDatabase,
-  type LogState,
-} from "./log-format.ts";
-import {
-  type LogAnswer,
-  type LogFound,
-  type LogOperation,
-  type PackedEntries,
-  packEntries,
-  unpackEntries,
-} from "./log-protocol.ts";
-import { moveWalIntoDatabase, openDatabase, prepareAll } from "./open-database.ts";
+import type { Entry, EntryId, EntryKind, StoredState, StoreIdentity, TermRun } from "@quorate/contracts";
+import { Database, type DatabasePlace } from "./database.ts";
+import { logDatabase } from "./formats.ts";
+import { type LogOperation, type PackedEntries, packEntries, unpackEntries } from "./log-protocol.ts";
+
+/** An index of the log, with the checksum of everything up to it. */
+type ChainLink = { readonly index: number; readonly term: number; readonly checksum: number };
+
+/** Everything except the entries: one row, rewritten with every transaction. */
+type LogState = {
+  /** A random id, chosen when the log is created, so that entries of two logs cannot be mixed. */
+  readonly logId: string;
+  identity: StoreIdentity | null;
+  term: number;
+  /** Null without a vote, because JSON has no undefined. */
+  votedFor: string | null;
+  /** The link before the first entry. */
+  base: ChainLink;
+  /** The link of the last entry, or the base if the log is empty. */
+  last: ChainLink;
+};
+
+type Operation<Type> = Extract<LogOperation, { readonly type: Type }>;
+/** Whether compacted rows remain to be deleted. */
+type Leftovers = { readonly hasLeftovers: boolean };
 
 /** Number of compacted rows that a transaction deletes in addition to its own changes. */
 const collectedAtOnce = 1000;
-
-type Statements = Readonly<Record<keyof typeof queries, StatementSync>>;
-
-/** Rows of the table `state`. The notes have their own, because the other one is rewritten with every transaction. */
-const rows = { state: 1, notes: 2 } as const;
-
-const queries = {
-  state: "SELECT content, checksum FROM state WHERE id = ?",
-  putState: "INSERT OR REPLACE INTO state (id, content, checksum) VALUES (?, ?, ?)",
-  range: "SELECT * FROM entries WHERE entry_index BETWEEN ? AND ? ORDER BY entry_index",
-  link: "SELECT entry_index, term, checksum FROM entries WHERE entry_index = ?",
-  first: "SELECT min(entry_index) AS first FROM entries",
-  // Node 22 binds an empty buffer as NULL.
-  append: "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, coalesce(?, x''))",
-  truncate: "DELETE FROM entries WHERE entry_index >= ?",
-  collect: "DELETE FROM entries WHERE entry_index <= ?",
-} as const;
+/** The notes have their own row of the table `state`, because the first one is rewritten with every transaction. */
+const notesRow = 2;
+const kindCodes: Readonly<Record<EntryKind, number>> = { command: 1, configuration: 2, empty: 3 };
 
 /** An open log. After a method has thrown, no method is called again. */
 export class LogEngine {
-  readonly file: string;
-  readonly #database: DatabaseSync;
-  readonly #statements: Statements;
+  readonly #database: Database;
   #state: LogState;
-  /** Index of the first row; rows up to the base are leftovers of compactions. */
-  #firstRow = Number.POSITIVE_INFINITY;
-  readonly #isFresh: boolean;
+  /** Index of the first row, or infinity. Rows up to the base are leftovers of compactions. */
+  #firstRow = Infinity;
 
-  constructor(place: { readonly directory: string; readonly maxPages?: number | undefined }) {
-    const { database, file, isFresh } = openDatabase(logDatabase, place);
-    this.file = file;
-    this.#database = database;
-    this.#statements = prepareAll(database, queries);
-    this.#state = freshState(randomUUID());
-    this.#isFresh = isFresh;
+  constructor(place: DatabasePlace) {
+    const logId = randomUUID();
+    const base = baseLink(logId, { index: 0, term: 0 });
+    this.#state = { logId, identity: null, term: 0, votedFor: null, base, last: base };
+    this.#database = new Database(logDatabase, place);
   }
 
   /** Reads and verifies the whole log. */
-  load(): LogFound {
-    if (this.#isFresh) this.#transaction(() => this.#putState(this.#state));
-    else this.#state = this.#storedState();
-    this.#firstRow = this.#findFirstRow();
-    const { identity, base, last } = this.#state;
+  load(): StoredState & Leftovers {
+    const database = this.#database;
+    if (database.isFresh) database.transaction(() => database.putState(this.#state));
+    // The checksum proves that this class wrote the state.
+    else this.#state = database.getState() as LogState;
+    this.#findFirstRow();
+    const { identity, term, votedFor, base, last } = this.#state;
     const termRuns: TermRun[] = [];
     const configurations: Entry[] = [];
     let end: ChainLink = base;
@@ -82,37 +67,37 @@ export class LogEngine {
       end = link;
     }
     if (end.index !== last.index || end.checksum !== last.checksum) {
-      throw this.#corrupt(`a log that ends with entry ${last.index}`, `one that ends with entry ${end.index}`);
+      throw database.corrupt(`a log that ends with entry ${last.index}`, `one that ends with entry ${end.index}`);
     }
-    const log = { base: { index: base.index, term: base.term }, lastIndex: last.index, termRuns };
-    const hasLeftovers = this.#hasLeftovers;
-    const hardState = hardStateOf(this.#state);
     return {
       identity: identity ?? undefined,
-      hardState,
-      log,
+      hardState: { term, votedFor: votedFor ?? undefined },
+      log: { base: { index: base.index, term: base.term }, lastIndex: last.index, termRuns },
       configurations,
-      notes: this.#storedNotes(),
-      hasLeftovers,
+      notes: database.getText(notesRow, "notes"),
+      hasLeftovers: this.#hasLeftovers,
     };
   }
 
-  /** Runs the operations in order. Changes are durable when it returns. */
-  run(operations: readonly LogOperation[]): LogAnswer {
+  /** Runs the operations in order, and returns the results of the reads. Changes are durable when it returns. */
+  run(operations: readonly LogOperation[]): { readonly reads: readonly PackedEntries[] } & Leftovers {
     const reads: PackedEntries[] = [];
-    const changes = operations.some(({ type }) => type !== "read" && type !== "seal");
+    const hasChanges = operations.some(({ type }) => type !== "read" && type !== "seal");
     const work = (): void => {
       for (const operation of operations) {
-        if (operation.type === "read") reads.push(this.#read(operation));
-        else this.#state = this.#perform(operation);
+        if (operation.type === "read") reads.push(packEntries(this.#read(operation)));
+        if (operation.type === "write") this.#write(operation);
+        if (operation.type === "compact") this.#compact(operation);
+        if (operation.type === "initialise") this.#state.identity = operation.identity;
+        if (operation.type === "notes") this.#database.putText(notesRow, operation.notes);
       }
-      if (!changes) return;
-      this.#putState(this.#state);
+      if (!hasChanges) return;
+      this.#database.putState(this.#state);
       this.#collect();
     };
-    if (changes) this.#transaction(work);
+    if (hasChanges) this.#database.transaction(work);
     else work();
-    if (operations.some(({ type }) => type === "seal")) moveWalIntoDatabase(this.#database, this.file);
+    if (operations.some(({ type }) => type === "seal")) this.#database.moveWalIntoDatabase();
     return { reads, hasLeftovers: this.#hasLeftovers };
   }
 
@@ -120,84 +105,76 @@ export class LogEngine {
     this.#database.close();
   }
 
-  #perform(operation: Exclude<LogOperation, { readonly type: "read" }>): LogState {
-    switch (operation.type) {
-      case "write":
-        return this.#write(operation);
-      case "compact":
-        return this.#compact(operation.base, operation.keepsEntries);
-      case "initialise":
-        return { ...this.#state, identity: operation.identity };
-      case "notes":
-        this.#statements.putState.run(rows.notes, operation.notes, crc32(operation.notes));
-        return this.#state;
-      case "seal":
-      case "collect":
-        return this.#state;
-    }
-  }
-
-  #write({ hardState, truncateFrom, entries }: Extract<LogOperation, { readonly type: "write" }>): LogState {
+  #write({ hardState, truncateFrom, entries }: Operation<"write">): void {
     const state = this.#state;
-    let { last } = state;
-    if (truncateFrom !== undefined && truncateFrom <= last.index) {
-      this.#statements.truncate.run(truncateFrom);
-      last = this.#linkAt(truncateFrom - 1);
+    if (truncateFrom !== undefined && truncateFrom <= state.last.index) {
+      this.#truncate(truncateFrom);
+      state.last = this.#linkAt(truncateFrom - 1);
     }
+    // Node 22 binds an empty buffer as NULL.
+    const append = this.#database.statement(
+      "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, coalesce(?, x''))",
+    );
     for (const entry of unpackEntries(entries)) {
       const { index, term, kind, data } = entry;
-      const checksum = entryChecksum(last.checksum, entry);
-      this.#statements.append.run(index, term, kind, checksum, data);
-      last = { index, term, checksum };
+      const checksum = entryChecksum(state.last.checksum, entry);
+      append.run(index, term, kind, checksum, data);
+      state.last = { index, term, checksum };
       this.#firstRow = Math.min(this.#firstRow, index);
     }
-    if (hardState === undefined) return { ...state, last };
-    return { ...state, last, term: hardState.term, votedFor: hardState.votedFor ?? null };
+    if (hardState === undefined) return;
+    state.term = hardState.term;
+    state.votedFor = hardState.votedFor ?? null;
   }
 
   /** Moves the base only. The rows before it are deleted in small steps, so that no write has to wait. */
-  #compact(base: EntryId, keepsEntries: boolean): LogState {
-    if (keepsEntries) return { ...this.#state, base: this.#linkAt(base.index) };
-    this.#statements.truncate.run(base.index + 1);
-    const link = baseLink(this.#state.logId, base);
-    return { ...this.#state, base: link, last: link };
+  #compact({ base, keepsEntries }: Operation<"compact">): void {
+    const state = this.#state;
+    state.base = keepsEntries ? this.#linkAt(base.index) : baseLink(state.logId, base);
+    if (keepsEntries) return;
+    this.#truncate(base.index + 1);
+    state.last = state.base;
+  }
+
+  #truncate(fromIndex: number): void {
+    this.#database.statement("DELETE FROM entries WHERE entry_index >= ?").run(fromIndex);
   }
 
   #linkAt(index: number): ChainLink {
-    const { base } = this.#state;
-    if (index === base.index) return base;
-    const row = this.#statements.link.get(index);
-    const [term, checksum] = [row?.["term"], row?.["checksum"]];
+    if (index === this.#state.base.index) return this.#state.base;
+    const row = this.#database.statement("SELECT term, checksum FROM entries WHERE entry_index = ?").get(index);
+    const { term, checksum } = row ?? {};
     if (typeof term === "number" && typeof checksum === "number") return { index, term, checksum };
-    throw this.#corrupt(`entry ${index}`, "no such row");
+    throw this.#database.corrupt(`entry ${index}`, "no such row");
   }
 
-  #read({ firstIndex, lastIndex, maxBytes }: Extract<LogOperation, { readonly type: "read" }>): PackedEntries {
+  #read({ firstIndex, lastIndex, maxBytes }: Operation<"read">): readonly Entry[] {
     const entries: Entry[] = [];
     let bytes = 0;
     for (const { entry } of this.#checkedRows(this.#linkAt(firstIndex - 1), lastIndex)) {
       bytes += entry.data.length;
-      if (entries.length > 0 && bytes > maxBytes) return packEntries(entries);
+      if (entries.length > 0 && bytes > maxBytes) return entries;
       entries.push(entry);
     }
     const end = entries.at(-1)?.index;
-    if (end !== lastIndex) throw this.#corrupt(`entries up to ${lastIndex}`, `a last one at ${end ?? "no index"}`);
-    return packEntries(entries);
+    if (end === lastIndex) return entries;
+    throw this.#database.corrupt(`entries up to ${lastIndex}`, `a last one at ${end ?? "no index"}`);
   }
 
   /** Yields the entries after a link, each with its own link. Throws at the first damaged row. */
   *#checkedRows(after: ChainLink, lastIndex: number): Generator<{ readonly entry: Entry; readonly link: ChainLink }> {
+    const range = this.#database.statement(
+      "SELECT * FROM entries WHERE entry_index BETWEEN ? AND ? ORDER BY entry_index",
+    );
     let previous = after;
-    for (const row of this.#statements.range.iterate(after.index + 1, lastIndex)) {
-      const { entry_index: index, term, data, checksum } = row;
-      const kind = kindOf(row["kind"]);
-      const expected = `entry ${previous.index + 1} as it was written`;
-      if (index !== previous.index + 1) throw this.#corrupt(expected, `entry ${String(index)}`);
-      if (typeof term !== "number" || term < previous.term || kind === undefined || !(data instanceof Uint8Array)) {
-        throw this.#corrupt(expected, "other values");
+    const corrupt = (found: string) => this.#database.corrupt(`entry ${previous.index + 1} as it was written`, found);
+    for (const { entry_index: index, term, kind, data, checksum } of range.iterate(after.index + 1, lastIndex)) {
+      if (index !== previous.index + 1) throw corrupt(`entry ${String(index)}`);
+      if (typeof term !== "number" || term < previous.term || !isKind(kind) || !(data instanceof Uint8Array)) {
+        throw corrupt("other values");
       }
       const entry = { index, term, kind, data };
-      if (checksum !== entryChecksum(previous.checksum, entry)) throw this.#corrupt(expected, "another checksum");
+      if (checksum !== entryChecksum(previous.checksum, entry)) throw corrupt("another checksum");
       previous = { index, term, checksum };
       yield { entry, link: previous };
     }
@@ -209,41 +186,37 @@ export class LogEngine {
 
   #collect(): void {
     if (!this.#hasLeftovers) return;
-    this.#statements.collect.run(Math.min(this.#state.base.index, this.#firstRow + collectedAtOnce - 1));
-    this.#firstRow = this.#findFirstRow();
+    const lastRow = Math.min(this.#state.base.index, this.#firstRow + collectedAtOnce - 1);
+    this.#database.statement("DELETE FROM entries WHERE entry_index <= ?").run(lastRow);
+    this.#findFirstRow();
   }
 
-  /** Returns the index of the first row; infinity if the table is empty. */
-  #findFirstRow(): number {
-    const first = this.#statements.first.get()?.["first"];
-    return typeof first === "number" ? first : Number.POSITIVE_INFINITY;
+  #findFirstRow(): void {
+    const { first } = this.#database.statement("SELECT min(entry_index) AS first FROM entries").get() ?? {};
+    this.#firstRow = typeof first === "number" ? first : Infinity;
   }
+}
 
-  #storedState(): LogState {
-    const state = decodeState(this.#statements.state.get(rows.state));
-    if (state === undefined) throw this.#corrupt("the state with its checksum", "other content");
-    return state;
-  }
+function isKind(text: unknown): text is EntryKind {
+  return typeof text === "string" && Object.hasOwn(kindCodes, text);
+}
 
-  #storedNotes(): string | undefined {
-    const row = this.#statements.state.get(rows.notes);
-    if (row === undefined) return undefined;
-    const { content, checksum } = row;
-    if (typeof content === "string" && crc32(content) === checksum) return content;
-    throw this.#corrupt("notes with their checksum", "something else");
-  }
+/** Returns the first link of a log's chain. */
+function baseLink(logId: string, { index, term }: EntryId): ChainLink {
+  return { index, term, checksum: crc32(`${logId} ${index} ${term}`) };
+}
 
-  #putState(state: LogState): void {
-    this.#statements.putState.run(rows.state, ...encodeState(state));
-  }
+const header = new DataView(new ArrayBuffer(28));
+const headerBytes = new Uint8Array(header.buffer);
 
-  #transaction(work: () => void): void {
-    this.#database.exec("BEGIN IMMEDIATE");
-    work();
-    this.#database.exec("COMMIT");
-  }
-
-  #corrupt(expected: string, found: string): Error {
-    return logCorrupt({ file: this.file, expected, found });
-  }
+/** Returns the checksum of an entry after one with the checksum `previous`. */
+function entryChecksum(previous: number, { index, term, kind, data }: Entry): number {
+  header.setUint32(0, previous);
+  header.setFloat64(4, index);
+  header.setFloat64(12, term);
+  header.setUint32(20, kindCodes[kind]);
+  header.setUint32(24, data.length);
+  const checksum = crc32(headerBytes);
+  // Node 22 returns 0 for an empty buffer, whatever the previous checksum is.
+  return data.length === 0 ? checksum : crc32(data, checksum);
 }

@@ -7,12 +7,12 @@ export class LogOutline {
   base: EntryId;
   lastIndex: number;
   /** Ascending; the first may begin before the base. */
-  #termRuns: readonly TermRun[];
+  #termRuns: TermRun[];
 
   constructor({ base, lastIndex, termRuns }: LogSummary) {
     this.base = base;
     this.lastIndex = lastIndex;
-    this.#termRuns = termRuns;
+    this.#termRuns = [...termRuns];
   }
 
   /** Records a valid write. */
@@ -21,33 +21,20 @@ export class LogOutline {
       this.lastIndex = truncateFrom - 1;
       this.#termRuns = this.#termRuns.filter(({ firstIndex }) => firstIndex < truncateFrom);
     }
-    let lastTerm = this.termAt(this.lastIndex);
-    const begun: TermRun[] = [];
     for (const { index, term } of entries) {
-      if (term !== lastTerm || index === this.base.index + 1) begun.push({ firstIndex: index, term });
-      lastTerm = term;
+      if (term !== this.#termRuns.at(-1)?.term) this.#termRuns.push({ firstIndex: index, term });
       this.lastIndex = index;
     }
-    if (begun.length > 0) this.#termRuns = [...this.#termRuns, ...begun];
   }
 
-  /**
-   * Records a compaction. Returns `ignored` if the log begins at or after `base`; otherwise whether the entries after it are
-   * kept.
-   */
-  compact(base: EntryId): "ignored" | "keeps" | "empties" {
-    if (base.index <= this.base.index) return "ignored";
-    const keeps = base.index <= this.lastIndex && this.termAt(base.index) === base.term;
+  /** Records a compaction to a later base. Returns whether the entries after it are kept. */
+  compact(base: EntryId): boolean {
+    const keepsEntries = base.index <= this.lastIndex && this.termAt(base.index) === base.term;
     this.base = base;
-    if (keeps) {
-      // The last run that begins at or before the base may continue after it.
-      const reaching = this.#termRuns.findLastIndex(({ firstIndex }) => firstIndex <= base.index);
-      this.#termRuns = this.#termRuns.slice(Math.max(0, reaching));
-      return "keeps";
-    }
-    this.lastIndex = base.index;
-    this.#termRuns = [];
-    return "empties";
+    if (!keepsEntries) this.lastIndex = base.index;
+    // Terms ascend, and the run of the base may continue after it.
+    this.#termRuns = keepsEntries ? this.#termRuns.filter(({ term }) => term >= base.term) : [];
+    return keepsEntries;
   }
 
   termAt(index: number): number {

@@ -1,7 +1,7 @@
 // The messages between the log storage and its worker. The bytes of entries are joined in one buffer that is transferred.
 // This avoids copying larger buffers of which entries may be views.
 
-import type { Entry, EntryId, EntryKind, HardState, StoreIdentity, StoredState } from "@quorate/contracts";
+import type { Entry, EntryId, EntryKind, LogRange, LogWrite, StoreIdentity } from "@quorate/contracts";
 
 /**
  * Entries in a message. `bytes` contains their data in sequence; `heads` has four numbers for each entry: index, term, kind,
@@ -11,30 +11,15 @@ export type PackedEntries = { readonly heads: Float64Array; readonly bytes: Uint
 
 /** A call that was validated against the log after the preceding calls. */
 export type LogOperation =
-  | {
-      readonly type: "write";
-      readonly hardState: HardState | undefined;
-      readonly truncateFrom: number | undefined;
-      readonly entries: PackedEntries;
-    }
+  | ({ readonly type: "write"; readonly entries: PackedEntries } & Omit<LogWrite, "entries">)
   | { readonly type: "compact"; readonly base: EntryId; readonly keepsEntries: boolean }
   | { readonly type: "initialise"; readonly identity: StoreIdentity }
   | { readonly type: "notes"; readonly notes: string }
-  | { readonly type: "read"; readonly firstIndex: number; readonly lastIndex: number; readonly maxBytes: number }
+  | ({ readonly type: "read" } & LogRange)
   /** Moves the contents of the write-ahead log into the database. */
   | { readonly type: "seal" }
   /** Deletes some of the compacted rows. */
   | { readonly type: "collect" };
-
-/** The results of a group of calls, with the reads in call order. */
-export type LogAnswer = {
-  readonly reads: readonly PackedEntries[];
-  /** Whether compacted rows remain to be deleted. */
-  readonly hasLeftovers: boolean;
-};
-
-/** The result of `load`. */
-export type LogFound = StoredState & { readonly hasLeftovers: boolean };
 
 const headNumbers = 4;
 const kinds: readonly EntryKind[] = ["empty", "command", "configuration"];

@@ -3,30 +3,53 @@
 // opened again.
 
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import type { Entry, EntryId, LogRange, LogStorage, LogWrite, StoredState, StoreIdentity } from "@quorate/contracts";
 import {
   alreadyInitialised,
+  check,
   checkBase,
   checkRange,
   checkWrite,
   queueFull,
   refuseOtherLogStorage,
+  shape,
   StoreLifecycle,
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
-import { logDatabase } from "./log-format.ts";
+import { logDatabase } from "./formats.ts";
+import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";
-import { type LogAnswer, type LogFound, type LogOperation, packEntries, unpackEntries } from "./log-protocol.ts";
-import { checkOptions, type LogSettings, type SqliteLogStorageOptions } from "./options.ts";
+import { type LogOperation, type PackedEntries, packEntries, unpackEntries } from "./log-protocol.ts";
 import { WorkerLink } from "./worker-link.ts";
+import type { WorkerStart } from "./worker.ts";
 
+/** The directory of the log, and its limits. All options except `directory` have a default. */
+export type SqliteLogStorageOptions = {
+  /**
+   * Directory of the database, created if it does not exist. Each server needs its own, on a local disk because of SQLite's
+   * locks.
+   */
+  readonly directory: string;
+  /** Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1 MiB, default 256 MiB. */
+  readonly maxQueuedBytes?: number | undefined;
+  /** Time without writes after which the write-ahead log is moved into the database. 1 to 60,000 ms, default 100 ms. */
+  readonly sealAfterMs?: number | undefined;
+};
+
+const mebibyte = 1024 * 1024;
 /** A group accepts no further call above this size. */
-const groupFullBytes = 4 * 1024 * 1024;
+const groupFullBytes = 4 * mebibyte;
 /** SQLite accepts values of at most a billion bytes. */
-const maxWriteBytes = 512 * 1024 * 1024;
+const maxWriteBytes = 512 * mebibyte;
 /** Memory of a queued entry in addition to its data. */
 const entryOverheadBytes = 64;
+
+const logOptions = shape.object<SqliteLogStorageOptions>({
+  directory: shape.text,
+  maxQueuedBytes: shape.optional(shape.wholeNumber({ from: mebibyte })),
+  sealAfterMs: shape.optional(shape.wholeNumber({ from: 1, to: 60_000 })),
+});
 
 /**
  * Durable log storage in a SQLite database, for one server. `load` creates and locks the database.
@@ -42,27 +65,32 @@ export function sqliteLogStorage(options: SqliteLogStorageOptions): LogStorage {
 
 /** Like `sqliteLogStorage`, with a maximum number of database pages, to simulate a full disk. */
 export function openSqliteLogStorage(options: SqliteLogStorageOptions, maxPages?: number): LogStorage {
-  return new SqliteLogStorage(checkOptions(options), maxPages);
+  const hint = "Correct this option of the store. The options after it were not checked yet.";
+  check(logOptions, { name: "", value: options, hint });
+  return new SqliteLogStorage(options, maxPages);
 }
 
+/** A queued call. A read resolves with its entries. */
 type Call = {
   readonly operation: LogOperation;
   readonly bytes: number;
-  /** Receives the entries of a read; an empty list for other calls. */
-  readonly resolve: (entries: readonly Entry[]) => void;
-  readonly reject: (error: unknown) => void;
+  readonly result: PromiseWithResolvers<PackedEntries | undefined>;
 };
 
-type LoadedLog = { readonly link: WorkerLink; readonly found: LogFound; readonly outline: LogOutline };
+type Link = WorkerLink<LogEngine>;
 
 class SqliteLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: false };
-  readonly #settings: LogSettings;
-  readonly #maxPages: number | undefined;
-  readonly #file: string;
-  readonly #lifecycle: StoreLifecycle<LoadedLog>;
+  readonly #start: WorkerStart;
+  readonly #maxQueuedBytes: number;
+  readonly #sealAfterMs: number;
+  readonly #lifecycle: StoreLifecycle<{
+    readonly link: Link;
+    readonly outline: LogOutline;
+    readonly stored: StoredState;
+  }>;
   #identity: StoreIdentity | undefined;
-  #waiting: Call[] = [];
+  readonly #waiting: Call[] = [];
   #waitingBytes = 0;
   /** Resolves when all queued calls are done; undefined if the store is idle. */
   #working: Promise<void> | undefined;
@@ -70,60 +98,67 @@ class SqliteLogStorage implements LogStorage {
   #isSealed = true;
   #sealTimer: NodeJS.Timeout | undefined;
 
-  constructor(settings: LogSettings, maxPages: number | undefined) {
-    this.#settings = settings;
-    this.#maxPages = maxPages;
-    this.#file = join(settings.directory, logDatabase.fileName);
-    this.#lifecycle = new StoreLifecycle(this.#file);
+  constructor(options: SqliteLogStorageOptions, maxPages: number | undefined) {
+    const directory = resolve(options.directory);
+    this.#start = { engine: "log", directory, file: join(directory, logDatabase.fileName), maxPages };
+    this.#maxQueuedBytes = options.maxQueuedBytes ?? 256 * mebibyte;
+    this.#sealAfterMs = options.sealAfterMs ?? 100;
+    this.#lifecycle = new StoreLifecycle(this.#start.file);
   }
 
   async load(): Promise<StoredState> {
-    const { hasLeftovers, ...stored } = (await this.#lifecycle.load(() => this.#load())).found;
-    this.#identity = stored.identity;
-    this.#hasLeftovers = hasLeftovers;
-    if (hasLeftovers && !this.#lifecycle.isClosed) this.#startWork();
+    const { link, stored } = await this.#lifecycle.load(async () => {
+      const { directory } = this.#start;
+      // Opening the database creates a missing directory, and reports an unreadable one.
+      refuseOtherLogStorage({ directory, names: await readdir(directory).catch(() => []), own: logDatabase.fileName });
+      const worker: Link = new WorkerLink(this.#start);
+      const { hasLeftovers, ...found } = await worker.load();
+      this.#identity = found.identity;
+      this.#hasLeftovers = hasLeftovers;
+      return { link: worker, stored: found, outline: new LogOutline(found.log) };
+    });
+    if (this.#hasLeftovers && !this.#lifecycle.isClosed) this.#working ??= this.#work(link);
     return stored;
   }
 
-  initialise(identity: StoreIdentity): Promise<void> {
-    return this.#change(() => {
-      if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
-      this.#identity = identity;
-      return { operation: { type: "initialise", identity }, bytes: 0 };
-    });
+  async initialise(identity: StoreIdentity): Promise<void> {
+    this.#lifecycle.use();
+    if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
+    this.#identity = identity;
+    await this.#enqueue({ type: "initialise", identity });
   }
 
-  write(write: LogWrite): Promise<void> {
-    return this.#change((outline) => {
-      checkWrite(outline, write);
-      const { hardState, truncateFrom } = write;
-      const bytes = write.entries.reduce((sum, { data }) => sum + data.length + entryOverheadBytes, 0);
-      this.#refuseTooMuch(bytes);
-      outline.write(write);
-      const operation = { type: "write", hardState, truncateFrom, entries: packEntries(write.entries) } as const;
-      return { operation, bytes };
-    });
+  async write(write: LogWrite): Promise<void> {
+    const { outline } = this.#lifecycle.use();
+    checkWrite(outline, write);
+    const { hardState, truncateFrom, entries } = write;
+    const bytes = entries.reduce((sum, { data }) => sum + data.length + entryOverheadBytes, 0);
+    if (bytes > maxWriteBytes) throw writeTooLarge({ bytes, maxBytes: maxWriteBytes });
+    const queue = { queuedBytes: this.#waitingBytes + bytes, maxQueuedBytes: this.#maxQueuedBytes };
+    // Always accept a write into an empty queue, even above the limit.
+    if (this.#waitingBytes > 0 && queue.queuedBytes > queue.maxQueuedBytes) throw queueFull(queue);
+    outline.write(write);
+    await this.#enqueue({ type: "write", hardState, truncateFrom, entries: packEntries(entries) }, bytes);
   }
 
-  writeNotes(notes: string): Promise<void> {
-    return this.#change(() => ({ operation: { type: "notes", notes }, bytes: 0 }));
+  async writeNotes(notes: string): Promise<void> {
+    await this.#enqueue({ type: "notes", notes });
   }
 
   async read(range: LogRange): Promise<readonly Entry[]> {
     checkRange(this.#lifecycle.use().outline, range);
     const { firstIndex, lastIndex, maxBytes } = range;
-    return this.#enqueue({ operation: { type: "read", firstIndex, lastIndex, maxBytes }, bytes: 0 });
+    const packed = await this.#enqueue({ type: "read", firstIndex, lastIndex, maxBytes });
+    return packed === undefined ? [] : unpackEntries(packed);
   }
 
-  compact(base: EntryId): Promise<void> {
-    return this.#change((outline) => {
-      const { index, term } = base;
-      checkBase(base);
-      const effect = outline.compact({ index, term });
-      // A call without effect must also resolve after the preceding calls.
-      if (effect === "ignored") return { operation: { type: "collect" }, bytes: 0 };
-      return { operation: { type: "compact", base: { index, term }, keepsEntries: effect === "keeps" }, bytes: 0 };
-    });
+  async compact(given: EntryId): Promise<void> {
+    const { outline } = this.#lifecycle.use();
+    checkBase(given);
+    const base = { index: given.index, term: given.term };
+    // A call without effect must also resolve after the preceding calls.
+    if (base.index <= outline.base.index) await this.#enqueue({ type: "collect" });
+    else await this.#enqueue({ type: "compact", base, keepsEntries: outline.compact(base) });
   }
 
   close(): Promise<void> {
@@ -134,54 +169,26 @@ class SqliteLogStorage implements LogStorage {
     });
   }
 
-  async #load(): Promise<LoadedLog> {
-    const { directory } = this.#settings;
-    // Opening the database creates a missing directory, and reports an unreadable one.
-    const names = await readdir(directory).catch(() => []);
-    refuseOtherLogStorage({ directory, names, own: logDatabase.fileName });
-    const link = new WorkerLink({ engine: "log", directory, file: this.#file, maxPages: this.#maxPages });
-    // The worker returns this type for `load`.
-    const found = (await link.load()) as LogFound;
-    return { link, found, outline: new LogOutline(found.log) };
-  }
-
-  /** Validates and records a call, then queues it. Rejects with the error of the validation. */
-  async #change(check: (outline: LogOutline) => Pick<Call, "operation" | "bytes">): Promise<void> {
-    await this.#enqueue(check(this.#lifecycle.use().outline));
-  }
-
-  #refuseTooMuch(bytes: number): void {
-    if (bytes > maxWriteBytes) throw writeTooLarge({ bytes, maxBytes: maxWriteBytes });
-    const queuedBytes = this.#waitingBytes + bytes;
-    const { maxQueuedBytes } = this.#settings;
-    // Always accept a write into an empty queue, even above the limit.
-    if (this.#waitingBytes === 0 || queuedBytes <= maxQueuedBytes) return;
-    throw queueFull({ queuedBytes, maxQueuedBytes });
-  }
-
-  #enqueue({ operation, bytes }: Pick<Call, "operation" | "bytes">): Promise<readonly Entry[]> {
-    const { promise, resolve, reject } = Promise.withResolvers<readonly Entry[]>();
-    this.#waiting.push({ operation, bytes, resolve, reject });
+  #enqueue(operation: LogOperation, bytes = 0): Promise<PackedEntries | undefined> {
+    const { link } = this.#lifecycle.use();
+    const result: Call["result"] = Promise.withResolvers();
+    this.#waiting.push({ operation, bytes, result });
     this.#waitingBytes += bytes;
-    this.#startWork();
-    return promise;
-  }
-
-  #startWork(): void {
     clearTimeout(this.#sealTimer);
-    this.#working ??= this.#work();
+    this.#working ??= this.#work(link);
+    return result.promise;
   }
 
   /** Sends group after group until the queue is empty, then deletes compacted rows while the store is idle. */
-  async #work(): Promise<void> {
+  async #work(link: Link): Promise<void> {
     // Calls of the same turn join the first group.
     await Promise.resolve();
     while (this.#lifecycle.failure === undefined && (this.#waiting.length > 0 || this.#hasLeftovers)) {
-      await this.#sendGroup(this.#takeGroup());
+      await this.#sendGroup(link, this.#takeGroup());
       if (this.#lifecycle.isClosed && this.#waiting.length === 0) break;
     }
     this.#working = undefined;
-    if (this.#lifecycle.failure === undefined && !this.#isSealed && !this.#lifecycle.isClosed) this.#sealLater();
+    if (this.#lifecycle.failure === undefined && !this.#isSealed && !this.#lifecycle.isClosed) this.#sealLater(link);
   }
 
   /** Removes the calls of the next group from the queue. */
@@ -194,45 +201,35 @@ class SqliteLogStorage implements LogStorage {
     return this.#waiting.splice(0, end < 0 ? this.#waiting.length : end + 1);
   }
 
-  async #sendGroup(calls: readonly Call[]): Promise<void> {
+  async #sendGroup(link: Link, calls: readonly Call[]): Promise<void> {
     const operations = calls.map(({ operation }) => operation);
     try {
-      const answer = await this.#run(operations.length === 0 ? [{ type: "collect" }] : operations);
-      const reads = answer.reads.values();
-      for (const { operation, resolve } of calls) {
-        const packed = operation.type === "read" ? reads.next().value : undefined;
-        resolve(packed === undefined ? [] : unpackEntries(packed));
-      }
+      const reads = (await this.#run(link, calls.length === 0 ? [{ type: "collect" }] : operations)).values();
+      for (const { operation, result } of calls)
+        result.resolve(operation.type === "read" ? reads.next().value : undefined);
     } catch (error) {
-      this.#lifecycle.fail(error);
+      const failure = this.#lifecycle.fail(error);
       // Reads reject with the damage that was found; other calls reject with the failure of the store.
-      for (const { operation, reject } of calls) reject(operation.type === "read" ? error : this.#lifecycle.failure);
-      for (const { reject } of this.#waiting.splice(0)) reject(this.#lifecycle.failure);
+      for (const { operation, result } of calls) result.reject(operation.type === "read" ? error : failure);
+      for (const { result } of this.#waiting.splice(0)) result.reject(failure);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  async #run(operations: readonly LogOperation[]): Promise<LogAnswer> {
-    const buffers = operations.flatMap((operation) =>
-      operation.type === "write" ? operation.entries.bytes.buffer : [],
-    );
-    // The worker returns this type for groups of calls. Packed bytes have buffers of their own.
-    const link = this.#lifecycle.loaded?.link;
-    const answer = (await link?.request({ type: "log", operations }, buffers as ArrayBuffer[])) as LogAnswer;
-    this.#hasLeftovers = answer.hasLeftovers;
+  async #run(link: Link, operations: readonly LogOperation[]): Promise<readonly PackedEntries[]> {
+    const buffers = operations.flatMap((each) => (each.type === "write" ? each.entries.bytes.buffer : []));
+    // Packed bytes have buffers of their own.
+    const { reads, hasLeftovers } = await link.call("run", [operations], buffers as ArrayBuffer[]);
+    this.#hasLeftovers = hasLeftovers;
     if (operations.some(({ type }) => type !== "read")) this.#isSealed = operations.at(-1)?.type === "seal";
-    return answer;
+    return reads;
   }
 
-  #sealLater(): void {
-    this.#sealTimer = setTimeout(() => {
-      this.#working ??= this.#seal();
-    }, this.#settings.sealAfterMs);
-    this.#sealTimer.unref();
-  }
-
-  async #seal(): Promise<void> {
-    await this.#run([{ type: "seal" }]).catch((error: unknown) => this.#lifecycle.fail(error));
-    await this.#work();
+  #sealLater(link: Link): void {
+    const seal = async (): Promise<void> => {
+      await this.#run(link, [{ type: "seal" }]).catch((error: unknown) => this.#lifecycle.fail(error));
+      await this.#work(link);
+    };
+    this.#sealTimer = setTimeout(() => void (this.#working ??= seal()), this.#sealAfterMs).unref();
   }
 }

@@ -2,14 +2,18 @@
 // log entries.
 
 import { randomUUID } from "node:crypto";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { crc32 } from "node:zlib";
-import type { SnapshotReader, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
-import { createSnapshotStore, type SnapshotDisk, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
-import { checkDirectory, type SqliteSnapshotStoreOptions } from "./options.ts";
-import type { SnapshotOperation } from "./snapshot-engine.ts";
-import { blockBytes, type InstalledSnapshot, snapshotDatabase } from "./snapshot-format.ts";
+import type { SnapshotStore } from "@quorate/contracts";
+import { check, createSnapshotStore, shape, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
+import { blockBytes, snapshotDatabase } from "./formats.ts";
+import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "./worker-link.ts";
+
+export type SqliteSnapshotStoreOptions = {
+  /** Created if it does not exist. Each server needs its own; it may be the directory of the server's log. */
+  readonly directory: string;
+};
 
 /**
  * Durable snapshot storage in a SQLite database, for one server. `load` creates and locks the database.
@@ -25,81 +29,60 @@ export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): Snapsh
 
 /** Like `sqliteSnapshotStore`, with a maximum number of database pages, to simulate a full disk. */
 export function openSqliteSnapshotStore(options: SqliteSnapshotStoreOptions, maxPages?: number): SnapshotStore {
-  const directory = checkDirectory(options);
+  const hint = "Correct this option of the store.";
+  check(shape.object<SqliteSnapshotStoreOptions>({ directory: shape.text }), { name: "", value: options, hint });
+  const directory = resolve(options.directory);
   const file = join(directory, snapshotDatabase.fileName);
-  return createSnapshotStore(file, async () => {
-    const link = new WorkerLink({ engine: "snapshots", directory, file, maxPages });
-    // The worker returns this type for `load`.
-    return new SnapshotTables(link, (await link.load()) as InstalledSnapshot | undefined);
-  });
+  return createSnapshotStore(file, () => loadDisk(new WorkerLink({ engine: "snapshots", directory, file, maxPages })));
 }
 
 /** The blocks of a snapshot are kept while it has users: its readers, and the store while it is the latest one. */
 type UsedSnapshot = { readonly snapshot: InstalledSnapshot; users: number };
 
-class SnapshotTables implements SnapshotDisk {
-  readonly found: StoredSnapshot | undefined;
-  readonly blockBytes = blockBytes;
-  readonly crc32 = crc32;
-  readonly #link: WorkerLink;
-  #latest: UsedSnapshot | undefined;
-  #lastNumber: number;
+async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk> {
+  const found = await link.load();
+  let latest: UsedSnapshot | undefined = found && { snapshot: found, users: 1 };
+  let lastNumber = found?.key.number ?? 0;
   /** The first failed change. Nothing is changed after it, not even to delete blocks. */
-  #failure: unknown;
-
-  constructor(link: WorkerLink, snapshot: InstalledSnapshot | undefined) {
-    this.found = snapshot?.stored;
-    this.#link = link;
-    this.#latest = snapshot && { snapshot, users: 1 };
-    this.#lastNumber = snapshot?.key.number ?? 0;
-  }
-
-  async begin(): Promise<SnapshotDraft> {
-    const key = { number: ++this.#lastNumber, id: randomUUID() };
-    return {
-      append: (data, blockNumber) => this.#change({ type: "block", key, blockNumber, data }),
-      install: (stored) => this.#install({ key, stored }),
-      discard: () => this.#change({ type: "forget", key }),
-    };
-  }
-
-  async open(): Promise<SnapshotReader | undefined> {
-    const used = this.#latest;
-    if (used === undefined) return undefined;
-    used.users += 1;
-    const { snapshot } = used;
-    return {
-      snapshot: snapshot.stored,
-      read: (offsetBytes, lengthBytes) => {
-        const operation = { type: "read", snapshot, offsetBytes, lengthBytes } as const;
-        // The worker returns bytes for reads.
-        return this.#link.request({ type: "snapshots", operation }) as Promise<Uint8Array>;
-      },
-      close: async () => this.#release(used),
-    };
-  }
-
-  close(): Promise<void> {
-    return this.#link.close();
-  }
-
-  async #install(snapshot: InstalledSnapshot): Promise<void> {
-    await this.#change({ type: "install", snapshot });
-    if (this.#latest !== undefined) this.#release(this.#latest);
-    this.#latest = { snapshot, users: 1 };
-  }
-
-  /** If deleting fails, the next change reports it, and the next `load` deletes the blocks. */
-  #release(used: UsedSnapshot): void {
-    used.users -= 1;
-    if (used.users === 0) this.#change({ type: "forget", key: used.snapshot.key }).catch(() => undefined);
-  }
-
-  async #change(operation: SnapshotOperation): Promise<void> {
-    if (this.#failure !== undefined) throw this.#failure;
-    await this.#link.request({ type: "snapshots", operation }).catch((error: unknown) => {
-      this.#failure ??= error;
+  let failure: unknown;
+  const change: typeof link.call = async (method, parameters) => {
+    if (failure !== undefined) throw failure;
+    return link.call(method, parameters).catch((error: unknown) => {
+      failure ??= error;
       throw error;
     });
-  }
+  };
+  /** If deleting fails, the next change reports it, and the next `load` deletes the blocks. */
+  const release = (used: UsedSnapshot): void => {
+    used.users -= 1;
+    if (used.users === 0) change("forget", [used.snapshot.key]).catch(() => undefined);
+  };
+  return {
+    found: found?.stored,
+    blockBytes,
+    crc32,
+    async begin() {
+      const key = { number: ++lastNumber, id: randomUUID() };
+      return {
+        append: (data, blockNumber) => change("append", [key, blockNumber, data]),
+        async install(stored) {
+          await change("install", [{ key, stored }]);
+          if (latest !== undefined) release(latest);
+          latest = { snapshot: { key, stored }, users: 1 };
+        },
+        discard: () => change("forget", [key]),
+      };
+    },
+    async open() {
+      const used = latest;
+      if (used === undefined) return undefined;
+      used.users += 1;
+      return {
+        snapshot: used.snapshot.stored,
+        read: (offsetBytes, lengthBytes) => link.call("read", [used.snapshot.key, { offsetBytes, lengthBytes }]),
+        close: async () => release(used),
+      };
+    },
+    close: () => link.close(),
+  };
 }

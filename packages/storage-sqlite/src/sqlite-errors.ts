@@ -3,22 +3,20 @@
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
-import { asStorageFailure, dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
+import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
-/** SQLite's primary result codes for failures of the file. */
+/** SQLite's primary result codes (https://sqlite.org/rescode.html), by their meaning for a store. */
 const resultCodes = {
-  error: 1,
-  permission: 3,
-  busy: 5,
-  locked: 6,
-  readOnly: 8,
+  /** BUSY, LOCKED, PROTOCOL */
+  locked: [5, 6, 15],
+  /** PERM, READONLY, CANTOPEN, AUTH */
+  inaccessible: [3, 8, 14, 23],
+  /** CORRUPT, NOTADB */
+  damaged: [11, 26],
+  /** ERROR, READONLY */
+  maybeDamagedHeader: [1, 8],
   diskIo: 10,
-  corrupt: 11,
   full: 13,
-  cannotOpen: 14,
-  protocol: 15,
-  authorisation: 23,
-  notADatabase: 26,
 };
 
 /**
@@ -27,45 +25,25 @@ const resultCodes = {
  */
 export function translateError(
   error: unknown,
-  context: {
-    readonly action: string;
-    readonly file: string;
-    readonly damaged: (found: string) => QuorateError;
-  },
+  context: { readonly action: string; readonly file: string; readonly damaged: (found: string) => QuorateError },
 ): QuorateError {
   if (isQuorateError(error)) return error;
   const { action, file } = context;
   // Thrown for a row with an integer beyond 2^53, which this package never writes.
   if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.damaged("an integer beyond 2^53");
   const code = resultCodeOf(error);
-  switch (code) {
-    case resultCodes.busy:
-    case resultCodes.locked:
-    case resultCodes.protocol:
-      return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
-    case resultCodes.full:
-      return storageFailed({ action, path: file, reason: "ENOSPC", cause: error });
-    case resultCodes.diskIo:
-      return storageFailed({ action, path: file, reason: "EIO", cause: error });
-    case resultCodes.permission:
-    case resultCodes.readOnly:
-    case resultCodes.cannotOpen:
-    case resultCodes.authorisation:
-      return storageFailed({ action, path: file, reason: whyInaccessible(file) ?? "EACCES", cause: error });
-    case resultCodes.corrupt:
-    case resultCodes.notADatabase:
-      return context.damaged(`an error of SQLite: ${String(error)}`);
-    case undefined:
-      return asStorageFailure(error, { action, path: file });
-    default:
-      return storageFailed({ action, path: file, reason: `SQLite reports ${String(error)}`, cause: error });
-  }
+  const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
+  if (code === undefined) return storageFailed({ action, path: file, cause: error });
+  if (resultCodes.locked.includes(code)) return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
+  if (resultCodes.damaged.includes(code)) return context.damaged(`an error of SQLite: ${String(error)}`);
+  if (resultCodes.inaccessible.includes(code)) return failed(whyInaccessible(file) ?? "EACCES");
+  if (code === resultCodes.full) return failed("ENOSPC");
+  return failed(code === resultCodes.diskIo ? "EIO" : `SQLite reports ${String(error)}`);
 }
 
 /** Returns whether a damaged header may be the cause. SQLite then reports a read-only database or a wrong statement. */
 export function mayMeanDamagedHeader(error: unknown): boolean {
-  const code = resultCodeOf(error);
-  return code === resultCodes.error || code === resultCodes.readOnly;
+  return resultCodes.maybeDamagedHeader.includes(resultCodeOf(error) ?? 0);
 }
 
 function resultCodeOf(error: unknown): number | undefined {
@@ -74,14 +52,14 @@ function resultCodeOf(error: unknown): number | undefined {
   return error.errcode & 0xff;
 }
 
-/** Returns the system error code, which SQLite does not report. Does not open the database itself: see `openDatabase`. */
+/** Returns the system error code, which SQLite does not report. Does not open the database itself: see database.ts. */
 function whyInaccessible(file: string): string | undefined {
   try {
     if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true) return "EISDIR";
     accessSync(dirname(file), constants.R_OK | constants.W_OK | constants.X_OK);
     accessSync(file, constants.R_OK | constants.W_OK);
   } catch (error) {
-    if (error instanceof Error && "code" in error && error.code !== "ENOENT") return String(error.code);
+    if (codeOf(error) !== "ENOENT") return codeOf(error);
   }
   return undefined;
 }

@@ -6,56 +6,64 @@ import { QuorateError } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
 import type { WorkerAnswer, WorkerRequest, WorkerStart } from "./worker.ts";
 
-type Waiting = { readonly resolve: (answer: unknown) => void; readonly reject: (error: unknown) => void };
+type Method = (...parameters: never[]) => unknown;
 
-export class WorkerLink {
-  readonly #start: WorkerStart;
+/** Calls the methods of an engine that runs in a worker. */
+export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   readonly #worker: Worker;
-  readonly #waiting: Waiting[] = [];
-  readonly #ended: Promise<void>;
+  readonly #waiting: Omit<PromiseWithResolvers<unknown>, "promise">[] = [];
+  readonly #ended: Promise<unknown>;
   #end: QuorateError | undefined;
 
   constructor(start: WorkerStart) {
-    this.#start = start;
     // The worker is in the same directory, compiled or not.
     const file = new URL(import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js", import.meta.url);
     this.#worker = new Worker(file, { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));
-    this.#worker.on("error", (cause) => this.#onEnd(cause));
-    this.#ended = new Promise((resolve) => {
-      this.#worker.on("exit", () => {
-        this.#onEnd(new Error("its thread ended"));
-        resolve();
-      });
-    });
+    const onEnd = (cause: unknown): void => {
+      this.#end ??= storageFailed({ action: "use", path: start.file, cause });
+      for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
+    };
+    this.#worker.on("error", onEnd);
+    this.#worker.on("exit", () => onEnd(new Error("its thread ended")));
+    this.#ended = new Promise((resolve) => this.#worker.on("exit", resolve));
   }
 
   /** Opens the database. Releases everything if that fails. */
-  async load(): Promise<unknown> {
-    try {
-      return await this.request({ type: "load" });
-    } catch (error) {
-      await this.close();
-      throw error;
-    }
+  load(): Promise<ReturnType<Engine["load"]>> {
+    return this.#request<ReturnType<Engine["load"]>>({ method: "load", parameters: [] }).catch(
+      async (error: unknown) => {
+        await this.close();
+        throw error;
+      },
+    );
   }
 
-  /** Sends a request to the worker. Rejects with the worker's error. */
-  request(request: WorkerRequest, transfer: readonly ArrayBuffer[] = []): Promise<unknown> {
-    if (this.#end !== undefined) return Promise.reject(this.#end);
-    this.#worker.ref();
-    return new Promise((resolve, reject) => {
-      this.#waiting.push({ resolve, reject });
-      this.#worker.postMessage(request, transfer);
-    });
+  /** Resolves with the result of the method, or rejects with its error. */
+  call<Name extends keyof Engine>(
+    method: Name,
+    parameters: Parameters<Engine[Name]>,
+    transfer: readonly ArrayBuffer[] = [],
+  ): Promise<ReturnType<Engine[Name]>> {
+    return this.#request({ method, parameters }, transfer);
   }
 
   /** Resolves when the database is closed and the worker has ended. */
   async close(): Promise<void> {
-    await this.request({ type: "close" }).catch(() => undefined);
+    await this.#request({ method: "close", parameters: [] }).catch(() => undefined);
     this.#worker.ref();
     await this.#ended;
+  }
+
+  #request<Result>(request: WorkerRequest, transfer: readonly ArrayBuffer[] = []): Promise<Result> {
+    if (this.#end !== undefined) return Promise.reject(this.#end);
+    this.#worker.ref();
+    // The worker answers with the result of the method.
+    return new Promise<unknown>((resolve, reject) => {
+      this.#waiting.push({ resolve, reject });
+      this.#worker.postMessage(request, transfer);
+    }) as Promise<Result>;
   }
 
   #onAnswer(answer: WorkerAnswer): void {
@@ -63,10 +71,5 @@ export class WorkerLink {
     if (this.#waiting.length === 0) this.#worker.unref();
     if ("answer" in answer) waiting?.resolve(answer.answer);
     else waiting?.reject(new QuorateError(answer.refusal));
-  }
-
-  #onEnd(cause: unknown): void {
-    this.#end ??= storageFailed({ action: "use", path: this.#start.file, cause });
-    for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
   }
 }

@@ -3,76 +3,44 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import type { ErrorFacts } from "@quorate/contracts";
-import { logCorrupt, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import type { DatabasePlace } from "./database.ts";
+import { logDatabase, snapshotDatabase } from "./formats.ts";
 import { LogEngine } from "./log-engine.ts";
-import type { LogAnswer, LogOperation } from "./log-protocol.ts";
+import { SnapshotEngine } from "./snapshot-engine.ts";
 import { translateError } from "./sqlite-errors.ts";
-import { SnapshotEngine, type SnapshotOperation } from "./snapshot-engine.ts";
 
-export type WorkerStart = {
-  readonly engine: "log" | "snapshots";
-  readonly directory: string;
-  /** Path of the database, for errors. */
-  readonly file: string;
-  /** Maximum number of database pages, for tests of a full disk. */
-  readonly maxPages?: number | undefined;
-};
+/** `file` is the path of the database, for errors. */
+export type WorkerStart = DatabasePlace & { readonly engine: "log" | "snapshots"; readonly file: string };
 
-/** A request to the worker. The first is `load`, the last is `close`. */
-export type WorkerRequest =
-  | { readonly type: "load" }
-  | { readonly type: "log"; readonly operations: readonly LogOperation[] }
-  | { readonly type: "snapshots"; readonly operation: SnapshotOperation }
-  | { readonly type: "close" };
+/** A call of a method of the engine. The first is `load`, the last is `close`. */
+export type WorkerRequest = { readonly method: PropertyKey; readonly parameters: readonly unknown[] };
 
 export type WorkerAnswer = { readonly answer: unknown } | { readonly refusal: ErrorFacts };
 
 // `WorkerLink` passes these values.
 const start = workerData as WorkerStart;
-const damaged = start.engine === "log" ? logCorrupt : snapshotCorrupt;
-let engine: LogEngine | SnapshotEngine | undefined;
+const [Engine, kind] = start.engine === "log" ? [LogEngine, logDatabase] : [SnapshotEngine, snapshotDatabase];
+let engine: object | undefined;
 
-parentPort?.on("message", (request: WorkerRequest) => {
-  const answer = answerTo(request);
-  parentPort?.postMessage(answer, buffersOf(answer));
-  if (request.type === "close") parentPort?.close();
+parentPort?.on("message", ({ method, parameters }: WorkerRequest) => {
+  try {
+    if (method === "load") engine = new Engine(start);
+    const answer: unknown = engine && Reflect.apply(Reflect.get(engine, method), engine, parameters);
+    parentPort?.postMessage({ answer }, buffersOf(answer));
+  } catch (error) {
+    const { file } = start;
+    const action = method === "load" ? "open" : "read or write";
+    const damaged = (found: string) => kind.damaged({ file, expected: "a sound database", found });
+    // An error loses its own fields on the way to another thread.
+    const { code, message, hint, details, cause } = translateError(error, { action, file, damaged });
+    parentPort?.postMessage({ refusal: { code, message, hint, details, cause } }, []);
+  }
+  if (method === "close") parentPort?.close();
 });
 
-function answerTo(request: WorkerRequest): WorkerAnswer {
-  const { file } = start;
-  try {
-    return { answer: perform(request) };
-  } catch (error) {
-    const action = request.type === "load" ? "open" : "read or write";
-    const context = {
-      action,
-      file,
-      damaged: (found: string) => damaged({ file, expected: "a sound database", found }),
-    };
-    // An error loses its own fields on the way to another thread.
-    const { code, message, hint, details, cause } = translateError(error, context);
-    return { refusal: { code, message, hint, details, cause } };
-  }
-}
-
 /** Returns the buffers to transfer. Each read has buffers of its own. */
-function buffersOf(answer: WorkerAnswer): ArrayBuffer[] {
-  const content = "answer" in answer ? answer.answer : undefined;
-  if (content instanceof Uint8Array) return [content.buffer as ArrayBuffer];
-  if (typeof content !== "object" || content === null || !("reads" in content)) return [];
-  return (content as LogAnswer).reads.map(({ bytes }) => bytes.buffer as ArrayBuffer);
-}
-
-function perform(request: WorkerRequest): unknown {
-  switch (request.type) {
-    case "load":
-      engine = start.engine === "log" ? new LogEngine(start) : new SnapshotEngine(start);
-      return engine.load();
-    case "log":
-      return engine instanceof LogEngine ? engine.run(request.operations) : undefined;
-    case "snapshots":
-      return engine instanceof SnapshotEngine ? engine.run(request.operation) : undefined;
-    case "close":
-      return engine?.close();
-  }
+function buffersOf(answer: unknown): ArrayBuffer[] {
+  if (answer instanceof Uint8Array) return [answer.buffer as ArrayBuffer];
+  if (typeof answer !== "object" || answer === null || !("reads" in answer)) return [];
+  return (answer as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer as ArrayBuffer);
 }

@@ -10,7 +10,7 @@ import { LogEngine } from "../src/log-engine.ts";
 import { packEntries, unpackEntries } from "../src/log-protocol.ts";
 import { sqliteLogStorage } from "../src/index.ts";
 import { translateError } from "../src/sqlite-errors.ts";
-import { findWalDamage } from "../src/wal-check.ts";
+import { findWalDamage } from "../src/file-checks.ts";
 import { copyOf, copyWith, flipped } from "./copies.ts";
 import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";

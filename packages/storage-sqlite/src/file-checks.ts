@@ -1,0 +1,96 @@
+// Finds damage in SQLite's files that SQLite itself misreads or ignores (https://sqlite.org/fileformat2.html).
+
+import { closeSync, openSync, readSync, statSync } from "node:fs";
+
+type Damage = { readonly expected: string; readonly found: string };
+type Checksum = readonly [number, number];
+
+const walHeaderBytes = 32;
+const frameHeaderBytes = 24;
+const magicLittleEndian = 0x377f0682;
+const magicBigEndian = 0x377f0683;
+
+/**
+ * Detects two damaged fields of a database header that SQLite reports as a read-only file or a wrong statement. Closing the
+ * file releases all locks of this process on it, so call this only without a lock.
+ */
+export function findHeaderDamage(path: string): Damage | undefined {
+  const header = Buffer.alloc(100);
+  withFile(path, (descriptor) => readSync(descriptor, header, { position: 0 }));
+  const version = header.readUint8(18);
+  if (version > 2) return { expected: "a write version up to 2 in the header", found: String(version) };
+  const format = header.readUint32BE(44);
+  return format > 4 ? { expected: "a schema format up to 4 in the header", found: String(format) } : undefined;
+}
+
+/**
+ * Finds damage in the durable part of a write-ahead log. Returns undefined if there is no damage or no file. The file must
+ * not be changed meanwhile.
+ *
+ * SQLite treats the first damaged frame as the point of a crash and discards everything after it. That is correct only if no
+ * later frame was durable. Every commit is synced before the next frame is written. If a commit frame after the first damaged
+ * one is followed by another frame of this log, its transaction had been durable.
+ */
+export function findWalDamage(path: string): Damage | undefined {
+  const sizeBytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+  return sizeBytes <= walHeaderBytes ? undefined : withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
+}
+
+/** Opens a file or directory for reading while `work` runs. */
+export function withFile<Result>(path: string, work: (descriptor: number) => Result): Result {
+  const descriptor = openSync(path, "r");
+  try {
+    return work(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
+  const header = Buffer.alloc(walHeaderBytes);
+  readSync(descriptor, header, { position: 0 });
+  const magic = header.readUint32BE(0);
+  const littleEndian = magic === magicLittleEndian;
+  let checksum = extend([0, 0], header.subarray(0, 24), littleEndian);
+  // The header is synced before the first frame is written.
+  if ((!littleEndian && magic !== magicBigEndian) || !isStored(checksum, header, 24)) {
+    return { expected: "the header of a write-ahead log", found: "other content" };
+  }
+  const frame = Buffer.alloc(frameHeaderBytes + header.readUint32BE(8));
+  let firstBad: number | undefined;
+  let wasDurable = false;
+  for (let number = 0; walHeaderBytes + (number + 1) * frame.length <= sizeBytes; number += 1) {
+    readSync(descriptor, frame, { position: walHeaderBytes + number * frame.length });
+    const hasFirstSalt = frame.readUint32BE(8) === header.readUint32BE(16);
+    const hasSecondSalt = frame.readUint32BE(12) === header.readUint32BE(20);
+    if (firstBad === undefined) {
+      checksum = extend(extend(checksum, frame.subarray(0, 8), littleEndian), frame.subarray(24), littleEndian);
+      if (hasFirstSalt && hasSecondSalt && isStored(checksum, frame, 16)) continue;
+      firstBad = number;
+    }
+    // Remaining frames of an earlier log differ in both salts. A damaged frame of this log usually still has one of them.
+    if (!hasFirstSalt && !hasSecondSalt) continue;
+    if (wasDurable) {
+      return {
+        expected: `frame ${firstBad} of it as it was written`,
+        found: `other bytes, with frame ${number} behind it`,
+      };
+    }
+    wasDurable = frame.readUint32BE(4) !== 0;
+  }
+  return undefined;
+}
+
+/** Computes SQLite's checksum: two interdependent sums over pairs of words. */
+function extend([first, second]: Checksum, bytes: Uint8Array, littleEndian: boolean): Checksum {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  for (let at = 0; at < bytes.length; at += 8) {
+    first = (first + view.getUint32(at, littleEndian) + second) >>> 0;
+    second = (second + view.getUint32(at + 4, littleEndian) + first) >>> 0;
+  }
+  return [first, second];
+}
+
+function isStored([first, second]: Checksum, bytes: Buffer, at: number): boolean {
+  return first === bytes.readUint32BE(at) && second === bytes.readUint32BE(at + 4);
+}

@@ -1,0 +1,40 @@
+// The formats of both databases. Each has a table of texts with checksums, and one table for its content.
+
+import type { QuorateError } from "@quorate/contracts";
+import { type DamageFacts, logCorrupt, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+
+export type DatabaseKind = {
+  readonly fileName: string;
+  /** Stored in the file. Identifies databases of this package and their kind. */
+  readonly applicationId: number;
+  readonly formatVersion: number;
+  /** The statement that creates the table, exactly as SQLite stores it. */
+  readonly table: string;
+  readonly damaged: (facts: DamageFacts) => QuorateError;
+};
+
+export const stateTable =
+  "CREATE TABLE state (id INTEGER PRIMARY KEY, content TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT";
+
+export const logDatabase: DatabaseKind = {
+  fileName: "log.sqlite",
+  // "QrtL"
+  applicationId: 0x5172744c,
+  formatVersion: 1,
+  table:
+    "CREATE TABLE entries (entry_index INTEGER PRIMARY KEY, term INTEGER NOT NULL, kind TEXT NOT NULL, " +
+    "checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
+  damaged: logCorrupt,
+};
+
+export const snapshotDatabase: DatabaseKind = {
+  fileName: "snapshots.sqlite",
+  // "QrtS"
+  applicationId: 0x51727453,
+  formatVersion: 1,
+  table: "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
+  damaged: snapshotCorrupt,
+};
+
+/** Bytes of content in every block of a snapshot except the last. */
+export const blockBytes: number = 64 * 1024;
