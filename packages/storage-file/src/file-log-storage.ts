@@ -2,7 +2,7 @@
 // failure is final: the store makes no further promises until it is opened again.
 
 import { randomBytes } from "node:crypto";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import {
   codeOf,
   type Entry,
@@ -20,19 +20,17 @@ import {
   refuseOtherLogStorage,
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
-import { EntryIndex, type EntryPlace } from "./entry-index.ts";
-import { type FileSystem, nodeFileSystem, overwrite } from "./file-system.ts";
-import { LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
-import { type HardStateSlot, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
-import { identityFileName, readIdentity, refuseOtherLog, type StoredIdentity, writeIdentity } from "./identity-file.ts";
-import type { DirectoryLock } from "./lock.ts";
+import type { EntryIndex } from "./entry-index.ts";
+import { type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, overwrite, withFile } from "./file-system.ts";
+import { hexOf, LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
+import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
+import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
-import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { NotesFile } from "./notes-file.ts";
-import { type RecoveredLog, recoverLog } from "./recovery.ts";
-import { LogSegment, segmentFileName, sortNames } from "./segment-files.ts";
-import { SegmentRemoval } from "./segment-removal.ts";
+import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
+import { type RecoveredLog, Recovery } from "./recovery.ts";
+import { type LogPlace, removeSegment, segmentPath, unfinishedSegmentName } from "./segment-files.ts";
 
 /**
  * Durable log storage in a directory, for one server. `load` creates and locks the directory.
@@ -54,11 +52,9 @@ export function openFileLogStorage(options: FileLogStorageOptions, fileSystem: F
 /** The state after a successful `load`. */
 type LoadedLog = {
   readonly stored: StoredState;
-  readonly lock: DirectoryLock;
-  readonly logId: Uint8Array;
+  readonly place: LogPlace;
   readonly index: EntryIndex;
   readonly writer: LogWriter;
-  readonly removal: SegmentRemoval;
   readonly notes: NotesFile;
 };
 
@@ -66,17 +62,19 @@ class FileLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: true };
   readonly #settings: LogSettings;
   readonly #fileSystem: FileSystem;
-  readonly #directory: string;
   readonly #lifecycle: StoreLifecycle<LoadedLog>;
+  readonly #reads = new Set<Promise<unknown>>();
   #identity: StoreIdentity | undefined;
   #initialising: Promise<void> | undefined;
-  readonly #reads = new Set<Promise<unknown>>();
+  /** The oldest existing segment. */
+  #firstSegmentId = 1;
+  /** Stays rejected after a failure, so that no later segment is deleted. */
+  #removal = Promise.resolve();
 
   constructor(settings: LogSettings, fileSystem: FileSystem) {
     this.#settings = settings;
     this.#fileSystem = fileSystem;
-    this.#directory = resolve(settings.directory);
-    this.#lifecycle = new StoreLifecycle(this.#directory);
+    this.#lifecycle = new StoreLifecycle(settings.directory);
   }
 
   get isShortOfSpace(): boolean {
@@ -84,17 +82,22 @@ class FileLogStorage implements LogStorage {
   }
 
   async load(): Promise<StoredState> {
-    return (await this.#lifecycle.load(() => this.#load())).stored;
+    const place = { fileSystem: this.#fileSystem, directory: this.#settings.directory };
+    return (await this.#lifecycle.load(() => loadLocked(place, "lock", (locked) => this.#load(locked)))).stored;
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
-    const { writer, logId } = this.#lifecycle.use();
+    const { writer, place } = this.#lifecycle.use();
     if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
     this.#identity = identity;
-    this.#initialising = this.#writeIdentity({ identity, logId: Buffer.from(logId).toString("hex") }, writer);
-    await this.#initialising;
+    // A directory with an identity must have a log.
+    this.#initialising = writer
+      .ensureSegment()
+      .then(() => writeIdentity(place, { identity, logId: hexOf(place.logId) }));
+    await this.#initialising.catch((cause: unknown) => Promise.reject(this.#lifecycle.fail(cause)));
   }
 
+  // Not `async`: the writes of a group share one promise.
   write(write: LogWrite): Promise<void> {
     try {
       const { writer, index } = this.#lifecycle.use();
@@ -115,9 +118,7 @@ class FileLogStorage implements LogStorage {
   }
 
   async read(range: LogRange): Promise<readonly Entry[]> {
-    const { index, writer } = this.#lifecycle.use();
-    const source = { place: this.#place, index, findGroup: (place: EntryPlace) => writer.findGroup(place) };
-    const reading = readEntries(source, range);
+    const reading = readEntries(this.#lifecycle.use(), range);
     this.#reads.add(reading);
     try {
       return await reading;
@@ -131,15 +132,11 @@ class FileLogStorage implements LogStorage {
 
   compact(base: EntryId): Promise<void> {
     try {
-      const { writer, index, removal } = this.#lifecycle.use();
+      const { writer, place } = this.#lifecycle.use();
       checkBase(base);
       const durable = writer.compact(base);
       // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
-      const neededId = index.firstSegmentId ?? writer.segmentId;
-      void durable.then(
-        () => removal.removeBefore(neededId),
-        () => undefined,
-      );
+      this.#removeSegments(place, writer.neededSegmentId, durable);
       return durable;
     } catch (error) {
       return Promise.reject(error);
@@ -147,124 +144,83 @@ class FileLogStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    return this.#lifecycle.close(async ({ writer, notes, removal, lock }) => {
+    return this.#lifecycle.close(async ({ writer, notes, place }) => {
       await this.#initialising?.catch(() => undefined);
       await writer.close();
       await notes.settled();
-      await removal.settled();
-      await lock.release();
+      await this.#removal.catch(() => undefined);
+      await place.lock.release();
     });
   }
 
-  get #place(): { readonly fileSystem: FileSystem; readonly directory: string } {
-    return { fileSystem: this.#fileSystem, directory: this.#directory };
-  }
+  async #load(locked: LockedPlace): Promise<LoadedLog> {
+    const { fileSystem, directory } = locked;
+    const names = await fileSystem.list(directory);
+    refuseOtherLogStorage({ directory, names, own: identityFileName });
+    const identity = await readIdentity(locked, names);
+    const recovery = new Recovery(locked, names);
+    const log = await recovery.run();
+    const slot = await readHardStateSlots(locked, names);
+    refuseOtherLog(locked, identity, log);
+    refuseForgottenVote(locked, slot, log);
+    await this.#repair(locked, names, log);
+    const notes = new NotesFile(locked);
+    const noted = await notes.read(names);
 
-  async #load(): Promise<LoadedLog> {
-    await this.#fileSystem.makeDirectory(this.#directory);
-    const lock = await this.#fileSystem.lock(this.#directory, "lock");
+    const { index, hardState, hardStateSequence, configurations } = recovery.replay;
+    const place = { ...locked, logId: log?.logId ?? slot?.logId ?? randomBytes(LOG_ID_BYTES) };
+    const slots = new HardStateSlots(place, place.logId, slot);
+    const onFailure = (cause: unknown) => this.#lifecycle.fail(cause);
+    const writer = new LogWriter({ place, settings: this.#settings, index, slots, onFailure }, hardState, log);
+    // The reported state must survive a later crash. The slot refers to durable batches only, so sync the log first.
     try {
-      const { identity, recovered, slot, notes, noted } = await this.#recover();
-      this.#identity = identity?.identity;
-      const logId = recovered?.logId ?? slot?.logId ?? randomBytes(LOG_ID_BYTES);
-      const index = recovered?.index ?? new EntryIndex();
-      const hardState = recovered?.hardState ?? { term: 0, votedFor: undefined };
-      const place = { ...this.#place, logId, lock };
-      const slots = new HardStateSlots(this.#place, logId, slot);
-      const fresh = { segmentId: 1, sizeBytes: this.#settings.segmentBytes };
-      const writer = new LogWriter({
-        place,
-        options: this.#settings,
-        index,
-        slots,
-        hardState,
-        end: {
-          segment: recovered ? LogSegment.existing(recovered.segment) : LogSegment.planned(place, fresh),
-          offset: recovered?.offset ?? SEGMENT_HEADER_BYTES,
-          crc: recovered?.crc ?? 0,
-          sequence: recovered?.sequence ?? 0,
-          isSealed: recovered?.isSealed ?? false,
-          spare: recovered?.spare && LogSegment.existing(recovered.spare),
-        },
-        onFailure: (cause) => this.#lifecycle.fail(cause),
-      });
-      const state = { hardState, log: index.summary, configurations: recovered?.configurations ?? [], notes: noted };
-      // The reported state must survive a later crash. The slot refers to durable batches only, so sync the log first.
-      try {
-        await writer.seal();
-        await slots.record(hardState, recovered?.hardStateSequence ?? 0);
-      } catch (error) {
-        await writer.close();
-        throw error;
-      }
-      const removal = new SegmentRemoval({
-        place,
-        firstSegmentId: recovered?.firstSegmentId ?? 1,
-        readsInFlight: () => Promise.allSettled(this.#reads),
-        onFailure: (cause) => this.#lifecycle.fail(cause),
-      });
-      removal.removeBefore(index.firstSegmentId ?? writer.segmentId);
-      return { lock, logId, index, writer, removal, notes, stored: { identity: this.#identity, ...state } };
+      await writer.seal();
+      await slots.record(hardState, hardStateSequence);
     } catch (error) {
-      await lock.release();
+      await writer.close();
       throw error;
     }
-  }
-
-  /** Reads the directory, and removes unfinished files of a crash. */
-  async #recover(): Promise<{
-    readonly identity: StoredIdentity | undefined;
-    readonly recovered: RecoveredLog | undefined;
-    readonly slot: HardStateSlot | undefined;
-    readonly notes: NotesFile;
-    readonly noted: string | undefined;
-  }> {
-    const names = await this.#fileSystem.list(this.#directory);
-    refuseOtherLogStorage({ directory: this.#directory, names, own: identityFileName });
-    const { segmentIds, unfinished } = sortNames(names);
-    const identity = await readIdentity(this.#place, names);
-    const recovered = await recoverLog(this.#place, segmentIds);
-    const slot = await readHardStateSlots(this.#place, names);
-    if (identity !== undefined) refuseOtherLog(this.#place, identity, recovered);
-    refuseForgottenVote(this.#place, slot, recovered);
-    for (const name of unfinished) await this.#fileSystem.remove(join(this.#directory, name));
-    if (recovered !== undefined && recovered.tornBytes > 0) await this.#removeTornWrite(recovered);
-    await this.#makeDurable(recovered);
-    const notes = new NotesFile(this.#place);
-    return { identity, recovered, slot, notes, noted: await notes.read(names) };
-  }
-
-  /** Overwrites everything after the end of the log with zeros, so that no part of it can be mistaken for a later batch. */
-  async #removeTornWrite({ segment, offset, tornBytes }: RecoveredLog): Promise<void> {
-    const path = join(this.#directory, segmentFileName(segment.segmentId));
-    await overwrite(this.#fileSystem, { path, position: offset, bytes: new Uint8Array(tornBytes) });
-    this.#settings.onEvent({ type: "tornWriteRemoved", file: path, offset, bytes: tornBytes });
+    this.#identity = identity?.identity;
+    this.#firstSegmentId = log?.firstSegmentId ?? 1;
+    this.#removeSegments(place, writer.neededSegmentId);
+    const stored = { identity: this.#identity, hardState, log: index.summary, configurations, notes: noted };
+    return { stored, place, index, writer, notes };
   }
 
   /**
-   * Syncs everything that the recovered state depends on, before it is reported. Readable data need not be durable: a process
-   * may have ended between a write and its sync while the system still has the bytes. The seal then syncs the last segment.
+   * Removes the remains of a crash, and syncs everything that the recovered state depends on. Readable data need not be
+   * durable: a process may have ended between a write and its sync. The seal then syncs the last segment.
    */
-  async #makeDurable(recovered: RecoveredLog | undefined): Promise<void> {
-    await this.#fileSystem.syncDirectory(this.#directory);
-    const isUnused = recovered?.offset === SEGMENT_HEADER_BYTES;
-    if (recovered === undefined || !isUnused || recovered.segment.segmentId === 1) return;
-    const before = join(this.#directory, segmentFileName(recovered.segment.segmentId - 1));
-    const file = await this.#fileSystem.open(before, "write");
-    try {
-      await file.datasync();
-    } finally {
-      await file.close();
+  async #repair(place: LockedPlace, names: readonly string[], log: RecoveredLog | undefined): Promise<void> {
+    const { fileSystem, directory } = place;
+    for (const name of names) if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
+    if (log === undefined) return fileSystem.syncDirectory(directory);
+    const { segment, offset } = log.end;
+    if (log.tornBytes > 0) {
+      // After this, no part of the torn write can be mistaken for a later batch.
+      await overwrite(fileSystem, { path: segment.path, position: offset, bytes: new Uint8Array(log.tornBytes) });
+      this.#settings.onEvent({ type: "tornWriteRemoved", file: segment.path, offset, bytes: log.tornBytes });
     }
+    await fileSystem.syncDirectory(directory);
+    // If the last segment is unused, the log ends with the end batch of the previous one.
+    if (offset !== SEGMENT_HEADER_BYTES || segment.segmentId === 1) return;
+    const path = segmentPath(place, segment.segmentId - 1);
+    await withFile(fileSystem, { path, mode: "write" }, (file) => file.datasync());
   }
 
-  async #writeIdentity(stored: StoredIdentity, writer: LogWriter): Promise<void> {
-    try {
-      // A directory with an identity must have a log.
-      await writer.ensureSegment();
-      await writeIdentity(this.#place, stored);
-    } catch (cause) {
-      throw this.#lifecycle.fail(cause);
-    }
+  /**
+   * Deletes the segments before `neededId` in the background, once the compaction is durable. The oldest is deleted first,
+   * each durably before the next, so that a crash never leaves a gap.
+   */
+  #removeSegments(place: LockedPlace, neededId: number, compaction?: Promise<void>): void {
+    const remove = async (): Promise<void> => {
+      await compaction;
+      for (; this.#firstSegmentId < neededId; this.#firstSegmentId += 1) {
+        await Promise.allSettled(this.#reads);
+        await removeSegment(place, this.#firstSegmentId);
+      }
+    };
+    this.#removal = this.#removal.then(remove);
+    this.#removal.catch((cause: unknown) => this.#lifecycle.fail(cause));
   }
 }

@@ -5,6 +5,7 @@ import { type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/p
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { codeOf } from "@quorate/contracts";
+import { storageFailed } from "@quorate/contracts/adapter-kit";
 import { type DirectoryLock, findHolder, lockDirectory, type LockName } from "./lock.ts";
 
 /** An open file. Reads and writes have a position, and either complete or fail. */
@@ -46,6 +47,10 @@ export type FileSystem = {
 
 /** The directory of a store. */
 export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
+export type LockedPlace = Place & { readonly lock: DirectoryLock };
+
+/** A file, and the mode to open it in. */
+type Opening = { readonly path: string; readonly mode: OpenMode };
 
 // Two calls need two round trips to the thread pool, half the cost of a small write. On Linux, O_DSYNC is equivalent to
 // fdatasync. On other systems it may stop at the disk's cache, unlike Node's datasync.
@@ -74,53 +79,91 @@ export const nodeFileSystem: FileSystem = {
   rename: async ({ from, to }) => rename(from, to),
   remove: async (path) => unlink(path),
   syncDirectory,
-  lock: async (directory, name) => lockDirectory(directory, name),
-  holder: async (directory, name) => findHolder(directory, name),
+  lock: lockDirectory,
+  holder: findHolder,
 };
 
-/**
- * Returns the bytes of a file from `position` on: `length` bytes, or fewer at the end of the file. Without `length`, returns
- * all remaining bytes, up to `limit`.
- */
-export async function readBytes(
+/** Creates and locks a directory, and runs `load`. Releases the lock if that fails. */
+export async function loadLocked<Loaded>(
+  place: Place,
+  name: LockName,
+  load: (locked: LockedPlace) => Promise<Loaded>,
+): Promise<Loaded> {
+  await place.fileSystem.makeDirectory(place.directory);
+  const lock = await place.fileSystem.lock(place.directory, name);
+  return load({ ...place, lock }).catch(async (error: unknown) => {
+    await lock.release();
+    throw error;
+  });
+}
+
+/** Throws if the lock was lost, because another store may then use the directory. */
+export async function checkLock({ lock }: LockedPlace): Promise<void> {
+  if (!(await lock.isHeld())) throw new Error("the lock file was removed from the directory while it was in use");
+}
+
+/** Keeps a file open while `work` runs. */
+export async function withFile<Result>(
   fileSystem: FileSystem,
-  span: { readonly path: string; readonly position: number; readonly length?: number; readonly limit?: number },
-): Promise<Uint8Array> {
-  const file = await fileSystem.open(span.path, "read");
+  { path, mode }: Opening,
+  work: (file: OpenFile) => Promise<Result>,
+): Promise<Result> {
+  const file = await fileSystem.open(path, mode);
   try {
-    const { position, limit = Number.POSITIVE_INFINITY } = span;
-    const bytes = new Uint8Array(span.length ?? Math.min(limit, Math.max(0, (await file.sizeBytes()) - position)));
-    return bytes.subarray(0, await file.read(bytes, span.position));
+    return await work(file);
   } finally {
     await file.close();
   }
 }
 
+/** Returns the bytes of a file, at most `maxBytes`. Rejects with `QUORATE_STORAGE_FAILED`. */
+export function readFile(fileSystem: FileSystem, path: string, maxBytes: number = Infinity): Promise<Uint8Array> {
+  const read = async (file: OpenFile) =>
+    readBytes(file, { position: 0, length: Math.min(maxBytes, await file.sizeBytes()) });
+  return withFile(fileSystem, { path, mode: "read" }, read).catch(failedTo({ action: "read", path }));
+}
+
+/** Returns `length` bytes, or fewer at the end of the file. */
+export async function readBytes(
+  file: OpenFile,
+  span: { readonly position: number; readonly length: number },
+): Promise<Uint8Array> {
+  const bytes = new Uint8Array(span.length);
+  return bytes.subarray(0, await file.read(bytes, span.position));
+}
+
 /** Creates a file durably. It gets its name only when it is complete. */
 export async function createFile(fileSystem: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
-  const file = await fileSystem.open(`${path}.tmp`, "create");
-  try {
+  await withFile(fileSystem, { path: `${path}.tmp`, mode: "create" }, async (file) => {
     await file.write(bytes, 0);
     await file.sync();
-  } finally {
-    await file.close();
-  }
+  });
   await fileSystem.rename({ from: `${path}.tmp`, to: path });
   await fileSystem.syncDirectory(dirname(path));
 }
 
 /** Replaces bytes inside a file durably. This changes no metadata and needs no space. */
-export async function overwrite(
+export function overwrite(
   fileSystem: FileSystem,
   { path, position, bytes }: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
 ): Promise<void> {
-  const file = await fileSystem.open(path, "write");
-  try {
+  return withFile(fileSystem, { path, mode: "write" }, async (file) => {
     await file.write(bytes, position);
     await file.datasync();
-  } finally {
-    await file.close();
-  }
+  });
+}
+
+/** Returns a handler for a rejection, which throws `QUORATE_STORAGE_FAILED`. */
+export function failedTo(facts: { readonly action: string; readonly path: string }): (cause: unknown) => never {
+  return (cause) => {
+    throw storageFailed({ ...facts, cause });
+  };
+}
+
+/** Returns the numbers in the names that match a pattern with one group, ascending. */
+export function numbersIn(names: readonly string[], pattern: RegExp): readonly number[] {
+  const numbers = names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
+  return numbers.toSorted((left, right) => left - right);
 }
 
 async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {

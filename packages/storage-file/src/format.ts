@@ -11,7 +11,7 @@ export const FORMAT_VERSION = 2;
 export const SEGMENT_HEADER_BYTES = 4096;
 export const BATCH_HEADER_BYTES = 52;
 const RECORD_HEADER_BYTES = 24;
-const CRC_BYTES = 4;
+export const CRC_BYTES = 4;
 /** Bytes of a record without its data. */
 export const RECORD_OVERHEAD_BYTES: number = RECORD_HEADER_BYTES + CRC_BYTES;
 export const LOG_ID_BYTES = 16;
@@ -37,16 +37,12 @@ export const recordKinds = {
   compaction: 21,
 } as const;
 
-const entryKinds: Readonly<Record<number, EntryKind>> = {
+/** The kind of entry in a record, by the kind of the record. Other records are not entries. */
+export const entryKinds: Readonly<Record<number, EntryKind>> = {
   [recordKinds.empty]: "empty",
   [recordKinds.command]: "command",
   [recordKinds.configuration]: "configuration",
 };
-
-/** Returns the kind of entry in a record of this kind, or undefined if it is not an entry. */
-export function entryKindOf(recordKind: number): EntryKind | undefined {
-  return entryKinds[recordKind];
-}
 
 export type SegmentHeader = {
   readonly version: number;
@@ -73,14 +69,18 @@ export type BatchHeader = {
   readonly durableSequence: number;
 };
 
-export type RecordHeader = {
+export type LogRecord = {
   readonly kind: number;
   readonly index: number;
   readonly term: number;
-  readonly dataBytes: number;
+  readonly data: Uint8Array;
 };
 
-const segmentMagic = Uint8Array.from("QUORATE\n", (character) => character.charCodeAt(0));
+/** A position in bytes. `view` covers the same bytes. */
+type Cursor = { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number };
+type Problem = { readonly problem: string };
+
+const segmentMagic = Buffer.from("QUORATE\n");
 /** The first four bytes of every batch. */
 export const batchMagic: Uint8Array = Uint8Array.of(0x51, 0xba, 0x7c, 0x48);
 const batchMagicNumber = 0x487cba51;
@@ -105,9 +105,9 @@ export function encodeSegmentHeader(header: SegmentHeader): { readonly bytes: Ui
 /** Decodes the header of a segment and returns it with its seed, or returns the problem. */
 export function decodeSegmentHeader(
   bytes: Uint8Array,
-): { readonly header: SegmentHeader; readonly seed: number } | { readonly problem: string } {
+): { readonly header: SegmentHeader; readonly seed: number } | Problem {
   if (bytes.length < SEGMENT_HEADER_BYTES) return { problem: `${bytes.length} bytes` };
-  if (segmentMagic.some((byte, position) => bytes[position] !== byte)) return { problem: "other leading bytes" };
+  if (!beginsWith(bytes, segmentMagic)) return { problem: "other leading bytes" };
   const view = viewOf(bytes);
   const seed = crc32(bytes.subarray(0, segmentHeaderCrcAt));
   if (view.getUint32(segmentHeaderCrcAt, true) !== seed) return { problem: "a header that fails its checksum" };
@@ -121,12 +121,7 @@ export function decodeSegmentHeader(
 }
 
 /** Writes a batch header at `at` and returns its checksum, with which the checksums of its records continue. */
-export function putBatchHeader(
-  target: { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number },
-  header: BatchHeader,
-  seed: number,
-): number {
-  const { bytes, view, at } = target;
+export function putBatchHeader({ bytes, view, at }: Cursor, header: BatchHeader, seed: number): number {
   view.setUint32(at, batchMagicNumber, true);
   view.setUint32(at + 4, header.kind, true);
   view.setUint32(at + 8, header.recordCount, true);
@@ -143,10 +138,9 @@ export function putBatchHeader(
 
 /** Returns the batch header at `at` if it is valid at this position of this segment, or returns the problem. */
 export function getBatchHeader(
-  source: { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number },
+  { bytes, view, at }: Cursor,
   segment: { readonly segmentId: number; readonly seed: number },
-): { readonly header: BatchHeader; readonly crc: number } | { readonly problem: string } {
-  const { bytes, view, at } = source;
+): { readonly header: BatchHeader } | Problem {
   if (at + BATCH_HEADER_BYTES > bytes.length) return { problem: "the end of the file" };
   if (view.getUint32(at, true) !== batchMagicNumber) return { problem: "bytes that do not begin a batch" };
   const crc = crc32(bytes.subarray(at, at + batchHeaderCrcAt), segment.seed);
@@ -164,16 +158,11 @@ export function getBatchHeader(
   if (header.segmentId !== segment.segmentId || header.offset !== at) {
     return { problem: `a batch of segment ${header.segmentId}, offset ${header.offset}` };
   }
-  return { header, crc };
+  return { header };
 }
 
 /** Writes a record at `at` and returns its checksum. */
-export function putRecord(
-  target: { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number },
-  record: { readonly kind: number; readonly index: number; readonly term: number; readonly data: Uint8Array },
-  previousCrc: number,
-): number {
-  const { bytes, view, at } = target;
+export function putRecord({ bytes, view, at }: Cursor, record: LogRecord, previousCrc: number): number {
   const dataBytes = record.data.length;
   view.setUint32(at, dataBytes, true);
   view.setUint32(at + 4, record.kind, true);
@@ -186,38 +175,26 @@ export function putRecord(
   return crc;
 }
 
-/** Returns the header of the record at `at` without verifying it, or undefined if no record fits before `end`. */
-export function getRecordHeader(
-  source: { readonly view: DataView; readonly at: number },
-  end: number,
-): RecordHeader | undefined {
-  const { view, at } = source;
+/**
+ * Returns the record at `at`, or undefined if it does not fit before `end` or is not valid. Its checksum continues the
+ * previous one, which is in the four bytes before it. Its data is a view.
+ */
+export function getRecord({ bytes, view, at }: Cursor, end: number): LogRecord | undefined {
   if (at + RECORD_OVERHEAD_BYTES > end) return undefined;
-  const dataBytes = view.getUint32(at, true);
-  if (at + RECORD_OVERHEAD_BYTES + dataBytes > end) return undefined;
-  return {
-    dataBytes,
-    kind: view.getUint32(at + 4, true),
-    index: getUint53(view, at + 8),
-    term: getUint53(view, at + 16),
-  };
+  const crcAt = at + RECORD_HEADER_BYTES + view.getUint32(at, true);
+  if (crcAt + CRC_BYTES > end) return undefined;
+  if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(at, crcAt), view.getUint32(at - CRC_BYTES, true)))
+    return undefined;
+  const data = bytes.subarray(at + RECORD_HEADER_BYTES, crcAt);
+  return { kind: view.getUint32(at + 4, true), index: getUint53(view, at + 8), term: getUint53(view, at + 16), data };
 }
 
-/** Returns the checksum of the record at `at`, or undefined if the record is not valid after `previousCrc`. */
-export function checkRecord(
-  source: { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number },
-  dataBytes: number,
-  previousCrc: number,
-): number | undefined {
-  const { bytes, view, at } = source;
-  const crcAt = at + RECORD_HEADER_BYTES + dataBytes;
-  const crc = crc32(bytes.subarray(at, crcAt), previousCrc);
-  return view.getUint32(crcAt, true) === crc ? crc : undefined;
+export function beginsWith(bytes: Uint8Array, magic: Buffer): boolean {
+  return magic.equals(bytes.subarray(0, magic.length));
 }
 
-/** Returns the offset of the data of the record at `at`. */
-export function dataStart(at: number): number {
-  return at + RECORD_HEADER_BYTES;
+export function hexOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("hex");
 }
 
 export function viewOf(bytes: Uint8Array): DataView {

@@ -5,11 +5,10 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { HardState } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES, storageFailed } from "@quorate/contracts/adapter-kit";
-import { createFile, overwrite, type Place, readBytes } from "./file-system.ts";
-import { getUint53, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
+import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES } from "@quorate/contracts/adapter-kit";
+import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
+import { beginsWith, getUint53, hexOf, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
-import { segmentFileName } from "./segment-files.ts";
 
 export const hardStateFileName = "hard-state.bin";
 const SLOTS_VERSION = 1;
@@ -18,7 +17,7 @@ const pageBytes = 4096;
 const nameAt = 40 + LOG_ID_BYTES;
 const crcAt = nameAt + MAX_VOTED_FOR_BYTES;
 const slotBytes = crcAt + 4;
-const magic = new TextEncoder().encode("QUOSLOT\n");
+const magic = Buffer.from("QUOSLOT\n");
 /** The length field of a slot without a vote. */
 const noVote = 0xffffffff;
 
@@ -53,20 +52,17 @@ export class HardStateSlots {
    */
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
-    if (newest !== undefined && isSame(newest.hardState, hardState)) return;
+    if (newest?.hardState.term === hardState.term && newest.hardState.votedFor === hardState.votedFor) return;
     const position = newest === undefined ? 0 : 1 - newest.position;
     const generation = (newest?.generation ?? 0) + 1;
     const slot = { logId: this.#logId, hardState, sequence, generation, position };
     const path = join(this.#place.directory, hardStateFileName);
     const { fileSystem } = this.#place;
     const bytes = encodeSlot(slot);
-    try {
-      // The file has its full size from the start, so that a vote needs no space.
-      if (newest === undefined) await createFile(fileSystem, path, Buffer.concat([bytes], 2 * pageBytes));
-      else await overwrite(fileSystem, { path, position: position * pageBytes, bytes });
-    } catch (cause) {
-      throw storageFailed({ action: "write term and vote to", path, cause });
-    }
+    const failed = failedTo({ action: "write term and vote to", path });
+    // The file has its full size from the start, so that a vote needs no space.
+    if (newest === undefined) await createFile(fileSystem, path, Buffer.concat([bytes], 2 * pageBytes)).catch(failed);
+    else await overwrite(fileSystem, { path, position: position * pageBytes, bytes }).catch(failed);
     this.#newest = slot;
   }
 }
@@ -81,9 +77,7 @@ export async function readHardStateSlots(
 ): Promise<HardStateSlot | undefined> {
   if (!names.includes(hardStateFileName)) return undefined;
   const file = join(directory, hardStateFileName);
-  const bytes = await readBytes(fileSystem, { path: file, position: 0 }).catch((cause: unknown) => {
-    throw storageFailed({ action: "read", path: file, cause });
-  });
+  const bytes = await readFile(fileSystem, file);
   const found = [0, 1].flatMap((position) => decodeSlot(bytes, position, file) ?? []);
   const [newest] = found.toSorted((one, other) => other.generation - one.generation);
   if (newest !== undefined && bytes.length === 2 * pageBytes) return newest;
@@ -96,40 +90,29 @@ export async function readHardStateSlots(
  * batches of the log may have a newer term and vote: the process may have ended between the two writes.
  */
 export function refuseForgottenVote(
-  { directory }: Place,
+  place: Place,
   slot: HardStateSlot | undefined,
   log: RecoveredLog | undefined,
 ): void {
-  const file = join(directory, hardStateFileName);
-  if (slot === undefined) {
-    if (log === undefined) return;
-    throw logCorrupt({ file, offset: 0, expected: "term and vote beside the log", found: "no such file" });
-  }
+  const file = join(place.directory, hardStateFileName);
+  const corrupt = (expected: string, found: string) =>
+    logCorrupt({ file, offset: (slot?.position ?? 0) * pageBytes, expected, found });
   if (log === undefined) {
-    if (slot.sequence === 0) return;
-    const expected = `a log that reaches batch ${slot.sequence}`;
-    throw logCorrupt({ file, offset: slot.position * pageBytes, expected, found: "no segment" });
+    if (slot === undefined || slot.sequence === 0) return;
+    throw corrupt(`a log that reaches batch ${slot.sequence}`, "no segment");
   }
-  if (Buffer.compare(slot.logId, log.logId) !== 0) {
-    const expected = `term and vote of log ${Buffer.from(log.logId).toString("hex")}`;
-    const found = `those of log ${Buffer.from(slot.logId).toString("hex")}`;
-    throw logCorrupt({ file, offset: slot.position * pageBytes, expected, found });
-  }
-  if (log.hardStateSequence >= slot.sequence) return;
-  throw logCorrupt({
-    file: join(directory, segmentFileName(log.segment.segmentId)),
-    offset: log.offset,
-    expected: `batch ${slot.sequence}, in which ${describe(slot.hardState)} became durable`,
-    found: `a log that ends with batch ${log.sequence} and ${describe(log.hardState)}`,
-  });
+  if (slot === undefined) throw corrupt("term and vote beside the log", "no such file");
+  const [slotsId, logId] = [hexOf(slot.logId), hexOf(log.logId)];
+  if (slotsId !== logId) throw corrupt(`term and vote of log ${logId}`, `those of log ${slotsId}`);
+  const { replay, end } = log;
+  if (replay.hardStateSequence >= slot.sequence) return;
+  const expected = `batch ${slot.sequence}, in which ${describe(slot.hardState)} became durable`;
+  const found = `a log that ends with batch ${end.sequence} and ${describe(replay.hardState)}`;
+  throw logCorrupt({ file: end.segment.path, offset: end.offset, expected, found });
 }
 
 function describe({ term, votedFor }: HardState): string {
   return `term ${term} ${votedFor === undefined ? "without a vote" : `with a vote for ${votedFor}`}`;
-}
-
-function isSame(one: HardState, other: HardState): boolean {
-  return one.term === other.term && one.votedFor === other.votedFor;
 }
 
 function encodeSlot({ hardState, sequence, generation, logId }: HardStateSlot): Uint8Array {
@@ -151,7 +134,7 @@ function encodeSlot({ hardState, sequence, generation, logId }: HardStateSlot): 
 /** Returns undefined if the slot is not valid. Throws if a later version of the program wrote it. */
 function decodeSlot(file: Uint8Array, position: number, path: string): HardStateSlot | undefined {
   const bytes = file.subarray(position * pageBytes, position * pageBytes + slotBytes);
-  if (bytes.length < slotBytes || magic.some((byte, at) => bytes[at] !== byte)) return undefined;
+  if (bytes.length < slotBytes || !beginsWith(bytes, magic)) return undefined;
   const view = viewOf(bytes);
   if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(0, crcAt))) return undefined;
   const version = view.getUint32(8, true);

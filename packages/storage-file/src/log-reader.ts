@@ -1,22 +1,20 @@
 // Reads entries: determines the byte ranges to read, copies queued entries from memory, and verifies each record with its
 // checksum and the index.
 
-import { join } from "node:path";
 import type { Entry, LogRange } from "@quorate/contracts";
-import { checkRange, logCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
+import { checkRange, logCorrupt } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import { type Place, readBytes } from "./file-system.ts";
-import { checkRecord, dataStart, entryKindOf, getRecordHeader, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
-import { segmentFileName } from "./segment-files.ts";
+import { failedTo, type Place, readBytes, withFile } from "./file-system.ts";
+import { CRC_BYTES, entryKinds, getRecord, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
+import type { LogWriter } from "./log-writer.ts";
+import { segmentPath } from "./segment-files.ts";
 import type { WriteGroup } from "./write-group.ts";
 
 /** Entries at most this many bytes apart are read in one operation. */
 const readThroughBytes = 4096;
-/** A record's checksum continues the previous checksum, which is in the four bytes before the record. */
-const seedBytes = 4;
 
-/** Returns the queued group with the record at this location, or undefined if the record is on disk. */
-type FindGroup = (place: EntryPlace) => WriteGroup | undefined;
+/** A log, with its writer if it is open. */
+type Source = { readonly place: Place; readonly index: EntryIndex; readonly writer?: LogWriter };
 
 /** Entries close to each other in one segment. */
 type Span = {
@@ -29,28 +27,21 @@ type Span = {
 };
 
 /** Returns the entries of a range, as of the time of the call. */
-export async function readEntries(
-  { place, index, findGroup }: { readonly place: Place; readonly index: EntryIndex; readonly findGroup: FindGroup },
-  range: LogRange,
-): Promise<readonly Entry[]> {
-  checkRange(index, range);
+export async function readEntries(source: Source, range: LogRange): Promise<readonly Entry[]> {
+  checkRange(source.index, range);
   // Look up everything that a later write could change before the first await.
-  const spans = findSpans(index, { range, findGroup }).map((span) => ({
-    span,
-    queued: span.group?.bytesBetween(span.start, span.end),
-  }));
+  const spans = findSpans(source, range);
+  const queued = spans.map(({ group, start, end }) => group?.bytes.slice(start - group.start, end - group.start));
   const entries: Entry[] = [];
-  for (const { span, queued } of spans) {
-    const bytes = queued ?? (await readSpan(place, span));
-    decodeSpan({ span, bytes, file: join(place.directory, segmentFileName(span.segmentId)) }, entries);
+  for (const [position, span] of spans.entries()) {
+    const path = segmentPath(source.place, span.segmentId);
+    const bytes = queued[position] ?? (await readSpan(source.place, path, span));
+    decodeSpan({ span, bytes, path }, entries);
   }
   return entries;
 }
 
-function findSpans(
-  index: EntryIndex,
-  { range, findGroup }: { readonly range: LogRange; readonly findGroup: FindGroup },
-): readonly Span[] {
+function findSpans({ index, writer }: Source, range: LogRange): readonly Span[] {
   const spans: Span[] = [];
   let dataBytes = 0;
   for (let at = range.firstIndex; at <= range.lastIndex; at += 1) {
@@ -58,54 +49,40 @@ function findSpans(
     dataBytes += place.dataBytes;
     if (dataBytes > range.maxBytes && at > range.firstIndex) break;
     const end = place.offset + RECORD_OVERHEAD_BYTES + place.dataBytes;
-    const group = findGroup(place);
+    const group = writer?.findGroup(place);
     const span = spans.at(-1);
     const isNear = span?.segmentId === place.segmentId && place.offset - span.end <= readThroughBytes;
     if (span !== undefined && isNear && span.group === group) {
       span.places.push(place);
       span.end = end;
     } else {
-      const start = place.offset - seedBytes;
+      // A record's checksum continues the previous checksum, which is before the record.
+      const start = place.offset - CRC_BYTES;
       spans.push({ segmentId: place.segmentId, firstIndex: at, places: [place], start, end, group });
     }
   }
   return spans;
 }
 
-async function readSpan({ fileSystem, directory }: Place, span: Span): Promise<Uint8Array> {
-  const path = join(directory, segmentFileName(span.segmentId));
-  try {
-    return await readBytes(fileSystem, { path, position: span.start, length: span.end - span.start });
-  } catch (cause) {
-    throw storageFailed({ action: "read", path, cause });
-  }
+function readSpan({ fileSystem }: Place, path: string, { start, end }: Span): Promise<Uint8Array> {
+  const span = { position: start, length: end - start };
+  const reading = withFile(fileSystem, { path, mode: "read" }, (file) => readBytes(file, span));
+  return reading.catch(failedTo({ action: "read", path }));
 }
 
 function decodeSpan(
-  { span, bytes, file }: { readonly span: Span; readonly bytes: Uint8Array; readonly file: string },
+  { span, bytes, path }: { readonly span: Span; readonly bytes: Uint8Array; readonly path: string },
   entries: Entry[],
 ): void {
   const view = viewOf(bytes);
-  for (const [position, place] of span.places.entries()) {
+  for (const [position, { term, offset, dataBytes }] of span.places.entries()) {
     const index = span.firstIndex + position;
-    const at = place.offset - span.start;
-    const header = getRecordHeader({ view, at }, bytes.length);
-    const kind = header === undefined ? undefined : entryKindOf(header.kind);
-    const isExpected =
-      header?.index === index &&
-      header.term === place.term &&
-      header.dataBytes === place.dataBytes &&
-      checkRecord({ bytes, view, at }, place.dataBytes, view.getUint32(at - seedBytes, true)) !== undefined;
-    if (kind === undefined || !isExpected) {
-      const expected = `entry ${index} of term ${place.term} with ${place.dataBytes} bytes of data`;
-      throw logCorrupt({
-        file,
-        offset: place.offset,
-        expected,
-        found: "another record, or one with a wrong checksum",
-      });
+    const record = getRecord({ bytes, view, at: offset - span.start }, bytes.length);
+    const kind = record && entryKinds[record.kind];
+    if (kind === undefined || record?.index !== index || record.term !== term || record.data.length !== dataBytes) {
+      const expected = `entry ${index} of term ${term} with ${dataBytes} bytes of data`;
+      throw logCorrupt({ file: path, offset, expected, found: "another record, or one with a wrong checksum" });
     }
-    const start = dataStart(at);
-    entries.push({ index, term: place.term, kind, data: bytes.subarray(start, start + place.dataBytes) });
+    entries.push({ index, term, kind, data: record.data });
   }
 }

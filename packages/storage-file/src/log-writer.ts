@@ -1,112 +1,82 @@
 // Writes to disk in call order with group commit: while one group is being written and synced, new writes are encoded into
 // the next one. A failed flush is never retried: it ends the writer.
 
-import { join } from "node:path";
-import { type EntryId, type HardState, isQuorateError, type LogWrite } from "@quorate/contracts";
+import { type Entry, type EntryId, type HardState, isQuorateError, type LogWrite } from "@quorate/contracts";
 import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import type { OpenFile } from "./file-system.ts";
-import { BATCH_HEADER_BYTES, batchKinds, recordKinds, SEGMENT_HEADER_BYTES } from "./format.ts";
-import type { HardStateSlots } from "./hard-state-slots.ts";
-import type { FileLogEvent } from "./options.ts";
+import { failedTo, type OpenFile } from "./file-system.ts";
 import {
-  baseRecord,
-  type BatchRecord,
-  bodyBytesOf,
-  compactionRecords,
-  hardStateRecord,
-  recordsOf,
-  tipRecord,
-} from "./records.ts";
-import { SegmentSupply } from "./segment-supply.ts";
-import { LogSegment, segmentFileName, type SegmentPlace } from "./segment-files.ts";
-import { GroupBuffer, WriteGroup } from "./write-group.ts";
+  BATCH_HEADER_BYTES,
+  batchKinds,
+  type LogRecord,
+  RECORD_OVERHEAD_BYTES,
+  recordKinds,
+  SEGMENT_HEADER_BYTES,
+} from "./format.ts";
+import type { HardStateSlots } from "./hard-state-slots.ts";
+import type { LogSettings } from "./options.ts";
+import type { RecoveredLog } from "./recovery.ts";
+import { ensureFile, type LogPlace, planSegment, type Segment, SegmentSupply } from "./segment-files.ts";
+import { type LogEnd, WriteGroup } from "./write-group.ts";
 
 /** Space for a seal and an end batch is kept free after every batch. */
 const reservedBytes = 2 * BATCH_HEADER_BYTES;
+/** The most that the first batch of a segment takes. */
+const checkpointBytes = 1024 + BATCH_HEADER_BYTES;
 const segmentGranuleBytes = 4096;
 /** Offsets in a segment are 32-bit numbers. This limit leaves a wide margin. */
-const MAX_WRITE_BYTES: number = 1024 * 1024 * 1024;
+const maxWriteBytes = 1024 * 1024 * 1024;
+const noData = new Uint8Array(0);
 
-/** The end of the log, and the values that the next batch refers to. */
-export type LogEnd = {
-  readonly segment: LogSegment;
-  /** Offset of the next batch. */
-  readonly offset: number;
-  /** Final checksum of the last batch, or 0. */
-  readonly crc: number;
-  /** Number of the last batch, or 0. */
-  readonly sequence: number;
-  /** Whether the last batch is a seal, which records that all batches before it are durable. */
-  readonly isSealed: boolean;
-  /** The next segment, if its file exists. */
-  readonly spare: LogSegment | undefined;
-};
-
-export type LogWriterOptions = {
-  readonly segmentBytes: number;
-  readonly maxQueuedBytes: number;
-  readonly sealAfterMs: number;
-  readonly onEvent: (event: FileLogEvent) => void;
+type WriterParts = {
+  readonly place: LogPlace;
+  readonly settings: LogSettings;
+  readonly index: EntryIndex;
+  readonly slots: HardStateSlots;
+  /** Called once, before the affected writes reject. Returns the error for them. */
+  readonly onFailure: (cause: unknown) => unknown;
 };
 
 export class LogWriter {
-  readonly #place: SegmentPlace;
-  readonly #options: LogWriterOptions;
-  readonly #index: EntryIndex;
-  readonly #slots: HardStateSlots;
+  readonly #parts: WriterParts;
   readonly #supply: SegmentSupply;
-  readonly #onFailure: (cause: unknown) => unknown;
+  // The state of the log after all queued writes.
   #hardState: HardState;
-  // The end of the log after all queued writes.
-  #segment: LogSegment;
-  #offset: number;
-  #crc: number;
-  #sequence: number;
+  #end: LogEnd;
   #isSealed: boolean;
-  #next: LogSegment | undefined;
+  #next: Segment | undefined;
   /** Queued groups in order. While `#isWriting`, the first one is being written. */
-  #groups: WriteGroup[] = [];
+  readonly #groups: WriteGroup[] = [];
   #queuedBytes = 0;
   #isWriting = false;
   #isScheduled = false;
   #hasFailed = false;
-  #file: { readonly segmentId: number; readonly path: string; readonly file: OpenFile } | undefined;
-  #sealTimer: ReturnType<typeof setTimeout> | undefined;
-  #spareBuffer: GroupBuffer | undefined;
+  #open: { readonly segment: Segment; readonly file: OpenFile } | undefined;
+  #sealTimer: NodeJS.Timeout | undefined;
+  #spareBuffer: Uint8Array | undefined;
 
-  constructor(parts: {
-    readonly place: SegmentPlace;
-    readonly options: LogWriterOptions;
-    readonly index: EntryIndex;
-    readonly slots: HardStateSlots;
-    readonly hardState: HardState;
-    readonly end: LogEnd;
-    /** Called once, before the affected writes reject. Returns the error for them. */
-    readonly onFailure: (cause: unknown) => unknown;
-  }) {
-    this.#place = parts.place;
-    this.#options = parts.options;
-    this.#index = parts.index;
-    this.#slots = parts.slots;
-    this.#hardState = parts.hardState;
-    this.#onFailure = parts.onFailure;
+  /** `log` is undefined for a new log. */
+  constructor(parts: WriterParts, hardState: HardState, log: RecoveredLog | undefined) {
+    const { place, settings } = parts;
+    this.#parts = parts;
     this.#supply = new SegmentSupply({
       onFailed: (error) => this.#warn(error),
-      onSpaceReturned: ({ segmentId }) =>
-        parts.options.onEvent({ type: "spaceReturned", file: join(parts.place.directory, segmentFileName(segmentId)) }),
+      onSpaceReturned: ({ path }) => settings.onEvent({ type: "spaceReturned", file: path }),
     });
-    this.#segment = parts.end.segment;
-    this.#offset = parts.end.offset;
-    this.#crc = parts.end.crc;
-    this.#sequence = parts.end.sequence;
-    this.#isSealed = parts.end.isSealed;
-    this.#next = parts.end.spare;
+    this.#hardState = hardState;
+    this.#end = log?.end ?? {
+      segment: planSegment(place, { sizeBytes: settings.segmentBytes }),
+      offset: SEGMENT_HEADER_BYTES,
+      crc: 0,
+      sequence: 0,
+    };
+    this.#isSealed = log?.end.lastKind === batchKinds.seal;
+    this.#next = log?.spare;
   }
 
-  /** The segment of the end of the log after all queued writes. */
-  get segmentId(): number {
-    return this.#segment.segmentId;
+  /** The oldest segment that the log needs after all queued writes. */
+  get neededSegmentId(): number {
+    return this.#parts.index.firstSegmentId ?? this.#end.segment.segmentId;
   }
 
   /** Whether the disk has no space for the next segment. */
@@ -116,56 +86,63 @@ export class LogWriter {
 
   /**
    * Encodes the write and updates the index. Resolves when it and all preceding writes are durable. The write must match the
-   * log.
+   * log. Throws `QUORATE_TOO_LARGE` or `QUORATE_BUSY`.
    */
-  write(write: LogWrite): Promise<void> {
-    const records = recordsOf(write, this.#index.lastIndex);
-    if (records.length === 0 && write.entries.length === 0) return this.flushed();
-    const bodyBytes = bodyBytesOf(records, write.entries);
-    if (bodyBytes > MAX_WRITE_BYTES) {
-      return Promise.reject(writeTooLarge({ bytes: bodyBytes, maxBytes: MAX_WRITE_BYTES }));
-    }
+  write({ hardState, truncateFrom, entries }: LogWrite): Promise<void> {
+    const { index, settings } = this.#parts;
+    const records = hardState === undefined ? [] : [hardStateRecord(hardState)];
+    const isTruncating = truncateFrom !== undefined && truncateFrom <= index.lastIndex;
+    if (isTruncating) records.push(marker("truncateFrom", { index: truncateFrom, term: 0 }));
+    if (records.length === 0 && entries.length === 0) return this.#flushed();
+    const bodyBytes = bytesOf(records) + bytesOf(entries);
+    if (bodyBytes > maxWriteBytes) throw writeTooLarge({ bytes: bodyBytes, maxBytes: maxWriteBytes });
     // Always accept a write into an empty queue: otherwise a write above the limit could never succeed.
-    const { maxQueuedBytes } = this.#options;
+    const { maxQueuedBytes } = settings;
     if (this.#queuedBytes > 0 && this.#queuedBytes + bodyBytes > maxQueuedBytes) {
-      return Promise.reject(queueFull({ queuedBytes: this.#queuedBytes, maxQueuedBytes }));
+      throw queueFull({ queuedBytes: this.#queuedBytes, maxQueuedBytes });
     }
-    const group = this.#addBatch({ kind: batchKinds.write, records, write, bodyBytes });
-    if (write.hardState !== undefined) {
-      this.#hardState = write.hardState;
-      group.hardState = { value: write.hardState, sequence: this.#sequence };
+    // Index and hard state change only after this: a checkpoint that it adds describes the log before the write.
+    const group = this.#addBatch(batchKinds.write, records, { entryCount: entries.length, bodyBytes });
+    if (isTruncating) index.truncateFrom(truncateFrom);
+    for (const entry of entries) this.#addEntry(group, entry);
+    if (hardState !== undefined) {
+      this.#hardState = hardState;
+      group.hardState = { value: hardState, sequence: group.sequence };
     }
-    return group.promise;
+    return group.durable.promise;
   }
 
   /** Moves the base of the log and of the index. Resolves when this and all preceding writes are durable. */
   compact(base: EntryId): Promise<void> {
-    if (base.index <= this.#index.base.index) return this.flushed();
-    const records = compactionRecords(base, this.#index);
-    const bodyBytes = bodyBytesOf(records, []);
-    return this.#addBatch({ kind: batchKinds.write, records, write: undefined, bodyBytes, newBase: base }).promise;
-  }
-
-  /** Resolves when everything in the queue is durable. */
-  flushed(): Promise<void> {
-    return this.#groups.at(-1)?.promise ?? Promise.resolve();
+    const { index } = this.#parts;
+    if (base.index <= index.base.index) return this.#flushed();
+    const firstIndex = index.base.index + 1;
+    // If the log does not contain the new base, the first record empties the log, so that replay needs no decision.
+    const isEmptying = !index.has(base) && index.lastIndex >= firstIndex;
+    const truncation = isEmptying ? [marker("truncateFrom", { index: firstIndex, term: 0 })] : [];
+    const group = this.#addBatch(batchKinds.write, [...truncation, marker("compaction", base)]);
+    if (isEmptying) index.truncateFrom(firstIndex);
+    index.compactTo(base);
+    return group.durable.promise;
   }
 
   /** If the queue is empty, records that all batches are durable. Damage to them is then not mistaken for a torn write. */
   async seal(): Promise<void> {
     // A seal confirms batches that were durable before its own group, so it must not share a group with a write.
-    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#sequence === 0) return;
-    await this.#addBatch({ kind: batchKinds.seal, records: [], write: undefined, bodyBytes: 0 }).promise;
+    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0) return;
+    await this.#addBatch(batchKinds.seal, []).durable.promise;
   }
 
   /** Returns the queued group with the record at this location, or undefined if it is on disk. */
-  findGroup(place: EntryPlace): WriteGroup | undefined {
-    return this.#groups.find((group) => group.holds(place.segmentId, place.offset));
+  findGroup({ segmentId, offset }: EntryPlace): WriteGroup | undefined {
+    return this.#groups.find(
+      (group) => group.segment.segmentId === segmentId && offset >= group.start && offset < group.offset,
+    );
   }
 
   /** Resolves when the last segment of the log has a file. */
-  async ensureSegment(): Promise<void> {
-    await this.#segment.make();
+  ensureSegment(): Promise<void> {
+    return ensureFile(this.#end.segment);
   }
 
   /**
@@ -174,122 +151,95 @@ export class LogWriter {
    */
   async close(): Promise<void> {
     this.#supply.close();
-    await this.flushed().catch(() => undefined);
+    await this.#flushed().catch(() => undefined);
     await this.seal().catch(() => undefined);
     clearTimeout(this.#sealTimer);
-    await this.#segment.settled();
-    await this.#next?.settled();
-    await this.#file?.file.close().catch(() => undefined);
-    this.#file = undefined;
+    await Promise.allSettled([this.#end.segment.creating, this.#next?.creating]);
+    await this.#open?.file.close().catch(() => undefined);
   }
 
-  #addBatch(batch: {
-    readonly kind: number;
-    readonly records: readonly BatchRecord[];
-    readonly write: LogWrite | undefined;
-    readonly bodyBytes: number;
-    readonly newBase?: EntryId;
-  }): WriteGroup {
-    if (batch.kind === batchKinds.write) this.#makeRoom(BATCH_HEADER_BYTES + batch.bodyBytes);
-    if (this.#offset === SEGMENT_HEADER_BYTES && batch.kind !== batchKinds.checkpoint) this.#addCheckpoint();
+  /** Resolves when everything in the queue is durable. */
+  #flushed(): Promise<void> {
+    return this.#groups.at(-1)?.durable.promise ?? Promise.resolve();
+  }
+
+  /** Queues a batch with these records. The caller then adds `entryCount` entries, which `bodyBytes` includes. */
+  #addBatch(
+    kind: number,
+    records: readonly LogRecord[],
+    { entryCount = 0, bodyBytes = bytesOf(records) } = {},
+  ): WriteGroup {
+    if (kind === batchKinds.write) this.#makeRoom(BATCH_HEADER_BYTES + bodyBytes);
+    if (this.#end.offset === SEGMENT_HEADER_BYTES && kind !== batchKinds.checkpoint) this.#addCheckpoint();
     const group = this.#openGroup();
-    const { buffer } = group;
-    const sizeBefore = buffer.length;
-    const entries = batch.write?.entries ?? [];
-    this.#sequence += 1;
-    buffer.beginBatch(
-      {
-        kind: batch.kind,
-        recordCount: batch.records.length + entries.length,
-        bodyBytes: batch.bodyBytes,
-        segmentId: this.#segment.segmentId,
-        offset: this.#offset,
-        previousCrc: this.#crc,
-        sequence: this.#sequence,
-        durableSequence: group.durableSequence,
-      },
-      this.#segment.seed,
-    );
-    for (const record of batch.records) buffer.addRecord(record);
-    if (batch.write?.truncateFrom !== undefined) this.#index.truncateFrom(batch.write.truncateFrom);
-    if (batch.newBase !== undefined) {
-      if (!this.#index.has(batch.newBase)) this.#index.truncateFrom(this.#index.base.index + 1);
-      this.#index.compactTo(batch.newBase);
-    }
-    const { segmentId } = this.#segment;
-    for (const entry of entries) {
-      const offset = group.offset + buffer.length;
-      buffer.addRecord({ kind: recordKinds[entry.kind], index: entry.index, term: entry.term, data: entry.data });
-      this.#index.append({ term: entry.term, segmentId, offset, dataBytes: entry.data.length });
-    }
-    this.#crc = buffer.crc;
-    this.#offset = group.offset + buffer.length;
-    this.#queuedBytes += buffer.length - sizeBefore;
-    this.#isSealed = batch.kind === batchKinds.seal;
+    group.beginBatch({ kind, recordCount: records.length + entryCount, bodyBytes });
+    for (const record of records) group.addRecord(record);
+    this.#end = group;
+    this.#queuedBytes += BATCH_HEADER_BYTES + bodyBytes;
+    this.#isSealed = kind === batchKinds.seal;
     this.#schedule();
     return group;
   }
 
+  #addEntry(group: WriteGroup, { kind, index, term, data }: Entry): void {
+    this.#parts.index.append({
+      term,
+      segmentId: group.segment.segmentId,
+      offset: group.offset,
+      dataBytes: data.length,
+    });
+    group.addRecord({ kind: recordKinds[kind], index, term, data });
+  }
+
   /** Begins a segment with a checkpoint, so that it can be read after compaction has deleted the previous ones. */
   #addCheckpoint(): void {
-    const tip = tipRecord({ index: this.#index.lastIndex, term: this.#index.lastTerm });
-    const records = [baseRecord(this.#index.base), tip, hardStateRecord(this.#hardState)];
-    const bodyBytes = bodyBytesOf(records, []);
-    this.#addBatch({ kind: batchKinds.checkpoint, records, write: undefined, bodyBytes });
+    const { base, lastIndex, lastTerm } = this.#parts.index;
+    const tip = marker("tip", { index: lastIndex, term: lastTerm });
+    this.#addBatch(batchKinds.checkpoint, [marker("base", base), tip, hardStateRecord(this.#hardState)]);
   }
 
   /** Ends the segment if the batch does not fit, and prepares the next one before it is needed. */
   #makeRoom(batchBytes: number): void {
-    const checkpointBytes = 1024 + BATCH_HEADER_BYTES;
-    const needed = batchBytes + reservedBytes + (this.#offset === SEGMENT_HEADER_BYTES ? checkpointBytes : 0);
-    if (this.#offset + needed <= this.#segment.sizeBytes) {
-      if (this.#offset + needed > this.#segment.sizeBytes / 2) this.#prepareNext(0);
+    const { offset, segment } = this.#end;
+    const usedBytes = offset + batchBytes + reservedBytes + (offset === SEGMENT_HEADER_BYTES ? checkpointBytes : 0);
+    if (usedBytes <= segment.sizeBytes) {
+      if (usedBytes > segment.sizeBytes / 2) this.#prepareNext(0);
       return;
     }
     const next = this.#prepareNext(SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes);
-    this.#addBatch({ kind: batchKinds.end, records: [], write: undefined, bodyBytes: 0 }).next = next;
-    this.#segment = next;
-    this.#offset = SEGMENT_HEADER_BYTES;
+    const last = this.#addBatch(batchKinds.end, []);
+    last.next = next;
+    this.#end = { segment: next, offset: SEGMENT_HEADER_BYTES, crc: last.crc, sequence: last.sequence };
     this.#next = undefined;
   }
 
-  #prepareNext(neededBytes: number): LogSegment {
-    if (this.#next === undefined || this.#next.sizeBytes < neededBytes) {
-      const wanted = Math.max(this.#options.segmentBytes, neededBytes);
-      this.#next = LogSegment.planned(this.#place, {
-        segmentId: this.#segment.segmentId + 1,
-        sizeBytes: Math.ceil(wanted / segmentGranuleBytes) * segmentGranuleBytes,
-        previous: this.#segment,
-        replaced: this.#next,
-      });
-      this.#supply.prepare(this.#next);
-    }
+  #prepareNext(neededBytes: number): Segment {
+    if (this.#next !== undefined && this.#next.sizeBytes >= neededBytes) return this.#next;
+    const { place, settings } = this.#parts;
+    const sizeBytes =
+      Math.ceil(Math.max(settings.segmentBytes, neededBytes) / segmentGranuleBytes) * segmentGranuleBytes;
+    this.#next = planSegment(place, { sizeBytes, previous: this.#end.segment, replaced: this.#next });
+    this.#supply.prepare(this.#next);
     return this.#next;
   }
 
   /** Warns early: about half a segment is still free. */
   #warn(error: unknown): void {
     const { path, reason } = isQuorateError(error) ? error.details : { path: "", reason: error };
-    const remainingBytes = Math.max(0, this.#segment.sizeBytes - this.#offset);
+    const remainingBytes = Math.max(0, this.#end.segment.sizeBytes - this.#end.offset);
     const hint =
       `Free space on the disk that holds the directory: ${remainingBytes} bytes can still be written. Until then a leader accepts no ` +
       "commands. A restart is not necessary.";
     const facts = { file: String(path), reason: String(reason), remainingBytes, hint };
-    this.#options.onEvent({ type: "nextSegmentFailed", ...facts });
+    this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...facts });
   }
 
   #openGroup(): WriteGroup {
     const last = this.#groups.at(-1);
     const isBeingWritten = this.#isWriting && this.#groups.length === 1;
     if (last !== undefined && !isBeingWritten && !last.isFull) return last;
-    const buffer = this.#spareBuffer ?? new GroupBuffer();
+    const group = new WriteGroup(this.#end, this.#spareBuffer);
     this.#spareBuffer = undefined;
-    const group = new WriteGroup({
-      segment: this.#segment,
-      offset: this.#offset,
-      durableSequence: this.#sequence,
-      buffer,
-    });
     this.#groups.push(group);
     return group;
   }
@@ -307,67 +257,68 @@ export class LogWriter {
       try {
         await this.#writeGroup(group);
       } catch (cause) {
-        this.#fail(cause);
-        return;
+        return this.#fail(cause);
       }
       this.#groups.shift();
-      this.#queuedBytes -= group.buffer.length;
-      if (group.buffer.isWorthKeeping) {
-        this.#spareBuffer = group.buffer;
-        group.buffer.clear();
-      }
-      group.resolve();
+      this.#queuedBytes -= group.sizeBytes;
+      this.#spareBuffer = group.reusableBuffer ?? this.#spareBuffer;
+      group.durable.resolve();
     }
     this.#isWriting = false;
     this.#isScheduled = false;
-    this.#sealWhenQuiet();
+    if (!this.#isSealed) this.#sealWhenQuiet();
   }
 
   async #writeGroup(group: WriteGroup): Promise<void> {
+    const { segment, hardState } = group;
     // An end batch guarantees that the next segment exists.
-    if (group.next !== undefined) await this.#supply.made(group.next);
-    const { segmentId } = group.segment;
-    if (this.#file?.segmentId !== segmentId) {
-      const path = join(this.#place.directory, segmentFileName(segmentId));
-      await this.#supply.made(group.segment);
-      await this.#file?.file.close();
-      this.#file = undefined;
-      this.#file = { segmentId, path, file: await this.#open(path) };
-    }
-    const { file, path } = this.#file;
+    if (group.next !== undefined) await this.#supply.provide(group.next);
+    const file = this.#open?.segment === segment ? this.#open.file : await this.#switchTo(segment);
     try {
-      await file.write(group.buffer.written, group.offset);
+      await file.write(group.bytes, group.start);
       await file.datasync();
     } catch (cause) {
-      throw storageFailed({ action: "write and sync", path, cause });
+      throw storageFailed({ action: "write and sync", path: segment.path, cause });
     }
-    if (group.hardState !== undefined) await this.#slots.record(group.hardState.value, group.hardState.sequence);
+    if (hardState !== undefined) await this.#parts.slots.record(hardState.value, hardState.sequence);
   }
 
-  async #open(path: string): Promise<OpenFile> {
-    try {
-      return await this.#place.fileSystem.open(path, "writeThrough");
-    } catch (cause) {
-      throw storageFailed({ action: "open the segment", path, cause });
-    }
+  async #switchTo(segment: Segment): Promise<OpenFile> {
+    const { path } = segment;
+    await this.#supply.provide(segment);
+    await this.#open?.file.close();
+    this.#open = undefined;
+    const opening = this.#parts.place.fileSystem.open(path, "writeThrough");
+    this.#open = { segment, file: await opening.catch(failedTo({ action: "open the segment", path })) };
+    return this.#open.file;
   }
 
   /** Ends the writer. A failed flush is never retried: the system may have discarded the data that it could not write. */
   #fail(cause: unknown): void {
     this.#hasFailed = true;
-    const failure = this.#onFailure(cause);
-    const groups = this.#groups;
-    this.#groups = [];
-    for (const group of groups) group.reject(failure);
+    const failure = this.#parts.onFailure(cause);
+    for (const group of this.#groups.splice(0)) group.durable.reject(failure);
   }
 
   #sealWhenQuiet(): void {
-    if (this.#isSealed) return;
-    if (this.#sealTimer === undefined) {
-      this.#sealTimer = setTimeout(() => void this.seal().catch(() => undefined), this.#options.sealAfterMs);
-      this.#sealTimer.unref();
-    } else {
-      this.#sealTimer.refresh();
-    }
+    this.#sealTimer?.refresh();
+    this.#sealTimer ??= setTimeout(
+      () => void this.seal().catch(() => undefined),
+      this.#parts.settings.sealAfterMs,
+    ).unref();
   }
+}
+
+/** Returns a record without data. */
+function marker(kind: keyof typeof recordKinds, { index, term }: EntryId): LogRecord {
+  return { kind: recordKinds[kind], index, term, data: noData };
+}
+
+function hardStateRecord({ term, votedFor }: HardState): LogRecord {
+  if (votedFor === undefined) return marker("noVote", { index: 0, term });
+  return { kind: recordKinds.vote, index: 0, term, data: new TextEncoder().encode(votedFor) };
+}
+
+function bytesOf(records: readonly { readonly data: Uint8Array }[]): number {
+  return records.reduce((sum, { data }) => sum + RECORD_OVERHEAD_BYTES + data.length, 0);
 }

@@ -4,13 +4,13 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { maxNotesBytes } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, storageFailed, writeRefused } from "@quorate/contracts/adapter-kit";
-import { createFile, type FileSystem, overwrite, type Place, readBytes } from "./file-system.ts";
-import { viewOf } from "./format.ts";
+import { formatUnsupported, logCorrupt, writeRefused } from "@quorate/contracts/adapter-kit";
+import { createFile, failedTo, type FileSystem, overwrite, type Place, readFile } from "./file-system.ts";
+import { beginsWith, viewOf } from "./format.ts";
 
 const notesFileName = "notes.bin";
 const NOTES_VERSION = 1;
-const magic = new TextEncoder().encode("QUONOTE\n");
+const magic = Buffer.from("QUONOTE\n");
 const headerBytes = 20;
 const checksumAt = 16;
 const copyBytes = 64 * 1024;
@@ -31,7 +31,7 @@ export class NotesFile {
   async read(names: readonly string[]): Promise<string | undefined> {
     if (!names.includes(notesFileName)) return undefined;
     this.#exists = true;
-    const bytes = await readBytes(this.#fileSystem, { path: this.#path, position: 0 });
+    const bytes = await readFile(this.#fileSystem, this.#path);
     const [first, second] = [0, copyBytes].map((at) => decode(bytes.subarray(at, at + copyBytes), this.#path));
     const notes = first ?? second;
     if (notes === undefined) {
@@ -43,14 +43,11 @@ export class NotesFile {
   }
 
   /** Writes in call order; resolves when the notes are durable. */
-  write(notes: string): Promise<void> {
+  async write(notes: string): Promise<void> {
     const bytes = encode(notes);
-    if (bytes.length > headerBytes + maxNotesBytes) {
-      return Promise.reject(
-        writeRefused(`notes of ${bytes.length - headerBytes} bytes, the limit is ${maxNotesBytes}`),
-      );
-    }
-    const written = this.#latest.then(() => this.#store(bytes));
+    const textBytes = bytes.length - headerBytes;
+    if (textBytes > maxNotesBytes) throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
+    const written = this.#latest.then(() => this.#store(bytes)).catch(failedTo({ action: "write", path: this.#path }));
     this.#latest = written.catch(() => undefined);
     return written;
   }
@@ -61,24 +58,13 @@ export class NotesFile {
   }
 
   async #store(bytes: Uint8Array): Promise<void> {
-    try {
-      if (this.#exists) await this.#overwrite(bytes);
-      else await this.#create(bytes);
-      this.#exists = true;
-    } catch (cause) {
-      throw storageFailed({ action: "write", path: this.#path, cause });
+    if (this.#exists) {
+      for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path: this.#path, position, bytes });
+      return;
     }
-  }
-
-  async #overwrite(bytes: Uint8Array): Promise<void> {
-    for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path: this.#path, position, bytes });
-  }
-
-  async #create(bytes: Uint8Array): Promise<void> {
-    const whole = new Uint8Array(2 * copyBytes);
-    whole.set(bytes, 0);
-    whole.set(bytes, copyBytes);
-    await createFile(this.#fileSystem, this.#path, whole);
+    const copy = Buffer.concat([bytes], copyBytes);
+    await createFile(this.#fileSystem, this.#path, Buffer.concat([copy, copy]));
+    this.#exists = true;
   }
 }
 
@@ -96,7 +82,7 @@ function encode(notes: string): Uint8Array {
 
 /** Undefined if the copy is not what was written. */
 function decode(copy: Uint8Array, path: string): string | undefined {
-  if (copy.length < headerBytes || magic.some((byte, at) => copy[at] !== byte)) return undefined;
+  if (copy.length < headerBytes || !beginsWith(copy, magic)) return undefined;
   const view = viewOf(copy);
   const bytes = copy.subarray(0, headerBytes + view.getUint32(12, true));
   if (view.getUint32(checksumAt, true) !== checksumOf(bytes)) return undefined;

@@ -1,5 +1,6 @@
 // The options of the log storage and their bounds.
 
+import { resolve } from "node:path";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 
 /** An event for the server's log. */
@@ -50,13 +51,7 @@ export type FileLogStorageOptions = {
 };
 
 /** The options with defaults applied. */
-export type LogSettings = {
-  readonly directory: string;
-  readonly segmentBytes: number;
-  readonly maxQueuedBytes: number;
-  readonly sealAfterMs: number;
-  readonly onEvent: (event: FileLogEvent) => void;
-};
+export type LogSettings = { readonly [Key in keyof FileLogStorageOptions]-?: NonNullable<FileLogStorageOptions[Key]> };
 
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
@@ -77,7 +72,7 @@ const hint = "Correct this option of fileLogStorage. The options after it were n
 export function checkOptions(options: FileLogStorageOptions): LogSettings {
   check(logOptions, { name: "", value: options, hint });
   return {
-    directory: options.directory,
+    directory: resolve(options.directory),
     segmentBytes: options.segmentBytes ?? 8 * mebibyte,
     maxQueuedBytes: options.maxQueuedBytes ?? 256 * mebibyte,
     sealAfterMs: options.sealAfterMs ?? 100,
@@ -85,8 +80,8 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
   };
 }
 
-/** Returns the directory to inspect. Throws `QUORATE_OPTIONS_INVALID`. */
+/** Returns the absolute path of the option `directory`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function directoryOf(options: { readonly directory: string }): string {
   check(shape.object({ directory: shape.text }), { name: "", value: options, hint: "Pass { directory }." });
-  return options.directory;
+  return resolve(options.directory);
 }

@@ -1,154 +1,177 @@
-// Names and creates the segment files of a log. A file is filled with zeros to its full size and synced before it gets its
-// final name. Appending to it then changes no metadata and needs only one flush.
+// Names, creates and deletes the segment files of a log. A file is filled with zeros to its full size and synced before it
+// gets its final name. Appending to it then changes no metadata and needs only one flush.
 
-import { isQuorateError } from "@quorate/contracts";
 import { join } from "node:path";
-import { creationFailed, storageFailed } from "@quorate/contracts/adapter-kit";
-import type { FileSystem } from "./file-system.ts";
-import { encodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES, type SegmentHeader } from "./format.ts";
-import type { DirectoryLock } from "./lock.ts";
+import { setTimeout as delay } from "node:timers/promises";
+import { codeOf } from "@quorate/contracts";
+import { asStorageFailure, creationFailed } from "@quorate/contracts/adapter-kit";
+import { checkLock, type LockedPlace, type OpenFile, type Place, withFile } from "./file-system.ts";
+import { encodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES } from "./format.ts";
 
-const segmentName = /^segment-(\d{10})\.log$/;
-const unfinishedName = /^segment-\d{10}\.log\.tmp$/;
+export const segmentName: RegExp = /^segment-(\d{10})\.log$/;
+export const unfinishedSegmentName: RegExp = /^segment-\d{10}\.log\.tmp$/;
 const zeros = new Uint8Array(512 * 1024);
+/** Delay before a segment that did not fit on the disk is created again. */
+const tryAgainMs = 250;
 
-/** Returns the file name of a segment. */
-export function segmentFileName(segmentId: number): string {
-  return `segment-${String(segmentId).padStart(10, "0")}.log`;
-}
-
-/** Selects the files of the log from the names in a directory. Other files are ignored. */
-export function sortNames(names: readonly string[]): {
-  readonly segmentIds: readonly number[];
-  readonly unfinished: readonly string[];
-} {
-  const segmentIds = names.flatMap((name) => {
-    const digits = segmentName.exec(name)?.[1];
-    return digits === undefined ? [] : [Number(digits)];
-  });
-  return {
-    segmentIds: segmentIds.toSorted((left, right) => left - right),
-    unfinished: names.filter((name) => unfinishedName.test(name)),
-  };
-}
-
-/** The parts of a segment that the checksums of its batches depend on. */
+/** A segment whose file may not exist yet. Batches can be encoded before. */
 export type Segment = {
   readonly segmentId: number;
+  readonly path: string;
   readonly sizeBytes: number;
   /** Initial value of the checksums of its batches. */
   readonly seed: number;
+  /** Undefined once the file exists. */
+  create?: (() => Promise<void>) | undefined;
+  /** The attempt to create the file that is in progress. */
+  creating?: Promise<void> | undefined;
 };
 
-/** The directory of the segments, and its lock. */
-export type SegmentPlace = {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
-  readonly logId: Uint8Array;
-  readonly lock: DirectoryLock;
+/** The directory of a log. */
+export type LogPlace = LockedPlace & { readonly logId: Uint8Array };
+
+export function segmentPath({ directory }: Place, segmentId: number): string {
+  return join(directory, `segment-${String(segmentId).padStart(10, "0")}.log`);
+}
+
+/**
+ * Returns a segment without a file. Its creation waits for `previous`, so that a crash never leaves a gap between segments,
+ * and for `replaced`, an unused segment with the same name.
+ */
+export function planSegment(
+  place: LogPlace,
+  plan: { readonly sizeBytes: number; readonly previous?: Segment; readonly replaced?: Segment | undefined },
+): Segment {
+  const { sizeBytes, previous, replaced } = plan;
+  const segmentId = (previous?.segmentId ?? 0) + 1;
+  const path = segmentPath(place, segmentId);
+  const { bytes, seed } = encodeSegmentHeader({ version: FORMAT_VERSION, segmentId, sizeBytes, logId: place.logId });
+  const fill = async (file: OpenFile): Promise<void> => {
+    await file.write(bytes, 0);
+    for (let at = SEGMENT_HEADER_BYTES; at < sizeBytes; at += zeros.length) {
+      await file.write(zeros.subarray(0, sizeBytes - at), at);
+    }
+    await file.sync();
+  };
+  const create = async (): Promise<void> => {
+    if (previous !== undefined) await ensureFile(previous);
+    await replaced?.creating?.catch(() => undefined);
+    await createSegment(place, path, fill);
+  };
+  return { segmentId, path, sizeBytes, seed, create };
+}
+
+/** Creates the file of a segment durably, unless it exists. After a failure, the next call tries again with a new file. */
+export async function ensureFile(segment: Segment): Promise<void> {
+  const attempt = async (): Promise<void> => {
+    await segment.create?.();
+    // This also releases the references to the previous segments.
+    segment.create = undefined;
+  };
+  segment.creating ??= attempt().finally(() => {
+    segment.creating = undefined;
+  });
+  await segment.creating;
+}
+
+/** Deletes a segment durably. */
+export async function removeSegment(place: LockedPlace, segmentId: number): Promise<void> {
+  const path = segmentPath(place, segmentId);
+  try {
+    await checkLock(place);
+    await place.fileSystem.remove(path);
+    await place.fileSystem.syncDirectory(place.directory);
+  } catch (cause) {
+    throw asStorageFailure(cause, { action: "delete the segment", path });
+  }
+}
+
+async function createSegment(place: LockedPlace, path: string, fill: (file: OpenFile) => Promise<void>): Promise<void> {
+  const { fileSystem, directory } = place;
+  const facts = { action: "create the segment", path };
+  const temporary = `${path}.tmp`;
+  try {
+    await checkLock(place);
+    await withFile(fileSystem, { path: temporary, mode: "create" }, fill).catch(async (cause: unknown) => {
+      // If the disk is full, this frees the space of the incomplete file.
+      await fileSystem.remove(temporary).catch(() => undefined);
+      throw creationFailed({ ...facts, cause });
+    });
+    await fileSystem.rename({ from: temporary, to: path });
+    await fileSystem.syncDirectory(directory);
+  } catch (cause) {
+    throw asStorageFailure(cause, facts);
+  }
+}
+
+type SupplyObserver = {
+  /** A segment could not be created ahead of time. Called once for each segment, not for each attempt. */
+  onFailed(error: unknown): void;
+  /** The disk has space for this segment again. */
+  onSpaceReturned(segment: Segment): void;
 };
 
-/** A segment whose file may not exist yet. Batches can be encoded before. */
-export class LogSegment implements Segment {
-  readonly segmentId: number;
-  readonly sizeBytes: number;
-  readonly seed: number;
-  #make: () => Promise<void>;
-  #made: Promise<void> | undefined;
+/**
+ * Creates the next segment before it is needed. If the disk is full, the log is not affected: the supply reports it early and
+ * retries, and writes that need the segment wait until there is space.
+ */
+export class SegmentSupply {
+  readonly #observer: SupplyObserver;
+  /** The segment that is being created or was created ahead of time. */
+  #prepared: Segment | undefined;
+  /** Segments that do not fit on the disk. */
+  readonly #missing = new Set<Segment>();
+  readonly #closing = new AbortController();
+  /** Resolves at the next attempt; shared by all waiting segments. */
+  #pause: Promise<void> | undefined;
 
-  private constructor(segment: Segment, make: () => Promise<void>) {
-    this.segmentId = segment.segmentId;
-    this.sizeBytes = segment.sizeBytes;
-    this.seed = segment.seed;
-    this.#make = make;
+  constructor(observer: SupplyObserver) {
+    this.#observer = observer;
   }
 
-  /** Returns a segment whose file exists. */
-  static existing(segment: Segment): LogSegment {
-    return new LogSegment(segment, () => Promise.resolve());
+  /** Whether the disk has no space for the next segment. */
+  get isShortOfSpace(): boolean {
+    return this.#missing.size > 0;
   }
 
-  /**
-   * Returns a segment whose file is created by `make`. Its creation waits for `previous`, so that a crash never leaves a gap
-   * between segments, and for `replaced`, an unused segment with the same name.
-   */
-  static planned(
-    place: SegmentPlace,
-    plan: {
-      readonly segmentId: number;
-      readonly sizeBytes: number;
-      readonly previous?: LogSegment;
-      readonly replaced?: LogSegment | undefined;
-    },
-  ): LogSegment {
-    const { segmentId, sizeBytes, previous, replaced } = plan;
-    const { seed } = encodeSegmentHeader({ version: FORMAT_VERSION, segmentId, sizeBytes, logId: place.logId });
-    const segment = { segmentId, sizeBytes, seed };
-    return new LogSegment(segment, async () => {
-      await previous?.make();
-      await replaced?.settled();
-      await createSegment(place, segment);
+  /** Creates a segment ahead of time. Replaces a prepared one that is too small. */
+  prepare(segment: Segment): void {
+    this.#prepared = segment;
+    this.provide(segment, () => this.#prepared === segment).catch((error: unknown) => {
+      // Ignore the error here: the group that needs the segment tries again and reports a failure.
+      if (!isForLackOfSpace(error)) this.#observer.onFailed(error);
     });
   }
 
-  /** Creates the file durably. After a failure, the next call tries again with a new file. */
-  make(): Promise<void> {
-    this.#made ??= this.#tryToMake();
-    return this.#made;
-  }
-
-  /** Resolves when no operation on the file is in progress. */
-  async settled(): Promise<void> {
-    await this.#made?.catch(() => undefined);
-  }
-
-  async #tryToMake(): Promise<void> {
-    try {
-      await this.#make();
-      // Release the references to the previous segments.
-      this.#make = () => Promise.resolve();
-    } catch (error) {
-      this.#made = undefined;
-      throw error;
+  /** Resolves when the segment has a file. Waits for disk space while it is wanted and the log is open. */
+  async provide(segment: Segment, isWanted: () => boolean = () => true): Promise<void> {
+    const { signal } = this.#closing;
+    for (;;) {
+      try {
+        await ensureFile(segment);
+        break;
+      } catch (error) {
+        if (!isForLackOfSpace(error) || signal.aborted || !isWanted()) {
+          this.#missing.delete(segment);
+          throw error;
+        }
+        if (!this.isShortOfSpace) this.#observer.onFailed(error);
+        this.#missing.add(segment);
+        this.#pause ??= delay(tryAgainMs, undefined, { signal }).catch(() => undefined);
+        await this.#pause;
+        this.#pause = undefined;
+        if (signal.aborted) throw error;
+      }
     }
+    if (this.#missing.delete(segment) && !this.isShortOfSpace) this.#observer.onSpaceReturned(segment);
+  }
+
+  /** Stops waiting for disk space: pending segments fail. */
+  close(): void {
+    this.#closing.abort();
   }
 }
 
-async function createSegment(place: SegmentPlace, segment: Segment): Promise<void> {
-  const { fileSystem, directory, logId, lock } = place;
-  const path = join(directory, segmentFileName(segment.segmentId));
-  try {
-    if (!(await lock.isHeld())) throw new Error("the lock file was removed from the directory while it was in use");
-    await writeUnfinished(fileSystem, path, { version: FORMAT_VERSION, logId, ...segment });
-    await fileSystem.rename({ from: `${path}.tmp`, to: path });
-    await fileSystem.syncDirectory(directory);
-  } catch (cause) {
-    throw isQuorateError(cause) ? cause : storageFailed({ action: "create the segment", path, cause });
-  }
-}
-
-/** Writes the segment under its temporary name. If the disk is full, deletes the incomplete file to free its space. */
-async function writeUnfinished(fileSystem: FileSystem, path: string, header: SegmentHeader): Promise<void> {
-  try {
-    await writeZeroed(fileSystem, { path: `${path}.tmp`, header });
-  } catch (cause) {
-    await fileSystem.remove(`${path}.tmp`).catch(() => undefined);
-    throw creationFailed({ action: "create the segment", path, cause });
-  }
-}
-
-async function writeZeroed(
-  fileSystem: FileSystem,
-  { path, header }: { readonly path: string; readonly header: SegmentHeader },
-): Promise<void> {
-  const file = await fileSystem.open(path, "create");
-  try {
-    await file.write(encodeSegmentHeader(header).bytes, 0);
-    for (let at = SEGMENT_HEADER_BYTES; at < header.sizeBytes; at += zeros.length) {
-      await file.write(zeros.subarray(0, Math.min(zeros.length, header.sizeBytes - at)), at);
-    }
-    await file.sync();
-  } finally {
-    await file.close();
-  }
+function isForLackOfSpace(error: unknown): boolean {
+  return codeOf(error) === "QUORATE_STORAGE_FULL";
 }

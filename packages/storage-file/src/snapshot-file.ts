@@ -1,105 +1,135 @@
-// Reads finished snapshot files: name, header and content. Every byte of the content is verified before it is returned.
+// Encodes and reads snapshot files, version 1: a header, and the content in blocks with a checksum each, so that any part can
+// be verified without reading the rest. Every byte is verified before it is returned. FORMAT.md describes the format.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { StoredSnapshot } from "@quorate/contracts";
-import { formatUnsupported, snapshotCorrupt, storageFailed } from "@quorate/contracts/adapter-kit";
-import { type FileSystem, type OpenFile, readBytes } from "./file-system.ts";
-import { viewOf } from "./format.ts";
-import {
-  BLOCK_BYTES,
-  BLOCK_CRC_BYTES,
-  blockCrc,
-  blockStart,
-  decodeSnapshotHeader,
-  fileBytesOf,
-  MAX_HEADER_BYTES,
-  SNAPSHOT_FORMAT_VERSION,
-  type SnapshotHeader,
-} from "./snapshot-format.ts";
+import type { Configuration, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import { formatUnsupported, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import { type FileSystem, type OpenFile, type Place, readBytes, readFile, withFile } from "./file-system.ts";
+import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "./format.ts";
 
-/** Number of bytes that are verified at a time. */
+/** Content bytes of every block except the last. */
+export const BLOCK_BYTES: number = 64 * 1024;
+export const SNAPSHOT_ID_BYTES = 16;
+export const snapshotName: RegExp = /^snapshot-(\d{16})\.bin$/;
+export const unfinishedSnapshotName: RegExp = /^snapshot-\d{16}-\d+\.tmp$/;
+
+const SNAPSHOT_FORMAT_VERSION = 1;
+const magic = Buffer.from("QUOSNAP\n");
+/** Bytes of the header before the configuration. */
+const fixedBytes = 68;
+const maxHeaderBytes = 1024 * 1024;
 const verifiedAtOnceBytes = 1024 * 1024;
-const snapshotName = /^snapshot-(\d{16})\.bin$/;
-const unfinishedName = /^snapshot-\d{16}-\d+\.tmp$/;
-
-/** Returns the file name of the snapshot at this index. */
-export function snapshotFileName(index: number): string {
-  return `snapshot-${String(index).padStart(16, "0")}.bin`;
-}
-
-/** Returns the name of an unfinished file. `number` distinguishes files of the same index. */
-export function unfinishedFileName(index: number, number: number): string {
-  return `snapshot-${String(index).padStart(16, "0")}-${number}.tmp`;
-}
-
-/** Selects the snapshot files from the names in a directory. Other files are ignored. */
-export function sortSnapshotNames(names: readonly string[]): {
-  /** Ascending. */
-  readonly indexes: readonly number[];
-  readonly unfinished: readonly string[];
-} {
-  const indexes = names.flatMap((name) => {
-    const digits = snapshotName.exec(name)?.[1];
-    return digits === undefined ? [] : [Number(digits)];
-  });
-  return {
-    indexes: indexes.toSorted((left, right) => left - right),
-    unfinished: names.filter((name) => unfinishedName.test(name)),
-  };
-}
 
 /** A snapshot file and its header. */
-export type SnapshotFile = { readonly path: string; readonly header: SnapshotHeader };
+export type SnapshotFile = {
+  readonly path: string;
+  readonly stored: StoredSnapshot;
+  /** A random id, chosen when the snapshot is begun. The checksums of its blocks include it. */
+  readonly id: Uint8Array;
+  readonly headerBytes: number;
+};
 
-/** Reads and checks the header of the snapshot at this index. */
-export async function openSnapshotFile(
-  place: { readonly fileSystem: FileSystem; readonly directory: string },
-  index: number,
-): Promise<SnapshotFile> {
-  const path = join(place.directory, snapshotFileName(index));
-  const bytes = await readBytes(place.fileSystem, { path, position: 0, limit: MAX_HEADER_BYTES }).catch(
-    (cause: unknown) => {
-      throw storageFailed({ action: "read", path, cause });
-    },
-  );
-  const decoded = decodeSnapshotHeader(bytes);
-  if ("problem" in decoded) {
-    throw snapshotCorrupt({ file: path, offset: 0, expected: "the header of a snapshot", found: decoded.problem });
-  }
-  const { version, stored } = decoded.header;
-  if (version > SNAPSHOT_FORMAT_VERSION) {
-    throw formatUnsupported({ file: path, version, supported: SNAPSHOT_FORMAT_VERSION });
-  }
-  if (stored.index !== index) {
-    const found = `the one at index ${stored.index}`;
-    throw snapshotCorrupt({ file: path, offset: 0, expected: `the snapshot at index ${index}`, found });
-  }
-  return { path, header: decoded.header };
+/** Returns the path of the snapshot at this index. */
+export function snapshotPath({ directory }: Place, index: number, ending = ".bin"): string {
+  return join(directory, `snapshot-${String(index).padStart(16, "0")}${ending}`);
 }
 
-/** Returns bytes of the content after verifying the checksums of their blocks. */
+/** Returns the size of the header for a snapshot at this position. */
+export function headerBytesOf(position: SnapshotPosition): number {
+  return fixedBytes + encodeConfiguration(position.configuration).length + CRC_BYTES;
+}
+
+/** Returns the offset of a block in its file. */
+export function blockStart(headerBytes: number, block: number): number {
+  return headerBytes + block * (BLOCK_BYTES + CRC_BYTES);
+}
+
+/** Returns the checksum of a block, which is valid only for this block of this snapshot. */
+export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): number {
+  const place = new Uint8Array(8);
+  setUint53(viewOf(place), 0, block);
+  return crc32(content, crc32(place, crc32(id)));
+}
+
+/** Returns the content of a block followed by its checksum. */
+export function encodeBlock(id: Uint8Array, block: number, content: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(content.length + CRC_BYTES);
+  bytes.set(content);
+  viewOf(bytes).setUint32(content.length, blockCrc(id, block, content), true);
+  return bytes;
+}
+
+export function encodeSnapshotHeader(stored: StoredSnapshot, id: Uint8Array): Uint8Array {
+  const configuration = encodeConfiguration(stored.configuration);
+  const bytes = new Uint8Array(fixedBytes + configuration.length + CRC_BYTES);
+  const view = viewOf(bytes);
+  bytes.set(magic, 0);
+  view.setUint32(8, SNAPSHOT_FORMAT_VERSION, true);
+  view.setUint32(12, bytes.length, true);
+  setUint53(view, 16, stored.index);
+  setUint53(view, 24, stored.term);
+  setUint53(view, 32, stored.sizeBytes);
+  view.setUint32(40, stored.checksum, true);
+  view.setUint32(44, BLOCK_BYTES, true);
+  bytes.set(id, 48);
+  view.setUint32(64, configuration.length, true);
+  bytes.set(configuration, fixedBytes);
+  const crcAt = bytes.length - CRC_BYTES;
+  view.setUint32(crcAt, crc32(bytes.subarray(0, crcAt)), true);
+  return bytes;
+}
+
+/** Reads and checks the header of the snapshot at this index. */
+export async function openSnapshotFile(place: Place, index: number): Promise<SnapshotFile> {
+  const path = snapshotPath(place, index);
+  const bytes = await readFile(place.fileSystem, path, maxHeaderBytes);
+  const corrupt = (found: string, expected = "the header of a snapshot") =>
+    snapshotCorrupt({ file: path, offset: 0, expected, found });
+  if (bytes.length < fixedBytes + CRC_BYTES) throw corrupt(`${bytes.length} bytes`);
+  if (!beginsWith(bytes, magic)) throw corrupt("other leading bytes");
+  const view = viewOf(bytes);
+  const headerBytes = view.getUint32(12, true);
+  const crcAt = headerBytes - CRC_BYTES;
+  if (crcAt < fixedBytes || headerBytes > bytes.length) throw corrupt(`a header of ${headerBytes} bytes`);
+  if (crc32(bytes.subarray(0, crcAt)) !== view.getUint32(crcAt, true))
+    throw corrupt("a header that fails its checksum");
+  const version = view.getUint32(8, true);
+  if (version !== SNAPSHOT_FORMAT_VERSION)
+    throw formatUnsupported({ file: path, version, supported: SNAPSHOT_FORMAT_VERSION });
+  const foundIndex = getUint53(view, 16);
+  if (foundIndex !== index) throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
+  const stored = {
+    index,
+    term: getUint53(view, 24),
+    // The checksum proves that `encodeConfiguration` wrote these bytes.
+    configuration: JSON.parse(new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt))) as Configuration,
+    sizeBytes: getUint53(view, 32),
+    checksum: view.getUint32(40, true),
+  };
+  return { path, stored, id: bytes.slice(48, 48 + SNAPSHOT_ID_BYTES), headerBytes };
+}
+
+/** Returns bytes of the content after verifying the checksums of their blocks. The range must begin inside the content. */
 export async function readContent(
-  { path, header, file }: SnapshotFile & { readonly file: OpenFile },
+  file: OpenFile,
+  { path, stored, id, headerBytes }: SnapshotFile,
   { offsetBytes, lengthBytes }: { readonly offsetBytes: number; readonly lengthBytes: number },
 ): Promise<Uint8Array> {
-  const { id, headerBytes } = header;
-  const { sizeBytes } = header.stored;
-  const end = Math.min(offsetBytes + lengthBytes, sizeBytes);
-  if (end <= offsetBytes) return new Uint8Array(0);
+  const bytesIn = (block: number): number => Math.min(BLOCK_BYTES, stored.sizeBytes - block * BLOCK_BYTES);
+  const end = Math.min(offsetBytes + lengthBytes, stored.sizeBytes);
   const firstBlock = Math.floor(offsetBytes / BLOCK_BYTES);
   const lastBlock = Math.floor((end - 1) / BLOCK_BYTES);
   const start = blockStart(headerBytes, firstBlock);
-  const lastBlockEnd = blockStart(headerBytes, lastBlock) + bytesInBlock(lastBlock, sizeBytes) + BLOCK_CRC_BYTES;
-  const raw = new Uint8Array(lastBlockEnd - start);
-  const found = await file.read(raw, start);
+  const lastBlockEnd = blockStart(headerBytes, lastBlock) + bytesIn(lastBlock) + CRC_BYTES;
+  const raw = await readBytes(file, { position: start, length: lastBlockEnd - start });
   const view = viewOf(raw);
   const content = new Uint8Array(end - offsetBytes);
   for (let block = firstBlock; block <= lastBlock; block += 1) {
     const at = blockStart(headerBytes, block) - start;
-    const length = bytesInBlock(block, sizeBytes);
+    const length = bytesIn(block);
     const bytes = raw.subarray(at, at + length);
-    const isWhole = at + length + BLOCK_CRC_BYTES <= found;
+    const isWhole = at + length + CRC_BYTES <= raw.length;
     if (!isWhole || view.getUint32(at + length, true) !== blockCrc(id, block, bytes)) {
       const reason = isWhole ? "bytes with a wrong checksum" : "the end of the file";
       throw snapshotCorrupt({ file: path, offset: start + at, expected: `block ${block}`, found: reason });
@@ -112,38 +142,30 @@ export async function readContent(
 }
 
 /** Reads a whole snapshot file. Throws unless its size and checksums match the header. */
-export async function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFile): Promise<void> {
-  const file = await fileSystem.open(snapshot.path, "read");
-  try {
-    const source = { ...snapshot, file };
-    await checkFileSize(source);
-    const { stored } = snapshot.header;
+export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFile): Promise<void> {
+  const { path, stored, headerBytes } = snapshot;
+  return withFile(fileSystem, { path, mode: "read" }, async (file) => {
+    const fileBytes = headerBytes + stored.sizeBytes + Math.ceil(stored.sizeBytes / BLOCK_BYTES) * CRC_BYTES;
+    const foundBytes = await file.sizeBytes();
+    if (foundBytes !== fileBytes) {
+      const offset = Math.min(foundBytes, fileBytes);
+      throw snapshotCorrupt({
+        file: path,
+        offset,
+        expected: `a file of ${fileBytes} bytes`,
+        found: `${foundBytes} bytes`,
+      });
+    }
     let checksum = 0;
     for (let offsetBytes = 0; offsetBytes < stored.sizeBytes; offsetBytes += verifiedAtOnceBytes) {
-      checksum = crc32(await readContent(source, { offsetBytes, lengthBytes: verifiedAtOnceBytes }), checksum);
+      checksum = crc32(await readContent(file, snapshot, { offsetBytes, lengthBytes: verifiedAtOnceBytes }), checksum);
     }
-    checkWhole(snapshot.path, stored, checksum);
-  } finally {
-    await file.close();
-  }
+    if (checksum === stored.checksum) return;
+    const expected = `content with checksum ${stored.checksum}`;
+    throw snapshotCorrupt({ file: path, offset: 0, expected, found: `content with checksum ${checksum}` });
+  });
 }
 
-/** Throws unless the file has the size in its header. */
-async function checkFileSize({ path, header, file }: SnapshotFile & { readonly file: OpenFile }): Promise<void> {
-  const expected = fileBytesOf(header);
-  const found = await file.sizeBytes();
-  if (found === expected) return;
-  const offset = Math.min(found, expected);
-  throw snapshotCorrupt({ file: path, offset, expected: `a file of ${expected} bytes`, found: `${found} bytes` });
-}
-
-function bytesInBlock(block: number, sizeBytes: number): number {
-  return Math.min(BLOCK_BYTES, sizeBytes - block * BLOCK_BYTES);
-}
-
-/** Throws unless the content has the checksum in the header. */
-function checkWhole(path: string, stored: StoredSnapshot, checksum: number): void {
-  if (checksum === stored.checksum) return;
-  const expected = `content with checksum ${stored.checksum}`;
-  throw snapshotCorrupt({ file: path, offset: 0, expected, found: `content with checksum ${checksum}` });
+function encodeConfiguration({ voters, learners, outgoing, records }: Configuration): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify({ voters, learners, outgoing, records }));
 }

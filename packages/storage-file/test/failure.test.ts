@@ -115,6 +115,8 @@ describe("a full disk", () => {
     });
     const range = { firstIndex: 1, lastIndex: 4, maxBytes: 1_000_000 };
     expect(await storage.read(range)).toHaveLength(4);
+    // The test disk works in microtasks: after them, the attempts for both segments have failed.
+    await new Promise((resolve) => setImmediate(resolve));
     expect(order).toEqual([]);
     disk.capacityBytes = 1_000_000;
     await Promise.all(writes);

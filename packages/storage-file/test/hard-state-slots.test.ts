@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { SEGMENT_HEADER_BYTES } from "../src/format.ts";
 import { hardStateFileName as slots } from "../src/hard-state-slots.ts";
-import { inspectLogOn } from "../src/inspect-log.ts";
+import { inspectLogOn } from "../src/inspect.ts";
 import { endOfContent } from "../src/segment-scan.ts";
 import { codeOfRejection, command, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";

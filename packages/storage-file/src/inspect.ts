@@ -1,0 +1,249 @@
+// Reports the log and the snapshots of a directory and their damage, for people and tools. Never changes anything.
+
+import {
+  type Entry,
+  type EntryId,
+  type HardState,
+  isQuorateError,
+  type StoredSnapshot,
+  type StoreIdentity,
+} from "@quorate/contracts";
+import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
+import type { EntryIndex } from "./entry-index.ts";
+import { type FileSystem, nodeFileSystem, numbersIn, type Place } from "./file-system.ts";
+import { batchKinds } from "./format.ts";
+import { readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
+import { readIdentity, refuseOtherLog } from "./identity-file.ts";
+import type { LockName } from "./lock.ts";
+import { readEntries } from "./log-reader.ts";
+import { directoryOf } from "./options.ts";
+import { Recovery } from "./recovery.ts";
+import { segmentPath } from "./segment-files.ts";
+import {
+  openSnapshotFile,
+  snapshotName,
+  snapshotPath,
+  unfinishedSnapshotName,
+  verifySnapshotFile,
+} from "./snapshot-file.ts";
+
+/** Data in a directory that differs from what was written. */
+export type Damage = {
+  /** `QUORATE_LOG_CORRUPT`, `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_FORMAT_UNSUPPORTED`. */
+  readonly code: string;
+  readonly file: string;
+  /** Offset in the file, in bytes. */
+  readonly offset: number;
+  readonly expected: string;
+  readonly found: string;
+  readonly means: string;
+  readonly remedy: string;
+};
+
+/** One segment file. */
+export type SegmentReport = {
+  readonly file: string;
+  readonly sizeBytes: number;
+  /** Number of valid bytes from the beginning of the file. */
+  readonly usedBytes: number;
+  /** `spare`: created ahead of time and not used yet. `unread`: after damage, not read. */
+  readonly state: "used" | "spare" | "unread";
+  /** The entries in this segment; undefined if it has none. */
+  readonly entries: IndexRange | undefined;
+};
+
+/** The contents of a log. If the log is damaged, the contents before the damage. */
+export type LogReport = {
+  readonly directory: string;
+  readonly identity: StoreIdentity | undefined;
+  readonly hardState: HardState;
+  /** The entry before the first one of the log, or before the first readable one if the log is damaged. */
+  readonly base: EntryId;
+  /** The last entry, or the last one before the damage. Equals `base` if the log is empty. */
+  readonly last: EntryId;
+  readonly configurations: readonly Entry[];
+  readonly segments: readonly SegmentReport[];
+  /** The remains of a write that was torn by a crash and never acknowledged. The next start removes them. */
+  readonly torn: { readonly file: string; readonly offset: number; readonly bytes: number } | undefined;
+  /** Whether the log ends with a seal. Damage to the last write is then not mistaken for a torn write. */
+  readonly isSealed: boolean;
+  /** Undefined if the log is intact. */
+  readonly damage: Damage | undefined;
+};
+
+/** An entry and its location. */
+export type ReportedEntry = Entry & { readonly file: string; readonly offset: number };
+
+/** The result of `inspectFileLog`: the report, and access to the entries. */
+export type LogInspection = {
+  readonly report: LogReport;
+  /** Yields the entries in this range that the log contains, in order. */
+  entries(range: IndexRange): AsyncIterable<ReportedEntry>;
+};
+
+/** One snapshot file. */
+export type SnapshotReport = {
+  readonly file: string;
+  readonly index: number;
+  /** The description in the file's header; undefined if the header cannot be read. */
+  readonly stored: StoredSnapshot | undefined;
+  /** Undefined if the file is intact. */
+  readonly damage: Damage | undefined;
+};
+
+/** The snapshots of a directory. */
+export type SnapshotsReport = {
+  readonly directory: string;
+  /** Ascending by index; a server starts from the last one. */
+  readonly snapshots: readonly SnapshotReport[];
+  /** Files of unfinished snapshots. The next start deletes them. */
+  readonly unfinished: readonly string[];
+};
+
+/** Both ends are inclusive. */
+type IndexRange = { readonly firstIndex: number; readonly lastIndex: number };
+
+const readAtOnceBytes = 1024 * 1024;
+
+const meanings: Readonly<Record<string, string>> = {
+  QUORATE_LOG_CORRUPT:
+    "The damaged data was acknowledged, or is needed to verify data that was. It is not a torn write, which would be removed without loss.",
+  QUORATE_SNAPSHOT_CORRUPT:
+    "The log entries that the snapshot includes have been deleted, so the state cannot be rebuilt from this directory.",
+  QUORATE_FORMAT_UNSUPPORTED:
+    "The file was written by a later version of the program, or its version number is damaged.",
+};
+
+/**
+ * Reads and verifies the whole log of a stopped server, without changing anything. Damage is part of the result and is not
+ * thrown.
+ *
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it changes the log;
+ * `QUORATE_STORAGE_FAILED` if a file cannot be read.
+ */
+export async function inspectFileLog(options: { readonly directory: string }): Promise<LogInspection> {
+  return inspectLogOn(directoryOf(options), nodeFileSystem);
+}
+
+/**
+ * Reads and verifies all snapshots of a stopped server, without changing anything. Damage is part of the result and is not
+ * thrown.
+ *
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it replaces snapshots;
+ * `QUORATE_STORAGE_FAILED` if a file cannot be read.
+ */
+export async function inspectFileSnapshots(options: { readonly directory: string }): Promise<SnapshotsReport> {
+  return inspectSnapshotsOn(directoryOf(options), nodeFileSystem);
+}
+
+/** Like `inspectFileLog`, with any file system. */
+export function inspectLogOn(directory: string, fileSystem: FileSystem): Promise<LogInspection> {
+  const place = { fileSystem, directory };
+  return whileUnlocked(place, "lock", (names) => inspectLog(place, names));
+}
+
+/** Like `inspectFileSnapshots`, with any file system. */
+export function inspectSnapshotsOn(directory: string, fileSystem: FileSystem): Promise<SnapshotsReport> {
+  const place = { fileSystem, directory };
+  return whileUnlocked(place, "snapshot-lock", async (names) => {
+    const snapshots: SnapshotReport[] = [];
+    for (const index of numbersIn(names, snapshotName)) {
+      const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
+      const [, ofContent] = await orDamage(async () => snapshot && verifySnapshotFile(fileSystem, snapshot));
+      snapshots.push({
+        file: snapshotPath(place, index),
+        index,
+        stored: snapshot?.stored,
+        damage: ofHeader ?? ofContent,
+      });
+    }
+    return { directory, snapshots, unfinished: names.filter((name) => unfinishedSnapshotName.test(name)) };
+  });
+}
+
+/** Runs a function that reads the files of a directory. Throws if a store had the directory open before or afterwards. */
+async function whileUnlocked<Result>(
+  { fileSystem, directory }: Place,
+  lockName: LockName,
+  look: (names: readonly string[]) => Promise<Result>,
+): Promise<Result> {
+  const refuse = async (): Promise<void> => {
+    const holder = await fileSystem.holder(directory, lockName);
+    if (holder !== undefined) throw dataLocked({ directory, holder });
+  };
+  try {
+    await refuse();
+    const result = await look(await fileSystem.list(directory));
+    await refuse();
+    return result;
+  } catch (cause) {
+    throw asStorageFailure(cause, { action: "inspect", path: directory });
+  }
+}
+
+async function inspectLog(place: Place, names: readonly string[]): Promise<LogInspection> {
+  const recovery = new Recovery(place, names);
+  const [identity, ofIdentity] = await orDamage(() => readIdentity(place, names));
+  const [log, ofLog] = await orDamage(() => recovery.run());
+  const [slot, ofSlots] = await orDamage(() => readHardStateSlots(place, names));
+  const [, betweenFiles] = await orDamage(async () => {
+    refuseOtherLog(place, identity, log);
+    refuseForgottenVote(place, slot, log);
+  });
+  const { index, hardState, configurations } = recovery.replay;
+  const unread = { sizeBytes: 0, usedBytes: 0, state: "unread" } as const;
+  const isTorn = log !== undefined && log.tornBytes > 0;
+  const report: LogReport = {
+    directory: place.directory,
+    identity: identity?.identity,
+    hardState,
+    base: index.baseOfPlaces,
+    last: { index: index.lastIndex, term: index.lastTerm },
+    configurations,
+    segments: recovery.segmentIds.map((id) => ({
+      file: segmentPath(place, id),
+      ...(recovery.segments.get(id) ?? unread),
+      entries: index.entriesIn(id),
+    })),
+    torn: isTorn ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes } : undefined,
+    isSealed: log?.end.lastKind === batchKinds.seal,
+    damage: ofLog ?? ofIdentity ?? ofSlots ?? betweenFiles,
+  };
+  return { report, entries: (range) => entriesOf(place, index, range) };
+}
+
+async function* entriesOf(place: Place, index: EntryIndex, range: IndexRange): AsyncIterable<ReportedEntry> {
+  const lastIndex = Math.min(range.lastIndex, index.lastIndex);
+  for (let next = Math.max(range.firstIndex, index.baseOfPlaces.index + 1); next <= lastIndex; ) {
+    for (const entry of await readEntries(
+      { place, index },
+      { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes },
+    )) {
+      const { segmentId, offset } = index.placeAt(entry.index);
+      yield { ...entry, file: segmentPath(place, segmentId), offset };
+      next = entry.index + 1;
+    }
+  }
+}
+
+/** Returns the result, or the damage that its error reports. Throws other errors. */
+async function orDamage<Value>(read: () => Promise<Value>): Promise<[value?: Value | undefined, damage?: Damage]> {
+  try {
+    return [await read()];
+  } catch (error) {
+    if (!isQuorateError(error)) throw error;
+    const means = meanings[error.code];
+    if (means === undefined) throw error;
+    const { file, offset, expected, found, version } = error.details;
+    const damage = {
+      code: error.code,
+      file: String(file),
+      offset: typeof offset === "number" ? offset : 0,
+      expected: typeof expected === "string" ? expected : "a known format",
+      found: typeof found === "string" ? found : `format version ${String(version)}`,
+      means,
+      remedy: error.hint,
+    };
+    return [undefined, damage];
+  }
+}
