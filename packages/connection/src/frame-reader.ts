@@ -99,18 +99,15 @@ export class FrameReader {
   }
 
   #copyPieces(wantedBytes: number): void {
-    this.#reserve(this.#filledBytes, wantedBytes);
+    if (this.#filledBytes > this.#partial.length) {
+      const grownBytes = Math.min(Math.max(2 * this.#partial.length, smallestBufferBytes), wantedBytes);
+      const larger = new Uint8Array(Math.max(this.#filledBytes, grownBytes));
+      larger.set(this.#partial.subarray(0, this.#copiedBytes));
+      this.#partial = larger;
+    }
     for (const piece of this.#pieces.splice(0)) {
       this.#partial.set(piece, this.#copiedBytes);
       this.#copiedBytes += piece.length;
     }
-  }
-
-  #reserve(neededBytes: number, wantedBytes: number): void {
-    if (neededBytes <= this.#partial.length) return;
-    const grownBytes = Math.max(neededBytes, 2 * this.#partial.length, smallestBufferBytes);
-    const larger = new Uint8Array(Math.max(neededBytes, Math.min(grownBytes, wantedBytes)));
-    larger.set(this.#partial.subarray(0, this.#copiedBytes));
-    this.#partial = larger;
   }
 }

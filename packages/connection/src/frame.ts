@@ -9,7 +9,10 @@ import { QuorateError } from "@quorate/contracts";
 import { checkArgument, crc32 as portableCrc32, shape } from "@quorate/contracts/adapter-kit";
 
 /** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
-export type FrameType = "hello" | "welcome" | "refusal" | "message" | "ping" | "alive" | "requests" | "answers";
+export type FrameType = (typeof frameTypes)[number];
+
+/** The number of a type is its position plus one. */
+const frameTypes = ["hello", "welcome", "refusal", "message", "ping", "alive", "requests", "answers"] as const;
 
 /** Version of the frame and of everything that is agreed on in the handshake. */
 export const protocolVersion = 1;
@@ -17,24 +20,10 @@ export const protocolVersion = 1;
 export const headerBytes = 20;
 
 const magic = 0x51_52_46_54;
-const typeNames: readonly (FrameType | undefined)[] = [
-  undefined,
-  "hello",
-  "welcome",
-  "refusal",
-  "message",
-  "ping",
-  "alive",
-  "requests",
-  "answers",
-];
 const empty = new Uint8Array(0);
 
 /** Node's own checksum is many times faster than the portable one, which browsers need. */
-const crc32: (bytes: Uint8Array) => number = (() => {
-  const platform: Partial<NodeJS.Process> | undefined = globalThis.process;
-  return platform?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
-})();
+const crc32: (bytes: Uint8Array) => number = globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
 /** The header to send before a payload. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
@@ -66,11 +55,7 @@ export function writeHeader(frame: Uint8Array, type: FrameType): void {
 export type FrameLimits = Readonly<Partial<Record<FrameType, number>>>;
 
 /** The contents of a header. */
-export type FrameHeader = {
-  readonly type: FrameType;
-  readonly payloadBytes: number;
-  readonly payloadCrc: number;
-};
+export type FrameHeader = { readonly type: FrameType; readonly payloadBytes: number; readonly payloadCrc: number };
 
 /**
  * Reads a header and compares it with the limits, before anything is kept or allocated for its payload.
@@ -85,7 +70,7 @@ export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader 
   }
   if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16))) throw notAFrame("its header's checksum is wrong");
   const number = bytes[5] ?? 0;
-  const type = typeNames[number];
+  const type = frameTypes[number - 1];
   const limit = type === undefined ? undefined : limits[type];
   if (type === undefined || limit === undefined) throw notAFrame(`type ${number} is not expected now`);
   if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes are set");
@@ -102,7 +87,7 @@ export function checkPayload(header: FrameHeader, payload: Uint8Array): void {
 function fillHeader(header: Uint8Array, type: FrameType, payload: Uint8Array): void {
   setUint32(header, 0, magic);
   header[4] = protocolVersion;
-  header[5] = typeNames.indexOf(type);
+  header[5] = frameTypes.indexOf(type) + 1;
   setUint32(header, 8, payload.length);
   setUint32(header, 12, crc32(payload));
   setUint32(header, 16, crc32(header.subarray(0, 16)));
@@ -121,10 +106,6 @@ function setUint32(bytes: Uint8Array, at: number, value: number): void {
 }
 
 function notAFrame(problem: string, code = "QUORATE_DECODE_FAILED"): QuorateError {
-  return new QuorateError({
-    code,
-    message: `Not a frame of this protocol: ${problem}.`,
-    hint: "Check that only servers and clients of this cluster, in compatible versions, connect to this port.",
-    details: { problem },
-  });
+  const hint = "Check that only servers and clients of this cluster, in compatible versions, connect to this port.";
+  return new QuorateError({ code, message: `Not a frame of this protocol: ${problem}.`, hint, details: { problem } });
 }

@@ -20,31 +20,16 @@ export function describeAddress(address: Address): string {
 export function listenError(cause: unknown, address: Address, option: string): QuorateError {
   const at = `Cannot listen on ${describeAddress(address)} (${option})`;
   const code = codeOf(cause);
-  switch (code) {
-    case "EADDRINUSE":
-      return new QuorateError({
-        code: "QUORATE_ADDRESS_IN_USE",
-        message: `${at}: another process does.`,
-        hint: `Stop the other process, or choose another port in ${option}. Is this server running twice?`,
-        retryable: true,
-        cause,
-      });
-    case "EACCES":
-      return unusable(cause, `${at}: not permitted.`, "Choose a port of 1024 or above.");
-    case "EADDRNOTAVAIL":
-      return unusable(
-        cause,
-        `${at}: this machine does not have that address.`,
-        `Set ${option} to an address of this machine, or to 0.0.0.0 or :: for all of them.`,
-      );
-    case "ENOTFOUND":
-    case "EAI_AGAIN":
-      return unusable(cause, `${at}: the name was not found.`, `Check ${option}.`);
-    default:
-      return unusable(cause, `${at}: ${code ?? String(cause)}.`, `Check ${option}.`);
+  if (code === "EADDRINUSE") {
+    const message = `${at}: another process does.`;
+    const hint = `Stop the other process, or choose another port in ${option}. Is this server running twice?`;
+    return new QuorateError({ code: "QUORATE_ADDRESS_IN_USE", message, hint, retryable: true, cause });
   }
-}
-
-function unusable(cause: unknown, message: string, hint: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_ADDRESS_UNUSABLE", message, hint, cause });
+  const unusable = (problem: string, hint = `Check ${option}.`) =>
+    new QuorateError({ code: "QUORATE_ADDRESS_UNUSABLE", message: `${at}: ${problem}.`, hint, cause });
+  if (code === "EACCES") return unusable("not permitted", "Choose a port of 1024 or above.");
+  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return unusable("the name was not found");
+  if (code !== "EADDRNOTAVAIL") return unusable(code ?? String(cause));
+  const hint = `Set ${option} to an address of this machine, or to 0.0.0.0 or :: for all of them.`;
+  return unusable("this machine does not have that address", hint);
 }

@@ -19,58 +19,50 @@ export type LivenessTimeouts = {
 /** The limit that was exceeded. */
 export type Overdue = "handshake" | "frame" | "silence";
 
+type LivenessParts = {
+  readonly clock: Clock;
+  readonly timeouts: LivenessTimeouts;
+  readonly reader: FrameReader;
+  /** Called at every check at which the connection is alive: time for a ping. */
+  readonly onCheck: () => void;
+  /** Called once; the connection is to be ended. */
+  readonly onOverdue: (what: Overdue) => void;
+};
+
+const partsShape = shape.object<LivenessParts>({
+  clock: shape.port("a clock", "now", "schedule"),
+  timeouts: shape.anyObject,
+  reader: shape.anyObject,
+  onCheck: shape.callback,
+  onOverdue: shape.callback,
+});
+
 /** Watches one connection, from its beginning. */
 export class Liveness {
-  readonly #clock: Clock;
-  readonly #timeouts: LivenessTimeouts;
-  readonly #reader: FrameReader;
-  readonly #onCheck: () => void;
-  readonly #onOverdue: (what: Overdue) => void;
+  readonly #parts: LivenessParts;
   #cancel: () => void;
   #isStopped = false;
   #heardMs = 0;
   #frame: { readonly number: number; readonly sinceMs: number } | undefined;
 
-  constructor(parts: {
-    readonly clock: Clock;
-    readonly timeouts: LivenessTimeouts;
-    readonly reader: FrameReader;
-    /** Called at every check at which the connection is alive: time for a ping. */
-    readonly onCheck: () => void;
-    /** Called once; the connection is to be ended. */
-    readonly onOverdue: (what: Overdue) => void;
-  }) {
-    checkArgument(
-      shape.object({
-        clock: shape.port("a clock", "now", "schedule"),
-        timeouts: shape.anyObject,
-        reader: shape.anyObject,
-        onCheck: shape.callback,
-        onOverdue: shape.callback,
-      }),
-      "parts",
-      parts,
-    );
-    this.#clock = parts.clock;
-    this.#timeouts = parts.timeouts;
-    this.#reader = parts.reader;
-    this.#onCheck = parts.onCheck;
-    this.#onOverdue = parts.onOverdue;
-    const endMs = this.#clock.now() + this.#timeouts.handshakeMs;
-    this.#cancel = this.#clock.schedule(endMs, () => this.#onOverdue("handshake"));
+  constructor(parts: LivenessParts) {
+    checkArgument(partsShape, "parts", parts);
+    const { clock, timeouts } = parts;
+    this.#parts = parts;
+    this.#cancel = clock.schedule(clock.now() + timeouts.handshakeMs, () => parts.onOverdue("handshake"));
   }
 
   /** The handshake is complete. */
   opened(): void {
     this.#cancel();
-    this.#heardMs = this.#clock.now();
+    this.#heardMs = this.#parts.clock.now();
     if (!this.#isStopped) this.#checkLater();
   }
 
   /** The reader has read a chunk. */
   heard(): void {
-    const { isInsideFrame, framesRead } = this.#reader;
-    this.#heardMs = this.#clock.now();
+    const { isInsideFrame, framesRead } = this.#parts.reader;
+    this.#heardMs = this.#parts.clock.now();
     if (!isInsideFrame) this.#frame = undefined;
     else if (this.#frame?.number !== framesRead) this.#frame = { number: framesRead, sinceMs: this.#heardMs };
   }
@@ -82,18 +74,18 @@ export class Liveness {
   }
 
   #checkLater(): void {
-    const dueMs = this.#clock.now() + this.#timeouts.keepAliveMs;
-    this.#cancel = this.#clock.schedule(dueMs, () => this.#check(dueMs));
+    const dueMs = this.#parts.clock.now() + this.#parts.timeouts.keepAliveMs;
+    this.#cancel = this.#parts.clock.schedule(dueMs, () => this.#check(dueMs));
   }
 
   #check(dueMs: number): void {
-    const { keepAliveMs, idleMs, frameMs } = this.#timeouts;
-    const nowMs = this.#clock.now();
+    const { keepAliveMs, idleMs, frameMs } = this.#parts.timeouts;
+    const nowMs = this.#parts.clock.now();
     // This process was paused itself: bytes that arrived meanwhile are still to be read, so silence proves nothing.
     if (nowMs - dueMs > keepAliveMs) this.#heardMs = nowMs;
-    if (nowMs - this.#heardMs >= idleMs) return this.#onOverdue("silence");
-    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs) return this.#onOverdue("frame");
-    this.#onCheck();
+    if (nowMs - this.#heardMs >= idleMs) return this.#parts.onOverdue("silence");
+    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs) return this.#parts.onOverdue("frame");
+    this.#parts.onCheck();
     if (!this.#isStopped) this.#checkLater();
   }
 }

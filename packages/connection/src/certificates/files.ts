@@ -46,8 +46,7 @@ export class CertificateFiles {
   readonly #events: CertificateFilesEvents;
   /** Each file with its option, as errors name it. */
   readonly #sources: CertificateSet;
-  #texts: CertificateSet | undefined;
-  #firstToExpire: Credentials["firstToExpire"] | undefined;
+  #inUse: { readonly texts: CertificateSet; readonly credentials: Credentials } | undefined;
   #cancel: () => void = () => {};
   #isClosed = false;
   /** The last warning, so that each is reported once. */
@@ -99,7 +98,7 @@ export class CertificateFiles {
     try {
       const texts = await this.#read();
       if (this.#isClosed) return;
-      if (!isSame(texts, this.#texts)) this.#use(texts);
+      if (!isSame(texts, this.#inUse?.texts)) this.#use(texts);
       this.#suspected = undefined;
     } catch (error) {
       if (this.#isClosed) return;
@@ -121,8 +120,7 @@ export class CertificateFiles {
   #use(texts: CertificateSet): void {
     const credentials = makeCredentials(texts, { sources: this.#sources, uses: this.#options.uses });
     this.#events.check?.(credentials);
-    this.#texts = texts;
-    this.#firstToExpire = credentials.firstToExpire;
+    this.#inUse = { texts, credentials };
     this.#reported = undefined;
     this.#events.onLoaded(credentials, texts);
     this.#warnOfExpiry();
@@ -136,9 +134,9 @@ export class CertificateFiles {
   }
 
   #warnOfExpiry(): void {
-    if (this.#suspected !== undefined || this.#firstToExpire === undefined) return;
+    if (this.#suspected !== undefined || this.#inUse === undefined) return;
     const { wallClock, expiryWarningDays } = this.#options;
-    const { subject, validUntilMs } = this.#firstToExpire;
+    const { subject, validUntilMs } = this.#inUse.credentials.firstToExpire;
     const leftMs = validUntilMs - wallClock();
     if (!(leftMs <= expiryWarningDays * dayMs)) return;
     const which = `the certificate ${subject}, in the chain of ${this.#sources.cert},`;
