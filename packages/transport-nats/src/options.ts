@@ -79,7 +79,7 @@ export type GivenConnection = {
 export type NatsTransportOptions = CommonOptions & (OwnConnection | GivenConnection);
 
 /** The options of the client library that say where the brokers are and how to log in. */
-export type OwnReach = ConnectionOptions & { readonly servers: string[] };
+export type OwnReach = Omit<ConnectionOptions, "servers"> & { readonly servers: readonly string[] };
 
 /** Options with every default filled in. */
 export type Settings = {
@@ -94,7 +94,7 @@ export type Settings = {
 /** The parts of the option `servers`. */
 type Servers = {
   /** `host:port`, without anything secret. */
-  readonly addresses: string[];
+  readonly addresses: readonly string[];
   readonly login: { readonly user?: string; readonly pass?: string; readonly token?: string };
   /** True if a URL begins with `tls://`: the connection must be encrypted. */
   readonly isTls: boolean;
@@ -107,12 +107,12 @@ const MiB = 1024 * KiB;
 /** Control messages are small by nature; a larger one is a mistake. */
 export const maxControlBytes: number = 16 * KiB;
 
-const { object, optional, port, text, wholeNumber } = shape;
+const { object, optional, port, wholeNumber } = shape;
 
 /** Types alone: bounds are checked where their defaults are known, and how the broker is reached by `readServers`. */
 const transportOptions = object<CommonOptions>({
   codec: port("a codec", "encode", "decode"),
-  subjectPrefix: optional(text),
+  subjectPrefix: optional(shape.text),
   limits: optional(object({})),
   timeouts: optional(object({})),
   reconnect: optional(object({})),

@@ -7,11 +7,13 @@ import { parseAddress, type TcpAddress, type TcpPeers } from "./options.ts";
 
 export class Directory {
   readonly #option: TcpPeers;
+  readonly #initialPeers: readonly string[];
   #peers: PeerDirectory | undefined;
   #configurationIndex: number | undefined;
 
   constructor(option: TcpPeers) {
     this.#option = option;
+    this.#initialPeers = typeof option === "function" ? [] : Object.keys(option);
   }
 
   /** From now on these are the peers. Undefined addresses are looked up in the options. */
@@ -22,8 +24,7 @@ export class Directory {
 
   /** The peers to dial without being asked; others are dialled when something is sent to them. */
   get standing(): readonly string[] {
-    if (this.#peers !== undefined) return [...this.#peers.keys()];
-    return typeof this.#option === "function" ? [] : Object.keys(this.#option);
+    return this.#peers === undefined ? this.#initialPeers : [...this.#peers.keys()];
   }
 
   /** Whether this server talks to that one: it is a peer, and there is an address at which it can be answered. */
