@@ -21,7 +21,7 @@ export type Segment = {
   readonly sizeBytes: number;
   /** Initial value of the checksums of its batches. */
   readonly seed: number;
-  /** Undefined once the file exists. */
+  /** Undefined once the file exists, or the segment was replaced. */
   create?: (() => Promise<void>) | undefined;
   /** The attempt to create the file that is in progress. */
   creating?: Promise<void> | undefined;
@@ -36,13 +36,15 @@ export function segmentPath({ directory }: Place, segmentId: number): string {
 
 /**
  * Returns a segment without a file. Its creation waits for `previous`, so that a crash never leaves a gap between segments,
- * and for `replaced`, an unused segment with the same name.
+ * and for `replaced`, an unused segment with the same name, which is never created afterwards.
  */
 export function planSegment(
   place: LogPlace,
   plan: { readonly sizeBytes: number; readonly previous?: Segment; readonly replaced?: Segment | undefined },
 ): Segment {
   const { sizeBytes, previous, replaced } = plan;
+  // A later attempt, after a full disk, would put an empty file in the place of this segment and its entries.
+  if (replaced !== undefined) replaced.create = undefined;
   const segmentId = (previous?.segmentId ?? 0) + 1;
   const path = segmentPath(place, segmentId);
   const { bytes, seed } = encodeSegmentHeader({ version: FORMAT_VERSION, segmentId, sizeBytes, logId: place.logId });

@@ -115,7 +115,7 @@ describe("a full disk", () => {
     });
     const range = { firstIndex: 1, lastIndex: 4, maxBytes: 1_000_000 };
     expect(await storage.read(range)).toHaveLength(4);
-    // The test disk works in microtasks: after them, the attempts for both segments have failed.
+    // Let the attempt for segment 3 fail too. Otherwise only segment 2 is missing, and `spaceReturned` names that one.
     await new Promise((resolve) => setImmediate(resolve));
     expect(order).toEqual([]);
     disk.capacityBytes = 1_000_000;
@@ -137,6 +137,15 @@ describe("a full disk", () => {
     await returned.promise;
     await storage.write({ entries: [command(3, 1, 40_000)] });
     expect(events.map(({ type }) => type)).toEqual(["nextSegmentFailed", "spaceReturned"]);
+    await storage.close();
+    expect((await findOn(disk)).entries).toHaveLength(3);
+  });
+
+  test("does not let the next attempt for a small segment overwrite the larger one that replaced it", async () => {
+    const { disk, storage } = await shortOfSpace();
+    disk.capacityBytes = 1_000_000;
+    await storage.write({ entries: [command(3, 1, 100_000)] });
+    await vi.waitUntil(() => !storage.isShortOfSpace, 60_000);
     await storage.close();
     expect((await findOn(disk)).entries).toHaveLength(3);
   });
