@@ -211,7 +211,7 @@ class SqliteLogStorage implements LogStorage {
       const failure = this.#lifecycle.fail(error);
       // Reads reject with the damage that was found; other calls reject with the failure of the store.
       for (const { operation, result } of calls) result.reject(operation.type === "read" ? error : failure);
-      for (const { result } of this.#waiting.splice(0)) result.reject(failure);
+      this.#fail(error);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);
   }
@@ -225,9 +225,15 @@ class SqliteLogStorage implements LogStorage {
     return reads;
   }
 
+  /** Ends the store, and rejects the queued calls. */
+  #fail(error: unknown): void {
+    const failure = this.#lifecycle.fail(error);
+    for (const { result } of this.#waiting.splice(0)) result.reject(failure);
+  }
+
   #sealLater(link: Link): void {
     const seal = async (): Promise<void> => {
-      await this.#run(link, [{ type: "seal" }]).catch((error: unknown) => this.#lifecycle.fail(error));
+      await this.#run(link, [{ type: "seal" }]).catch((error: unknown) => this.#fail(error));
       await this.#work(link);
     };
     this.#sealTimer = setTimeout(() => void (this.#working ??= seal()), this.#sealAfterMs).unref();

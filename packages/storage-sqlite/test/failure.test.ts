@@ -4,7 +4,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { describe, expect, test } from "vitest";
+import { Worker } from "node:worker_threads";
+import { describe, expect, test, vi } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log-storage.ts";
 import { openSqliteSnapshotStore } from "../src/snapshot-store.ts";
@@ -12,6 +13,21 @@ import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const fewPages = 40;
+
+test("a call that waits for a seal is rejected if the seal fails", async () => {
+  const storage = sqliteLogStorage({ directory: temporaryDirectory(), sealAfterMs: 1 });
+  await storage.load();
+  await storage.write({ entries: [command(1, 1)] });
+  const waiting = Promise.withResolvers<void>();
+  // The next request to the worker is the seal.
+  const requests = vi.spyOn(Worker.prototype, "postMessage").mockImplementationOnce(function (this: Worker) {
+    queueMicrotask(() => waiting.resolve(storage.write({ entries: [command(2, 1)] })));
+    void this.terminate();
+  });
+  expect(await codeOfRejection(waiting.promise)).toBe("QUORATE_STORAGE_FAILED");
+  requests.mockRestore();
+  await storage.close();
+});
 
 describe("a full disk", () => {
   test("fails every write in flight and every later call, and the store opens again with all that was acknowledged", async () => {
