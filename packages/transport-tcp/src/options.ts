@@ -169,10 +169,12 @@ export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean):
   });
 }
 
-function readTls({ ca, cert, key, wallClock = Date.now, ...given }: TcpTls): Required<TcpTls> {
-  const read = numbersOf("tls", given);
-  const reloadMs = read("reloadMs", 5000, { from: 100, to: 3_600_000 });
-  return { ca, cert, key, wallClock, reloadMs, expiryWarningDays: read("expiryWarningDays", 14, { from: 0, to: 365 }) };
+function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {
+  const { reloadMs = 5000, expiryWarningDays = 14, wallClock = Date.now } = given;
+  check(wholeNumber({ from: 100, to: 3_600_000 }), { name: "tls.reloadMs", value: reloadMs, hint });
+  check(wholeNumber({ from: 0, to: 365 }), { name: "tls.expiryWarningDays", value: expiryWarningDays, hint });
+  check(callback, { name: "tls.wallClock", value: wallClock, hint });
+  return { ca, cert, key, reloadMs, expiryWarningDays, wallClock };
 }
 
 function readLimits(given: TcpLimits = {}): Required<TcpLimits> {

@@ -76,6 +76,7 @@ describe("refusal log", () => {
 
 describe("options", () => {
   const good = { listen: { host: "127.0.0.1", port: 0 }, peers: {}, codec: plainCodec() };
+  const files = { ca: "ca.pem", cert: "cert.pem", key: "key.pem" };
   test.each([
     ["listen.port", { listen: { host: "127.0.0.1", port: 65_536 } }],
     ["listen needs a host", { listen: { host: "", port: 0 } }],
@@ -85,6 +86,9 @@ describe("options", () => {
     ["limits.maxConnections", { limits: { maxConnections: 1 } }],
     ["timeouts.idleMs", { timeouts: { keepAliveMs: 100, idleMs: 150 } }],
     ["backoff.maxMs", { backoff: { minMs: 100, maxMs: 50 } }],
+    ["tls.reloadMs", { tls: { ...files, reloadMs: null as never } }],
+    ["tls.expiryWarningDays", { tls: { ...files, expiryWarningDays: null as never } }],
+    ["tls.wallClock", { tls: { ...files, wallClock: 0 as never } }],
   ])("names %s when it cannot work", (name, wrong) => {
     expect(() => tcpTransport({ ...good, ...wrong })).toThrow(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message: expect.stringContaining(name) }),
