@@ -8,7 +8,7 @@ import { ReplicatedState, type State } from "@quorate/state";
 import type { Build, Host } from "./builds/build.ts";
 import type { SimulationOptions } from "./options.ts";
 import { EPOCH_MS } from "./ports/clock.ts";
-import type { SimulationResult } from "./result.ts";
+import type { SimulationResult } from "./run.ts";
 import { simulate } from "./simulate.ts";
 
 const TIMER_STEP_MS = 40;

@@ -1,6 +1,6 @@
 // The totals of many runs, and their description in one line.
 
-import type { WorkerReport } from "./cli-worker.ts";
+type Counts = Readonly<Record<string, number>>;
 
 /** Sums over runs. */
 export type CliTotals = {
@@ -11,9 +11,9 @@ export type CliTotals = {
   readonly operations: number;
   readonly events: number;
   /** How often each fault was injected. */
-  readonly faults: Readonly<Record<string, number>>;
+  readonly faults: Counts;
   /** How often each rare situation came up. */
-  readonly reached: Readonly<Record<string, number>>;
+  readonly reached: Counts;
   readonly reruns: number;
   /** The longest time from the last fault until clients were served again. */
   readonly maxRecoveryMs: number;
@@ -33,27 +33,22 @@ export const emptyTotals: CliTotals = {
   maxRecoveryMs: 0,
 };
 
-/** The totals with one more run. */
-export function addTotals(totals: CliTotals, report: Omit<WorkerReport, "isBatchDone">): CliTotals {
-  const hasFailed = report.failure !== undefined;
+export function addTotals(a: CliTotals, b: CliTotals): CliTotals {
   return {
-    seeds: totals.seeds + 1,
-    failures: totals.failures + (hasFailed ? 1 : 0),
-    failedSeeds: hasFailed ? [...totals.failedSeeds, report.seed] : totals.failedSeeds,
-    simulatedMs: totals.simulatedMs + report.simulatedMs,
-    operations: totals.operations + report.operations,
-    events: totals.events + report.events,
-    faults: added(totals.faults, report.faults),
-    reached: added(totals.reached, report.reached),
-    reruns: totals.reruns + report.reruns,
-    maxRecoveryMs: Math.max(totals.maxRecoveryMs, report.recoveryMs),
+    seeds: a.seeds + b.seeds,
+    failures: a.failures + b.failures,
+    failedSeeds: [...a.failedSeeds, ...b.failedSeeds],
+    simulatedMs: a.simulatedMs + b.simulatedMs,
+    operations: a.operations + b.operations,
+    events: a.events + b.events,
+    faults: addCounts(a.faults, b.faults),
+    reached: addCounts(a.reached, b.reached),
+    reruns: a.reruns + b.reruns,
+    maxRecoveryMs: Math.max(a.maxRecoveryMs, b.maxRecoveryMs),
   };
 }
 
-function added(
-  a: Readonly<Record<string, number>>,
-  b: Readonly<Record<string, number>>,
-): Readonly<Record<string, number>> {
+function addCounts(a: Counts, b: Counts): Counts {
   return Object.fromEntries(Object.keys({ ...a, ...b }).map((name) => [name, (a[name] ?? 0) + (b[name] ?? 0)]));
 }
 
@@ -64,15 +59,11 @@ const notWithRegisters: readonly string[] = ["repetitions", "expiredSessions"];
 const onlyWithBuilds: readonly string[] = ["upgrade", "rollbacks", "mixedElections", "mixedCommits"];
 
 /** The faults and situations that came up less often than they should have. */
-export function missedGoals(
-  { faults, reached }: CliTotals,
-  { least, hasBuilds }: { readonly least: number; readonly hasBuilds: boolean },
-): readonly string[] {
+export function missedGoals(totals: CliTotals, { least, hasBuilds }: { least: number; hasBuilds: boolean }): string[] {
   const impossible = new Set([...notWithRegisters, ...(hasBuilds ? [] : onlyWithBuilds)]);
-  const missed = Object.entries({ ...faults, ...reached }).filter(
-    ([name, count]) => count < least && !impossible.has(name),
-  );
-  return missed.map(([name, count]) => `${name} ${count}`);
+  return Object.entries({ ...totals.faults, ...totals.reached })
+    .filter(([name, count]) => count < least && !impossible.has(name))
+    .map(([name, count]) => `${name} ${count}`);
 }
 
 /** The totals in one line. */

@@ -1,95 +1,59 @@
-// A worker thread of `quorate-simulate`: runs batches of seeds and reports each of them.
+// A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its totals.
 
-import { parentPort } from "node:worker_threads";
-import { loadBuilds } from "./cli-builds.ts";
+import { parentPort, workerData } from "node:worker_threads";
+import type { Build } from "./builds/build.ts";
+import { type CliTotals, emptyTotals } from "./cli-totals.ts";
 import { SimulationFailure } from "./failure.ts";
 import type { FaultChoice } from "./faults/fault-options.ts";
-import type { SimulationResult } from "./result.ts";
 import { simulate } from "./simulate.ts";
 import { registers } from "./workload/registers.ts";
 
-/** A batch of seeds with what they have in common. */
+/** The options that all seeds have in common. */
 export type CliTask = {
-  readonly seeds: readonly number[];
   /** Default: 3, 5 and 7 in turn. */
-  readonly nodes?: number;
+  readonly nodes: number | undefined;
   readonly durationMs: number;
-  /** A client's longest pause between operations. */
   readonly thinkMs: number;
   readonly faults: FaultChoice;
   /** URL of a module that exports `builds`. */
-  readonly builds?: string;
+  readonly builds: string | undefined;
   /** Every so many seeds, the run is repeated and the traces are compared; 0 for never. */
   readonly rerunEvery: number;
 };
 
-/** The result of one seed. */
-export type WorkerReport = {
-  readonly isBatchDone: boolean;
-  readonly seed: number;
-  /** The message of the failure; undefined if every property held. */
-  readonly failure: string | undefined;
-  readonly simulatedMs: number;
-  readonly recoveryMs: number;
-  readonly operations: number;
-  readonly events: number;
-  /** How often each fault was injected. */
-  readonly faults: Readonly<Record<string, number>>;
-  /** How often each rare situation came up. */
-  readonly reached: Readonly<Record<string, number>>;
-  readonly reruns: number;
-};
+/** The totals of one seed, with the message of its failure if it has one. */
+export type SeedReport = CliTotals & { readonly failure?: string };
 
-const SIZES = [3, 5, 7] as const;
+parentPort?.on("message", (seed: number) => {
+  void runSeed(seed, workerData as CliTask).then((report) => parentPort?.postMessage(report, []));
+});
 
-parentPort?.on("message", (task: CliTask) => void runBatch(task));
-
-async function runBatch({ seeds, ...task }: CliTask): Promise<void> {
-  for (const [position, seed] of seeds.entries()) {
-    const report = await runSeed(seed, task);
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A thread has no origin.
-    parentPort?.postMessage({ ...report, isBatchDone: position === seeds.length - 1 } satisfies WorkerReport);
-  }
-}
-
-async function runSeed(seed: number, task: Omit<CliTask, "seeds">): Promise<Omit<WorkerReport, "isBatchDone">> {
-  const nodes = task.nodes ?? SIZES[seed % SIZES.length] ?? 3;
-  const { durationMs, thinkMs, faults } = task;
-  const isRerun = task.rerunEvery > 0 && seed % task.rerunEvery === 0;
+async function runSeed(seed: number, { rerunEvery, builds, nodes, ...task }: CliTask): Promise<SeedReport> {
+  const failed = (failure: string) => ({ seeds: 1, failures: 1, failedSeeds: [seed], failure });
   try {
     const options = {
+      ...task,
       seed,
-      nodes,
-      durationMs,
-      thinkMs,
-      faults,
-      ...(await loadBuilds(task.builds)),
+      nodes: nodes ?? 3 + 2 * (seed % 3),
+      ...(await loadBuilds(builds)),
       ...registers(),
     };
-    const result = await simulate(options);
-    const again = isRerun ? await simulate(options) : result;
-    const isSame = again.traceHash === result.traceHash;
-    return reportOf(result, isRerun ? 1 : 0, isSame ? undefined : `seed ${seed} gave two different traces`);
+    const { simulatedMs, recoveryMs, operations, events, faults, reached, traceHash } = await simulate(options);
+    const reruns = rerunEvery > 0 && seed % rerunEvery === 0 ? 1 : 0;
+    const isSame = reruns === 0 || (await simulate(options)).traceHash === traceHash;
+    const sums = { simulatedMs, operations: operations.ok, events, faults, reached, reruns, maxRecoveryMs: recoveryMs };
+    return { ...emptyTotals, ...sums, seeds: 1, ...(!isSame && failed(`seed ${seed} gave two different traces`)) };
   } catch (error) {
     const failure = error instanceof SimulationFailure ? error.message : `seed ${seed}: ${String(error)}`;
-    return {
-      seed,
-      failure,
-      simulatedMs: 0,
-      recoveryMs: 0,
-      operations: 0,
-      events: 0,
-      faults: {},
-      reached: {},
-      reruns: 0,
-    };
+    return { ...emptyTotals, ...failed(failure) };
   }
 }
 
-function reportOf(
-  { seed, simulatedMs, recoveryMs, operations, events, faults, reached }: SimulationResult,
-  reruns: number,
-  failure: string | undefined,
-): Omit<WorkerReport, "isBatchDone"> {
-  return { seed, failure, simulatedMs, recoveryMs, operations: operations.ok, events, faults, reached, reruns };
+/** Returns the option `builds` of `simulate` from the module at a URL; nothing without one. */
+export async function loadBuilds(url: string | undefined): Promise<{ readonly builds?: readonly Build[] }> {
+  if (url === undefined) return {};
+  // `simulate` checks the items of the list.
+  const { builds } = (await import(url)) as { readonly builds: readonly Build[] };
+  if (!Array.isArray(builds)) throw new RangeError(`${url} exports no list "builds"`);
+  return { builds };
 }

@@ -1,16 +1,16 @@
 #!/usr/bin/env node
 // The program `quorate-simulate`: many seeds on all cores, until one fails or all have held.
 
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import process from "node:process";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
-import { loadBuilds } from "./cli-builds.ts";
-import { type CliTotals, addTotals, describeTotals, emptyTotals, missedGoals } from "./cli-totals.ts";
-import type { CliTask, WorkerReport } from "./cli-worker.ts";
+import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli-totals.ts";
+import { type CliTask, loadBuilds, type SeedReport } from "./cli-worker.ts";
 import { SimulationFailure } from "./failure.ts";
 import { describeClasses } from "./faults/fault-classes.ts";
 import { faultKinds, type FaultChoice } from "./faults/fault-options.ts";
@@ -39,149 +39,98 @@ Simulates clusters of registers under faults and checks every property.
 
 Exit code: 0 all held, 1 a property did not hold, 2 wrong usage.`;
 
-const BATCH_SEEDS = 10;
 const PROGRESS_MS = 2_000;
 
-type CliOptions = {
-  readonly seeds: number;
-  readonly first: number;
-  readonly workers: number;
-  readonly task: Omit<CliTask, "seeds">;
-  readonly keepGoing: boolean;
-  /** How often every fault and situation has to come up. */
-  readonly goals: number;
-  readonly isJson: boolean;
-};
+const flags = {
+  seeds: { type: "string", default: "1000" },
+  first: { type: "string", default: "1" },
+  nodes: { type: "string" },
+  "duration-ms": { type: "string", default: "10000" },
+  "think-ms": { type: "string", default: "200" },
+  faults: { type: "string", default: "swarm" },
+  workers: { type: "string", default: String(availableParallelism()) },
+  rerun: { type: "string", default: "100" },
+  "keep-going": { type: "boolean" },
+  goals: { type: "string", default: "0" },
+  script: { type: "string" },
+  builds: { type: "string" },
+  output: { type: "string", short: "o" },
+  help: { type: "boolean", short: "h" },
+} as const;
 
-type ScriptOptions = { readonly script: string; readonly builds?: string };
+process.exitCode = await main().catch((error: unknown) => {
+  console.error(error instanceof Error ? error.message : String(error));
+  return error instanceof SimulationFailure ? 1 : 2;
+});
 
-const options = readOptions(process.argv.slice(2));
-if (options !== undefined) {
-  const work = "script" in options ? runScript(options) : runSeeds(options);
-  process.exitCode = await work.catch((error: unknown) => {
-    console.error(error instanceof Error ? error.message : String(error));
-    return error instanceof SimulationFailure ? 1 : 2;
-  });
+async function main(): Promise<number> {
+  const options = readOptions();
+  if (options.help) console.log(usage);
+  else if (options.script !== undefined) await runScript(options.script, options.task);
+  else return runSeeds(options);
+  return 0;
 }
 
-async function runScript({ script, builds }: ScriptOptions): Promise<number> {
+async function runScript(script: string, { builds }: CliTask): Promise<void> {
   const settings = isPlaygroundLink(script)
     ? await readPlaygroundLink(script)
     : parseScenario(readFileSync(script, "utf8"));
   const { traceHash } = await simulate({ ...settings, ...(await loadBuilds(builds)), shrinkRuns: 0, ...registers() });
   console.log(`every property held; trace ${traceHash}`);
-  return 0;
 }
 
-async function runSeeds({ seeds, first, workers, task, keepGoing, goals, isJson }: CliOptions): Promise<number> {
+async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number> {
+  const { seeds, first, workers, goals, task } = options;
   // Each worker loads them; report their problems once.
   checkBuilds((await loadBuilds(task.builds)).builds ?? [presentBuild]);
   const startedMs = performance.now();
-  const progress = setInterval(() => console.error(line()), PROGRESS_MS);
-  let totals: CliTotals = emptyTotals;
+  let totals = emptyTotals;
   let next = first;
   const line = (): string => describeTotals(totals, { wallMs: performance.now() - startedMs, workers });
-  const takeBatch = (): readonly number[] => {
-    const isOver = totals.failures > 0 && !keepGoing;
-    const count = isOver ? 0 : Math.min(BATCH_SEEDS, first + seeds - next);
-    next += count;
-    return Array.from({ length: count }, (_, position) => next - count + position);
+  const runWorker = async (): Promise<void> => {
+    // The same file name ends in .ts when the sources run as they are.
+    const file = new URL(`./cli-worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`, import.meta.url);
+    const worker = new Worker(file, { workerData: task });
+    while (next < first + seeds && (totals.failures === 0 || options["keep-going"])) {
+      worker.postMessage(next++, []);
+      const [report] = (await once(worker, "message")) as [SeedReport];
+      if (report.failure !== undefined) console.error(`\n${report.failure}\n`);
+      totals = addTotals(totals, report);
+    }
+    await worker.terminate();
   };
-  const onReport = (report: WorkerReport): void => {
-    if (report.failure !== undefined) console.error(`\n${report.failure}\n`);
-    totals = addTotals(totals, report);
-  };
-  await Promise.all(Array.from({ length: workers }, () => runWorker(task, takeBatch, onReport)));
-  clearInterval(progress);
+  const progress = setInterval(() => console.error(line()), PROGRESS_MS);
+  await Promise.all(Array.from({ length: Math.min(workers, seeds) }, runWorker)).finally(() => clearInterval(progress));
   const wallMs = Math.round(performance.now() - startedMs);
-  console.log(isJson ? JSON.stringify({ ...totals, wallMs }) : line());
+  console.log(options.output === "json" ? JSON.stringify({ ...totals, wallMs }) : line());
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
   const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined });
   if (missed.length > 0) console.error(`These came up less than ${goals} times: ${missed.join(", ")}`);
   return totals.failures > 0 || missed.length > 0 ? 1 : 0;
 }
 
-/** Runs one worker thread until no batch is left. */
-function runWorker(
-  task: Omit<CliTask, "seeds">,
-  takeBatch: () => readonly number[],
-  onReport: (report: WorkerReport) => void,
-): Promise<void> {
-  const first = takeBatch();
-  if (first.length === 0) return Promise.resolve();
-  const { promise, resolve, reject } = Promise.withResolvers<void>();
-  // The same file name ends in .ts when the sources run as they are.
-  const extension = import.meta.url.endsWith(".ts") ? "ts" : "js";
-  const worker = new Worker(fileURLToPath(new URL(`./cli-worker.${extension}`, import.meta.url)));
-  const feed = (seeds: readonly number[]): void => {
-    if (seeds.length === 0) void worker.terminate();
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A thread has no origin.
-    else worker.postMessage({ ...task, seeds } satisfies CliTask);
-  };
-  worker.on("message", (report: WorkerReport) => {
-    onReport(report);
-    if (report.isBatchDone) feed(takeBatch());
-  });
-  worker.on("error", reject);
-  worker.on("exit", () => resolve());
-  feed(first);
-  return promise;
-}
-
-function readOptions(args: readonly string[]): CliOptions | ScriptOptions | undefined {
+/** Throws an error that ends with the usage. */
+function readOptions() {
   try {
-    const { values } = parseArgs({
-      args: [...args],
-      options: {
-        seeds: { type: "string", default: "1000" },
-        first: { type: "string", default: "1" },
-        nodes: { type: "string" },
-        "think-ms": { type: "string", default: "200" },
-        goals: { type: "string", default: "0" },
-        script: { type: "string" },
-        builds: { type: "string" },
-        "duration-ms": { type: "string", default: "10000" },
-        faults: { type: "string", default: "swarm" },
-        workers: { type: "string", default: String(availableParallelism()) },
-        rerun: { type: "string", default: "100" },
-        "keep-going": { type: "boolean", default: false },
-        output: { type: "string", short: "o", default: "text" },
-        help: { type: "boolean", short: "h", default: false },
-      },
-    });
-    if (values.help) {
-      console.log(usage);
-      return undefined;
-    }
-    const builds = values.builds === undefined ? {} : { builds: pathToFileURL(values.builds).href };
-    if (values.script !== undefined) return { script: values.script, ...builds };
-    return {
-      seeds: wholeNumber("--seeds", values.seeds, 1),
-      first: wholeNumber("--first", values.first, 0),
-      workers: wholeNumber("--workers", values.workers, 1),
-      task: {
-        ...(values.nodes !== undefined && { nodes: wholeNumber("--nodes", values.nodes, 1) }),
-        durationMs: wholeNumber("--duration-ms", values["duration-ms"], 0),
-        thinkMs: wholeNumber("--think-ms", values["think-ms"], 0),
-        rerunEvery: wholeNumber("--rerun", values.rerun, 0),
-        faults: readFaults(values.faults),
-        ...builds,
-      },
-      keepGoing: values["keep-going"],
-      goals: wholeNumber("--goals", values.goals, 0),
-      isJson: values.output === "json",
+    const { values } = parseArgs({ options: flags });
+    const whole = (flag: keyof typeof flags, min: number): number => {
+      const value = Number(values[flag]);
+      if (Number.isSafeInteger(value) && value >= min) return value;
+      throw new RangeError(`--${flag} is ${values[flag]}: give a whole number from ${min}`);
     };
-  } catch (error) {
-    console.error(`${error instanceof Error ? error.message : String(error)}\n\n${usage}`);
-    process.exitCode = 2;
-    return undefined;
+    const task: CliTask = {
+      nodes: values.nodes === undefined ? undefined : whole("nodes", 1),
+      durationMs: whole("duration-ms", 0),
+      thinkMs: whole("think-ms", 0),
+      rerunEvery: whole("rerun", 0),
+      faults: readFaults(values.faults),
+      builds: values.builds === undefined ? undefined : pathToFileURL(values.builds).href,
+    };
+    const range = { seeds: whole("seeds", 1), first: whole("first", 0) };
+    return { ...values, ...range, workers: whole("workers", 1), goals: whole("goals", 0), task };
+  } catch (cause) {
+    throw new RangeError(`${cause instanceof Error ? cause.message : String(cause)}\n\n${usage}`, { cause });
   }
-}
-
-function wholeNumber(name: string, text: string, min: number): number {
-  const value = Number(text);
-  if (Number.isSafeInteger(value) && value >= min) return value;
-  throw new RangeError(`${name} is ${text}: give a whole number from ${min}`);
 }
 
 function readFaults(text: string): FaultChoice {

@@ -1,8 +1,7 @@
 // The error of a failed run: the violated property, the reason, the last events, and the call that reproduces the run.
 
-import type { Violation } from "./checkers/inspector.ts";
 import type { TimedAction } from "./faults/action.ts";
-import { describeSettings, type Settings } from "./options.ts";
+import type { Settings } from "./options.ts";
 import { PLAYGROUND_URL, scenarioText } from "./scenario.ts";
 import type { HistoryEvent } from "./workload/history.ts";
 
@@ -23,7 +22,6 @@ export class SimulationFailure extends Error {
   readonly trace: readonly string[];
   /** The operations of the clients until then. */
   readonly history: readonly HistoryEvent[];
-
   /** The injected faults until then, as a script for another run. */
   readonly script: readonly TimedAction[];
   /** A smaller run that violates the same property; undefined if none was searched for. */
@@ -31,68 +29,68 @@ export class SimulationFailure extends Error {
   readonly #facts: FailureFacts;
 
   constructor(facts: FailureFacts) {
-    const { violation, atMs, settings, trace, nodes } = facts;
-    super(
-      [
-        `${violation.property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${violation.message}`,
-        "",
-        "The latest events:",
-        ...trace.slice(-25),
-        "",
-        "The nodes:",
-        ...nodes,
-        "",
-        "The same run again:",
-        describeSettings(settings, facts.builds),
-        ...describeShrunk(facts),
-      ].join("\n"),
-    );
-    this.seed = settings.seed;
-    this.property = violation.property;
-    this.finding = violation.message;
-    this.atMs = atMs;
-    this.settings = settings;
-    this.trace = trace;
+    super(describeFailure(facts));
+    this.seed = facts.settings.seed;
+    this.property = facts.property;
+    this.finding = facts.finding;
+    this.atMs = facts.atMs;
+    this.settings = facts.settings;
+    this.trace = facts.trace;
     this.history = facts.history;
     this.script = facts.script;
-    this.shrunk = facts.shrunk?.settings;
+    this.shrunk = facts.shrunk;
     this.#facts = facts;
   }
 
   /** Returns this failure with a smaller run that reproduces it, and a link to the playground if that can run it. */
   withShrunk(settings: Settings, link: string | undefined): SimulationFailure {
-    return new SimulationFailure({ ...this.#facts, shrunk: { settings, link } });
+    return new SimulationFailure({ ...this.#facts, shrunk: settings, link });
   }
 }
 
-type FailureFacts = {
-  readonly violation: Violation;
-  readonly atMs: number;
-  readonly settings: Settings;
-  readonly script: readonly TimedAction[];
-  readonly trace: readonly string[];
-  readonly history: readonly HistoryEvent[];
+type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "withShrunk"> & {
+  /** Each node in words. */
   readonly nodes: readonly string[];
   /** Names of the builds in the cluster. */
   readonly builds: readonly string[];
-  readonly shrunk?: { readonly settings: Settings; readonly link: string | undefined };
+  readonly link?: string | undefined;
 };
 
 /** Printed with links to the default address, which is on the local machine. */
 const whereToServe =
-  "(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; the option playgroundUrl names another place)";
+  "\n(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; the option playgroundUrl names another place)";
 
-function describeShrunk({ shrunk, builds }: FailureFacts): readonly string[] {
-  if (shrunk === undefined) return [];
-  const { settings, link } = shrunk;
-  return [
-    "",
-    "A smaller run that fails alike, as a test:",
-    describeSettings(settings, builds),
-    "",
-    "as a file for quorate-simulate --script FILE:",
-    scenarioText(settings),
-    ...(link === undefined ? [] : ["", "and as a link to the playground:", link]),
-    ...(link?.startsWith(PLAYGROUND_URL) === true ? [whereToServe] : []),
+function describeFailure(facts: FailureFacts): string {
+  const { property, finding, atMs, settings, trace, nodes, builds, shrunk, link } = facts;
+  const paragraphs = [
+    `${property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${finding}`,
+    ["The latest events:", ...trace.slice(-25)].join("\n"),
+    ["The nodes:", ...nodes].join("\n"),
+    `The same run again:\n${describeSettings(settings, builds)}`,
+    shrunk && `A smaller run that fails alike, as a test:\n${describeSettings(shrunk, builds)}`,
+    shrunk && `as a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
+    link && `and as a link to the playground:\n${link}${link.startsWith(PLAYGROUND_URL) ? whereToServe : ""}`,
   ];
+  return paragraphs.filter((paragraph) => paragraph !== undefined).join("\n\n");
+}
+
+/** Returns a call that reproduces the simulation, with the builds if there are several. */
+function describeSettings(settings: Settings, builds: readonly string[]): string {
+  const faults = Object.fromEntries(Object.entries(settings.faults).filter(([, strength]) => strength > 0));
+  const fields = Object.entries({ ...settings, faults }).map(([name, value]) => describeField(name, value));
+  const mixed = builds.length > 1 ? [`  builds, // ${builds.join(", ")}`] : [];
+  return ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"].join("\n");
+}
+
+/** Field by field; a script action by action. */
+function describeField(name: string, value: unknown): string {
+  if (name !== "script" || !Array.isArray(value)) return `  ${name}: ${inSource(value)},`;
+  return [`  script: [`, ...value.map((action) => `    ${inSource(action)},`), `  ],`].join("\n");
+}
+
+function inSource(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inSource).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${inSource(field)}`);
+  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
 }

@@ -1,13 +1,11 @@
 // Simulates whole clusters in virtual time from one seed.
 
-export { simulateApplication } from "./application.ts";
-export type { ApplicationOptions, Instance } from "./application.ts";
-export { presentBuild } from "./builds/build.ts";
-export type { Build, SimulatedNode } from "./builds/build.ts";
+export { type ApplicationOptions, type Instance, simulateApplication } from "./application.ts";
+export { type Build, presentBuild, type SimulatedNode } from "./builds/build.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./failure.ts";
 export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./scenario.ts";
-export type { SimulationResult } from "./result.ts";
+export type { SimulationResult } from "./run.ts";
 export type { ReachedCounters } from "./reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options.ts";
 export type { NodeView, SimulationStep, StepEvent } from "./step.ts";
@@ -16,17 +14,6 @@ export { countsOf, describeClasses, faultClasses } from "./faults/fault-classes.
 export type { CounterName, Counts, FaultClass } from "./faults/fault-classes.ts";
 export { allFaults, faultKinds, noFaults } from "./faults/fault-options.ts";
 export type { FaultChoice, FaultKind, FaultOptions } from "./faults/fault-options.ts";
-export { historyText } from "./workload/history.ts";
-export type { HistoryEvent } from "./workload/history.ts";
-export { Registers, registers } from "./workload/registers.ts";
-export type { RegisterOptions, RegisterResult } from "./workload/registers.ts";
-export type {
-  CommandOperation,
-  Draw,
-  Json,
-  Operation,
-  QueryOperation,
-  Recorded,
-  Repeatable,
-  Workload,
-} from "./workload/operation.ts";
+export { type HistoryEvent, historyText } from "./workload/history.ts";
+export { type RegisterOptions, type RegisterResult, Registers, registers } from "./workload/registers.ts";
+export type * from "./workload/operation.ts";

@@ -1,81 +1,55 @@
-// One node of the cluster: a persistent disk, and the successive processes that run on it.
+// One node of the cluster: a persistent disk, and the successive processes that run a `RaftNode` on simulated ports.
 
-import { codeOf, type Configuration, type NodeId, rootCauseOf, type StateMachine } from "@quorate/contracts";
-import type { NodeStatus, RaftTuning } from "@quorate/node";
-import type { Rollout } from "./builds/rollout.ts";
+import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
+import type { NodeStatus, RaftNodeOptions } from "@quorate/node";
+import type { SimulatedNode } from "./builds/build.ts";
 import type { ObservedNode } from "./checkers/checker.ts";
-import type { Inspector } from "./checkers/inspector.ts";
-import type { Action } from "./faults/action.ts";
-import type { SnapshotSettings } from "./options.ts";
+import type { Cluster } from "./cluster.ts";
 import { ProcessClock } from "./ports/clock.ts";
-import type { Disk } from "./ports/disk.ts";
-import type { LogImage } from "./ports/log-image.ts";
-import type { Network } from "./ports/network.ts";
+import { Disk } from "./ports/disk.ts";
+import type { DiskOperation, LogImage } from "./ports/log-image.ts";
 import { Process } from "./ports/process.ts";
-import { Program, type Witness } from "./program.ts";
-import type { Reached } from "./reached.ts";
-import type { SeededRandom } from "./world/random.ts";
+import { SimulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
 import { WatchedStateMachine } from "./watched-state-machine.ts";
-import type { World } from "./world/world.ts";
-
-/** The state that all machines of a cluster share. */
-export type Site<Query, Answer, Result> = {
-  readonly world: World;
-  readonly network: Network;
-  /** Undefined until all machines are there. */
-  readonly inspector: () => Inspector;
-  readonly reached: Reached;
-  /** The initial configuration of the cluster. */
-  readonly founders: Configuration;
-  readonly raft: RaftTuning;
-  readonly snapshots: SnapshotSettings | undefined;
-  readonly maxMessageBytes: number;
-  readonly stateMachine: () => StateMachine<Query, Answer, Result>;
-  readonly rollout: Rollout;
-  /** Largest factor between a clock and true time, minus 1. */
-  clockDrift: number;
-  /** Longest time before a loop takes its next turn, in ms. */
-  slowLoopMs: number;
-  /** The next elected leader crashes after this many effects. */
-  ambushEffects: number | undefined;
-};
-
-/** An operation on a running node. */
-export type Operation = Extract<Action, { readonly fault: "transfer" | "membership" }>;
+import type { SeededRandom } from "./world/random.ts";
 
 const CLUSTER_ID = "simulated";
 
-/** One node. */
-export class Machine<Query, Answer, Result> implements ObservedNode {
+/** One start of a machine, until its crash. */
+export type Boot = {
+  readonly clusterId: string;
+  readonly process: Process;
+  readonly clock: ProcessClock;
+  readonly stateMachine: WatchedStateMachine;
+  /** Undefined until it has started. */
+  node?: SimulatedNode<unknown, unknown, unknown>;
+  hasStartFailed?: true;
+  /** Its state machine has thrown on request, or its store was recognised as an older copy. */
+  mayStop?: true;
+};
+
+export class Machine implements ObservedNode {
   readonly id: NodeId;
   readonly disk: Disk;
-  readonly #site: Site<Query, Answer, Result>;
-  readonly #random: SeededRandom;
-  boots = 0;
   /** When its disk was last replaced by an empty one. */
-  wipedMs: number = Number.NEGATIVE_INFINITY;
+  wipedMs: number = -Infinity;
   status: NodeStatus | undefined;
-  #process: Process | undefined;
-  #clock: ProcessClock | undefined;
-  #program: Program<Query, Answer, Result> | undefined;
-  #stateMachine: WatchedStateMachine<Query, Answer, Result> | undefined;
-  #configurationBefore: Configuration | undefined;
-  #startFailed = false;
-  #isRetired = false;
-  #isMisnamed = false;
-  /** The process has stopped because its store is an older copy. */
-  #isRefusedCopy = false;
+  configurationBefore: Configuration;
+  /** That of the latest process, also after its crash. */
+  stateMachine: WatchedStateMachine | undefined;
+  /** It has been taken away for good. */
+  isRetired = false;
+  readonly #cluster: Cluster;
+  readonly #random: SeededRandom;
+  #boots = 0;
+  #boot: Boot | undefined;
 
-  constructor(options: {
-    readonly id: NodeId;
-    readonly disk: Disk;
-    readonly site: Site<Query, Answer, Result>;
-    readonly random: SeededRandom;
-  }) {
-    this.id = options.id;
-    this.disk = options.disk;
-    this.#site = options.site;
-    this.#random = options.random;
+  constructor(id: NodeId, cluster: Cluster, random: SeededRandom) {
+    this.id = id;
+    this.disk = new Disk(cluster.world, random.fork());
+    this.configurationBefore = cluster.founders;
+    this.#cluster = cluster;
+    this.#random = random.fork();
   }
 
   get log(): LogImage {
@@ -87,309 +61,230 @@ export class Machine<Query, Answer, Result> implements ObservedNode {
   }
 
   get stores(): readonly LogImage[] {
-    return this.disk.stores;
-  }
-
-  /** The running process; undefined between a crash and a restart. */
-  get process(): Process | undefined {
-    return this.#process?.isAlive === true ? this.#process : undefined;
-  }
-
-  /** The running program; undefined during its start and while the machine is down. */
-  get program(): Program<Query, Answer, Result> | undefined {
-    return this.process === undefined ? undefined : this.#program;
-  }
-
-  /** The state in bytes, as the user's state machine writes it. */
-  get state(): Uint8Array | undefined {
-    return this.#stateMachine?.state();
+    return [this.disk.durable, ...this.disk.lost];
   }
 
   get configuration(): Configuration {
-    return this.disk.visible.configuration?.configuration ?? this.#site.founders;
-  }
-
-  get configurationBefore(): Configuration {
-    return this.#configurationBefore ?? this.configuration;
+    return this.log.configuration?.configuration ?? this.#cluster.founders;
   }
 
   get incarnation(): string | undefined {
-    return this.disk.visible.identity?.incarnation;
+    return this.log.identity?.incarnation;
+  }
+
+  /** The process and its parts; undefined between a crash and a restart. */
+  get running(): Boot | undefined {
+    return this.#boot?.process.isAlive ? this.#boot : undefined;
   }
 
   /** It has been taken away, or cannot come back as it is: its disk is damaged. */
   get isLost(): boolean {
-    return this.#isRetired || this.disk.isRotten;
+    return this.isRetired || this.disk.isRotten;
   }
 
-  get isUp(): boolean {
-    return this.process !== undefined;
+  get mayStart(): boolean {
+    return this.running === undefined && !this.isLost;
   }
 
   get isLeader(): boolean {
-    return this.isUp && this.status?.role === "leader" && this.status.state === "running";
+    return this.running !== undefined && this.status?.role === "leader" && this.status.state === "running";
   }
 
   /** True if the node has stopped by itself, or failed to start. */
   get hasStopped(): boolean {
-    return this.isUp && (this.#startFailed || this.disk.failure !== undefined || this.#state === "failed");
-  }
-
-  get #state(): NodeStatus["state"] | undefined {
-    return this.#program?.status().state;
+    if (this.running === undefined) return false;
+    const { hasStartFailed, node } = this.running;
+    return hasStartFailed || this.disk.failure !== undefined || node?.currentStatus().state === "failed";
   }
 
   /** A node may stop between two turns, unseen. Only a disk or a state machine that has failed is a good reason. */
   inspect(): void {
-    const { failure: diskFailure, isRotten } = this.disk;
-    const hasReason =
-      diskFailure !== undefined || isRotten || this.#isRefusedCopy || this.#stateMachine?.hasThrown === true;
-    if (!this.isUp || this.#state !== "failed" || hasReason) return;
-    const failure = this.#stateMachine?.failure;
+    const { running, disk } = this;
+    if (running?.node?.currentStatus().state !== "failed" || running.mayStop || disk.failure || disk.isRotten) return;
+    const { failure } = running.stateMachine;
     const stack = failure instanceof Error ? `\n${rootCauseOf(failure).stack}` : "";
-    this.#report("unexpected stop", `${this.explain()}${stack}`);
+    this.#cluster.report("unexpected stop", `${running.node.explain()}${stack}`);
   }
 
-  /** The node in words. */
-  explain(): string {
-    return this.program?.explain() ?? `${this.id} is down.`;
-  }
-
-  /** Starts a process on whatever the disk has kept; under the name of another cluster, it has to refuse. */
-  start({ clusterId = CLUSTER_ID }: { readonly clusterId?: string } = {}): void {
-    const { world } = this.#site;
+  /** Starts a process on whatever the disk has kept, after the crash of a running one. Under the name of another cluster, it has to refuse. */
+  start(clusterId: string = CLUSTER_ID): void {
+    const { world, rollout, inspector, report } = this.#cluster;
+    this.crash();
     // It may have died between two turns, unseen.
-    if (this.#process !== undefined) this.#bury();
-    this.boots += 1;
-    this.#isMisnamed = clusterId !== CLUSTER_ID;
+    if (this.#boot !== undefined) this.#bury();
+    const boot = this.#newBoot(clusterId);
+    this.#boot = boot;
+    this.#boots += 1;
     this.status = undefined;
-    this.#program = undefined;
-    this.#startFailed = false;
-    this.#isRefusedCopy = false;
-    const process = new Process({
-      world,
-      afterTurn: () => this.#afterTurn(process),
-      delayMs: () => (this.#site.slowLoopMs > 0 ? this.#random.between(0, this.#site.slowLoopMs) : 0),
-    });
-    const originMs = this.#random.integer(1_000_000);
-    this.#process = process;
-    this.#clock = new ProcessClock({ world, process, originMs, rate: this.#drawRate() });
+    this.stateMachine = boot.stateMachine;
     this.disk.open();
-    world.trace.note(world.nowMs, "start", this.id, this.boots);
-    this.#site.inspector().started(this);
-    this.#configurationBefore = this.configuration;
-    this.#startProgram(process, { clusterId, clock: this.#clock });
+    world.trace.note("start", this.id, this.#boots);
+    inspector.notify("onStart", this);
+    this.configurationBefore = this.configuration;
+    const { process, clock, stateMachine } = boot;
+    const host = { world, process, clock, random: this.#random.next, watch: stateMachine.watch, report };
+    const launch = async () => await rollout.buildOf(this.id).start(this.#nodeOptions(boot), host);
+    launch().then(
+      (node) => this.#onStarted(boot, node),
+      (error: unknown) => this.#onStartFailed(boot, error),
+    );
   }
 
-  /** Crashes the process at once. The disk keeps a prefix of the pending writes. */
+  /** Crashes the process at once, if there is one. The disk keeps a prefix of the pending writes. */
   crash(): void {
-    if (this.isLeader) this.#site.reached.leaderDied(this.configuration);
-    this.#process?.kill();
+    if (this.running === undefined) return;
+    if (this.isLeader) this.#countLeaderCrash();
+    this.running.process.kill();
     this.#bury();
   }
 
-  /** Crashes the process in its next turn, after a few more effects. */
-  crashMidTurn(effects: number): void {
-    this.process?.dieAfter(effects);
-  }
-
-  /** Crashes the next leader in one of its first turns. */
-  ambushNextLeader(effects: number): void {
-    this.#site.ambushEffects = effects;
-  }
-
-  /** Makes the state machine throw at its next `apply`. */
-  failNextApply(): void {
-    this.#stateMachine?.failNextApply();
-  }
-
-  /** An operator asks this node to hand over, or to change who belongs to the cluster. */
-  operate(operation: Operation): void {
-    const { program } = this;
-    if (program === undefined || this.process?.isPaused === true) return;
-    const { counters } = this.#site.reached;
-    if (operation.fault === "transfer") {
-      program.transferLeadership(operation.to, () => (counters.transfers += 1));
-      return;
-    }
-    const { changes, force, effects } = operation;
-    if (effects !== undefined) this.process?.dieAfter(effects);
-    program.changeMembership(changes, { force, onDone: () => (counters.membershipChanges += 1) });
-  }
-
-  /** The process dies, and an empty disk takes the place of the old one. */
-  wipe(): void {
-    if (this.isUp) this.crash();
-    this.disk.wipe();
-    this.wipedMs = this.#site.world.nowMs;
-    this.#site.inspector().wiped(this);
-    this.#site.world.trace.note(this.#site.world.nowMs, "wipe", this.id);
-  }
-
-  /** The process dies, and an older copy of the disk takes its place. */
-  putBack(copy: LogImage): void {
-    if (this.isUp) this.crash();
-    this.disk.putBack(copy);
-    this.#site.inspector().wiped(this);
-  }
-
-  /** Removes the machine for good. */
-  retire(): void {
-    this.#isRetired = true;
-    if (this.isUp) this.crash();
-  }
-
-  /** Pauses the process; `isSuspended` also stops the monotonic clock of the machine. */
-  pause(ms: number, { isSuspended }: { readonly isSuspended: boolean }): void {
-    const { process } = this;
-    const clock = this.#clock;
-    if (process === undefined || process.isPaused) return;
-    if (this.isLeader) this.#site.reached.counters.leaderPauses += 1;
-    process.pause({ isSuspended });
-    if (isSuspended) clock?.suspend();
-    this.#site.world.after(ms, () => {
-      clock?.wake();
-      process.resume();
-    });
+  /** The process dies, and an older copy takes the place of the disk; without one, an empty disk. */
+  replaceDisk(copy?: LogImage): void {
+    const { world, inspector } = this.#cluster;
+    this.crash();
+    this.disk.replace(copy);
+    inspector.notify("onWipe", this);
+    if (copy !== undefined) return;
+    this.wipedMs = world.nowMs;
+    world.trace.note("wipe", this.id);
   }
 
   /** From now on nothing is wrong with this machine, and it runs. */
   heal(): void {
-    this.disk.heal();
-    this.#clock?.healRate();
-    this.#stateMachine?.heal();
-    this.process?.dieAfter(undefined);
-    this.process?.resume();
-    if (this.hasStopped || this.#isMisnamed) this.crash();
-    if (this.disk.isRotten || this.disk.isOutdated) this.wipe();
-    if (!this.isUp && !this.isLost) this.start();
+    const { running, disk } = this;
+    disk.stalledUntilMs = 0;
+    disk.nextFailure = undefined;
+    if (running !== undefined) {
+      running.clock.healRate();
+      running.stateMachine.throwsNext = false;
+      running.process.effectsLeft = Infinity;
+      running.process.resume();
+      if (this.hasStopped || running.clusterId !== CLUSTER_ID) this.crash();
+    }
+    if (disk.isRotten || disk.isOutdated) this.replaceDisk();
+    if (this.mayStart) this.start();
   }
 
-  #startProgram(process: Process, { clusterId, clock }: { clusterId: string; clock: ProcessClock }): void {
-    const { world, network, founders, raft, snapshots, maxMessageBytes, rollout } = this.#site;
-    const stateMachine = this.#watchedStateMachine(process);
-    this.#stateMachine = stateMachine;
-    Program.start<Query, Answer, Result>({
-      id: this.id,
-      clusterId,
-      build: rollout.buildOf(this.id),
-      founders,
-      raft,
-      snapshots,
-      maxMessageBytes,
-      world,
-      network,
-      process,
-      clock,
-      disk: this.disk,
-      random: this.#random.next,
-      stateMachine,
-      witness: this.#witness(stateMachine),
-    }).then(
-      (program) => this.#onStarted(process, program),
-      (error: unknown) => this.#onStartFailed(process, error),
-    );
-  }
-
-  #watchedStateMachine(process: Process): WatchedStateMachine<Query, Answer, Result> {
-    const { stateMachine, inspector } = this.#site;
-    return new WatchedStateMachine({
-      machine: stateMachine(),
-      ballastBytes: this.#site.snapshots?.ballastBytes ?? 0,
-      isWatched: () => process.isAlive,
-      onApply: (command, result) => inspector().applied(this, command, result),
-      onRestore: (appliedIndex) => inspector().restored(this, appliedIndex),
-      onThrow: () => (this.#site.reached.counters.applyFailures += 1),
+  #newBoot(clusterId: string): Boot {
+    const { world, inspector, settings } = this.#cluster;
+    const random = this.#random;
+    const process = new Process(world, {
+      afterTurn: () => this.#afterTurn(boot),
+      delayMs: () => (world.faults.slowLoop > 0 ? random.between(0, world.faults.slowLoop) : 0),
     });
+    if (world.faults.slowLoop > 0 && this.#boots === 0) world.injected.slowLoop += 1;
+    if (world.faults.clockDrift > 0) world.injected.clockDrift += 1;
+    const originMs = random.integer(1_000_000);
+    const drift = 1 + random.between(0, world.faults.clockDrift);
+    const clock = new ProcessClock(process, { originMs, rate: random.chance(0.5) ? drift : 1 / drift });
+    const stateMachine = new WatchedStateMachine(this.#cluster.stateMachine(), {
+      ballastBytes: settings.snapshots === false ? 0 : (settings.snapshots.ballastBytes ?? 0),
+      process,
+      onApply: (command, result) => inspector.notify("onApply", this, command, result),
+      onRestore: (appliedIndex) => inspector.notify("onRestore", this, appliedIndex),
+      onThrow: () => {
+        boot.mayStop = true;
+        world.reached.applyFailures += 1;
+      },
+    });
+    const boot: Boot = { clusterId, process, clock, stateMachine };
+    return boot;
   }
 
-  #witness(stateMachine: WatchedStateMachine<Query, Answer, Result>): Witness {
-    const { inspector, reached } = this.#site;
+  /** Returns the ports of a process. They report each effect to the inspector before it happens. */
+  #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
+    const { clusterId, process, clock, stateMachine } = boot;
+    const { world, network, founders, rollout, settings, inspector } = this.#cluster;
+    const { raft, snapshots, maxMessageBytes } = settings;
+    const onSubmit = (operation: DiskOperation): void => {
+      if (operation.kind === "write") inspector.notify("onWrite", this, operation.write);
+      if (operation.kind === "compact") inspector.notify("onCompact", this, operation.base);
+      if (operation.kind !== "snapshot") return;
+      const { stored, content } = operation.snapshot;
+      inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
+    };
+    const handle = { process, disk: this.disk, onSubmit };
     return {
-      report: (property, message) => this.#report(property, message),
-      received: (message) => inspector().received(this, message),
-      sent: (message) => {
-        // Calls between members have no term and promise nothing.
-        if (message.type === "callRequest" || message.type === "callResponse") return;
-        reached.sent(this.id, message);
-        inspector().sent(this, message);
-      },
-      written: (write) => {
-        reached.written(this, write);
-        inspector().written(this, write);
-      },
-      compacted: (base) => {
-        reached.compacted(this, base);
-        inspector().compacted(this, base);
-      },
-      snapshotTaken: ({ stored, content }) => {
-        reached.counters.snapshots += 1;
-        inspector().snapshotTaken(this, { stored, ...stateMachine.unwrap(content) });
-      },
-      failed: (code) => {
-        this.#isRefusedCopy = code === "QUORATE_STORE_OUTDATED" && this.disk.isOutdated;
-        if (this.#isRefusedCopy) reached.counters.oldCopiesRefused += 1;
+      clusterId,
+      nodeId: this.id,
+      configuration: founders,
+      storage: simulatedStorage(handle),
+      transport: network.transport(this.id, {
+        process,
+        maxMessageBytes,
+        codec: rollout.buildOf(this.id).codec,
+        onReceive: (message) => inspector.notify("onReceive", this, message),
+        onSend: (message) => {
+          // Calls between members have no term and promise nothing.
+          if (message.type !== "callRequest" && message.type !== "callResponse")
+            inspector.notify("onSend", this, message);
+        },
+      }),
+      clock,
+      stateMachine,
+      ...(snapshots !== false && { snapshots: { store: new SimulatedSnapshots(handle), ...snapshots } }),
+      random: this.#random.next,
+      raft: { adaptive: false, ...raft },
+      onEvent: (event) => {
+        const isRefusedCopy = event.type === "failed" && event.code === "QUORATE_STORE_OUTDATED";
+        if (!isRefusedCopy || !process.isAlive || !this.disk.isOutdated) return;
+        boot.mayStop = true;
+        world.reached.oldCopiesRefused += 1;
       },
     };
   }
 
-  #onStarted(process: Process, program: Program<Query, Answer, Result>): void {
-    if (this.#process !== process) return;
-    this.#program = program;
-    if (this.#isMisnamed) this.#report("identity", `${this.id} serves a cluster that it does not belong to`);
-    if (this.disk.isRotten) this.#report("no damaged log", `${this.id} goes on from a disk that is damaged`);
+  #onStarted(boot: Boot, node: SimulatedNode<unknown, unknown, unknown>): void {
+    if (this.#boot !== boot) return;
+    boot.node = node;
+    const { report } = this.#cluster;
+    if (boot.clusterId !== CLUSTER_ID) report("identity", `${this.id} serves a cluster that it does not belong to`);
+    if (this.disk.isRotten) report("no damaged log", `${this.id} goes on from a disk that is damaged`);
   }
 
-  #onStartFailed(process: Process, error: unknown): void {
-    if (this.#process !== process || !process.isAlive) return;
-    this.#startFailed = true;
+  #onStartFailed(boot: Boot, error: unknown): void {
+    if (this.running !== boot) return;
+    boot.hasStartFailed = true;
+    const { world, report } = this.#cluster;
     const code = codeOf(error);
-    const { counters } = this.#site.reached;
-    if (this.disk.isRotten && (code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT")) {
-      counters.damageRefused += 1;
-    } else if (this.#isMisnamed && code === "QUORATE_CLUSTER_MISMATCH") counters.identityRefused += 1;
-    else if (this.disk.failure === undefined)
-      this.#report("unexpected stop", `${this.id} did not start: ${String(error)}`);
+    const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
+    if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
+    else if (boot.clusterId !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH") world.reached.identityRefused += 1;
+    else if (this.disk.failure === undefined) report("unexpected stop", `${this.id} did not start: ${String(error)}`);
   }
 
-  #afterTurn(process: Process): void {
-    if (this.#process !== process) return;
-    if (!process.isAlive) {
-      if (this.status?.role === "leader") this.#site.reached.leaderDied(this.configuration);
-      this.#bury();
-      return;
+  #afterTurn(boot: Boot): void {
+    if (this.#boot !== boot) return;
+    if (!boot.process.isAlive) {
+      if (this.status?.role === "leader") this.#countLeaderCrash();
+      return this.#bury();
     }
-    const status = this.#program?.status();
+    const status = boot.node?.currentStatus();
     if (status === undefined) return;
-    this.#site.reached.look(this, status);
-    this.#site.rollout.look(this, status);
-    this.#site.inspector().turned(this, status);
-    if (this.#site.ambushEffects !== undefined && status.role === "leader" && this.status?.role !== "leader") {
-      process.dieAfter(this.#site.ambushEffects);
-      this.#site.ambushEffects = undefined;
+    const cluster = this.#cluster;
+    cluster.inspector.notify("onTurn", this, status);
+    if (cluster.ambushEffects !== undefined && status.role === "leader" && this.status?.role !== "leader") {
+      boot.process.effectsLeft = cluster.ambushEffects;
+      cluster.ambushEffects = undefined;
     }
-    this.#site.network.holds.turned(this.id, { before: this.status, status });
+    cluster.network.turned(this.id, this.status, status);
     this.status = status;
-    this.#configurationBefore = this.configuration;
+    this.configurationBefore = this.configuration;
     if (status.state === "failed") this.inspect();
   }
 
+  #countLeaderCrash(): void {
+    const { reached } = this.#cluster.world;
+    reached.leaderCrashes += 1;
+    if (this.configuration.outgoing !== undefined) reached.leaderCrashesInJoint += 1;
+  }
+
   #bury(): void {
-    const { world, network } = this.#site;
-    if (this.#process !== undefined) network.leave(this.id, this.#process);
+    const { world, network, inspector } = this.#cluster;
+    if (this.#boot !== undefined) network.leave(this.id, this.#boot.process);
     this.disk.crash();
-    this.#site.reached.ended(this.id);
-    world.trace.note(world.nowMs, "crash", this.id, this.boots);
-    this.#process = undefined;
-    this.#program = undefined;
-  }
-
-  #drawRate(): number {
-    const factor = 1 + this.#random.between(0, this.#site.clockDrift);
-    return this.#random.chance(0.5) ? factor : 1 / factor;
-  }
-
-  #report(property: string, message: string): void {
-    this.#site.inspector().report(property, message);
+    inspector.notify("onCrash", this);
+    world.trace.note("crash", this.id, this.#boots);
+    this.#boot = undefined;
   }
 }

@@ -1,11 +1,11 @@
-// The options of a simulation, the defaults that the seed chooses, and their output as a call that reproduces the run.
+// The options of a simulation, and the defaults that the seed chooses.
 
 import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
 import { expandFaults, type FaultChoice, faultKinds, type FaultOptions } from "./faults/fault-options.ts";
-import { invalidOption } from "./invalid-option.ts";
+import { checkOption, invalidOption } from "./invalid-option.ts";
 import type { SimulationStep } from "./step.ts";
 import type { Workload } from "./workload/operation.ts";
 import type { SeededRandom } from "./world/random.ts";
@@ -66,31 +66,15 @@ export type SnapshotSettings = {
   readonly ballastBytes?: number;
 };
 
-/** The serializable options of a run. */
-export type Settings = {
-  readonly seed: number;
-  readonly nodes: number;
-  readonly spares: number;
-  readonly durationMs: number;
-  readonly recoveryMs: number;
-  readonly faults: FaultOptions;
-  readonly stretch?: number;
-  readonly raft: RaftTuning;
-  readonly snapshots: SnapshotSettings | false;
-  readonly script?: readonly TimedAction[];
-  readonly clients: number;
-  readonly thinkMs: number;
-  readonly maxMessageBytes: number;
-};
+type AnyOptions = SimulationOptions<never, unknown, unknown>;
+type Sizes = "seed" | "nodes" | "spares" | "durationMs" | "recoveryMs" | "clients" | "thinkMs" | "maxMessageBytes";
+
+/** The serializable options of a run, with their defaults filled in. */
+export type Settings = Required<Pick<AnyOptions, Sizes | "raft" | "snapshots">> &
+  Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };
 
 /** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` with the invalid option. */
-export function expandOptions(
-  options: Omit<
-    SimulationOptions<never, unknown, unknown>,
-    "stateMachine" | "workload" | "builds" | "shrinkRuns" | "playgroundUrl" | "onStep"
-  >,
-  random: SeededRandom,
-): Settings {
+export function expandOptions(options: Omit<AnyOptions, "stateMachine" | "workload">, random: SeededRandom): Settings {
   // Separate random sources: an explicit value for one option does not change the random values of the others.
   const [faultSource, tuningSource, snapshotSource] = [random.fork(), random.fork(), random.fork()];
   const faults = expandFaults(options.faults ?? "swarm", faultSource);
@@ -101,41 +85,23 @@ export function expandOptions(
   const { raft = drawnRaft, spares = drawnSpares, snapshots = drawnSnapshots.snapshots } = options;
   const { nodes = 3, durationMs = 10_000, recoveryMs = 10_000, clients = 4, script, stretch } = options;
   const { seed, thinkMs = 200, maxMessageBytes = drawnSnapshots.maxMessageBytes } = options;
-  const check = (name: string, value: number, [min, max]: readonly [number, number]): void => {
-    if (!(value >= min && value <= max))
-      throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
-  };
   if (!Number.isSafeInteger(seed)) throw invalidOption(`seed is ${seed}: give a safe integer`);
-  check("nodes", nodes, [1, 9]);
-  check("spares", spares, [0, 4]);
-  check("durationMs", durationMs, [0, 1e9]);
-  check("recoveryMs", recoveryMs, [1, 1e9]);
-  check("clients", clients, [0, 1000]);
-  check("thinkMs", thinkMs, [0, 1e9]);
-  if (snapshots !== false) check("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
-  check("maxMessageBytes", maxMessageBytes, [8192, 2 ** 30]);
-  check("stretch", stretch ?? 1, [1, 1000]);
-  checkScript(script);
-  return {
-    seed,
-    nodes,
-    spares,
-    durationMs,
-    recoveryMs,
-    faults,
-    raft,
-    snapshots,
-    clients,
-    thinkMs,
-    maxMessageBytes,
-    ...(stretch !== undefined && { stretch }),
-    ...(script !== undefined && { script }),
-  };
+  checkOption("nodes", nodes, [1, 9]);
+  checkOption("spares", spares, [0, 4]);
+  checkOption("durationMs", durationMs, [0, 1e9]);
+  checkOption("recoveryMs", recoveryMs, [1, 1e9]);
+  checkOption("clients", clients, [0, 1000]);
+  checkOption("thinkMs", thinkMs, [0, 1e9]);
+  if (snapshots !== false) checkOption("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
+  checkOption("maxMessageBytes", maxMessageBytes, [8192, 2 ** 30]);
+  checkOption("stretch", stretch ?? 1, [1, 1000]);
+  if (script !== undefined) checkScript(script);
+  const always = { seed, nodes, spares, durationMs, recoveryMs, faults, raft, snapshots, clients, thinkMs };
+  return { ...always, maxMessageBytes, ...(stretch !== undefined && { stretch }), ...(script && { script }) };
 }
 
 /** Validates a script, which may come from a file or a link. */
 function checkScript(script: unknown): void {
-  if (script === undefined) return;
   if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
     const isAction = faultKinds.some((kind) => kind === action?.fault) && Number(action?.atMs) >= 0;
@@ -159,10 +125,7 @@ function drawTuning(random: SeededRandom, { clockDrift }: FaultOptions): RaftTun
 const SMALL_MESSAGE_BYTES = 8 * 1024;
 
 /** Chooses frequent snapshots, so that logs are compacted often. Some are so large that they need many chunks. */
-function drawSnapshots(random: SeededRandom): {
-  readonly snapshots: SnapshotSettings | false;
-  readonly maxMessageBytes: number;
-} {
+function drawSnapshots(random: SeededRandom): Pick<Settings, "snapshots" | "maxMessageBytes"> {
   const everyEntries = 3 + Math.round(random.heavyTail(10, 200));
   const retainEntries = random.chance(0.5) ? 0 : random.integer(20);
   const pieces = Math.round(random.heavyTail(6, 40));
@@ -170,25 +133,4 @@ function drawSnapshots(random: SeededRandom): {
   const ballast = isSmall && { ballastBytes: (pieces * SMALL_MESSAGE_BYTES) / 2 };
   const snapshots = random.chance(0.75) && { everyEntries, retainEntries, ...ballast };
   return { snapshots, maxMessageBytes: isSmall ? SMALL_MESSAGE_BYTES : 65_536 };
-}
-
-/** Returns a call that reproduces the simulation, with the builds if there are several. */
-export function describeSettings(settings: Settings, builds: readonly string[]): string {
-  const faults = Object.fromEntries(Object.entries(settings.faults).filter(([, strength]) => strength > 0));
-  const fields = Object.entries({ ...settings, faults }).map(([name, value]) => describeField(name, value));
-  const mixed = builds.length > 1 ? [`  builds, // ${builds.join(", ")}`] : [];
-  return ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"].join("\n");
-}
-
-/** Field by field; a script action by action. */
-function describeField(name: string, value: unknown): string {
-  if (name !== "script" || !Array.isArray(value)) return `  ${name}: ${inSource(value)},`;
-  return [`  script: [`, ...value.map((action) => `    ${inSource(action)},`), `  ],`].join("\n");
-}
-
-function inSource(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inSource).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${inSource(field)}`);
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
 }

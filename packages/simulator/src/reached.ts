@@ -1,15 +1,14 @@
 // Counts rare situations, in which defects usually appear. They show how much a run has covered.
 
-import type { Configuration, EntryId, LogWrite, Message } from "@quorate/contracts";
-import type { NodeStatus } from "@quorate/node";
-import type { LeaderPromises, ObservedNode } from "./checkers/checker.ts";
-import { membersOf } from "./checkers/configurations.ts";
+import type { Configuration, NodeId } from "@quorate/contracts";
+import { isElected, type Observer, type Surroundings } from "./checkers/checker.ts";
+import { isMember } from "./checkers/configurations.ts";
 
 /** Every rare situation. */
 const situations = {
   /** Elections won. */
   leaderships: 0,
-  /** Terms without a leader. Counted at the end. */
+  /** Terms without a leader. */
   termsWithoutLeader: 0,
   /** A leader crashed. */
   leaderCrashes: 0,
@@ -106,123 +105,96 @@ const situations = {
 /** How often each rare situation occurred. */
 export type ReachedCounters = { -readonly [Situation in keyof typeof situations]: number };
 
-/** Counts rare situations. */
-export class Reached {
-  readonly counters: ReachedCounters = { ...situations };
-  readonly #nowMs: () => number;
-  readonly #promises: LeaderPromises;
-  /** When each server last answered a leader's heartbeat. */
-  readonly #answeredMs = new Map<string, number>();
-  #highestTerm = 0;
-  readonly #leaders = new Map<string, number>();
-  readonly #terms = new Set<number>();
-  /** The configuration of the leader of the highest term. */
-  #configuration: Configuration | undefined;
-  /** Leaders with an uncommitted membership change. */
-  readonly #changing = new Set<string>();
-  /** Learners that have received a snapshot. */
-  readonly #fedLearners = new Set<string>();
+/** All counters at 0. */
+export const nothingReached: Readonly<ReachedCounters> = situations;
 
-  constructor(options: { readonly nowMs: () => number; readonly promises: LeaderPromises }) {
-    this.#nowMs = options.nowMs;
-    this.#promises = options.promises;
-  }
-
-  /** Called after each turn of a node; `node.status` is the status after the previous turn. */
-  look(node: ObservedNode, status: NodeStatus): void {
-    this.#highestTerm = Math.max(this.#highestTerm, status.term);
-    const before = node.status;
-    if (before !== undefined && status.term > before.term) this.#lookAtPromise(status);
-    const wasLeading = before?.role === "leader";
-    if (status.role === "leader") {
-      if (!wasLeading || before.term !== status.term) this.#elected(node.id, status.term);
-      const firstNew = (before?.commitIndex ?? 0) + 1;
-      if (status.commitIndex >= firstNew && (node.log.termAt(firstNew) ?? status.term) < status.term) {
-        this.counters.oldTermCommits += 1;
+/** Counts the situations of leaders. */
+export function countLeaderships(reached: ReachedCounters): Observer {
+  const leaders = new Set<NodeId>();
+  const termsWithLeader = new Set<number>();
+  let highestTerm = 0;
+  return {
+    onCrash: ({ id }) => leaders.delete(id),
+    onTurn: (node, status) => {
+      const { id, log, status: before } = node;
+      if (isElected(node, status)) {
+        termsWithLeader.add(status.term);
+        reached.leaderships += 1;
+        if (leaders.add(id).size > 1) reached.twoLeaders += 1;
       }
-      if (status.configurationIndex !== before?.configurationIndex) this.#reconfigured(status);
-      this.#lookAtChange(node.id, status);
-    } else if (wasLeading) {
-      if (!status.configuration.voters.includes(node.id)) this.counters.leadersRemoved += 1;
-      this.ended(node.id);
-      if (before.lastIndex > before.commitIndex) this.counters.deposedWithUncommitted += 1;
-    }
-  }
+      if (status.role === "leader") {
+        const firstNew = (before?.commitIndex ?? 0) + 1;
+        const isOld = (log.termAt(firstNew) ?? status.term) < status.term;
+        if (status.commitIndex >= firstNew && isOld) reached.oldTermCommits += 1;
+      } else if (before?.role === "leader") {
+        leaders.delete(id);
+        if (!status.configuration.voters.includes(id)) reached.leadersRemoved += 1;
+        if (before.lastIndex > before.commitIndex) reached.deposedWithUncommitted += 1;
+      }
+      highestTerm = Math.max(highestTerm, status.term);
+      reached.termsWithoutLeader = Math.max(0, highestTerm - termsWithLeader.size);
+    },
+  };
+}
 
-  /** Called when a leader's process ends. */
-  leaderDied({ outgoing }: Configuration): void {
-    this.counters.leaderCrashes += 1;
-    if (outgoing !== undefined) this.counters.leaderCrashesInJoint += 1;
-  }
+/** Counts the situations of logs, and of the configurations in them. */
+export function countLogChanges(reached: ReachedCounters): Observer {
+  /** Leaders with an uncommitted membership change. */
+  const changing = new Set<NodeId>();
+  /** Learners that have received a snapshot. */
+  const fedLearners = new Set<NodeId>();
+  let highestTerm = 0;
+  /** The configuration of the leader of the highest term. */
+  let newest: Configuration | undefined;
+  return {
+    onCrash: ({ id }) => changing.delete(id),
+    onTurn: ({ id, status: before }, { role, term, configuration, configurationIndex, commitIndex }) => {
+      highestTerm = Math.max(highestTerm, term);
+      if (role !== "leader" || configurationIndex <= commitIndex) changing.delete(id);
+      else if (!changing.has(id) && changing.add(id).size > 1) reached.rivalChanges += 1;
+      if (role !== "leader" || configurationIndex === before?.configurationIndex) return;
+      if (configuration.outgoing !== undefined) reached.jointConfigurations += 1;
+      if (term === highestTerm) newest = configuration;
+      for (const voter of configuration.voters) if (fedLearners.delete(voter)) reached.promotedAfterSnapshot += 1;
+    },
+    onSend: ({ id }, { type }) => {
+      const isCampaign = type === "voteRequest" || type === "preVoteRequest";
+      if (isCampaign && newest !== undefined && !isMember(newest, id)) reached.outsiderCampaigns += 1;
+    },
+    onWrite: ({ log }, { truncateFrom }) => {
+      if (truncateFrom === undefined || truncateFrom > log.lastIndex) return;
+      reached.logsRepaired += 1;
+      if ((log.configuration?.index ?? 0) >= truncateFrom) reached.configurationsCutOff += 1;
+    },
+    onSnapshot: () => (reached.snapshots += 1),
+    onCompact: ({ id, log, configuration }, base) => {
+      const term = log.termAt(base.index);
+      if (base.index <= log.base.index || term === base.term) return;
+      reached[term === undefined ? "snapshotsInstalled" : "snapshotsOverConflict"] += 1;
+      if (!configuration.voters.includes(id)) fedLearners.add(id);
+    },
+  };
+}
 
-  /** Called before all processes crash. */
-  allCrash(statuses: readonly (NodeStatus | undefined)[]): void {
-    const known = statuses.filter((status) => status !== undefined);
-    const committed = Math.max(0, ...known.map(({ commitIndex }) => commitIndex));
-    if (known.some(({ configurationIndex }) => configurationIndex > committed)) this.counters.restartsMidChange += 1;
-  }
-
-  /** Called for each message that a server sends. */
-  sent(id: string, message: Message): void {
-    const { type } = message;
-    if (type === "heartbeatResponse" && message.round > 0) this.#answeredMs.set(id, this.#nowMs());
-    if (type !== "voteRequest" && type !== "preVoteRequest") return;
-    if (this.#configuration !== undefined && !membersOf(this.#configuration).has(id)) {
-      this.counters.outsiderCampaigns += 1;
-    }
-  }
-
-  /** Called before each write. */
-  written({ log }: ObservedNode, { truncateFrom }: LogWrite): void {
-    if (truncateFrom === undefined || truncateFrom > log.lastIndex) return;
-    this.counters.logsRepaired += 1;
-    if ((log.configuration?.index ?? 0) >= truncateFrom) this.counters.configurationsCutOff += 1;
-  }
-
-  /** Called before a log is compacted up to `base`. */
-  compacted({ id, log, configuration }: ObservedNode, base: EntryId): void {
-    const term = log.termAt(base.index);
-    if (base.index <= log.base.index || term === base.term) return;
-    if (term === undefined) this.counters.snapshotsInstalled += 1;
-    else this.counters.snapshotsOverConflict += 1;
-    if (!configuration.voters.includes(id)) this.#fedLearners.add(id);
-  }
-
-  /** Called when a leadership ends, or a process. */
-  ended(id: string): void {
-    this.#leaders.delete(id);
-    this.#changing.delete(id);
-  }
-
-  /** Completes the counters that are only known at the end. */
-  finish(): void {
-    this.counters.termsWithoutLeader = Math.max(0, this.#highestTerm - this.#terms.size);
-  }
-
-  #lookAtPromise({ id, leaderId, votedFor }: NodeStatus): void {
-    const isFree = leaderId === undefined && votedFor === undefined;
-    const sinceMs = this.#nowMs() - (this.#answeredMs.get(id) ?? Number.NEGATIVE_INFINITY);
-    if (isFree && sinceMs < this.#promises.lastMs) this.counters.termsPastPromises += 1;
-  }
-
-  #reconfigured({ configuration, term }: NodeStatus): void {
-    if (configuration.outgoing !== undefined) this.counters.jointConfigurations += 1;
-    if (term === this.#highestTerm) this.#configuration = configuration;
-    for (const voter of configuration.voters)
-      if (this.#fedLearners.delete(voter)) this.counters.promotedAfterSnapshot += 1;
-  }
-
-  #lookAtChange(id: string, { configurationIndex, commitIndex }: NodeStatus): void {
-    const isChanging = configurationIndex > commitIndex;
-    if (isChanging && !this.#changing.has(id) && this.#changing.size > 0) this.counters.rivalChanges += 1;
-    if (isChanging) this.#changing.add(id);
-    else this.#changing.delete(id);
-  }
-
-  #elected(id: string, term: number): void {
-    this.#leaders.set(id, term);
-    this.#terms.add(term);
-    this.counters.leaderships += 1;
-    if (this.#leaders.size > 1) this.counters.twoLeaders += 1;
-  }
+/** Counts the situations of reads, and of the leases that they may rely on. */
+export function countReads(
+  reached: ReachedCounters,
+  { nowMs, promises }: Pick<Surroundings, "nowMs" | "promises">,
+): Observer {
+  /** When each server last answered a leader's heartbeat. */
+  const answeredMs = new Map<NodeId, number>();
+  return {
+    onSend: ({ id }, message) => {
+      if (message.type === "heartbeatResponse" && message.round > 0) answeredMs.set(id, nowMs());
+    },
+    onTurn: ({ id, status: before }, { term, leaderId, votedFor }) => {
+      if (before === undefined || term <= before.term || leaderId !== undefined || votedFor !== undefined) return;
+      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < promises.lastMs) reached.termsPastPromises += 1;
+    },
+    onRead: ({ status }, { isForwarded, consistency }) => {
+      reached.readsAnswered += 1;
+      if (isForwarded && status?.role !== "leader") reached.readsForwarded += 1;
+      if (consistency === "lease") reached.leaseReads += 1;
+    },
+  };
 }

@@ -10,9 +10,6 @@ const VERSION = 1;
 /** The largest scenario that a link may hold. */
 const MAX_SCENARIO_BYTES = 1_048_576;
 
-/** The beginning of a link's fragment: the version of its encoding. */
-const PACKED = `v${VERSION}.`;
-
 /** Returns a run as one line of JSON, the format of `quorate-simulate --script`. */
 export function scenarioText(settings: Settings): string {
   return JSON.stringify({ version: VERSION, settings });
@@ -20,27 +17,22 @@ export function scenarioText(settings: Settings): string {
 
 /** The settings in such a text. Throws `QUORATE_OPTIONS_INVALID` on anything else; `simulate` checks the values. */
 export function parseScenario(text: string): Settings {
-  const parsed: unknown = parse(text);
-  if (typeof parsed !== "object" || parsed === null || !("version" in parsed) || !("settings" in parsed)) {
+  const { version, settings } = parse(text) ?? {};
+  if (version === undefined || settings === undefined)
     throw invalidOption('not a scenario: expected {"version":1,"settings":{…}}');
-  }
-  if (parsed.version !== VERSION) throw invalidOption(`a scenario of version ${String(parsed.version)}: expected 1`);
-  if (typeof parsed.settings !== "object" || parsed.settings === null || !("seed" in parsed.settings)) {
-    throw invalidOption("a scenario without settings or without a seed");
-  }
-  // The options of `simulate` are checked where they are used, each with a message of its own.
-  return parsed.settings as Settings;
+  if (version !== VERSION) throw invalidOption(`a scenario of version ${version}: expected 1`);
+  if (settings?.seed === undefined) throw invalidOption("a scenario without settings or without a seed");
+  return settings;
 }
 
 /** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
 export async function playgroundLink(settings: Settings, base: string = PLAYGROUND_URL): Promise<string> {
   if (settings?.seed === undefined) throw invalidOption("settings must have a seed");
   if (typeof base !== "string") throw invalidOption("base must be a string");
-  const bytes = new TextEncoder().encode(scenarioText(settings));
-  const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const packed = new Blob([scenarioText(settings)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const compressed = new Uint8Array(await new Response(packed).arrayBuffer());
   const base64 = btoa(Array.from(compressed, (byte) => String.fromCharCode(byte)).join(""));
-  return `${base}#${PACKED}${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  return `${base}#v${VERSION}.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
 /** Whether a text looks like a link to a run, or the part of one from the `#` on, of whatever version. */
@@ -81,7 +73,7 @@ function atMost(maxBytes: number): TransformStream<Uint8Array<ArrayBuffer>, Uint
   });
 }
 
-function parse(text: string): unknown {
+function parse(text: string): { readonly version?: number; readonly settings?: Settings | null } | null {
   try {
     return JSON.parse(text);
   } catch (error) {

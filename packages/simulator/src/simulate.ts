@@ -2,21 +2,19 @@
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
+import { Cluster } from "./cluster.ts";
 import { SimulationFailure } from "./failure.ts";
+import { Nemesis } from "./faults/nemesis.ts";
 import { expandOptions, type Settings, type SimulationOptions } from "./options.ts";
-import type { SimulationResult } from "./result.ts";
-import { Run } from "./run.ts";
+import { execute, type SimulationResult } from "./run.ts";
 import { playgroundLink } from "./scenario.ts";
 import { shrink } from "./shrink.ts";
+import { watch } from "./step.ts";
+import { Clients } from "./workload/clients.ts";
 import { SeededRandom } from "./world/random.ts";
 
-const DEFAULT_SHRINK_RUNS = 60;
-
 /** The required options; the others are checked where their defaults are drawn. */
-const code = shape.object<Pick<SimulationOptions<never, unknown, unknown>, "stateMachine" | "workload">>({
-  stateMachine: shape.callback,
-  workload: shape.callback,
-});
+const code = shape.object({ stateMachine: shape.callback, workload: shape.callback });
 
 /**
  * Runs a cluster in virtual time. Clients send operations while faults are injected. After the last fault, the cluster must
@@ -29,47 +27,31 @@ export async function simulate<Query, Answer, Result>(
   options: SimulationOptions<Query, Answer, Result>,
 ): Promise<SimulationResult> {
   check(code, { name: "", value: options, hint: "correct this option of simulate" });
+  // A run only passes queries, answers and results between the state machine and its workload.
+  const { onStep, ...unwatched } = options as SimulationOptions<unknown, unknown, unknown>;
   try {
-    return await runOnce(options);
+    return await runOnce(unwatched, onStep);
   } catch (error) {
-    const { shrinkRuns = DEFAULT_SHRINK_RUNS, playgroundUrl, builds } = options;
-    if (!(error instanceof SimulationFailure) || shrinkRuns === 0) throw error;
-    const shrunk = await shrunkSettings(options, error, shrinkRuns);
+    const { shrinkRuns: maxRuns = 60, playgroundUrl, builds } = options;
+    if (!(error instanceof SimulationFailure) || maxRuns === 0) throw error;
+    const fails = (settings: Settings): Promise<boolean> =>
+      runOnce({ ...unwatched, ...settings }).then(
+        () => false,
+        (other: unknown) => other instanceof SimulationFailure && other.property === error.property,
+      );
+    const shrunk = await shrink({ ...error.settings, script: error.script }, { fails, maxRuns });
     // The playground has only the current build.
     throw error.withShrunk(shrunk, builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined);
   }
 }
 
-async function runOnce<Query, Answer, Result>(
-  options: SimulationOptions<Query, Answer, Result>,
-): Promise<SimulationResult> {
-  const {
-    stateMachine,
-    workload,
-    builds = [presentBuild],
-    onStep,
-    shrinkRuns: _runs,
-    playgroundUrl: _url,
-    ...rest
-  } = options;
+async function runOnce(options: SimulationOptions<unknown, unknown, unknown>, onStep?: typeof options.onStep) {
+  const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
-  const random = new SeededRandom(options.seed);
-  const settings = expandOptions(rest, random);
-  return new Run({ settings, random, stateMachine, workload, builds, onStep }).execute();
-}
-
-function shrunkSettings<Query, Answer, Result>(
-  { onStep: _watcher, ...options }: SimulationOptions<Query, Answer, Result>,
-  { property, settings, script }: SimulationFailure,
-  maxRuns: number,
-): Promise<Settings> {
-  const fails = async (candidate: Settings): Promise<boolean> => {
-    try {
-      await runOnce({ ...options, ...candidate });
-      return false;
-    } catch (error) {
-      return error instanceof SimulationFailure && error.property === property;
-    }
-  };
-  return shrink({ ...settings, script }, { fails, maxRuns });
+  const random = new SeededRandom(seed);
+  const cluster = new Cluster(expandOptions(options, random), { stateMachine, builds }, random);
+  const nemesis = new Nemesis(cluster, random.fork());
+  const clients = new Clients(cluster, workload, random);
+  if (onStep !== undefined) watch(cluster.world, cluster.machines, onStep);
+  return execute({ cluster, nemesis, clients });
 }

@@ -4,9 +4,7 @@
 import type { EntryId, Message, NodeId, TermRun } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
 import type { Action } from "./faults/action.ts";
-import type { Disk } from "./ports/disk.ts";
-import type { LogImage } from "./ports/log-image.ts";
-import type { Process } from "./ports/process.ts";
+import type { Machine } from "./machine.ts";
 import { describeNote, type Note } from "./world/trace.ts";
 import type { World } from "./world/world.ts";
 
@@ -16,9 +14,7 @@ export type SimulationStep = {
   readonly atMs: number;
   /** The events in order; empty if a node changed by itself, for example at a timeout. */
   readonly events: readonly StepEvent[];
-  /**
-   * All nodes after it, spares included, in the order of their names. One that has not changed is the same object as before.
-   */
+  /** All nodes after it, spares included, in the order of their names. One that has not changed is the same object as before. */
   readonly nodes: readonly NodeView[];
 };
 
@@ -44,9 +40,7 @@ export type StepEvent = { readonly text: string } & (
 /** A node from outside. */
 export type NodeView = {
   readonly id: NodeId;
-  /**
-   * `starting` does not serve yet; `failed` has given up, for example on a broken disk; `lost` cannot or may not come back.
-   */
+  /** `starting` does not serve yet; `failed` has given up, for example on a broken disk; `lost` cannot or may not come back. */
   readonly condition: "running" | "paused" | "starting" | "failed" | "down" | "lost";
   /** Of the running node, or what its disk has. */
   readonly term: number;
@@ -63,22 +57,8 @@ export type NodeView = {
   };
 };
 
-export type ViewedMachine = {
-  readonly id: NodeId;
-  readonly process: Pick<Process, "isPaused"> | undefined;
-  readonly status: NodeStatus | undefined;
-  readonly disk: Pick<Disk, "failure">;
-  readonly isLost: boolean;
-  readonly log: LogImage;
-};
-
 /** Calls `onStep` after every event that can be seen from outside. */
-export function watch(options: {
-  readonly world: World;
-  readonly machines: readonly ViewedMachine[];
-  readonly onStep: (step: SimulationStep) => void;
-}): void {
-  const { world, machines, onStep } = options;
+export function watch(world: World, machines: readonly Machine[], onStep: (step: SimulationStep) => void): void {
   let events: StepEvent[] = [];
   let nodes: readonly NodeView[] = [];
   world.trace.onNote = (note) => events.push(eventOf(note));
@@ -116,7 +96,7 @@ function eventOf(note: Note): StepEvent {
   }
 }
 
-function viewOf(machine: ViewedMachine): NodeView {
+function viewOf(machine: Machine): NodeView {
   const { id, log } = machine;
   const condition = conditionOf(machine);
   const status = condition === "running" || condition === "paused" ? machine.status : undefined;
@@ -126,12 +106,12 @@ function viewOf(machine: ViewedMachine): NodeView {
 }
 
 /** From what is known of the latest turn: to ask the node itself would read its clock, and so change the run. */
-function conditionOf({ process, status, disk, isLost }: ViewedMachine): NodeView["condition"] {
+function conditionOf({ running, status, disk, isLost }: Machine): NodeView["condition"] {
   if (isLost) return "lost";
-  if (process === undefined) return "down";
+  if (running === undefined) return "down";
   if (disk.failure !== undefined || status?.state === "failed") return "failed";
   if (status === undefined) return "starting";
-  return process.isPaused ? "paused" : "running";
+  return running.process.isPaused ? "paused" : "running";
 }
 
 function pick({ role, leaderId, commitIndex, lastApplied }: NodeStatus): NodeView["status"] {

@@ -16,7 +16,7 @@ const configurationEntry = (index: number, term: number, configuration: Configur
 };
 
 type Stage = {
-  readonly inspector: Inspector;
+  readonly notify: Inspector["notify"];
   readonly n1: FakeNode;
   readonly n2: FakeNode;
   readonly n3: FakeNode;
@@ -29,31 +29,26 @@ function findingOf(story: (stage: Stage) => void): string | undefined {
   let nowMs = 0;
   const [n1, n2, n3] = [new FakeNode("n1"), new FakeNode("n2"), new FakeNode("n3")];
   const nodes = [n1, n2, n3];
-  const inspector = new Inspector({
-    nodes,
-    founders,
-    nowMs: () => nowMs,
-    promises: { lastMs: 150, outliveProcesses: true },
-    onViolation: () => undefined,
-  });
-  for (const node of nodes) inspector.started(node);
-  story({ inspector, n1, n2, n3, pass: (ms) => (nowMs += ms) });
-  return inspector.violation?.property;
+  const properties: string[] = [];
+  const facts = { nodes, founders, nowMs: () => nowMs, promises: { lastMs: 150, outliveProcesses: true } };
+  const { notify } = new Inspector(facts, (property) => properties.push(property));
+  for (const node of nodes) notify("onStart", node);
+  story({ notify, n1, n2, n3, pass: (ms) => (nowMs += ms) });
+  return properties[0];
 }
 
 /** A command that the log holds twice, with what it came to each time; 0 says that its session has expired. */
 const appliedTwice =
   (first: number, second: number) =>
-  ({ inspector, n1 }: Stage): void => {
+  ({ notify, n1 }: Stage): void => {
     const data = Uint8Array.of(1);
     const repeatable = {
       answer: (result: unknown) => String(result),
       isExpired: (result: unknown) => result === 0,
-      isOver: () => false,
     };
-    inspector.attempted({ operation: 1, client: 1, data, repeatable });
-    inspector.applied(n1, { index: 1, term: 1, data }, first);
-    inspector.applied(n1, { index: 2, term: 1, data }, second);
+    notify("onAttempt", { operation: 1, client: 1, data, repeatable, isOver: () => false });
+    notify("onApply", n1, { index: 1, term: 1, data }, first);
+    notify("onApply", n1, { index: 2, term: 1, data }, second);
   };
 
 const heartbeat = (from: string, to: string, term: number): Message => {
@@ -75,121 +70,124 @@ const accepted = (from: string, to: string, matchIndex: number): Message => {
 const broken: readonly { readonly property: string; readonly story: (stage: Stage) => void }[] = [
   {
     property: "election safety",
-    story: ({ inspector, n1, n2 }) => {
-      inspector.sent(n1, heartbeat("n1", "n3", 2));
-      inspector.sent(n2, heartbeat("n2", "n3", 2));
+    story: ({ notify, n1, n2 }) => {
+      notify("onSend", n1, heartbeat("n1", "n3", 2));
+      notify("onSend", n2, heartbeat("n2", "n3", 2));
     },
   },
   {
     property: "one vote per term",
-    story: ({ inspector, n3 }) => {
+    story: ({ notify, n3 }) => {
       n3.store({ hardState: { term: 3, votedFor: "n1" }, entries: [] });
-      inspector.sent(n3, vote("n3", "n1", 2));
-      inspector.sent(n3, vote("n3", "n2", 2));
+      notify("onSend", n3, vote("n3", "n1", 2));
+      notify("onSend", n3, vote("n3", "n2", 2));
     },
   },
   {
     property: "elected by a majority",
-    story: ({ inspector, n1, n2 }) => {
+    story: ({ notify, n1, n2 }) => {
       n2.store({ hardState: { term: 1, votedFor: "n1" }, entries: [] });
-      inspector.sent(n2, vote("n2", "n1", 1));
-      inspector.written(n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 2 }));
+      notify("onSend", n2, vote("n2", "n1", 1));
+      notify("onWrite", n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 2 }));
     },
   },
   {
     property: "honest campaigns",
-    story: ({ inspector, n3 }) => inspector.written(n3, { hardState: { term: 1, votedFor: "n1" }, entries: [] }),
+    story: ({ notify, n3 }) => notify("onWrite", n3, { hardState: { term: 1, votedFor: "n1" }, entries: [] }),
   },
   {
     property: "leader lease",
-    story: ({ inspector, n3, pass }) => {
-      inspector.received(n3, heartbeat("n1", "n3", 1));
-      inspector.sent(n3, following("n3", "n1", 1));
+    story: ({ notify, n3, pass }) => {
+      notify("onReceive", n3, heartbeat("n1", "n3", 1));
+      notify("onSend", n3, following("n3", "n1", 1));
       pass(149);
       n3.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
-      inspector.sent(n3, vote("n3", "n2", 2));
+      notify("onSend", n3, vote("n3", "n2", 2));
     },
   },
   {
     property: "leader lease",
-    story: ({ inspector, n3 }) => {
-      inspector.received(n3, heartbeat("n1", "n3", 1));
-      inspector.sent(n3, following("n3", "n1", 1));
+    story: ({ notify, n3 }) => {
+      notify("onReceive", n3, heartbeat("n1", "n3", 1));
+      notify("onSend", n3, following("n3", "n1", 1));
       n3.store({ hardState: { term: 2, votedFor: "n3" }, entries: [] });
-      inspector.sent(n3, voteRequest("n3", "n2", 2));
+      notify("onSend", n3, voteRequest("n3", "n2", 2));
     },
   },
   {
     property: "durable promises",
-    story: ({ inspector, n1 }) => inspector.sent(n1, voteRequest("n1", "n2", 1)),
+    story: ({ notify, n1 }) => notify("onSend", n1, voteRequest("n1", "n2", 1)),
   },
   {
     property: "durable promises",
-    story: ({ inspector, n2 }) => {
+    story: ({ notify, n2 }) => {
       n2.log.take({ kind: "write", write: { hardState: { term: 1, votedFor: undefined }, entries: [entry(1, 1)] } });
-      inspector.sent(n2, accepted("n2", "n1", 1));
+      notify("onSend", n2, accepted("n2", "n1", 1));
     },
   },
   {
     property: "leader append-only",
-    story: ({ inspector, n1 }) => {
+    story: ({ notify, n1 }) => {
       n1.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
       n1.status = statusOf(n1, { role: "leader", term: 1 });
-      inspector.written(n1, { truncateFrom: 1, entries: [] });
+      notify("onWrite", n1, { truncateFrom: 1, entries: [] });
     },
   },
   {
     property: "log matching",
-    story: ({ inspector, n1, n2 }) => {
-      inspector.written(n1, { entries: [entry(1, 1, "a")] });
-      inspector.written(n2, { entries: [entry(1, 1, "b")] });
+    story: ({ notify, n1, n2 }) => {
+      notify("onWrite", n1, { entries: [entry(1, 1, "a")] });
+      notify("onWrite", n2, { entries: [entry(1, 1, "b")] });
     },
   },
   {
     property: "leader completeness",
-    story: ({ inspector, n1, n2, n3 }) => {
+    story: ({ notify, n1, n2, n3 }) => {
       for (const node of [n1, n3]) node.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
-      inspector.sent(n3, vote("n3", "n1", 1));
-      inspector.written(n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
+      notify("onSend", n3, vote("n3", "n1", 1));
+      notify("onWrite", n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
       n1.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
-      inspector.sent(n1, vote("n1", "n2", 2));
-      inspector.turned(n2, statusOf(n2, { role: "leader", term: 2 }));
+      notify("onSend", n1, vote("n1", "n2", 2));
+      notify("onTurn", n2, statusOf(n2, { role: "leader", term: 2 }));
     },
   },
   {
     property: "durable commitment",
-    story: ({ inspector, n1 }) => {
+    story: ({ notify, n1 }) => {
       n1.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
     },
   },
   {
     property: "same results",
-    story: ({ inspector, n1, n2 }) => {
-      inspector.applied(n1, entry(1, 1), "yes");
-      inspector.applied(n2, entry(1, 1), "no");
+    story: ({ notify, n1, n2 }) => {
+      notify("onApply", n1, entry(1, 1), "yes");
+      notify("onApply", n2, entry(1, 1), "no");
     },
   },
   {
     property: "state machine safety",
-    story: ({ inspector, n1 }) => {
-      inspector.applied(n1, entry(2, 1), "second");
-      inspector.applied(n1, entry(1, 1), "first");
+    story: ({ notify, n1 }) => {
+      notify("onApply", n1, entry(2, 1), "second");
+      notify("onApply", n1, entry(1, 1), "first");
     },
   },
   {
     property: "acknowledged writes",
-    story: ({ inspector }) =>
-      inspector.acknowledged({ operation: 1, client: 1, data: Uint8Array.of(1) }, { index: 1, term: 1 }),
+    story: ({ notify }) =>
+      notify(
+        "onAcknowledged",
+        { operation: 1, client: 1, data: Uint8Array.of(1), isOver: () => true },
+        { index: 1, term: 1 },
+      ),
   },
   {
     property: "fresh reads",
-    story: ({ inspector, n1: node }) =>
-      inspector.read({
+    story: ({ notify, n1: node }) =>
+      notify("onRead", node, {
         client: 1,
-        node,
         consistency: "lease",
         isForwarded: false,
         arrivedMs: 0,
@@ -199,10 +197,9 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "fresh reads",
-    story: ({ inspector, n1: node }) =>
-      inspector.read({
+    story: ({ notify, n1: node }) =>
+      notify("onRead", node, {
         client: 1,
-        node,
         consistency: "linearizable",
         isForwarded: true,
         arrivedMs: 0,
@@ -212,29 +209,29 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "monotonic state",
-    story: ({ inspector, n1 }) => {
+    story: ({ notify, n1 }) => {
       n1.status = statusOf(n1, { commitIndex: 2 });
-      inspector.turned(n1, statusOf(n1, { commitIndex: 1 }));
+      notify("onTurn", n1, statusOf(n1, { commitIndex: 1 }));
     },
   },
   {
     property: "own-term commitment",
-    story: ({ inspector, n1, n2 }) => {
+    story: ({ notify, n1, n2 }) => {
       for (const node of [n1, n2]) node.store({ hardState: { term: 2, votedFor: "n1" }, entries: [entry(1, 1)] });
-      inspector.written(n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
-      inspector.sent(n2, vote("n2", "n1", 2));
+      notify("onWrite", n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
+      notify("onSend", n2, vote("n2", "n1", 2));
       n1.status = statusOf(n1, { role: "leader", term: 2 });
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 2, commitIndex: 1 }));
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 2, commitIndex: 1 }));
     },
   },
   {
     property: "true progress",
-    story: ({ inspector, n1, n2 }) => {
+    story: ({ notify, n1, n2 }) => {
       n1.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
       n2.store({ hardState: { term: 1, votedFor: "n1" }, entries: [] });
-      inspector.sent(n2, vote("n2", "n1", 1));
-      inspector.written(n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 1, matches: { n2: 1 } }));
+      notify("onSend", n2, vote("n2", "n1", 1));
+      notify("onWrite", n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, matches: { n2: 1 } }));
     },
   },
   {
@@ -247,13 +244,13 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "log as stored",
-    story: ({ inspector, n1 }) => inspector.turned(n1, statusOf(n1, { lastIndex: 1 })),
+    story: ({ notify, n1 }) => notify("onTurn", n1, statusOf(n1, { lastIndex: 1 })),
   },
   {
     property: "configuration in use",
-    story: ({ inspector, n1 }) => {
+    story: ({ notify, n1 }) => {
       n1.store({ entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: ["n3"] })] });
-      inspector.turned(n1, statusOf(n1, { configuration: founders }));
+      notify("onTurn", n1, statusOf(n1, { configuration: founders }));
     },
   },
   {
@@ -269,42 +266,42 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "true snapshots",
-    story: ({ inspector, n1 }) => inspector.snapshotTaken(n1, snapshotOf({ appliedIndex: 1 })),
+    story: ({ notify, n1 }) => notify("onSnapshot", n1, snapshotOf({ appliedIndex: 1 })),
   },
   {
     property: "true snapshots",
-    story: ({ inspector, n1 }) =>
-      inspector.snapshotTaken(n1, snapshotOf({ configuration: { voters: ["n1"], learners: [] } })),
+    story: ({ notify, n1 }) =>
+      notify("onSnapshot", n1, snapshotOf({ configuration: { voters: ["n1"], learners: [] } })),
   },
   {
     property: "true snapshots",
-    story: ({ inspector, n1, n2 }) => {
-      inspector.snapshotTaken(n1, snapshotOf({}));
-      inspector.snapshotTaken(n2, snapshotOf({ content: Uint8Array.of(1) }));
+    story: ({ notify, n1, n2 }) => {
+      notify("onSnapshot", n1, snapshotOf({}));
+      notify("onSnapshot", n2, snapshotOf({ content: Uint8Array.of(1) }));
     },
   },
   {
     property: "true snapshots",
-    story: ({ inspector, n1 }) => {
+    story: ({ notify, n1 }) => {
       n1.store({ entries: [entry(1, 1)] });
-      inspector.compacted(n1, { index: 1, term: 1 });
+      notify("onCompact", n1, { index: 1, term: 1 });
     },
   },
 ];
 
 /** A leader that has committed nothing yet appends a configuration. */
-function changeTo({ inspector, n1: leader, n2 }: Stage, configuration: Configuration): void {
+function changeTo({ notify, n1: leader, n2 }: Stage, configuration: Configuration): void {
   const campaign = { hardState: { term: 1, votedFor: leader.id }, entries: [] };
-  inspector.written(leader, campaign);
+  notify("onWrite", leader, campaign);
   n2.store(campaign);
-  inspector.sent(n2, vote("n2", leader.id, 1));
-  inspector.turned(leader, statusOf(leader, { role: "leader", term: 1 }));
+  notify("onSend", n2, vote("n2", leader.id, 1));
+  notify("onTurn", leader, statusOf(leader, { role: "leader", term: 1 }));
   const change = { entries: [configurationEntry(leader.log.lastIndex + 1, 1, configuration)] };
-  inspector.written(leader, change);
+  notify("onWrite", leader, change);
   leader.store(campaign);
   leader.store(change);
   leader.status = statusOf(leader, { role: "leader", term: 1 });
-  inspector.turned(leader, leader.status);
+  notify("onTurn", leader, leader.status);
 }
 
 function snapshotOf(facts: {
@@ -322,34 +319,34 @@ describe("a broken law is found under its name", () => {
   });
 
   test("a campaign, a vote, an acknowledgement and a commitment in the right order break nothing", () => {
-    const finding = findingOf(({ inspector, n1, n2 }) => {
+    const finding = findingOf(({ notify, n1, n2 }) => {
       const campaign = { hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] };
-      inspector.written(n1, campaign);
+      notify("onWrite", n1, campaign);
       n1.store(campaign);
-      inspector.sent(n1, voteRequest("n1", "n2", 1));
-      inspector.written(n2, campaign);
+      notify("onSend", n1, voteRequest("n1", "n2", 1));
+      notify("onWrite", n2, campaign);
       n2.store(campaign);
-      inspector.sent(n2, vote("n2", "n1", 1));
-      inspector.sent(n1, heartbeat("n1", "n2", 1));
-      inspector.sent(n2, accepted("n2", "n1", 1));
-      inspector.turned(n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1, matches: { n2: 1 } }));
-      inspector.turned(n2, statusOf(n2, { leaderId: "n1", term: 1, commitIndex: 1 }));
+      notify("onSend", n2, vote("n2", "n1", 1));
+      notify("onSend", n1, heartbeat("n1", "n2", 1));
+      notify("onSend", n2, accepted("n2", "n1", 1));
+      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1, matches: { n2: 1 } }));
+      notify("onTurn", n2, statusOf(n2, { leaderId: "n1", term: 1, commitIndex: 1 }));
     });
     expect(finding).toBeUndefined();
   });
 
   test("a vote after the minimum election timeout, or for the successor that a leader chose, breaks no promise", () => {
-    const finding = findingOf(({ inspector, n2, n3, pass }) => {
-      inspector.received(n3, heartbeat("n1", "n3", 1));
-      inspector.sent(n3, following("n3", "n1", 1));
+    const finding = findingOf(({ notify, n2, n3, pass }) => {
+      notify("onReceive", n3, heartbeat("n1", "n3", 1));
+      notify("onSend", n3, following("n3", "n1", 1));
       for (const node of [n2, n3]) node.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
-      inspector.sent(n2, voteRequest("n2", "n3", 2, true));
-      inspector.sent(n3, vote("n3", "n2", 2));
-      inspector.received(n3, heartbeat("n2", "n3", 2));
-      inspector.sent(n3, following("n3", "n2", 2));
+      notify("onSend", n2, voteRequest("n2", "n3", 2, true));
+      notify("onSend", n3, vote("n3", "n2", 2));
+      notify("onReceive", n3, heartbeat("n2", "n3", 2));
+      notify("onSend", n3, following("n3", "n2", 2));
       pass(150);
       n3.store({ hardState: { term: 3, votedFor: "n3" }, entries: [] });
-      inspector.sent(n3, voteRequest("n3", "n2", 3));
+      notify("onSend", n3, voteRequest("n3", "n2", 3));
     });
     expect(finding).toBeUndefined();
   });

@@ -12,10 +12,10 @@ import { type Ended, runProgram } from "./support/run-program.ts";
 const run = (...args: readonly string[]): Promise<Ended> => runProgram("src/cli.ts", ...args);
 
 const held = {
-  seed: 1,
-  failure: undefined,
+  ...emptyTotals,
+  seeds: 1,
   simulatedMs: 3_600_000,
-  recoveryMs: 80,
+  maxRecoveryMs: 80,
   operations: 10,
   events: 100,
   faults: { crash: 5, pause: 0 },
@@ -96,7 +96,7 @@ describe("quorate-simulate", () => {
   });
 
   test("names the seeds that failed", () => {
-    const totals = addTotals(addTotals(emptyTotals, held), { ...held, seed: 7, failure: "some property" });
+    const totals = addTotals(addTotals(emptyTotals, held), { ...held, failures: 1, failedSeeds: [7] });
     expect(describeTotals(totals, { wallMs: 10_000, workers: 2 })).toBe(
       "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time a worker); 20 operations, 10 faults, slowest recovery 80 ms; 2 runs repeated",
     );

@@ -1,8 +1,8 @@
 // What the simulated network says about itself: which messages it has lost, repeated and mixed up.
 import type { Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
-import { ChunkWatch } from "../src/ports/chunk-watch.ts";
-import { received } from "../src/ports/wire.ts";
+import { ChunkWatch, received } from "../src/ports/wire.ts";
+import { nothingReached } from "../src/reached.ts";
 import { jsonCodec } from "./support/json-codec.ts";
 
 const nothing = new Uint8Array(0);
@@ -15,20 +15,23 @@ function chunk(lastIncludedIndex: number, offsetBytes: number): Message {
 
 describe("pieces of snapshots are counted", () => {
   test("when they are lost, and other messages are not", () => {
-    const watch = new ChunkWatch();
+    const counters = { ...nothingReached };
+    const watch = new ChunkWatch(counters);
     watch.lost(chunk(5, 0));
     watch.lost({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
-    expect(watch.counters).toEqual({ chunksLost: 1, chunksRepeated: 0, chunksMixed: 0 });
+    expect(counters).toEqual({ ...nothingReached, chunksLost: 1 });
   });
 
   test("when they come again", () => {
-    const watch = new ChunkWatch();
+    const counters = { ...nothingReached };
+    const watch = new ChunkWatch(counters);
     for (const offset of [0, 10, 0]) watch.arrived(chunk(5, offset));
-    expect(watch.counters.chunksRepeated).toBe(1);
+    expect(counters.chunksRepeated).toBe(1);
   });
 
   test("when another snapshot comes before all of one were there, and not after", () => {
-    const watch = new ChunkWatch();
+    const counters = { ...nothingReached };
+    const watch = new ChunkWatch(counters);
     for (const [index, offset] of [
       [5, 0],
       [6, 0],
@@ -36,7 +39,7 @@ describe("pieces of snapshots are counted", () => {
       [7, 0],
     ] as const)
       watch.arrived(chunk(index, offset));
-    expect(watch.counters.chunksMixed).toBe(1);
+    expect(counters.chunksMixed).toBe(1);
   });
 });
 

@@ -61,6 +61,13 @@ describe("a watched run", () => {
     expect(steps.at(-1)?.nodes[1]?.condition).toBe("running");
   });
 
+  test("shows no further crash of a node that is down after a start under another cluster's name", async () => {
+    const misnamed = { fault: "wrongCluster", node: "n2", atMs: 1990 } as const;
+    const steps = await stepsOf({ script: [misnamed, { fault: "crash", node: "n2", downMs: 500, atMs: 1999 }] });
+    const crashes = steps.filter(({ events }) => events.some(({ type }) => type === "crash"));
+    expect(crashes.map(({ atMs }) => atMs)).toEqual([1990, 1999]);
+  });
+
   test("keeps the view of a node that has not changed", async () => {
     const steps = await stepsOf({});
     const pairs = steps.slice(1).map(({ nodes }, position) => ({ nodes, before: steps[position]?.nodes ?? [] }));

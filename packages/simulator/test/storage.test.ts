@@ -4,23 +4,21 @@ import { describe, expect, test } from "vitest";
 import type { Entry, LogStorage, SnapshotReader, SnapshotStore, SnapshotWriter } from "@quorate/contracts";
 import { Disk } from "../src/ports/disk.ts";
 import { Process } from "../src/ports/process.ts";
-import { SimulatedSnapshots } from "../src/ports/snapshots.ts";
-import { SimulatedStorage } from "../src/ports/storage.ts";
+import { SimulatedSnapshots, simulatedStorage } from "../src/ports/storage.ts";
 import { SeededRandom } from "../src/world/random.ts";
 import { World } from "../src/world/world.ts";
 
 type Place = { readonly world: World; readonly disk: Disk };
 
-function newPlace(seed = 1, slowFlush = 0): Place {
+function newPlace(seed = 1): Place {
   const world = new World();
-  const behaviour = { flushMs: [1, 2] as const, slowFlush, slowFlushMs: 50, lateReport: 0 };
-  return { world, disk: new Disk({ world, random: new SeededRandom(seed), behaviour }) };
+  return { world, disk: new Disk(world, new SeededRandom(seed)) };
 }
 
-function open({ world, disk }: Place): SimulatedStorage {
-  const process = new Process({ world, afterTurn: () => undefined, delayMs: () => 0 });
+function open({ world, disk }: Place): LogStorage {
+  const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
   disk.open();
-  return new SimulatedStorage({ world, process, disk });
+  return simulatedStorage({ process, disk });
 }
 
 /** Virtual time goes on for as long as somebody waits. */
@@ -58,9 +56,9 @@ function driven(world: World, storage: LogStorage): LogStorage {
 }
 
 function openSnapshots({ world, disk }: Place): SnapshotStore {
-  const process = new Process({ world, afterTurn: () => undefined, delayMs: () => 0 });
+  const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
   disk.open();
-  const store = new SimulatedSnapshots({ world, process, disk });
+  const store = new SimulatedSnapshots({ process, disk });
   const drive = driver(world);
   const writer = (inner: SnapshotWriter): SnapshotWriter => ({
     get sizeBytes() {
@@ -131,7 +129,7 @@ describe("the simulated disk", () => {
     expect(place.disk.decaySnapshot("missing")).toBe(true);
     expect(await snapshots.load()).toBeUndefined();
     expect(place.disk.isRotten).toBe(true);
-    place.disk.wipe();
+    place.disk.replace();
     expect(place.disk.isRotten).toBe(false);
   });
 
@@ -160,8 +158,8 @@ describe("the simulated disk", () => {
 
   test("never reports to a process that has died", async () => {
     const place = newPlace();
-    const process = new Process({ world: place.world, afterTurn: () => undefined, delayMs: () => 0 });
-    const storage = new SimulatedStorage({ ...place, process });
+    const process = new Process(place.world, { afterTurn: () => undefined, delayMs: () => 0 });
+    const storage = simulatedStorage({ disk: place.disk, process });
     let reports = 0;
     storage.write({ entries: [entry(1)] }).then(
       () => (reports += 1),
@@ -183,12 +181,12 @@ describe("the simulated disk", () => {
     expect(place.disk.durable.lastIndex).toBe(1);
   });
 
-  test.each(["error", "full"] as const)(
+  test.each(["diskError", "diskFull"] as const)(
     "refuses everything after a failure (%s) until it is opened anew",
     async (kind) => {
       const place = newPlace();
       const storage = driven(place.world, open(place));
-      place.disk.failNextFlush(kind);
+      place.disk.nextFailure = kind;
       await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({ code: "QUORATE_STORAGE_FAILED" });
       await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({ code: "QUORATE_STORAGE_FAILED" });
       const reopened = driven(place.world, open(place));

@@ -1,8 +1,8 @@
 // Records which node runs which build, and whether elections and commits need nodes of two builds.
 
-import type { Configuration, NodeId } from "@quorate/contracts";
+import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
-import type { ObservedNode } from "../checkers/checker.ts";
+import { isElected, type ObservedNode } from "../checkers/checker.ts";
 import { isQuorum } from "../checkers/configurations.ts";
 import type { ReachedCounters } from "../reached.ts";
 import type { SeededRandom } from "../world/random.ts";
@@ -45,27 +45,18 @@ export class Rollout {
     return possible.length === 0 ? undefined : random.pick(possible).name;
   }
 
-  /** The node's next start is with this build. False if there is none of that name. */
-  assign(id: NodeId, name: string): boolean {
-    const build = this.#builds.find((each) => each.name === name);
-    if (build === undefined) return false;
-    if (this.#builds.indexOf(build) < this.#builds.indexOf(this.buildOf(id))) this.#counters.rollbacks += 1;
-    this.#running.set(id, build);
-    return true;
+  /** The node's next start is with this build. */
+  assign(id: NodeId, name: string): void {
+    const place = this.names.indexOf(name);
+    if (place < this.#builds.indexOf(this.buildOf(id))) this.#counters.rollbacks += 1;
+    this.#running.set(id, this.#builds[place] ?? this.buildOf(id));
   }
 
-  /** A turn of a node is over; `node.status` is that of the turn before. */
-  look({ id, status: before }: ObservedNode, status: NodeStatus): void {
+  /** Counts the elections and commits for which too few voters run the build of the leader. */
+  readonly onTurn = (node: ObservedNode, status: NodeStatus): void => {
     if (this.#builds.length === 1 || status.role !== "leader") return;
-    const isNew = before?.role !== "leader" || before.term !== status.term;
-    const commits = status.commitIndex > (before?.commitIndex ?? 0);
-    if ((!isNew && !commits) || !this.#needsOthers(id, status.configuration)) return;
-    if (isNew) this.#counters.mixedElections += 1;
-    if (commits) this.#counters.mixedCommits += 1;
-  }
-
-  /** True if too few voters run the build of this one to decide alone. */
-  #needsOthers(id: NodeId, configuration: Configuration): boolean {
-    return !isQuorum(configuration, (voter) => this.buildOf(voter) === this.buildOf(id));
-  }
+    if (isQuorum(status.configuration, (voter) => this.buildOf(voter) === this.buildOf(node.id))) return;
+    if (isElected(node, status)) this.#counters.mixedElections += 1;
+    if (status.commitIndex > (node.status?.commitIndex ?? 0)) this.#counters.mixedCommits += 1;
+  };
 }

@@ -1,25 +1,14 @@
 // The interface of a checker for one property. Checkers observe every turn of every node from outside, and do not rely on the
 // node's own checks.
 
-import type {
-  CommittedCommand,
-  Configuration,
-  Entry,
-  EntryId,
-  LogWrite,
-  Message,
-  NodeId,
-  StoredSnapshot,
-} from "@quorate/contracts";
-import type { Consistency } from "@quorate/node";
-import type { NodeStatus } from "@quorate/node";
-import type { LogImage } from "../ports/log-image.ts";
+import type { CommittedCommand, Configuration, Entry, EntryId, LogWrite, Message, NodeId } from "@quorate/contracts";
+import type { Consistency, NodeStatus } from "@quorate/node";
+import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
+import type { Repeatable } from "../workload/operation.ts";
 
 /** A node as the checkers see it. */
 export type ObservedNode = {
   readonly id: NodeId;
-  /** Counts the starts of this node's process. */
-  readonly boots: number;
   /** The log as this process sees it. */
   readonly log: LogImage;
   /** The durable content of the disk. */
@@ -36,34 +25,23 @@ export type ObservedNode = {
   readonly incarnation: string | undefined;
 };
 
-/** An entry that a node considers committed. */
-export type CommittedEntry = {
-  readonly entry: Entry;
-  /** The lowest term in which a node reported the entry as committed. */
-  readonly inTerm: number;
-};
+/** An entry that a node considers committed, and the lowest term in which a node reported that. */
+export type CommittedEntry = { readonly entry: Entry; readonly inTerm: number };
 
-/** One call of a client that changes the state. */
+/** One attempt of a client to change the state. */
 export type ClientCommand = {
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
   /** Only for an operation that its client may repeat. */
-  readonly repeatable?: {
-    /** Returns the answer in a result, or undefined if the result reports that the answer was discarded. */
-    readonly answer: (result: unknown) => string | undefined;
-    /** Whether a result reports that the client's session has expired. */
-    readonly isExpired: (result: unknown) => boolean;
-    /** True once the client has been answered, or has given up. */
-    readonly isOver: () => boolean;
-  };
+  readonly repeatable?: Repeatable<unknown> | undefined;
+  /** True once the client has been answered, or has given up. */
+  readonly isOver: () => boolean;
 };
 
 /** A linearizable read that was answered. */
 export type ClientRead = {
   readonly client: number;
-  /** The node that answered. */
-  readonly node: ObservedNode;
   /** The level that was really used. */
   readonly consistency: Consistency;
   /** The node may have asked its leader. */
@@ -76,24 +54,8 @@ export type ClientRead = {
   readonly seenBefore: number;
 };
 
-/** A snapshot as it is written down. */
-export type SnapshotSeen = {
-  readonly stored: StoredSnapshot;
-  /** The last index that the stored state contains. */
-  readonly appliedIndex: number;
-  readonly content: Uint8Array;
-};
-
-/** Reports a violation. */
-export type ReportViolation = (message: string) => void;
-
-/** Promises of servers that responded to a leader. */
-export type LeaderPromises = {
-  /** For how long the server does not vote, at least, in ms of virtual time; 0 without the leader lease. */
-  readonly lastMs: number;
-  /** A restarted server keeps the promise of the process before. */
-  readonly outliveProcesses: boolean;
-};
+/** A snapshot as it is stored, and the last index that its state contains. */
+export type SnapshotSeen = SnapshotImage & { readonly appliedIndex: number };
 
 /** Further facts that a checker may read. */
 export type Surroundings = {
@@ -104,47 +66,67 @@ export type Surroundings = {
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
   readonly nowMs: () => number;
-  readonly promises: LeaderPromises;
-  readonly report: ReportViolation;
+  /** A server that answered a leader does not vote for `lastMs`; 0 without the leader lease. That may outlive a restart. */
+  readonly promises: { readonly lastMs: number; readonly outliveProcesses: boolean };
+  /** Reports a violation of the checker's property. */
+  readonly report: (message: string) => void;
 };
 
-/** Watches one property. Every hook is called synchronously; all are optional. */
-export type Checker = {
-  readonly property: string;
+/** Everything that can be observed. Every hook is called synchronously. */
+export type Hooks = {
   /** A process of the node begins. */
-  readonly onStart?: (node: ObservedNode) => void;
+  onStart: (node: ObservedNode) => void;
+  /** A process of the node has ended. */
+  onCrash: (node: ObservedNode) => void;
   /** The node's disk was replaced by an empty one or by an older copy: votes and acknowledged entries are lost. */
-  readonly onWipe?: (node: ObservedNode) => void;
+  onWipe: (node: ObservedNode) => void;
   /** A message arrives at a node; the node handles it then or later. */
-  readonly onReceive?: (node: ObservedNode, message: Message) => void;
-  /** A node sends a message. */
-  readonly onSend?: (node: ObservedNode, message: Message) => void;
+  onReceive: (node: ObservedNode, message: Message) => void;
+  onSend: (node: ObservedNode, message: Message) => void;
   /** A write is handed to the disk; `node.log` is still without it. */
-  readonly onWrite?: (node: ObservedNode, write: LogWrite) => void;
+  onWrite: (node: ObservedNode, write: LogWrite) => void;
   /** The log is about to forget everything up to `base`. */
-  readonly onCompact?: (node: ObservedNode, base: EntryId) => void;
-  /** A snapshot is about to become the node's latest one. `appliedIndex` is what the state in it contains. */
-  readonly onSnapshot?: (node: ObservedNode, snapshot: SnapshotSeen) => void;
+  onCompact: (node: ObservedNode, base: EntryId) => void;
+  /** A snapshot is about to become the node's latest one. */
+  onSnapshot: (node: ObservedNode, snapshot: SnapshotSeen) => void;
   /** The state machine was replaced by a snapshot that contains everything up to `appliedIndex`. */
-  readonly onRestore?: (node: ObservedNode, appliedIndex: number) => void;
+  onRestore: (node: ObservedNode, appliedIndex: number) => void;
   /** A node's commit index has come to `entry`. */
-  readonly onCommit?: (node: ObservedNode, entry: Entry, status: NodeStatus) => void;
+  onCommit: (node: ObservedNode, entry: Entry, status: NodeStatus) => void;
   /** A turn is over. `node.status` is that of the turn before. */
-  readonly onTurn?: (node: ObservedNode, status: NodeStatus) => void;
-  /** A command was applied. */
-  readonly onApply?: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
+  onTurn: (node: ObservedNode, status: NodeStatus) => void;
+  onApply: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
+  onRead: (node: ObservedNode, read: ClientRead) => void;
   /** A client sends a command. */
-  readonly onAttempt?: (command: ClientCommand) => void;
-  /** A client's command was acknowledged. */
-  readonly onAcknowledged?: (
-    command: ClientCommand,
-    position: { readonly index: number; readonly term: number },
-  ) => void;
+  onAttempt: (command: ClientCommand) => void;
+  onAcknowledged: (command: ClientCommand, position: EntryId) => void;
   /** A client's command was refused with the guarantee that it has no effect. */
-  readonly onRefused?: (command: ClientCommand) => void;
-  /** A client's linearizable read was answered. */
-  readonly onRead?: (read: ClientRead) => void;
+  onRefused: (command: ClientCommand) => void;
 };
 
-/** Makes a checker for one run. */
-export type CheckerFactory = (surroundings: Surroundings) => Checker;
+export type Observer = { readonly [Name in keyof Hooks]?: (...facts: Parameters<Hooks[Name]>) => void };
+
+/** By the name of a property: the function that makes its checker for one run. */
+export type Checkers = Readonly<Record<string, (surroundings: Surroundings) => Observer>>;
+
+/** Whether the node has become the leader of a term in this turn. */
+export function isElected({ status: before }: ObservedNode, { role, term }: NodeStatus): boolean {
+  return role === "leader" && (before?.role !== "leader" || before.term !== term);
+}
+
+/** Returns the candidate for which a message votes. A request for votes is a vote for its sender. */
+export function candidateOf(sender: NodeId, message: Message): NodeId | undefined {
+  if (message.type === "voteRequest") return sender;
+  return message.type === "voteResponse" && message.granted ? message.to : undefined;
+}
+
+/** Returns the value of a key. Stores `value` first if the key has none. */
+export function getOrInsert<Key, Value>(map: Map<Key, Value>, key: Key, value: NoInfer<Value>): Value {
+  const known = map.get(key);
+  if (known === undefined) map.set(key, value);
+  return known ?? value;
+}
+
+export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
+  return a === b || (a.byteLength === b.byteLength && a.every((byte, position) => byte === b[position]));
+}

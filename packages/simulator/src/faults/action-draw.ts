@@ -1,194 +1,196 @@
-// Draws the details of each fault: its targets, times and sizes.
+// Draws the details of each fault: its targets, times and sizes. The order of the draws determines the run of a seed.
 
-import type { NodeId } from "@quorate/contracts";
-import type { MessageType } from "@quorate/core";
-import type { Rollout } from "../builds/rollout.ts";
+import type { Configuration, NodeId } from "@quorate/contracts";
+import type { MembershipChange } from "@quorate/core";
+import { isQuorum } from "../checkers/configurations.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Machine } from "../machine.ts";
 import type { SeededRandom } from "../world/random.ts";
-import type { Action, CutFault, LinkName } from "./action.ts";
-import type { Budget } from "./budget.ts";
-import { drawChanges } from "./membership.ts";
-import type { AnyMachine } from "./nemesis.ts";
-import { alone, bridge, linksOf, oneWay, pair, split } from "./partitions.ts";
+import type { Action, LinkName } from "./action.ts";
+import { isIntact, mayLose } from "./budget.ts";
+
+/** Draws one action. Returns undefined if it would have no effect now. */
+type Draw = (cluster: Cluster, random: SeededRandom) => Action | undefined;
+
+/** Selects one direction between two nodes. */
+type LinkFilter = (from: NodeId, to: NodeId) => boolean;
+
+/** Most membership changes that are made in one step. */
+const MAX_CHANGES = 3;
+
+const votes = ["preVoteRequest", "preVoteResponse", "voteRequest", "voteResponse"] as const;
+/** Messages that change the role or the term of their receiver when they are late. */
+const heldMessages = [...votes, "heartbeatResponse", "appendResponse", "timeoutNow"] as const;
 
 /** The faults that come as events. */
-export type EventFault = Action["fault"];
-
-/** Messages that change the role or the term of their receiver when they are late. */
-const heldMessages: readonly MessageType[] = [
-  "preVoteRequest",
-  "preVoteResponse",
-  "voteRequest",
-  "voteResponse",
-  "heartbeatResponse",
-  "appendResponse",
-  "timeoutNow",
-];
-
-/** Draws actions. */
-export class ActionDraw {
-  readonly #random: SeededRandom;
-  readonly #machines: readonly AnyMachine[];
-  readonly #ids: readonly NodeId[];
-  readonly #budget: Budget;
-  readonly #rollout: Rollout;
-
-  constructor(options: {
-    readonly random: SeededRandom;
-    readonly machines: readonly AnyMachine[];
-    readonly budget: Budget;
-    readonly rollout: Rollout;
-  }) {
-    this.#random = options.random;
-    this.#machines = options.machines;
-    this.#ids = options.machines.map(({ id }) => id);
-    this.#budget = options.budget;
-    this.#rollout = options.rollout;
-  }
-
-  get kinds(): readonly EventFault[] {
-    return Object.keys(this.#draws) as EventFault[];
-  }
-
-  /** One action of a kind; undefined if it would have no effect now. */
-  next(fault: EventFault): Action | undefined {
-    return this.#draws[fault]();
-  }
-
-  readonly #draws: Readonly<Record<EventFault, () => Action | undefined>> = {
-    partition: () => this.#cut("partition", split(this.#ids, this.#random)),
-    isolate: () => this.#cut("isolate", alone(this.#ids, this.#victim().id)),
-    oneWay: () => this.#cut("oneWay", oneWay(this.#ids, this.#random, this.#victim().id)),
-    bridge: () => this.#cut("bridge", bridge(this.#ids, this.#random)),
-    flap: () => {
-      const links = pair(this.#ids, this.#random);
-      const periodsMs = Array.from({ length: 2 * this.#random.integer(10) + 4 }, () => this.#random.between(80, 300));
-      return links.length === 0 ? undefined : { fault: "flap", links, periodsMs };
-    },
-    slowLink: () => {
-      const links = linksOf(this.#ids, this.#random, this.#victim().id);
-      const messageMs = this.#random.heavyTail(30, 500);
-      const forMs = this.#random.heavyTail(1_000, 8_000);
-      return links.length === 0 ? undefined : { fault: "slowLink", links, messageMs, forMs };
-    },
-    crash: () => this.#onRunning(({ id }) => ({ fault: "crash", node: id, downMs: this.#downMs() })),
-    crashMidTurn: () => {
-      if (this.#random.chance(0.5)) {
-        return this.#onRunning(({ id }) => ({ fault: "crashMidTurn", node: id, effects: this.#random.integer(6) }));
-      }
-      return { fault: "crashMidTurn", node: "next leader", effects: this.#random.integer(12) };
-    },
-    crashAll: () => ({ fault: "crashAll", downMs: this.#downMsOfAll() }),
-    pause: () => this.#standstill("pause"),
-    transfer: () => {
-      const leader = this.#leader();
-      if (leader === undefined) return undefined;
-      const to = this.#random.chance(0.5) ? this.#random.pick(this.#ids) : undefined;
-      return { fault: "transfer", node: leader.id, ...(to !== undefined && { to }) };
-    },
-    membership: () => this.#membership(),
-    wrongCluster: () => this.#onRunning(({ id }) => ({ fault: "wrongCluster", node: id })),
-    diskStall: () =>
-      this.#onRunning(({ id }) => ({ fault: "diskStall", node: id, forMs: this.#random.between(50, 5_000) })),
-    diskError: () => this.#onRunning(({ id }) => ({ fault: "diskError", node: id })),
-    diskFull: () => this.#onRunning(({ id }) => ({ fault: "diskFull", node: id })),
-    wipe: () =>
-      this.#onRunning(({ id }) =>
-        this.#budget.affords(id) ? { fault: "wipe", node: id, downMs: this.#downMs() } : undefined,
-      ),
-    bitRot: () => this.#onRunning((machine) => this.#bitRot(machine)),
-    misdirectedWrite: () => this.#onRunning((machine) => this.#misdirectedWrite(machine)),
-    lostSnapshot: () =>
-      this.#onRunning(({ id, disk }) => {
-        const isNeeded = disk.durable.snapshot !== undefined && disk.durable.base.index > 0;
-        return isNeeded && this.#budget.affords(id) ? { fault: "lostSnapshot", node: id } : undefined;
-      }),
-    applyError: () => this.#onRunning(({ id }) => ({ fault: "applyError", node: id })),
-    upgrade: () =>
-      this.#onRunning(({ id }) => {
-        const build = this.#rollout.draw(id, this.#random);
-        return build === undefined ? undefined : { fault: "upgrade", node: id, build, downMs: this.#downMs() };
-      }),
-    suspend: () => this.#standstill("suspend"),
-    hold: () => ({
-      fault: "hold",
-      node: this.#random.pick(this.#ids),
-      message: this.#random.pick(heldMessages),
-      until: this.#random.pick(["role", "term", "leaderId"]),
-      forMs: this.#random.between(100, 2_000),
-    }),
-    oldCopy: () =>
-      this.#onRunning(({ id, disk }) => {
-        const generations = 1 + this.#random.integer(disk.copies.length);
-        return { fault: "oldCopy", node: id, generations, downMs: this.#downMs() };
-      }),
-  };
-
-  #standstill(fault: "pause" | "suspend"): Action | undefined {
-    return this.#onRunning(({ id }) => ({ fault, node: id, forMs: this.#random.heavyTail(600, 5_000) }));
-  }
-
-  #membership(): Action | undefined {
-    const leader = this.#leader();
-    const configuration = leader?.status?.configuration;
-    if (leader === undefined || configuration === undefined) return undefined;
-    const changes = drawChanges({
-      configuration,
-      ids: this.#ids,
-      isIntact: (id) => this.#budget.isIntact(id, configuration),
-      random: this.#random,
-    });
-    if (changes === undefined) return undefined;
-    const force = this.#random.chance(0.5);
-    const dies = this.#random.chance(0.25);
-    const effects = this.#random.integer(16);
-    const crashAll = { afterMs: this.#random.between(0, 10), downMs: this.#downMsOfAll() };
-    const end = dies ? (this.#random.chance(0.2) ? { crashAll } : { effects }) : {};
-    return { fault: "membership", node: leader.id, changes, force, ...end };
-  }
-
-  #bitRot(machine: AnyMachine): Action | undefined {
-    const { base, lastIndex, snapshot } = machine.disk.durable;
-    const inSnapshot = snapshot !== undefined && this.#random.chance(0.3);
-    const index = base.index + 1 + this.#random.integer(Math.max(1, lastIndex - base.index));
-    if (!this.#budget.affords(machine.id) || (!inSnapshot && lastIndex === base.index)) return undefined;
-    return { fault: "bitRot", node: machine.id, ...(!inSnapshot && { index }) };
-  }
-
-  #misdirectedWrite(machine: AnyMachine): Action | undefined {
-    const { base, lastIndex } = machine.disk.durable;
-    const draw = (): number => base.index + 1 + this.#random.integer(lastIndex - base.index);
+export const draws: Readonly<Record<Action["fault"], Draw>> = {
+  partition: cut("partition", split),
+  isolate: cut("isolate", (cluster, random) => {
+    const { id } = victim(cluster, random);
+    return (from, to) => from === id || to === id;
+  }),
+  // All links from one node, all to one node, or any.
+  oneWay: cut("oneWay", (cluster, random) => {
+    const { id } = victim(cluster, random);
+    const shape = random.integer(3);
+    return shape === 2 ? () => random.chance(0.3) : (from, to) => (shape === 0 ? from : to) === id;
+  }),
+  bridge: cut("bridge", (cluster, random) => {
+    const middle = random.pick(cluster.machines).id;
+    const isApart = split(cluster, random);
+    return (from, to) => from !== middle && to !== middle && isApart(from, to);
+  }),
+  flap: (cluster, random) => {
+    const pair = [random.pick(cluster.machines).id, random.pick(cluster.machines).id];
+    const links = linksOf(cluster, (from, to) => pair.includes(from) && pair.includes(to));
+    const periodsMs = Array.from({ length: 2 * random.integer(10) + 4 }, () => random.between(80, 300));
+    return links.length === 0 ? undefined : { fault: "flap", links, periodsMs };
+  },
+  // All links of one node, in one direction or both.
+  slowLink: (cluster, random) => {
+    const { id } = victim(cluster, random);
+    const shape = random.integer(3);
+    const links = linksOf(cluster, (from, to) => (shape !== 0 && from === id) || (shape !== 1 && to === id));
+    const times = { messageMs: random.heavyTail(30, 500), forMs: random.heavyTail(1_000, 8_000) };
+    return links.length === 0 ? undefined : { fault: "slowLink", links, ...times };
+  },
+  crash: onRunning(({ id }, random) => ({ fault: "crash", node: id, downMs: downMs(random) })),
+  crashMidTurn: (cluster, random) => {
+    if (!random.chance(0.5)) return { fault: "crashMidTurn", node: "next leader", effects: random.integer(12) };
+    const { id, running } = victim(cluster, random);
+    return running && { fault: "crashMidTurn", node: id, effects: random.integer(6) };
+  },
+  crashAll: (cluster, random) => ({ fault: "crashAll", downMs: downMsOfAll(cluster, random) }),
+  pause: onRunning(({ id }, random) => ({ fault: "pause", node: id, forMs: random.heavyTail(600, 5_000) })),
+  transfer: (cluster, random) => {
+    const leader = activeLeader(cluster);
+    const successor = leader && random.chance(0.5) && { to: random.pick(cluster.machines).id };
+    return leader && { fault: "transfer", node: leader.id, ...successor };
+  },
+  membership: drawMembership,
+  wrongCluster: onRunning(({ id }) => ({ fault: "wrongCluster", node: id })),
+  diskStall: onRunning(({ id }, random) => ({ fault: "diskStall", node: id, forMs: random.between(50, 5_000) })),
+  diskError: onRunning(({ id }) => ({ fault: "diskError", node: id })),
+  diskFull: onRunning(({ id }) => ({ fault: "diskFull", node: id })),
+  wipe: onRunning(({ id }, random, cluster) =>
+    mayLose(cluster, id) ? { fault: "wipe", node: id, downMs: downMs(random) } : undefined,
+  ),
+  bitRot: onRunning(({ id, durable: { base, lastIndex, snapshot } }, random, cluster) => {
+    const inSnapshot = snapshot !== undefined && random.chance(0.3);
+    const index = base.index + 1 + random.integer(lastIndex - base.index);
+    if (!mayLose(cluster, id) || (!inSnapshot && lastIndex === base.index)) return undefined;
+    return { fault: "bitRot", node: id, ...(!inSnapshot && { index }) };
+  }),
+  misdirectedWrite: onRunning(({ id, durable: { base, lastIndex } }, random, cluster) => {
+    const draw = (): number => base.index + 1 + random.integer(lastIndex - base.index);
     const [index, over] = [draw(), draw()];
-    if (!this.#budget.affords(machine.id) || lastIndex === base.index || index === over) return undefined;
-    return { fault: "misdirectedWrite", node: machine.id, index, over };
-  }
+    return mayLose(cluster, id) && index !== over ? { fault: "misdirectedWrite", node: id, index, over } : undefined;
+  }),
+  lostSnapshot: onRunning(({ id, durable }, _random, cluster) => {
+    const isNeeded = durable.snapshot !== undefined && durable.base.index > 0;
+    return isNeeded && mayLose(cluster, id) ? { fault: "lostSnapshot", node: id } : undefined;
+  }),
+  applyError: onRunning(({ id }) => ({ fault: "applyError", node: id })),
+  upgrade: onRunning(({ id }, random, { rollout }) => {
+    const build = rollout.draw(id, random);
+    return build === undefined ? undefined : { fault: "upgrade", node: id, build, downMs: downMs(random) };
+  }),
+  suspend: onRunning(({ id }, random) => ({ fault: "suspend", node: id, forMs: random.heavyTail(600, 5_000) })),
+  hold: ({ machines }, random) => ({
+    fault: "hold",
+    node: random.pick(machines).id,
+    message: random.pick(heldMessages),
+    until: random.pick(["role", "term", "leaderId"]),
+    forMs: random.between(100, 2_000),
+  }),
+  oldCopy: onRunning(({ id, disk }, random) => {
+    const generations = 1 + random.integer(disk.copies.length);
+    return { fault: "oldCopy", node: id, generations, downMs: downMs(random) };
+  }),
+};
 
-  #cut(fault: CutFault, links: readonly LinkName[]): Action | undefined {
-    const forMs = this.#random.heavyTail(600, 8_000);
+/** Half of the faults hit a leader. */
+function victim({ machines }: Cluster, random: SeededRandom): Machine {
+  const leaders = machines.filter(({ isLeader }) => isLeader);
+  return random.pick(leaders.length > 0 && random.chance(0.5) ? leaders : machines);
+}
+
+/** Draws a victim, and an action for it if it runs. */
+function onRunning(draw: (machine: Machine, random: SeededRandom, cluster: Cluster) => Action | undefined): Draw {
+  return (cluster, random) => {
+    const machine = victim(cluster, random);
+    return machine.running && draw(machine, random, cluster);
+  };
+}
+
+function activeLeader({ machines }: Cluster): Machine | undefined {
+  return machines.find(({ isLeader, running }) => isLeader && !running?.process.isPaused);
+}
+
+function downMs(random: SeededRandom): number {
+  return random.heavyTail(200, 4_000);
+}
+
+function downMsOfAll({ machines }: Cluster, random: SeededRandom): Readonly<Record<NodeId, number>> {
+  return Object.fromEntries(machines.filter(({ running }) => running).map(({ id }) => [id, downMs(random)]));
+}
+
+/** Draws the links that a fault cuts, and for how long. */
+function cut(
+  fault: "partition" | "isolate" | "oneWay" | "bridge",
+  drawFilter: (cluster: Cluster, random: SeededRandom) => LinkFilter,
+): Draw {
+  return (cluster, random) => {
+    const links = linksOf(cluster, drawFilter(cluster, random));
+    const forMs = random.heavyTail(600, 8_000);
     return links.length === 0 ? undefined : { fault, links, forMs };
-  }
+  };
+}
 
-  #downMs(): number {
-    return this.#random.heavyTail(200, 4_000);
-  }
+/** Selects the links between two random groups. */
+function split({ machines }: Cluster, random: SeededRandom): LinkFilter {
+  const group = new Set(machines.filter(() => random.chance(0.5)).map(({ id }) => id));
+  return (from, to) => group.has(from) !== group.has(to);
+}
 
-  #downMsOfAll(): Readonly<Record<string, number>> {
-    return Object.fromEntries(this.#machines.filter(({ isUp }) => isUp).map(({ id }) => [id, this.#downMs()]));
-  }
+function linksOf({ machines }: Cluster, isIn: LinkFilter): readonly LinkName[] {
+  const ids = machines.map(({ id }) => id);
+  return ids.flatMap((from) => ids.filter((to) => from !== to && isIn(from, to)).map((to) => `${from}>${to}` as const));
+}
 
-  #leader(): AnyMachine | undefined {
-    return this.#machines.find(({ isLeader, process }) => isLeader && process?.isPaused === false);
+/** One or several changes at once, never so that too few servers are left that can recover. */
+function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefined {
+  const leader = activeLeader(cluster)?.status;
+  if (leader === undefined) return undefined;
+  let after: Configuration = { voters: leader.configuration.voters, learners: leader.configuration.learners };
+  const changes: MembershipChange[] = [];
+  const wished = random.chance(0.5) ? 1 : 1 + random.integer(MAX_CHANGES);
+  for (let tries = 0; changes.length < wished && tries < 3 * MAX_CHANGES; tries++) {
+    const { type, among } = drawKindOfChange(cluster, after, random);
+    if (among.length === 0) continue;
+    const id = random.pick(among);
+    const voters = after.voters.filter((voter) => voter !== id);
+    const learners = after.learners.filter((learner) => learner !== id);
+    if (type !== "remove") (type === "promote" ? voters : learners).push(id);
+    if (voters.length === 0) continue;
+    changes.push({ type, id });
+    after = { voters, learners };
   }
+  if (changes.length === 0 || !isQuorum(after, (id) => isIntact(cluster, id, leader.configuration))) return undefined;
+  const action = { fault: "membership", node: leader.id, changes, force: random.chance(0.5) } as const;
+  const dies = random.chance(0.25);
+  const effects = random.integer(16);
+  const crashAll = { afterMs: random.between(0, 10), downMs: downMsOfAll(cluster, random) };
+  if (!dies) return action;
+  return random.chance(0.2) ? { ...action, crashAll } : { ...action, effects };
+}
 
-  /** Half of the faults hit a leader. */
-  #victim(): AnyMachine {
-    const leaders = this.#machines.filter(({ isLeader }) => isLeader);
-    return leaders.length > 0 && this.#random.chance(0.5)
-      ? this.#random.pick(leaders)
-      : this.#random.pick(this.#machines);
-  }
-
-  #onRunning(draw: (machine: AnyMachine) => Action | undefined): Action | undefined {
-    const victim = this.#victim();
-    return victim.isUp ? draw(victim) : undefined;
-  }
+/** Rather up than down, so that clusters do not shrink to one server and stay there. */
+function drawKindOfChange({ machines }: Cluster, { voters, learners }: Configuration, random: SeededRandom) {
+  const outsiders = machines.map(({ id }) => id).filter((id) => !voters.includes(id) && !learners.includes(id));
+  const wish = random.next();
+  if (wish < 0.3) return { type: "promote", among: learners } as const;
+  if (wish < 0.6) return { type: "addLearner", among: outsiders } as const;
+  if (wish < 0.75) return { type: "demote", among: voters } as const;
+  return { type: "remove", among: random.chance(0.8) ? voters : learners } as const;
 }

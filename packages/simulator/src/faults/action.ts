@@ -2,45 +2,26 @@
 // action contains all its random choices, so the same script has the same effects.
 
 import type { MembershipChange, MessageType } from "@quorate/core";
-import type { DiskFailure } from "../ports/disk.ts";
 
 /** One direction between two nodes, for example `n1>n2`. */
 export type LinkName = `${string}>${string}`;
 
-/** How a node may change: it plays another role, goes to another term, or knows another leader. */
-export type NodeChange = "role" | "term" | "leaderId";
-
-/** The shapes of broken networks that last for a while. */
-export type CutFault = "partition" | "isolate" | "oneWay" | "bridge";
-
 /** One fault. It has no effect if its target does not exist when another run follows the script. */
 export type Action =
-  | { readonly fault: CutFault; readonly links: readonly LinkName[]; readonly forMs: number }
+  | {
+      readonly fault: "partition" | "isolate" | "oneWay" | "bridge";
+      readonly links: readonly LinkName[];
+      readonly forMs: number;
+    }
   /** Down, up, down, up, each for a while. */
   | { readonly fault: "flap"; readonly links: readonly LinkName[]; readonly periodsMs: readonly number[] }
   /** Messages pass one by one, with a delay each; messages that wait too long are dropped. */
-  | {
-      readonly fault: "slowLink";
-      readonly links: readonly LinkName[];
-      readonly messageMs: number;
-      readonly forMs: number;
-    }
-  /**
-   * The next message of a type to a node waits until that node has changed in this way, but no longer than `forMs`: it arrives
-   * at the moment in which it fits least.
-   */
-  | {
-      readonly fault: "hold";
-      readonly node: string;
-      readonly message: MessageType;
-      readonly until: NodeChange;
-      readonly forMs: number;
-    }
+  | Readonly<{ fault: "slowLink"; links: readonly LinkName[]; messageMs: number; forMs: number }>
+  /** The next such message to a node waits until this field of the node has changed, but no longer than `forMs`. */
+  | Readonly<{ fault: "hold"; node: string; message: MessageType; until: "role" | "term" | "leaderId"; forMs: number }>
   | { readonly fault: "crash"; readonly node: string; readonly downMs: number }
-  /** Dies in its next turn, after so many effects on the outside world. */
+  /** Dies after so many effects on the outside world. `node` may be `next leader`. */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
-  /** The next leader crashes after so many effects. */
-  | { readonly fault: "crashMidTurn"; readonly node: "next leader"; readonly effects: number }
   /** The process is stopped, and started with another build. */
   | { readonly fault: "upgrade"; readonly node: string; readonly build: string; readonly downMs: number }
   | { readonly fault: "crashAll"; readonly downMs: Readonly<Record<string, number>> }
@@ -78,8 +59,5 @@ export type Action =
 /** An action and when it happens, in ms of virtual time. */
 export type TimedAction = Action & { readonly atMs: number };
 
-/** The disk failure of each fault. */
-export const diskFailureOf: Readonly<Record<"diskError" | "diskFull", DiskFailure>> = {
-  diskError: "error",
-  diskFull: "full",
-};
+/** The action of one kind of fault. */
+export type ActionOf<Fault extends Action["fault"]> = Action & { readonly fault: Fault };

@@ -2,73 +2,55 @@
 // limit.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { isQuorum } from "../checkers/configurations.ts";
-import type { LogImage } from "../ports/log-image.ts";
-import { generationIn, knownGenerationIn } from "../ports/store-notes.ts";
-
-type Losable = {
-  readonly id: NodeId;
-  readonly isLost: boolean;
-  readonly disk: { readonly isOutdated: boolean };
-  readonly configuration: Configuration;
-  readonly durable: LogImage;
-  readonly wipedMs: number;
-};
+import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Machine } from "../machine.ts";
+import { generationIn, type LogImage, readNotes } from "../ports/log-image.ts";
 
 /** For so long after a wipe, a voter may still vote for the lost store, in ms. */
 const RECENT_MS = 5_000;
 
-/** Determines which disks still count, and whether one more may be lost. */
-export class Budget {
-  readonly #machines: readonly Losable[];
-  readonly #nowMs: () => number;
+/** True if the server's disk is the one that counts, or would count, in a configuration. */
+export function isIntact(cluster: Cluster, id: NodeId, configuration: Configuration): boolean {
+  const machine = cluster.machines.find((each) => each.id === id);
+  if (machine === undefined || isGone(machine)) return false;
+  const expected = incarnationIn(configuration, id);
+  return expected === undefined ? !isRecent(cluster, machine) : machine.durable.identity?.incarnation === expected;
+}
 
-  constructor({ machines, nowMs }: { readonly machines: readonly Losable[]; readonly nowMs: () => number }) {
-    this.#machines = machines;
-    this.#nowMs = nowMs;
-  }
+/**
+ * True if every configuration that may be in use anywhere can still decide without this disk too, also if servers without a
+ * disk that counts have just been given a vote.
+ */
+export function mayLose(cluster: Cluster, id: NodeId): boolean {
+  const unsettled = cluster.machines.filter((each) => each.id === id || isGone(each) || isRecent(cluster, each));
+  return cluster.machines.every(({ configuration }) => {
+    const isThere = (voter: NodeId): boolean => voter !== id && isIntact(cluster, voter, configuration);
+    const voters = [...new Set([...configuration.voters, ...unsettled.map((each) => each.id)])];
+    return isQuorum(configuration, isThere) && isQuorum({ voters, learners: [] }, isThere);
+  });
+}
 
-  /** True if the server's disk is the one that counts, or would count, in a configuration. */
-  isIntact(id: NodeId, { records = [] }: Configuration): boolean {
-    const machine = this.#machines.find((each) => each.id === id);
-    if (machine === undefined || isGone(machine)) return false;
-    const expected = records.find((record) => record.id === id)?.incarnation;
-    if (expected === undefined) return !this.#isRecent(machine);
-    return machine.durable.identity?.incarnation === expected;
-  }
+/**
+ * True if a server may come back on this older copy of its disk. Every other server must know a later generation of its store,
+ * and it must not be able to decide alone: otherwise no peer would detect the copy in time.
+ */
+export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
+  const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
+  const decidesAlone = configuration === undefined || isQuorum(configuration, (voter) => voter === id);
+  const isKnownTo = ({ durable }: Machine): boolean => {
+    const { peers = [] } = readNotes(durable.notes);
+    const known = peers.find((peer) => peer.nodeId === id && peer.incarnation === copy.identity?.incarnation);
+    return (known?.generation ?? 0) > generationIn(copy.notes);
+  };
+  return !decidesAlone && mayLose(cluster, id) && cluster.machines.every((each) => each.id === id || isKnownTo(each));
+}
 
-  /**
-   * True if every configuration that may be in use anywhere can still decide without this one too, also if those without a
-   * disk that counts have just been given a vote.
-   */
-  affords(id: NodeId): boolean {
-    const unsettled = this.#machines.filter((each) => each.id === id || isGone(each) || this.#isRecent(each));
-    return this.#machines.every(({ configuration }) => {
-      const isThere = (voter: NodeId): boolean => voter !== id && this.isIntact(voter, configuration);
-      const voters = [...new Set([...configuration.voters, ...unsettled.map((each) => each.id)])];
-      return isQuorum(configuration, isThere) && isQuorum({ voters, learners: [] }, isThere);
-    });
-  }
-
-  /**
-   * True if a server may come back on this older copy of its disk. Every other server must know a later generation of its store,
-   * and it must not be able to decide alone: otherwise no peer would detect the copy in time.
-   */
-  affordsCopy(id: NodeId, copy: LogImage): boolean {
-    const peer = { id, incarnation: copy.identity?.incarnation };
-    const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
-    const decidesAlone = configuration === undefined || isQuorum(configuration, (voter) => voter === id);
-    const isKnownTo = ({ durable }: Losable): boolean =>
-      knownGenerationIn(durable.notes, peer) > generationIn(copy.notes);
-    return !decidesAlone && this.affords(id) && this.#machines.every((each) => each.id === id || isKnownTo(each));
-  }
-
-  #isRecent({ wipedMs }: Losable): boolean {
-    return this.#nowMs() - wipedMs < RECENT_MS;
-  }
+function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
+  return world.nowMs - wipedMs < RECENT_MS;
 }
 
 /** Whether the votes and entries on its disk no longer count. */
-function isGone({ isLost, disk }: Losable): boolean {
+function isGone({ isLost, disk }: Machine): boolean {
   return isLost || disk.isOutdated;
 }

@@ -2,7 +2,7 @@
 // every counter is above 0.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { SimulationResult } from "../result.ts";
+import type { SimulationResult } from "../run.ts";
 import type { ReachedCounters } from "../reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 
@@ -17,88 +17,69 @@ export type FaultClass = {
   readonly shownBy: readonly CounterName[];
 };
 
+/** Returns the classes of an area from their names and counters. */
+function classesOf(area: FaultClass["area"], classes: Record<string, FaultClass["shownBy"]>): readonly FaultClass[] {
+  return Object.entries(classes).map(([name, shownBy]) => ({ area, name, shownBy }));
+}
+
 /** Every class, by area. */
 export const faultClasses: readonly FaultClass[] = [
-  { area: "network", name: "messages are lost", shownBy: ["loss"] },
-  { area: "network", name: "messages arrive twice, or again seconds later", shownBy: ["duplicate", "replay"] },
-  { area: "network", name: "messages overtake each other", shownBy: ["reorderedMessages"] },
-  { area: "network", name: "messages take up to ten election timeouts", shownBy: ["delay"] },
-  { area: "network", name: "a message waits until its receiver has changed", shownBy: ["hold", "termsPastPromises"] },
-  { area: "network", name: "the cluster is split, or one node is alone", shownBy: ["partition", "isolate"] },
-  { area: "network", name: "links carry nothing in one direction", shownBy: ["oneWay"] },
-  { area: "network", name: "two groups share one node that reaches both", shownBy: ["bridge"] },
-  { area: "network", name: "a link comes and goes at the pace of the election timeout", shownBy: ["flap"] },
-  { area: "network", name: "a slow link fills its queue", shownBy: ["slowLink", "cloggedMessages"] },
-  {
-    area: "network",
-    name: "messages come from a lost store, or from a server that was taken out",
-    shownBy: ["lostStoreMessages", "outsiderCampaigns"],
-  },
-  {
-    area: "process",
-    name: "a process dies between any two effects",
-    shownBy: ["crash", "crashMidTurn", "leaderCrashes"],
-  },
-  { area: "process", name: "all processes die at once", shownBy: ["crashAll"] },
-  { area: "process", name: "a process is paused, and resumes", shownBy: ["pause", "leaderPauses"] },
-  { area: "process", name: "a machine is suspended, and its monotonic clock with it", shownBy: ["suspend"] },
-  { area: "process", name: "clocks run apart", shownBy: ["clockDrift", "leaseReads"] },
-  { area: "process", name: "the event loop is late", shownBy: ["slowLoop", "pause"] },
-  {
-    area: "process",
-    name: "a state machine throws in the middle of a batch",
-    shownBy: ["applyError", "applyFailures"],
-  },
-  { area: "disk", name: "writes that were not synced are lost or torn", shownBy: ["lostWrites", "tornWrites"] },
-  { area: "disk", name: "bits change where something was durable", shownBy: ["bitRot", "damageRefused"] },
-  { area: "disk", name: "a record is written where another one belongs", shownBy: ["misdirectedWrite"] },
-  { area: "disk", name: "a write fails, or finds no space", shownBy: ["diskError", "diskFull", "failStops"] },
-  { area: "disk", name: "a disk is slow, hangs, or reports late", shownBy: ["slowFlush", "diskStall", "lateReport"] },
-  { area: "disk", name: "a snapshot is missing", shownBy: ["lostSnapshot"] },
-  { area: "disk", name: "an older copy takes the place of a store", shownBy: ["oldCopy", "oldCopiesRefused"] },
-  {
-    area: "disk",
-    name: "pieces of snapshots are lost, repeated, or mixed with another's",
-    shownBy: ["chunksLost", "chunksRepeated", "chunksMixed"],
-  },
-  {
-    area: "membership",
-    name: "a leader dies, or is overtaken, in the middle of a change",
-    shownBy: ["membership", "leaderCrashesInJoint", "configurationsCutOff"],
-  },
-  { area: "membership", name: "two leaders change the membership at once", shownBy: ["twoLeaders", "rivalChanges"] },
-  { area: "membership", name: "a leader is taken out, or loses its vote", shownBy: ["leadersRemoved"] },
-  { area: "membership", name: "a server that was taken out campaigns", shownBy: ["outsiderCampaigns"] },
-  { area: "membership", name: "a server comes back with an empty disk", shownBy: ["wipe"] },
-  {
-    area: "membership",
-    name: "a learner gets a snapshot, the log behind it, and a vote",
-    shownBy: ["promotedAfterSnapshot"],
-  },
-  { area: "membership", name: "all processes die in the middle of a change", shownBy: ["restartsMidChange"] },
-  { area: "client", name: "a client repeats what was not answered", shownBy: ["repetitions"] },
-  { area: "client", name: "a client repeats it after its session has expired", shownBy: ["expiredSessions"] },
-  {
-    area: "client",
-    name: "reads reach followers and deposed leaders",
-    shownBy: ["readsForwarded", "readsLost"],
-  },
-  {
-    area: "client",
-    name: "calls end without effect, or with an unknown outcome",
-    shownBy: ["definiteRefusals", "unknownOutcomes", "proposalsDropped"],
-  },
-  {
-    area: "operator",
-    name: "a node is started under the name of another cluster",
-    shownBy: ["wrongCluster", "identityRefused"],
-  },
-  { area: "operator", name: "leadership is handed over", shownBy: ["transfer", "transfers"] },
-  {
-    area: "operator",
-    name: "nodes run different versions, and roll on and back",
-    shownBy: ["upgrade", "rollbacks", "mixedElections", "mixedCommits"],
-  },
+  ...classesOf("network", {
+    "messages are lost": ["loss"],
+    "messages arrive twice, or again seconds later": ["duplicate", "replay"],
+    "messages overtake each other": ["reorderedMessages"],
+    "messages take up to ten election timeouts": ["delay"],
+    "a message waits until its receiver has changed": ["hold", "termsPastPromises"],
+    "the cluster is split, or one node is alone": ["partition", "isolate"],
+    "links carry nothing in one direction": ["oneWay"],
+    "two groups share one node that reaches both": ["bridge"],
+    "a link comes and goes at the pace of the election timeout": ["flap"],
+    "a slow link fills its queue": ["slowLink", "cloggedMessages"],
+    "messages come from a lost store, or from a server that was taken out": ["lostStoreMessages", "outsiderCampaigns"],
+  }),
+  ...classesOf("process", {
+    "a process dies between any two effects": ["crash", "crashMidTurn", "leaderCrashes"],
+    "all processes die at once": ["crashAll"],
+    "a process is paused, and resumes": ["pause", "leaderPauses"],
+    "a machine is suspended, and its monotonic clock with it": ["suspend"],
+    "clocks run apart": ["clockDrift", "leaseReads"],
+    "the event loop is late": ["slowLoop", "pause"],
+    "a state machine throws in the middle of a batch": ["applyError", "applyFailures"],
+  }),
+  ...classesOf("disk", {
+    "writes that were not synced are lost or torn": ["lostWrites", "tornWrites"],
+    "bits change where something was durable": ["bitRot", "damageRefused"],
+    "a record is written where another one belongs": ["misdirectedWrite"],
+    "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
+    "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
+    "a snapshot is missing": ["lostSnapshot"],
+    "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
+    "pieces of snapshots are lost, repeated, or mixed with another's": ["chunksLost", "chunksRepeated", "chunksMixed"],
+  }),
+  ...classesOf("membership", {
+    "a leader dies, or is overtaken, in the middle of a change": [
+      "membership",
+      "leaderCrashesInJoint",
+      "configurationsCutOff",
+    ],
+    "two leaders change the membership at once": ["twoLeaders", "rivalChanges"],
+    "a leader is taken out, or loses its vote": ["leadersRemoved"],
+    "a server that was taken out campaigns": ["outsiderCampaigns"],
+    "a server comes back with an empty disk": ["wipe"],
+    "a learner gets a snapshot, the log behind it, and a vote": ["promotedAfterSnapshot"],
+    "all processes die in the middle of a change": ["restartsMidChange"],
+  }),
+  ...classesOf("client", {
+    "a client repeats what was not answered": ["repetitions"],
+    "a client repeats it after its session has expired": ["expiredSessions"],
+    "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
+    "calls end without effect, or with an unknown outcome": ["definiteRefusals", "unknownOutcomes", "proposalsDropped"],
+  }),
+  ...classesOf("operator", {
+    "a node is started under the name of another cluster": ["wrongCluster", "identityRefused"],
+    "leadership is handed over": ["transfer", "transfers"],
+    "nodes run different versions, and roll on and back": ["upgrade", "rollbacks", "mixedElections", "mixedCommits"],
+  }),
 ];
 
 /** The sums of several runs by counter. */
@@ -107,8 +88,7 @@ export type Counts = Readonly<Partial<Record<string, number>>>;
 /** Returns the counters of a run. */
 export function countsOf(result: Pick<SimulationResult, "faults" | "reached">): Counts {
   checkArgument(shape.object({ faults: shape.anyObject, reached: shape.anyObject }), "result", result);
-  const { faults, reached } = result;
-  return { ...faults, ...reached };
+  return { ...result.faults, ...result.reached };
 }
 
 /** Returns a line for each class: its counters and its name. */

@@ -1,6 +1,6 @@
 // The kinds of faults with their strengths, and how a seed chooses them.
 
-import { invalidOption } from "../invalid-option.ts";
+import { checkOption } from "../invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**
@@ -56,10 +56,7 @@ const kinds = {
   diskError: { usual: 2, max: 600 },
   /** Times a minute: a disk has no space left. */
   diskFull: { usual: 2, max: 600 },
-  /**
-   * Times a minute: a bit changes on a disk. Never where it would take away what a majority has; an empty disk takes its
-   * place.
-   */
+  /** Times a minute: a bit changes on a disk, which an empty one then replaces. Never on a disk that a majority needs. */
   bitRot: { usual: 2, max: 600 },
   /** Times a minute: a process crashes and restarts with an empty disk. Limited like `bitRot`. */
   wipe: { usual: 3, max: 600 },
@@ -75,10 +72,7 @@ const kinds = {
   suspend: { usual: 4, max: 600 },
   /** Times a minute: a message waits until its receiver has changed its role, term or leader. */
   hold: { usual: 150, max: 600 },
-  /**
-   * Times a minute: a process crashes and restarts with an older copy of its disk, which its peers must recognise. Limited like
-   * `bitRot`.
-   */
+  /** Times a minute: a process restarts with an older copy of its disk, which its peers must recognise. Limited like `bitRot`. */
   oldCopy: { usual: 4, max: 600 },
 };
 
@@ -91,7 +85,8 @@ export type FaultOptions = { readonly [Kind in keyof typeof kinds]: number };
 /** All names, in the order in which they are documented. */
 export const faultKinds: readonly FaultKind[] = Object.keys(kinds) as FaultKind[];
 
-function strengths(choose: (kind: FaultKind) => number): FaultOptions {
+/** Returns options with a strength for each kind. */
+export function strengths(choose: (kind: FaultKind) => number): FaultOptions {
   return Object.fromEntries(faultKinds.map((kind) => [kind, choose(kind)])) as FaultOptions;
 }
 
@@ -109,11 +104,7 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
   if (choice === "none") return noFaults;
   if (choice === "all") return allFaults;
   if (choice === "swarm") return drawSwarm(random);
-  for (const kind of faultKinds) {
-    const value = choice[kind] ?? 0;
-    if (value >= 0 && value <= kinds[kind].max) continue;
-    throw invalidOption(`faults.${kind} is ${value}: give a number from 0 to ${kinds[kind].max}`);
-  }
+  for (const kind of faultKinds) checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
   return { ...noFaults, ...choice };
 }
 
@@ -122,18 +113,16 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
  * faults that hide each other's effects find less than a few at a time.
  */
 function drawSwarm(random: SeededRandom): FaultOptions {
-  const drawn: Record<FaultKind, number> = { ...noFaults };
   // Some situations need several faults within one election.
   const storm = random.chance(0.3) ? random.between(2, 8) : 1;
-  for (const kind of faultKinds) {
+  return strengths((kind) => {
     const isOn = random.chance(0.45);
     const strength = random.between(0.3, 2.5) * (isRate(kind) ? storm : 1);
-    if (isOn) drawn[kind] = Math.round(Math.min(kinds[kind].max, allFaults[kind] * strength) * 1000) / 1000;
-  }
-  return drawn;
+    return isOn ? Math.round(Math.min(kinds[kind].max, allFaults[kind] * strength) * 1000) / 1000 : 0;
+  });
 }
 
-/** Whether a strength is a number of times a minute. */
-function isRate(kind: FaultKind): boolean {
+/** Whether a strength is a number of times a minute. Only such faults are events, and appear in scripts. */
+export function isRate(kind: FaultKind): boolean {
   return kinds[kind].max === 600;
 }

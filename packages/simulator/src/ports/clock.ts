@@ -2,7 +2,6 @@
 // machine is suspended.
 
 import type { Clock } from "@quorate/contracts";
-import type { World } from "../world/world.ts";
 import type { Process } from "./process.ts";
 
 /** The wall time at which the monotonic clock was 0. */
@@ -13,7 +12,6 @@ const ROUNDING_MS = 1e-3;
 
 /** A monotonic clock that may run fast or slow, and a wall clock beside it. */
 export class ProcessClock implements Clock {
-  readonly #world: World;
   readonly #process: Process;
   /** When the clock showed `#originMs`. */
   #startedMs: number;
@@ -27,20 +25,13 @@ export class ProcessClock implements Clock {
   /** Time during suspensions, which the monotonic clock lacks. */
   #missedMs = 0;
 
-  constructor(options: {
-    readonly world: World;
-    readonly process: Process;
-    /** The initial reading. */
-    readonly originMs: number;
-    /** Milliseconds of this clock in one millisecond of the world. */
-    readonly rate: number;
-  }) {
-    this.#world = options.world;
-    this.#process = options.process;
-    this.#startedMs = options.world.nowMs;
-    this.#originMs = options.originMs;
-    this.#floorMs = options.originMs;
-    this.#rate = options.rate;
+  /** `originMs`: the first reading. `rate`: milliseconds of this clock in one millisecond of the world. */
+  constructor(process: Process, { originMs, rate }: { readonly originMs: number; readonly rate: number }) {
+    this.#process = process;
+    this.#startedMs = process.world.nowMs;
+    this.#originMs = originMs;
+    this.#floorMs = originMs;
+    this.#rate = rate;
   }
 
   now(): number {
@@ -55,28 +46,28 @@ export class ProcessClock implements Clock {
   }
 
   #reading(): number {
-    return this.#originMs + ((this.#suspendedMs ?? this.#world.nowMs) - this.#startedMs) * this.#rate;
+    return this.#originMs + ((this.#suspendedMs ?? this.#process.world.nowMs) - this.#startedMs) * this.#rate;
   }
 
   /** Stops the monotonic clock. */
   suspend(): void {
-    this.#suspendedMs ??= this.#world.nowMs;
+    this.#suspendedMs ??= this.#process.world.nowMs;
   }
 
   /** The monotonic clock goes on from where it stopped. */
   wake(): void {
     if (this.#suspendedMs === undefined) return;
-    const missedMs = this.#world.nowMs - this.#suspendedMs;
+    const missedMs = this.#process.world.nowMs - this.#suspendedMs;
     this.#startedMs += missedMs;
     this.#missedMs += missedMs * this.#rate;
     this.#suspendedMs = undefined;
   }
 
   schedule(atMs: number, callback: () => void): () => void {
-    let isCancelled = false;
     const arm = () => this.#process.post(Math.max(0, (atMs - this.now()) / this.#rate), onTimer);
     const onTimer = (): void => {
-      if (isCancelled) return;
+      // A timer that fired during a pause can still be cancelled.
+      if (event.isCancelled) return;
       // The machine was suspended since.
       if (this.#missedMs > 0 && this.#reading() < atMs - ROUNDING_MS) {
         event = arm();
@@ -86,17 +77,14 @@ export class ProcessClock implements Clock {
       callback();
     };
     let event = arm();
-    return () => {
-      isCancelled = true;
-      event.isCancelled = true;
-    };
+    return () => void (event.isCancelled = true);
   }
 
   /** From now on it runs with true time. */
   healRate(): void {
     this.wake();
     this.#originMs = this.now();
-    this.#startedMs = this.#world.nowMs;
+    this.#startedMs = this.#process.world.nowMs;
     this.#rate = 1;
   }
 

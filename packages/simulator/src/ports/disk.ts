@@ -2,262 +2,161 @@
 // crash, any prefix of the pending writes is left, and nothing of a torn write.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Planned } from "../world/event-queue.ts";
 import type { SeededRandom } from "../world/random.ts";
-import type { World } from "../world/world.ts";
-import { type DiskOperation, LogImage } from "./log-image.ts";
-import { generationIn } from "./store-notes.ts";
+import type { Planned, World } from "../world/world.ts";
+import { type DiskOperation, generationIn, LogImage } from "./log-image.ts";
 
-/** How a disk behaves. Times in ms, probabilities per flush. */
-export type DiskBehaviour = {
-  readonly flushMs: readonly [number, number];
-  /** Probability that a flush takes up to `slowFlushMs`. */
-  slowFlush: number;
-  readonly slowFlushMs: number;
-  /** Probability that completions of one flush are reported late and out of order. */
-  lateReport: number;
-};
-
-export type DiskCounters = { slowFlush: number; lateReport: number; lostWrites: number; tornWrites: number };
-
-/**
- * Called once, when an operation and all before it are durable, or with the failure that prevents it. The caller is notified
- * after `delayMs`.
- */
-export type Report = (delayMs: number, failure: QuorateError | undefined) => void;
-
-type UnderWay = { readonly operation: DiskOperation; readonly report: Report };
-
-/** Damage to the medium since it was written. */
-export type Rot = {
-  /** Entries of the log whose records are changed, or in each other's place. */
-  readonly entries: readonly number[];
-  readonly snapshot: "damaged" | "missing" | undefined;
-};
-
-const sound: Rot = { entries: [], snapshot: undefined };
-
-export type DiskFailure = "error" | "full";
-
-/** How many copies a disk keeps. */
+const MIN_FLUSH_MS = 0.3;
+const MAX_FLUSH_MS = 3;
+const MAX_SLOW_FLUSH_MS = 400;
+/** How many older copies a disk keeps. */
 const MAX_COPIES = 8;
 
-/** One disk. */
+/** Called once, when an operation and all before it are durable, or cannot be. The process receives the result after `delayMs`. */
+type Report = (delayMs: number, failure?: QuorateError) => void;
+
 export class Disk {
-  readonly behaviour: DiskBehaviour;
-  readonly counters: DiskCounters = { slowFlush: 0, lateReport: 0, lostWrites: 0, tornWrites: 0 };
+  /** The content that a read returns. */
+  visible: LogImage = new LogImage();
+  /** The content after a loss of power. */
+  durable: LogImage = new LogImage();
+  /** The contents of wiped disks, and those that an older copy has replaced. */
+  readonly lost: LogImage[] = [];
+  /** The durable content before each of the latest generations of the store, oldest first. */
+  copies: readonly LogImage[] = [];
+  /** Whether an older copy has taken the place of the content. */
+  isOutdated = false;
+  snapshotRot: "damaged" | "missing" | undefined;
+  /** Set it to make the next flush fail. */
+  nextFailure: "diskError" | "diskFull" | undefined;
+  /** Why everything is refused until a new process opens the disk; undefined while it works. */
+  failure: QuorateError | undefined;
+  /** Nothing becomes durable before this time. */
+  stalledUntilMs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
-  #visible = new LogImage();
-  #durable = new LogImage();
-  /** In order of arrival. The first `#flushing` of them are in the flush that is running. */
-  #underWay: UnderWay[] = [];
-  #flushing = 0;
+  /** In order of arrival. */
+  readonly #underWay: { readonly operation: DiskOperation; readonly report: Report }[] = [];
   #flush: Planned | undefined;
-  #stalledUntilMs = 0;
-  #armed: DiskFailure | undefined;
-  #failure: QuorateError | undefined;
-  /** Lost contents: of wiped disks, and what an older copy has replaced. */
-  readonly #stores: LogImage[] = [];
-  #copies: readonly LogImage[] = [];
-  #isOutdated = false;
-  #rot: Rot = sound;
+  #decayed: number[] = [];
 
-  constructor(options: { readonly world: World; readonly random: SeededRandom; readonly behaviour: DiskBehaviour }) {
-    this.#world = options.world;
-    this.#random = options.random;
-    this.behaviour = options.behaviour;
+  constructor(world: World, random: SeededRandom) {
+    this.#world = world;
+    this.#random = random;
   }
 
-  /** The content that a read returns. */
-  get visible(): LogImage {
-    return this.#visible;
-  }
-
-  /** The content after a loss of power. */
-  get durable(): LogImage {
-    return this.#durable;
-  }
-
-  /** The content of this disk, and lost contents. */
-  get stores(): readonly LogImage[] {
-    return [this.#durable, ...this.#stores];
-  }
-
-  /** Why everything is refused until a new process opens the disk; undefined while it works. */
-  get failure(): QuorateError | undefined {
-    return this.#failure;
-  }
-
-  /** Content that must be rejected, because its checksum or its place is wrong. */
-  get rot(): Rot {
-    const { base, lastIndex } = this.#durable;
-    const entries = this.#rot.entries.filter((index) => index > base.index && index <= lastIndex);
-    return { ...this.#rot, entries };
+  /** The indexes of stored entries that must be rejected, because their checksum or their place is wrong. */
+  get rottenEntries(): readonly number[] {
+    return this.#decayed.filter((index) => index > this.durable.base.index && index <= this.durable.lastIndex);
   }
 
   get isRotten(): boolean {
-    return this.rot.entries.length > 0 || this.rot.snapshot !== undefined;
-  }
-
-  /** The durable content before each of the latest generations of the store, oldest first. */
-  get copies(): readonly LogImage[] {
-    return this.#copies;
-  }
-
-  /** Whether an older copy has taken the place of the content. */
-  get isOutdated(): boolean {
-    return this.#isOutdated;
+    return this.rottenEntries.length > 0 || this.snapshotRot !== undefined;
   }
 
   /** The records of entries go bad. False if none of them is stored. */
   decayEntries(indexes: readonly number[]): boolean {
-    this.#rot = { ...this.#rot, entries: [...this.#rot.entries, ...indexes] };
-    return this.rot.entries.length > 0;
+    this.#decayed.push(...indexes);
+    return this.rottenEntries.length > 0;
   }
 
   /** Damages or removes the snapshot. Returns false if there is none, or if the log does not need it. */
   decaySnapshot(how: "damaged" | "missing"): boolean {
-    const { snapshot, base } = this.#durable;
+    const { snapshot, base } = this.durable;
     if (snapshot === undefined || (how === "missing" && base.index === 0)) return false;
-    this.#rot = { ...this.#rot, snapshot: how };
+    this.snapshotRot = how;
     return true;
   }
 
-  /** Replaces the disk by an empty one. No process may be running. */
-  wipe(): void {
-    this.#replace(new LogImage());
-    this.#copies = [];
-    this.#isOutdated = false;
-  }
-
-  /** Replaces the content by an older copy. No process may be running. */
-  putBack(copy: LogImage): void {
-    this.#replace(copy);
-    this.#isOutdated = true;
-  }
-
-  #replace(content: LogImage): void {
-    this.#stores.push(this.#durable);
-    this.#visible = content.copy();
-    this.#durable = content.copy();
-    this.#rot = sound;
-    this.#failure = undefined;
-    this.#armed = undefined;
+  /** Replaces the content by an older copy, or without one by an empty disk. No process may be running. */
+  replace(copy?: LogImage): void {
+    this.lost.push(this.durable);
+    this.durable = copy?.copy() ?? new LogImage();
+    this.isOutdated = copy !== undefined;
+    if (copy === undefined) this.copies = [];
+    this.#decayed = [];
+    this.snapshotRot = undefined;
+    this.open();
   }
 
   /** A new process opens what the last one left. */
   open(): void {
-    this.#failure = undefined;
-    this.#armed = undefined;
-    this.#visible = this.#durable.copy();
+    this.failure = undefined;
+    this.nextFailure = undefined;
+    this.visible = this.durable.copy();
   }
 
   /** Starts an operation. */
   submit(operation: DiskOperation, report: Report): void {
-    if (this.#failure !== undefined) {
-      report(0, this.#failure);
-      return;
-    }
-    this.#visible.take(operation);
+    if (this.failure !== undefined) return report(0, this.failure);
+    this.visible.take(operation);
     this.#underWay.push({ operation, report });
     if (this.#flush === undefined) this.#startFlush();
   }
 
   /** Nothing becomes durable for a while. */
   stall(ms: number): void {
-    this.#stalledUntilMs = Math.max(this.#stalledUntilMs, this.#world.nowMs + ms);
-  }
-
-  /** The next flush fails. */
-  failNextFlush(failure: DiskFailure): void {
-    this.#armed = failure;
+    this.stalledUntilMs = Math.max(this.stalledUntilMs, this.#world.nowMs + ms);
   }
 
   /** The power goes, or the process: any number of the operations under way may have reached the disk, in order. */
   crash(): void {
     if (this.#flush !== undefined) this.#flush.isCancelled = true;
     this.#flush = undefined;
-    const lost = this.#keepPrefix();
-    this.counters.lostWrites += lost.length;
+    const lostWrites = this.#keepPrefix();
+    this.#world.reached.lostWrites += lostWrites;
     // A torn write fails its checksum and is dropped whole at the next start, so it looks like one that never began.
-    if (lost.length > 0 && this.#random.chance(0.5)) this.counters.tornWrites += 1;
-  }
-
-  /** Ends every misbehaviour. */
-  heal(): void {
-    this.behaviour.slowFlush = 0;
-    this.behaviour.lateReport = 0;
-    this.#stalledUntilMs = 0;
-    this.#armed = undefined;
+    if (lostWrites > 0 && this.#random.chance(0.5)) this.#world.reached.tornWrites += 1;
   }
 
   #startFlush(): void {
-    this.#flushing = this.#underWay.length;
-    this.#flush = this.#world.after(this.#flushDurationMs(), () => this.#onFlushed());
+    const count = this.#underWay.length;
+    const durationMs = this.#world.strikes("slowFlush", this.#random)
+      ? this.#random.between(MAX_FLUSH_MS, MAX_SLOW_FLUSH_MS)
+      : this.#random.between(MIN_FLUSH_MS, MAX_FLUSH_MS);
+    this.#flush = this.#world.after(durationMs, () => this.#onFlushed(count));
   }
 
-  #flushDurationMs(): number {
-    const { flushMs, slowFlush, slowFlushMs } = this.behaviour;
-    if (!this.#random.chance(slowFlush)) return this.#random.between(...flushMs);
-    this.counters.slowFlush += 1;
-    return this.#random.between(flushMs[1], slowFlushMs);
-  }
-
-  #onFlushed(): void {
-    if (this.#world.nowMs < this.#stalledUntilMs) {
-      this.#flush = this.#world.at(this.#stalledUntilMs, () => this.#onFlushed());
+  /** Completes the first `count` operations. */
+  #onFlushed(count: number): void {
+    if (this.#world.nowMs < this.stalledUntilMs) {
+      this.#flush = this.#world.at(this.stalledUntilMs, () => this.#onFlushed(count));
       return;
     }
     this.#flush = undefined;
-    if (this.#armed !== undefined) {
-      this.#fail(this.#armed);
-      return;
-    }
-    const done = this.#underWay.splice(0, this.#flushing);
-    const isLate = this.#random.chance(this.behaviour.lateReport);
-    if (isLate) this.counters.lateReport += 1;
-    for (const { operation, report } of done) {
+    if (this.nextFailure !== undefined) return this.#fail(this.nextFailure === "diskFull");
+    const isLate = this.#world.strikes("lateReport", this.#random);
+    for (const { operation, report } of this.#underWay.splice(0, count)) {
       this.#persist(operation);
-      report(isLate ? this.#random.between(0, 30) : 0, undefined);
+      report(isLate ? this.#random.between(0, 30) : 0);
     }
     if (this.#underWay.length > 0) this.#startFlush();
   }
 
   /** Fails closed: rejects the pending operations and all later ones. */
-  #fail(kind: DiskFailure): void {
-    this.#armed = undefined;
-    const failure = storageFailed(kind);
-    this.#failure = failure;
-    const refused = this.#underWay.slice();
+  #fail(isFull: boolean): void {
+    this.nextFailure = undefined;
+    this.failure = new QuorateError({
+      code: "QUORATE_STORAGE_FAILED",
+      message: `The simulated disk refused a write: ${isFull ? "no space left on the disk" : "input/output error"}.`,
+      hint: "Part of the simulation: the node must stop, and may come back when the disk works again.",
+      details: { cause: isFull ? "ENOSPC" : "EIO" },
+    });
+    for (const { report } of this.#underWay) report(0, this.failure);
     this.#keepPrefix();
-    for (const { report } of refused) report(0, failure);
   }
 
   #persist(operation: DiskOperation): void {
-    const { notes } = this.#durable;
-    if (operation.kind === "notes" && generationIn(operation.notes) > generationIn(notes)) {
-      this.#copies = [...this.#copies, this.#durable.copy()].slice(-MAX_COPIES);
+    if (operation.kind === "notes" && generationIn(operation.notes) > generationIn(this.durable.notes)) {
+      this.copies = [...this.copies, this.durable.copy()].slice(-MAX_COPIES);
     }
-    this.#durable.take(operation);
+    this.durable.take(operation);
   }
 
-  /** Makes a random prefix of what is under way durable and returns what was not kept. */
-  #keepPrefix(): readonly UnderWay[] {
+  /** Makes a random prefix of the operations under way durable, and drops the others. Returns how many it dropped. */
+  #keepPrefix(): number {
     const kept = this.#random.integer(this.#underWay.length + 1);
-    for (const { operation } of this.#underWay.slice(0, kept)) this.#persist(operation);
-    const lost = this.#underWay.slice(kept);
-    this.#underWay = [];
-    return lost;
+    for (const { operation } of this.#underWay.splice(0, kept)) this.#persist(operation);
+    return this.#underWay.splice(0).length;
   }
-}
-
-function storageFailed(kind: DiskFailure): QuorateError {
-  const [cause, words] = kind === "full" ? ["ENOSPC", "no space left on the disk"] : ["EIO", "input/output error"];
-  return new QuorateError({
-    code: "QUORATE_STORAGE_FAILED",
-    message: `The simulated disk refused a write: ${words}.`,
-    hint: "Part of the simulation: the node must stop, and may come back when the disk works again.",
-    details: { cause },
-  });
 }

@@ -6,11 +6,11 @@ import type {
   Entry,
   EntryId,
   HardState,
+  LogRange,
   LogWrite,
   StoredSnapshot,
-  StoreIdentity,
   StoredState,
-  TermRun,
+  StoreIdentity,
 } from "@quorate/contracts";
 import { configurationOf } from "../checkers/configurations.ts";
 
@@ -30,6 +30,12 @@ export type DiskOperation =
   /** Changes nothing; complete when everything before it is. */
   | { readonly kind: "barrier" };
 
+/** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
+type StoreNotes = {
+  readonly history?: { readonly generation: number };
+  readonly peers?: readonly { readonly nodeId: string; readonly incarnation: string; readonly generation: number }[];
+};
+
 export class LogImage {
   identity: StoreIdentity | undefined;
   hardState: HardState = { term: 0, votedFor: undefined };
@@ -37,12 +43,16 @@ export class LogImage {
   snapshot: SnapshotImage | undefined;
   notes: string | undefined;
   #entries: Entry[] = [];
-  /** Those of the entries that carry a configuration, oldest first. */
-  #configurations: Entry[] = [];
   /** The source of the configuration as of the base, if there is one. */
   #baseConfiguration: Entry | Configuration | undefined;
-  /** Worked out when it is asked for, and kept until something changes it: it is asked for at every turn. */
+  /** Decoded on request, because a storage accepts any bytes. Kept until it changes, because every turn requests it. */
   #newest: { readonly found: PlacedConfiguration | undefined } | undefined;
+
+  /** The newest configuration in the log with its index; undefined if it is still the one that formed the cluster. */
+  get configuration(): PlacedConfiguration | undefined {
+    this.#newest ??= { found: this.#findNewest() };
+    return this.#newest.found;
+  }
 
   get lastIndex(): number {
     return this.base.index + this.#entries.length;
@@ -50,12 +60,6 @@ export class LogImage {
 
   get lastTerm(): number {
     return this.#entries.at(-1)?.term ?? this.base.term;
-  }
-
-  /** The newest configuration in the log with its index; undefined if it is still the one that formed the cluster. */
-  get configuration(): PlacedConfiguration | undefined {
-    this.#newest ??= { found: this.#findNewest() };
-    return this.#newest.found;
   }
 
   /** True if the entry is here, or in the snapshot that has taken the place of the log's beginning. */
@@ -73,13 +77,12 @@ export class LogImage {
   }
 
   /** Both ends inclusive; within `maxBytes` of data, but at least one. */
-  slice(firstIndex: number, lastIndex: number, maxBytes: number): readonly Entry[] {
+  slice({ firstIndex, lastIndex, maxBytes }: LogRange): readonly Entry[] {
     const found: Entry[] = [];
     let bytes = 0;
-    for (let index = firstIndex; index <= lastIndex; index++) {
-      const entry = this.entryAt(index);
-      bytes += entry?.data.byteLength ?? 0;
-      if (entry === undefined || (found.length > 0 && bytes > maxBytes)) break;
+    for (const entry of this.#entries.slice(firstIndex - this.base.index - 1, lastIndex - this.base.index)) {
+      bytes += entry.data.byteLength;
+      if (found.length > 0 && bytes > maxBytes) break;
       found.push(entry);
     }
     return found;
@@ -87,82 +90,72 @@ export class LogImage {
 
   /** A copy that later operations on either side do not share. */
   copy(): LogImage {
-    const image = new LogImage();
-    image.identity = this.identity;
-    image.hardState = this.hardState;
-    image.base = this.base;
-    image.snapshot = this.snapshot;
-    image.notes = this.notes;
+    const image: LogImage = Object.assign(new LogImage(), this);
     image.#entries = this.#entries.slice();
-    image.#configurations = this.#configurations.slice();
     image.#baseConfiguration = this.#baseConfiguration;
-    image.#newest = this.#newest;
     return image;
   }
 
   take(operation: DiskOperation): void {
-    switch (operation.kind) {
-      case "initialise":
-        this.identity = operation.identity;
-        return;
-      case "write":
-        this.#write(operation.write);
-        return;
-      case "compact":
-        this.#compact(operation.base);
-        return;
-      case "snapshot":
-        this.snapshot = operation.snapshot;
-        return;
-      case "notes":
-        this.notes = operation.notes;
-        return;
-      case "barrier":
-        return;
-    }
+    if (operation.kind === "initialise") this.identity = operation.identity;
+    if (operation.kind === "write") this.#write(operation.write);
+    if (operation.kind === "compact") this.#compact(operation.base);
+    if (operation.kind === "snapshot") this.snapshot = operation.snapshot;
+    if (operation.kind === "notes") this.notes = operation.notes;
   }
 
   /** Returns the stored state for a process that starts. */
   load(): StoredState {
     const { identity, hardState, base, lastIndex, notes } = this;
-    const configurations = this.#configurations.slice();
-    return { identity, hardState, log: { base, lastIndex, termRuns: this.#termRuns() }, configurations, notes };
-  }
-
-  #termRuns(): readonly TermRun[] {
-    return this.#entries
+    const termRuns = this.#entries
       .filter(({ term }, position) => term !== this.#entries[position - 1]?.term)
       .map(({ index, term }) => ({ firstIndex: index, term }));
+    const configurations = this.#entries.filter(isConfiguration);
+    return { identity, hardState, log: { base, lastIndex, termRuns }, configurations, notes };
   }
 
   #write({ hardState, truncateFrom, entries }: LogWrite): void {
-    const configurations = entries.filter(({ kind }) => kind === "configuration");
-    if (truncateFrom !== undefined) {
-      this.#entries.length = truncateFrom - this.base.index - 1;
-      this.#configurations = this.#configurations.filter(({ index }) => index < truncateFrom);
-    }
+    if (truncateFrom !== undefined) this.#entries.length = truncateFrom - this.base.index - 1;
     this.#entries.push(...entries);
-    this.#configurations.push(...configurations);
-    if (truncateFrom !== undefined || configurations.length > 0) this.#newest = undefined;
+    if (truncateFrom !== undefined || entries.some(isConfiguration)) this.#newest = undefined;
     this.hardState = hardState ?? this.hardState;
   }
 
   #compact(base: EntryId): void {
     if (base.index <= this.base.index) return;
     const isInLog = this.termAt(base.index) === base.term;
-    const covered = this.#configurations.findLast(({ index }) => index <= base.index);
-    this.#configurations = isInLog ? this.#configurations.filter(({ index }) => index > base.index) : [];
+    const covered = this.#entries
+      .splice(0, isInLog ? base.index - this.base.index : Infinity)
+      .findLast(isConfiguration);
     if (!isInLog) this.#baseConfiguration = this.snapshot?.stored.configuration;
     else if (covered !== undefined) this.#baseConfiguration = covered;
-    this.#entries = isInLog ? this.#entries.slice(base.index - this.base.index) : [];
     this.base = base;
     this.#newest = undefined;
   }
 
   #findNewest(): PlacedConfiguration | undefined {
-    const [entry, base] = [this.#configurations.at(-1), this.#baseConfiguration];
-    if (entry !== undefined) return { index: entry.index, configuration: configurationOf(entry) };
-    if (base === undefined) return undefined;
-    return { index: this.base.index, configuration: "data" in base ? configurationOf(base) : base };
+    const entry = this.#entries.findLast(isConfiguration);
+    const source = entry ?? this.#baseConfiguration;
+    if (source === undefined) return undefined;
+    return { index: (entry ?? this.base).index, configuration: "data" in source ? configurationOf(source) : source };
   }
+}
+
+/** Returns the generation of a store; 0 before the first start. */
+export function generationIn(notes: string | undefined): number {
+  return readNotes(notes).history?.generation ?? 0;
+}
+
+/** Returns the generations in the notes of a store, by which peers recognise an older copy. */
+export function readNotes(notes: string | undefined): StoreNotes {
+  try {
+    return JSON.parse(notes ?? "{}") as StoreNotes;
+  } catch {
+    // To a storage, notes are any text.
+    return {};
+  }
+}
+
+function isConfiguration({ kind }: Entry): boolean {
+  return kind === "configuration";
 }

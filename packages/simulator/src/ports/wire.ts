@@ -1,6 +1,9 @@
 // A message under way. Between nodes whose builds have codecs it is bytes: written by its sender's, read by its receiver's.
+// Snapshot chunks are counted when they are lost, repeated, or mixed with those of another snapshot.
 
-import { type Codec, codeOf, type Entry, type Message } from "@quorate/contracts";
+import { type Codec, codeOf, type Message } from "@quorate/contracts";
+import { isSameBytes } from "../checkers/checker.ts";
+import type { ReachedCounters } from "../reached.ts";
 
 /** A message, the store of the server that sent it, and how that server writes. */
 export type Sent = {
@@ -31,12 +34,36 @@ export function received(sent: Sent, reader: Codec | undefined): Pick<Sent, "mes
 function withSameData(read: Message, sent: Message): Message {
   if (read.type !== "appendRequest" || sent.type !== "appendRequest") return read;
   const entries = read.entries.map((entry, position) => {
-    const original = sent.entries[position];
-    return original !== undefined && isSameData(entry, original) ? { ...entry, data: original.data } : entry;
+    const { data } = sent.entries[position] ?? entry;
+    return isSameBytes(entry.data, data) ? { ...entry, data } : entry;
   });
   return { ...read, entries };
 }
 
-function isSameData({ data: a }: Entry, { data: b }: Entry): boolean {
-  return a.byteLength === b.byteLength && a.every((byte, position) => byte === b[position]);
+/** Follows the snapshot transfers of one network. */
+export class ChunkWatch {
+  readonly #counters: ReachedCounters;
+  /** The transfer that each receiver has seen last. */
+  readonly #transfers = new Map<string, { readonly name: string; readonly offsets: Set<number>; isWhole: boolean }>();
+
+  constructor(counters: ReachedCounters) {
+    this.#counters = counters;
+  }
+
+  lost({ type }: Message): void {
+    if (type === "snapshotRequest") this.#counters.chunksLost += 1;
+  }
+
+  arrived(message: Message): void {
+    if (message.type !== "snapshotRequest") return;
+    const { to, lastIncludedIndex, lastIncludedTerm, checksum, offsetBytes, sizeBytes, data } = message;
+    const name = [lastIncludedIndex, lastIncludedTerm, checksum].join();
+    const before = this.#transfers.get(to);
+    if (before !== undefined && before.name !== name && !before.isWhole) this.#counters.chunksMixed += 1;
+    const transfer = before?.name === name ? before : { name, offsets: new Set<number>(), isWhole: false };
+    if (transfer.offsets.has(offsetBytes)) this.#counters.chunksRepeated += 1;
+    transfer.offsets.add(offsetBytes);
+    transfer.isWhole ||= offsetBytes + data.byteLength >= sizeBytes;
+    this.#transfers.set(to, transfer);
+  }
 }

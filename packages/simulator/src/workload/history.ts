@@ -15,26 +15,6 @@ export type HistoryEvent = {
   readonly time: number;
 };
 
-/** Records events, except of operations that certainly had no effect. */
-export class HistoryRecorder {
-  readonly #events: (HistoryEvent | undefined)[] = [];
-
-  /** The events so far, in order. */
-  get events(): readonly HistoryEvent[] {
-    return this.#events.filter((event) => event !== undefined);
-  }
-
-  /** Takes an event down and returns its place. */
-  push(event: HistoryEvent): number {
-    return this.#events.push(event) - 1;
-  }
-
-  /** Strikes an event out. */
-  remove(place: number): void {
-    this.#events[place] = undefined;
-  }
-}
-
 /** The history as JSON lines. */
 export function historyText(history: readonly HistoryEvent[]): string {
   checkArgument(shape.listOf(shape.anyObject), "history", history);

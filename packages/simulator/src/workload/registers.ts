@@ -2,7 +2,7 @@
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { CommandOperation, Json, Workload } from "./operation.ts";
+import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =
   | { readonly f: "write"; readonly key: string; readonly value: Json }
@@ -65,38 +65,25 @@ export function registers(options: RegisterOptions = {}): {
       const kind = random();
       if (kind < reads) return { f: "read", key, query: key };
       // Values are unique, so that a history shows which write a read observed.
-      if (kind >= reads + compareAndSets) {
-        const write = writeOperation(key, operation);
-        return kind > 1 - damaged * (1 - reads - compareAndSets) ? damagedCopy(write) : write;
+      const value = operation;
+      if (kind < reads + compareAndSets) {
+        const expected = Math.max(1, value - 1 - Math.floor(random() * 8));
+        const command = encode({ f: "cas", key, expected, value });
+        return { f: "cas", key, value: [expected, value], command, record: recordWith({ value: [expected, value] }) };
       }
-      return casOperation({ key, expected: Math.max(1, operation - 1 - Math.floor(random() * 8)), value: operation });
+      const write = { f: "write", key, value };
+      const command = encode(write);
+      const isWhole = kind <= 1 - damaged * (1 - reads - compareAndSets);
+      if (isWhole) return { ...write, command, record: (): Recorded => ({ type: "ok", value }) };
+      // Without the end of its bytes, every server has to refuse the write alike.
+      return { ...write, command: command.subarray(0, command.byteLength / 2), record: recordWith({}) };
     },
   };
 }
 
-function writeOperation(key: string, value: number): CommandOperation<RegisterResult> {
-  return { f: "write", key, value, command: encode({ f: "write", key, value }), record: () => ({ type: "ok", value }) };
-}
-
-/** The same write without the end of its bytes: every server has to refuse it alike. */
-function damagedCopy(write: CommandOperation<RegisterResult>): CommandOperation<RegisterResult> {
-  const command = write.command.subarray(0, write.command.byteLength / 2);
-  return { ...write, command, record: ({ changed }) => ({ type: changed ? "ok" : "fail" }) };
-}
-
-function casOperation(change: {
-  readonly key: string;
-  readonly expected: number;
-  readonly value: number;
-}): CommandOperation<RegisterResult> {
-  const { key, expected, value } = change;
-  return {
-    f: "cas",
-    key,
-    value: [expected, value],
-    command: encode({ f: "cas", key, expected, value }),
-    record: ({ changed }) => ({ type: changed ? "ok" : "fail", value: [expected, value] }),
-  };
+/** Records a command as failed if it has changed nothing. */
+function recordWith(fields: Omit<Recorded, "type">): (result: RegisterResult) => Recorded {
+  return ({ changed }) => ({ type: changed ? "ok" : "fail", ...fields });
 }
 
 const encoder = new TextEncoder();

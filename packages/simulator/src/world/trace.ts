@@ -1,43 +1,37 @@
 // A hash of all events, and the latest events for failure reports. Two runs with the same hash had the same events at the
 // same times.
 
+import { getOrInsert } from "../checkers/checker.ts";
+
 /** How many of the latest events a failure shows. */
 const KEPT_EVENTS = 120;
 
 /** One event. */
-export type Note = {
-  readonly atMs: number;
-  readonly kind: string;
-  readonly subject: string;
-  readonly number: number;
-  readonly detail: unknown;
-};
+export type Note = Readonly<{ atMs: number; kind: string; subject: string; number: number; detail: unknown }>;
 
 /** The events of a run. */
 export class Trace {
-  #low = 0x811c9dc5 | 0;
-  #high = 0x2545f491 | 0;
-  #events = 0;
-  readonly #codes = new Map<string, number>();
-  readonly #latest: Note[] = [];
   /** Called for every recorded event. */
   onNote: ((note: Note) => void) | undefined;
+  readonly #time: { readonly nowMs: number };
+  readonly #codes = new Map<string, number>();
+  readonly #latest: Note[] = [];
+  #low = 0x811c9dc5 | 0;
+  #high = 0x2545f491 | 0;
 
-  /** How many events were noted. */
-  get events(): number {
-    return this.#events;
+  constructor(time: { readonly nowMs: number }) {
+    this.#time = time;
   }
 
   /** Notes one event. `number` and the strings go into the hash; `detail` only into the report. */
-  note(atMs: number, kind: string, subject: string, number = 0, detail?: unknown): void {
-    this.#fold(Math.round(atMs * 1000) | 0);
-    this.#fold(this.#codeOf(kind));
-    this.#fold(this.#codeOf(subject));
+  note(kind: string, subject: string, number = 0, detail: unknown = number): void {
+    const note = { atMs: this.#time.nowMs, kind, subject, number, detail };
+    this.#fold(Math.round(note.atMs * 1000) | 0);
+    this.#fold(getOrInsert(this.#codes, kind, this.#codes.size + 1));
+    this.#fold(getOrInsert(this.#codes, subject, this.#codes.size + 1));
     this.#fold(number | 0);
-    const noted = { atMs, kind, subject, number, detail: detail ?? number };
-    this.#latest[this.#events % KEPT_EVENTS] = noted;
-    this.#events += 1;
-    this.onNote?.(noted);
+    if (this.#latest.push(note) > KEPT_EVENTS) this.#latest.shift();
+    this.onNote?.(note);
   }
 
   /** Sixteen hexadecimal digits. */
@@ -46,37 +40,23 @@ export class Trace {
   }
 
   /** The latest events, oldest first, one a line. */
-  describeLatest(count: number = KEPT_EVENTS): readonly string[] {
-    const split = this.#events % KEPT_EVENTS;
-    const ordered = [...this.#latest.slice(split), ...this.#latest.slice(0, split)];
-    return ordered.slice(-count).map((note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`);
+  describeLatest(): readonly string[] {
+    return this.#latest.map((note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`);
   }
 
   #fold(value: number): void {
     this.#low = Math.imul(this.#low ^ value, 0x01000193);
     this.#high = Math.imul(this.#high ^ (this.#low >>> 15) ^ value, 0x85ebca6b);
   }
-
-  #codeOf(text: string): number {
-    let code = this.#codes.get(text);
-    if (code === undefined) {
-      code = this.#codes.size + 1;
-      this.#codes.set(text, code);
-    }
-    return code;
-  }
 }
 
 /** An event in one line, without its time. */
 export function describeNote({ kind, subject, detail }: Note): string {
-  return `${kind.padEnd(12)} ${subject.padEnd(8)} ${describeDetail(detail)}`;
-}
-
-function describeDetail(detail: unknown): string {
-  if (typeof detail !== "object" || detail === null) return describeValue(detail);
-  return Object.entries(detail)
-    .map(([name, value]) => `${name}=${describeValue(value)}`)
-    .join(" ");
+  const words =
+    typeof detail === "object" && detail !== null
+      ? Object.entries(detail).map(([name, value]) => `${name}=${describeValue(value)}`)
+      : [describeValue(detail)];
+  return `${kind.padEnd(12)} ${subject.padEnd(8)} ${words.join(" ")}`;
 }
 
 function describeValue(value: unknown): string {

@@ -1,7 +1,9 @@
 // Virtual time: runs one scheduled event after the other, and waits until the promises that it has settled have run. Does
-// not use real time.
+// not use real time. Also holds what all parts of a run share: the strengths of the faults, the counters and the trace.
 
-import { EventQueue, type Planned } from "./event-queue.ts";
+import { type FaultKind, type FaultOptions, noFaults } from "../faults/fault-options.ts";
+import { nothingReached, type ReachedCounters } from "../reached.ts";
+import type { SeededRandom } from "./random.ts";
 import { Trace } from "./trace.ts";
 
 /**
@@ -12,36 +14,50 @@ const PROMISE_HOPS = 6;
 /** The same for applications, whose chains are longer and may begin in any event. */
 const APPLICATION_HOPS = 40;
 
-/** Virtual time. */
+/** A scheduled event. Set `isCancelled` to call it off. */
+export type Planned = { readonly atMs: number; readonly run: () => void; isCancelled: boolean };
+
 export class World {
-  readonly trace: Trace = new Trace();
+  /** Milliseconds since the simulation began. */
+  nowMs = 0;
+  /** Events that have happened. */
+  events = 0;
+  /** The strengths that are in force. */
+  faults: FaultOptions = noFaults;
+  /** How often each fault was injected. */
+  readonly injected: Record<FaultKind, number> = { ...noFaults };
+  readonly reached: ReachedCounters = { ...nothingReached };
+  readonly trace: Trace = new Trace(this);
   /** Called when an event and all that it settled is over, and before the first one. */
   onPause: (() => void) | undefined;
-  readonly #queue = new EventQueue();
-  #nowMs = 0;
-  #events = 0;
+  /** Sorted by time, the next event last. Events of the same time happen in the order of their scheduling. */
+  readonly #queue: Planned[] = [];
   #hopsDue = 0;
   #hopsOfEvent = 0;
   #isStopped = false;
 
-  /** Milliseconds since the simulation began. */
-  get nowMs(): number {
-    return this.#nowMs;
-  }
-
-  /** Events that have happened. */
-  get events(): number {
-    return this.#events;
-  }
-
-  /** Plans an event in `delayMs`. */
   after(delayMs: number, run: () => void): Planned {
-    return this.#queue.plan(this.#nowMs + delayMs, run);
+    return this.at(this.nowMs + delayMs, run);
   }
 
   /** Plans an event for a moment; one in the past happens now. */
   at(atMs: number, run: () => void): Planned {
-    return this.#queue.plan(Math.max(this.#nowMs, atMs), run);
+    const event = { atMs: Math.max(this.nowMs, atMs), run, isCancelled: false };
+    let [low, high] = [0, this.#queue.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#queue[middle] ?? event).atMs > event.atMs) low = middle + 1;
+      else high = middle;
+    }
+    this.#queue.splice(low, 0, event);
+    return event;
+  }
+
+  /** Draws whether a fault with a probability strikes now, and counts it. */
+  strikes(fault: FaultKind, random: SeededRandom): boolean {
+    const isHit = random.chance(this.faults[fault]);
+    if (isHit) this.injected[fault] += 1;
+    return isHit;
   }
 
   /** Call after settling promises: their callbacks run before the next event. */
@@ -64,9 +80,11 @@ export class World {
     this.#isStopped = false;
     await this.#settle();
     this.onPause?.();
-    for (let event = this.#queue.take(untilMs); event !== undefined; event = this.#queue.take(untilMs)) {
-      this.#nowMs = event.atMs;
-      this.#events += 1;
+    for (let event = this.#queue.at(-1); event !== undefined && event.atMs <= untilMs; event = this.#queue.at(-1)) {
+      this.#queue.pop();
+      if (event.isCancelled) continue;
+      this.nowMs = event.atMs;
+      this.events += 1;
       this.#hopsDue += this.#hopsOfEvent;
       event.run();
       // Most events settle nothing, and waiting costs as much as they do.
@@ -74,7 +92,7 @@ export class World {
       this.onPause?.();
       if (this.#isStopped) return;
     }
-    this.#nowMs = Math.max(this.#nowMs, untilMs);
+    this.nowMs = Math.max(this.nowMs, untilMs);
   }
 
   async #settle(): Promise<void> {

@@ -147,9 +147,9 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "simulator",
         file: "ports/storage.ts",
-        find: "if (bad !== undefined) return Promise.reject(corrupt(bad));\n    const stored",
+        find: "refuseRotten(disk.rottenEntries[0]);",
         replace:
-          'for (const image of bad === undefined ? [] : [this.#disk.durable, this.#disk.visible]) image.take({ kind: "write", write: { truncateFrom: bad, entries: [] } });\n    const stored',
+          'const [bad] = disk.rottenEntries; for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) image.take({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
       },
     ],
   },

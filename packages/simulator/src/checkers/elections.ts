@@ -1,0 +1,148 @@
+// The properties of elections: who may vote for whom, and who may lead.
+
+import type { Configuration, NodeId } from "@quorate/contracts";
+import { candidateOf, type Checkers, getOrInsert } from "./checker.ts";
+import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
+
+/** The sums behind points of time are rounded. */
+const ROUNDING_MS = 1e-3;
+
+export const electionCheckers: Checkers = {
+  // At most one leader can be elected in a given term, and servers follow only that one in it. Thesis figure 3.2. Checked in
+  // the messages of a leader as well as in its role, because a leadership may begin and end within one turn.
+  "election safety": ({ report }) => {
+    const leaderOfTerm = new Map<number, NodeId>();
+    const claim = (id: NodeId, term: number): void => {
+      const leader = getOrInsert(leaderOfTerm, term, id);
+      if (leader !== id) report(`${leader} and ${id} both lead term ${term}`);
+    };
+    return {
+      onSend: ({ id }, { type, term }) => {
+        if (type === "heartbeatRequest" || type === "appendRequest") claim(id, term);
+      },
+      onTurn: ({ id }, { role, term, leaderId }) => {
+        if (role === "leader") claim(id, term);
+        else if (leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
+          report(`${id} follows ${leaderId} in term ${term}, which ${leaderOfTerm.get(term) ?? "no server"} leads`);
+        }
+      },
+    };
+  },
+
+  // A leader has received the votes of a majority in its term. Votes of other terms, of learners or of other incarnations do
+  // not count, and each voter counts once. Thesis 3.4.
+  "elected by a majority": ({ report }) => {
+    /** By candidate and term. */
+    const votesFor = new Map<string, { readonly id: NodeId; readonly incarnation: string | undefined }[]>();
+    /** The term in which each running process was last elected. After a pause, a leader may report its role again. */
+    const electedIn = new Map<NodeId, number>();
+    return {
+      onStart: ({ id }) => electedIn.delete(id),
+      onSend: ({ id, incarnation }, message) => {
+        if (message.type !== "voteResponse" || !message.granted) return;
+        getOrInsert(votesFor, `${message.to} ${message.term}`, []).push({ id, incarnation });
+      },
+      onTurn: ({ id, incarnation, configuration, configurationBefore }, { role, term }) => {
+        if (role !== "leader" || electedIn.get(id) === term) return;
+        electedIn.set(id, term);
+        const others = votesFor.get(`${id} ${term}`)?.filter((vote) => vote.id !== id) ?? [];
+        const votes = [...others, { id, incarnation }];
+        const isElectedBy = (among: Configuration): boolean =>
+          isQuorum(among, (voter) =>
+            votes.some((vote) => vote.id === voter && isCurrent(among, voter, vote.incarnation)),
+          );
+        if (isElectedBy(configuration) || isElectedBy(configurationBefore)) return;
+        const voters = [...new Set(votes.map((vote) => vote.id))].join(", ");
+        report(
+          `${id} leads term ${term} with the votes of ${voters} only, among ${describeConfiguration(configuration)}`,
+        );
+      },
+    };
+  },
+
+  // A server votes for at most one candidate in a term, also across crashes. Thesis 3.4, 3.8. A server that lost its disk has
+  // a new incarnation, whose votes must not count.
+  "one vote per term": ({ report }) => {
+    const votes = new Map<string, NodeId>();
+    return {
+      onSend: ({ id, incarnation }, message) => {
+        const candidate = candidateOf(id, message);
+        if (candidate === undefined) return;
+        const voter = `${id} ${incarnation ?? ""}`;
+        const earlier = getOrInsert(votes, `${voter} ${message.term}`, candidate);
+        if (earlier !== candidate) report(`${voter} voted for ${earlier} and for ${candidate} in term ${message.term}`);
+      },
+    };
+  },
+
+  // Every term begins with a candidate, and only candidates receive votes. A pre-vote changes neither term nor vote.
+  // Thesis 3.4, 9.6.
+  "honest campaigns": ({ report }) => {
+    const candidatesOf = new Map<number, Set<NodeId>>();
+    const campaigned = (term: number, id: NodeId) => getOrInsert(candidatesOf, term, new Set()).add(id);
+    return {
+      // A campaign may be over within the turn that began it, and its requests leave nevertheless.
+      onSend: ({ id }, { type, term }) => {
+        if (type === "voteRequest") campaigned(term, id);
+      },
+      onWrite: ({ id }, { hardState }) => {
+        if (hardState?.votedFor === undefined) return;
+        const { term, votedFor } = hardState;
+        // A candidate votes for itself before it requests votes.
+        if (votedFor === id) campaigned(term, id);
+        if (candidatesOf.get(term)?.has(votedFor)) return;
+        report(`${id} voted for ${votedFor} in term ${term}, where ${votedFor} does not campaign`);
+      },
+      onTurn: ({ id, status: before }, { role, term }) => {
+        if (term === (before?.term ?? 0)) return;
+        if (role === "candidate" || role === "leader") campaigned(term, id);
+        if (!candidatesOf.has(term)) report(`${id} is in term ${term}, in which no server has campaigned`);
+      },
+    };
+  },
+
+  // A server that has answered a leader's heartbeat does not vote for the minimum election timeout after it arrived, whatever
+  // its role and term are by then: the leader may count on that for lease reads. Exempt are candidates to which a leader hands
+  // over. Thesis 4.2.3, 6.4.1.
+  "leader lease": ({ nowMs, promises, report }) => {
+    /** The times at which the heartbeats of one term arrived at each server, by their round. */
+    const heartbeats = new Map<NodeId, { readonly term: number; readonly arrivals: Map<number, number> }>();
+    /** Term and time of the latest heartbeat that each server has answered. */
+    const answered = new Map<NodeId, { readonly term: number; readonly arrivedMs: number }>();
+    const transfers = new Set<string>();
+    const answer = (id: NodeId, { term, round }: { term: number; round: number }): void => {
+      const known = heartbeats.get(id);
+      const arrivedMs = known?.term === term ? known.arrivals.get(round) : undefined;
+      if (arrivedMs === undefined || arrivedMs <= (answered.get(id)?.arrivedMs ?? -Infinity)) return;
+      answered.set(id, { term, arrivedMs });
+    };
+    const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
+      const heartbeat = answered.get(voter);
+      // A vote that waited for the disk may leave after the heartbeat of that term's leader was answered.
+      if (heartbeat === undefined || heartbeat.term >= term || transfers.has(`${candidate} ${term}`)) return;
+      const sinceMs = nowMs() - heartbeat.arrivedMs;
+      if (sinceMs >= promises.lastMs - ROUNDING_MS) return;
+      const when = `${Math.round(sinceMs)} ms after a heartbeat of term ${heartbeat.term} that it answered`;
+      report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+    };
+    return {
+      onStart: ({ id }) => {
+        if (!promises.outliveProcesses) answered.delete(id);
+      },
+      onWipe: ({ id }) => answered.delete(id),
+      onReceive: ({ id }, message) => {
+        if (message.type !== "heartbeatRequest") return;
+        const known = heartbeats.get(id);
+        const latest = known?.term === message.term ? known : { term: message.term, arrivals: new Map() };
+        heartbeats.set(id, latest);
+        getOrInsert(latest.arrivals, message.round, nowMs());
+      },
+      onSend: ({ id }, message) => {
+        if (message.type === "heartbeatResponse" && message.round > 0) answer(id, message);
+        if (message.type === "voteRequest" && message.isTransfer) transfers.add(`${id} ${message.term}`);
+        const candidate = candidateOf(id, message);
+        if (candidate !== undefined) vote(id, candidate, message.term);
+      },
+    };
+  },
+};

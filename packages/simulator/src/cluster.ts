@@ -1,0 +1,65 @@
+// A simulated cluster: its machines, and everything that they share with the clients and the nemesis.
+
+import type { Configuration } from "@quorate/contracts";
+import type { Build } from "./builds/build.ts";
+import { Rollout } from "./builds/rollout.ts";
+import { Inspector, type Report } from "./checkers/inspector.ts";
+import { Machine } from "./machine.ts";
+import type { Settings } from "./options.ts";
+import { Network } from "./ports/network.ts";
+import { countLeaderships, countLogChanges, countReads } from "./reached.ts";
+import type { AnyStateMachine } from "./watched-state-machine.ts";
+import type { SeededRandom } from "./world/random.ts";
+import { World } from "./world/world.ts";
+
+/** The code that the nodes run. */
+export type Code = { readonly stateMachine: () => AnyStateMachine; readonly builds: readonly Build[] };
+
+export class Cluster {
+  readonly settings: Settings;
+  readonly stateMachine: Code["stateMachine"];
+  readonly world: World = new World();
+  readonly network: Network;
+  readonly rollout: Rollout;
+  /** The initial configuration. */
+  readonly founders: Configuration;
+  readonly machines: readonly Machine[];
+  readonly inspector: Inspector;
+  /** The next elected leader crashes after this many effects. */
+  ambushEffects: number | undefined;
+  /** The first property that did not hold. */
+  violation: { readonly property: string; readonly finding: string } | undefined;
+
+  constructor(settings: Settings, code: Code, random: SeededRandom) {
+    const { world } = this;
+    const { nodes, spares, faults, raft } = settings;
+    const { leaderLease = true, leaseReads = false, electionTimeoutMs: [minMs, maxMs] = [150, 300] } = raft;
+    const ids = Array.from({ length: nodes + spares }, (_, position) => `n${position + 1}`);
+    world.faults = faults;
+    this.settings = settings;
+    this.stateMachine = code.stateMachine;
+    this.network = new Network(world, random.fork(), 10 * maxMs);
+    this.rollout = new Rollout(code.builds, world.reached);
+    this.founders = { voters: ids.slice(0, nodes), learners: [] };
+    this.machines = ids.map((id) => new Machine(id, this, random));
+    // A clock that runs fast shortens a promise.
+    const promises = { lastMs: leaderLease ? minMs / (1 + faults.clockDrift) : 0, outliveProcesses: leaseReads };
+    const facts = { nodes: this.machines, founders: this.founders, nowMs: () => world.nowMs, promises };
+    const counters = [
+      countLeaderships(world.reached),
+      countLogChanges(world.reached),
+      countReads(world.reached, facts),
+    ];
+    this.inspector = new Inspector(facts, this.report, [...counters, this.rollout]);
+  }
+
+  get leader(): Machine | undefined {
+    return this.machines.find(({ isLeader }) => isLeader);
+  }
+
+  /** Stops the run after the current event. */
+  readonly report: Report = (property, finding) => {
+    this.violation ??= { property, finding };
+    this.world.stop();
+  };
+}
