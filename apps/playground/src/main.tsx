@@ -1,5 +1,5 @@
 // The page's entry: the playground with its worker.
 
-import { openPlayground } from "./playground/open-playground.tsx";
+import { openPlayground } from "./open-playground.tsx";
 
 openPlayground(() => new Worker(new URL("./worker.ts", import.meta.url), { type: "module" }));

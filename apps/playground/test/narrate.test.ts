@@ -4,7 +4,7 @@ import { type Action, allFaults, faultKinds, registers, simulate, type Simulatio
 import { cutsOf, describeAction } from "../src/run/describe-action.ts";
 import { isLandmark, isRoutine, narrate } from "../src/run/narrate.ts";
 import type { ShownStep } from "../src/run/report.ts";
-import { lanesOf } from "../src/view/run-lanes.tsx";
+import { lanesOf } from "../src/view/cluster-view.tsx";
 import { ambientFaults, faultGroups } from "../src/view/fault-words.ts";
 
 async function storyOf(options: Partial<SimulationOptions<never, unknown, unknown>>): Promise<readonly ShownStep[]> {

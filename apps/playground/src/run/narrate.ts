@@ -3,7 +3,7 @@
 import type { NodeView, SimulationStep, StepEvent } from "@quorate/simulator";
 import { describeAction } from "./describe-action.ts";
 import { describeMessage } from "./describe-message.ts";
-import type { Arrow, Line, ShownStep } from "./report.ts";
+import type { Line, ShownStep } from "./report.ts";
 
 /** Returns the step with its lines of text. `before`: the nodes after the previous step. */
 export function narrate({ atMs, events, nodes }: SimulationStep, before: readonly NodeView[]): ShownStep {
@@ -12,8 +12,10 @@ export function narrate({ atMs, events, nodes }: SimulationStep, before: readonl
     return previous === undefined || previous === node ? [] : changesOf(previous, node);
   });
   // The simulator records a fault after its immediate effects; as the cause, it comes first here.
-  const told = [...events].toSorted((a, b) => Number(b.type === "fault") - Number(a.type === "fault"));
-  return { atMs, lines: [...told.map(lineOf), ...changes], arrows: events.flatMap(arrowOf), nodes };
+  const told = events.toSorted((a, b) => Number(b.type === "fault") - Number(a.type === "fault"));
+  const messages = events.filter((event) => event.type === "message");
+  const arrows = messages.map(({ message: { from, to } }) => ({ from, to }));
+  return { atMs, lines: [...told.map(lineOf), ...changes], arrows, nodes };
 }
 
 /** Whether a reader who skips ahead stops at this step: a fault, or a change of role. */
@@ -27,6 +29,7 @@ export function isRoutine({ lines }: ShownStep): boolean {
 }
 
 function lineOf(event: StepEvent): Line {
+  const at = "index" in event && event.index !== undefined ? `, state at index ${event.index}` : "";
   switch (event.type) {
     case "message":
       return describeMessage(event.message);
@@ -43,9 +46,9 @@ function lineOf(event: StepEvent): Line {
     case "invoke":
       return { kind: "client", text: `A client asks ${event.nodeId}: ${event.call} (operation ${event.operation})` };
     case "ok":
-      return { kind: "client", text: `${event.client} is answered${at(event.index)}` };
+      return { kind: "client", text: `${event.client} is answered${at}` };
     case "fail":
-      return { kind: "client", text: `${event.client} is answered: the comparison failed${at(event.index)}` };
+      return { kind: "client", text: `${event.client} is answered: the comparison failed${at}` };
     case "info":
       return { kind: "client", text: `${event.client} does not learn whether its operation took effect` };
     case "refused":
@@ -53,77 +56,42 @@ function lineOf(event: StepEvent): Line {
   }
 }
 
-function at(index: number | undefined): string {
-  return index === undefined ? "" : `, state at index ${index}`;
-}
-
-function arrowOf(event: StepEvent): readonly Arrow[] {
-  if (event.type !== "message") return [];
-  const { from, to } = event.message;
-  return [{ from, to }];
-}
-
 function changesOf(before: NodeView, now: NodeView): readonly Line[] {
-  return [...conditionChange(before, now), ...roleChange(before, now), ...logChanges(before, now)];
-}
-
-function conditionChange(before: NodeView, now: NodeView): readonly Line[] {
-  if (before.condition === now.condition) return [];
-  switch (now.condition) {
-    case "paused":
-      return [{ kind: "node", text: `${now.id} is paused` }];
-    case "running":
-      return [{ kind: "node", text: before.condition === "paused" ? `${now.id} goes on` : `${now.id} serves` }];
-    case "failed":
-      return [{ kind: "node", text: `${now.id} gives up: its disk has failed` }];
-    case "lost":
-      return [{ kind: "node", text: `${now.id} cannot come back as it is` }];
-    // There is an event for each of these.
-    case "starting":
-    case "down":
-      return [];
-  }
-}
-
-function roleChange(before: NodeView, now: NodeView): readonly Line[] {
-  const { id, term, status, votedFor } = now;
+  const { id, condition, term, votedFor, status, log } = now;
   const lines: Line[] = [];
-  if (status !== undefined && before.status !== undefined && status.role !== before.status.role) {
-    lines.push({ kind: "role", text: `${id} becomes ${roleNames[status.role]} in term ${term}` });
-  } else if (term !== before.term) {
-    lines.push({ kind: "log", text: `${id} is now in term ${term}` });
-  }
+  const add = (kind: Line["kind"], text: string): void => void lines.push({ kind, text: `${id} ${text}` });
+  // There are events for the other conditions.
+  const conditions: Partial<Record<NodeView["condition"], string>> = {
+    paused: "is paused",
+    running: before.condition === "paused" ? "goes on" : "serves",
+    failed: "gives up: its disk has failed",
+    lost: "cannot come back as it is",
+  };
+  if (condition !== before.condition && conditions[condition]) add("node", conditions[condition]);
+
+  const hasNewRole = status !== undefined && before.status !== undefined && status.role !== before.status.role;
+  if (hasNewRole) add("role", `becomes ${titleOfRole(status.role)} in term ${term}`);
+  else if (term !== before.term) add("log", `is now in term ${term}`);
   const isNewVote = votedFor !== undefined && (votedFor !== before.votedFor || term !== before.term);
-  if (isNewVote && votedFor !== id) lines.push({ kind: "log", text: `${id} votes for ${votedFor} in term ${term}` });
-  const leaderId = status?.leaderId;
-  if (leaderId !== undefined && leaderId !== id && leaderId !== before.status?.leaderId) {
-    lines.push({ kind: "log", text: `${id} follows ${leaderId}` });
-  }
+  if (isNewVote && votedFor !== id) add("log", `votes for ${votedFor} in term ${term}`);
+  const leaderId = status?.leaderId ?? id;
+  if (leaderId !== id && leaderId !== before.status?.leaderId) add("log", `follows ${leaderId}`);
+
+  if (log.lastIndex < before.log.lastIndex) add("log", `removes entries from ${log.lastIndex + 1} on`);
+  if (log.lastIndex > before.log.lastIndex) add("log", `has entries up to ${log.lastIndex}`);
+  if (log.base.index > before.log.base.index) add("log", `keeps a snapshot instead of entries up to ${log.base.index}`);
+  if (status === undefined || before.status === undefined) return lines;
+  const { commitIndex, lastApplied } = status;
+  if (commitIndex > before.status.commitIndex) add("log", `knows entries up to ${commitIndex} to be committed`);
+  if (lastApplied > before.status.lastApplied) add("log", `has applied entries up to ${lastApplied}`);
   return lines;
 }
 
-/** Names of the roles in words. */
-export const roleNames = {
-  follower: "follower",
-  preCandidate: "pre-candidate",
-  candidate: "candidate",
-  leader: "leader",
-} as const;
+/** The role of a node in words, or its condition if it does not run. */
+export function titleOf({ status, condition }: NodeView): string {
+  return status === undefined || condition === "paused" ? condition : titleOfRole(status.role);
+}
 
-function logChanges(before: NodeView, now: NodeView): readonly Line[] {
-  const { id, log, status } = now;
-  const lines: Line[] = [];
-  const say = (text: string): void => void lines.push({ kind: "log", text: `${id} ${text}` });
-  if (log.lastIndex < before.log.lastIndex) say(`removes entries from ${log.lastIndex + 1} on`);
-  if (log.lastIndex > before.log.lastIndex) say(`has entries up to ${log.lastIndex}`);
-  if (log.base.index > before.log.base.index) say(`keeps a snapshot instead of entries up to ${log.base.index}`);
-  const committed = status?.commitIndex;
-  if (committed !== undefined && before.status !== undefined && committed > before.status.commitIndex) {
-    say(`knows entries up to ${committed} to be committed`);
-  }
-  const applied = status?.lastApplied;
-  if (applied !== undefined && before.status !== undefined && applied > before.status.lastApplied) {
-    say(`has applied entries up to ${applied}`);
-  }
-  return lines;
+function titleOfRole(role: string): string {
+  return role === "preCandidate" ? "pre-candidate" : role;
 }

@@ -3,10 +3,7 @@
 import type { NodeView, Settings, SimulationOptions, SimulationResult, TimedAction } from "@quorate/simulator";
 
 /** The options that a link or the form can set. State machine and workload are fixed in the worker. */
-export type RunOptions = Omit<
-  SimulationOptions<never, unknown, unknown>,
-  "stateMachine" | "workload" | "onStep" | "shrinkRuns" | "playgroundUrl"
->;
+export type RunOptions = Omit<SimulationOptions<never, unknown, unknown>, "stateMachine" | "workload" | "onStep">;
 
 /** One line of the story. */
 export type Line = {
@@ -15,25 +12,21 @@ export type Line = {
   readonly text: string;
 };
 
-/** A message that arrives in a step. */
-export type Arrow = { readonly from: string; readonly to: string };
-
 /** A step as the page shows it. */
 export type ShownStep = {
   /** Virtual time in ms. */
   readonly atMs: number;
   readonly lines: readonly Line[];
-  readonly arrows: readonly Arrow[];
+  /** The messages that arrive. */
+  readonly arrows: readonly { readonly from: string; readonly to: string }[];
   readonly nodes: readonly NodeView[];
 };
 
-/** How a run ended. */
+type Figures = "simulatedMs" | "recoveryMs" | "traceHash" | "committed" | "operations";
+
+/** How a run ended: every property held, or one is broken. */
 export type Outcome =
-  | ({ readonly type: "held" } & Pick<
-      SimulationResult,
-      "simulatedMs" | "recoveryMs" | "events" | "traceHash" | "committed" | "operations"
-    >)
-  /** A property does not hold. */
+  | ({ readonly type: "held" } & Pick<SimulationResult, Figures>)
   | { readonly type: "broken"; readonly property: string; readonly finding: string; readonly atMs: number };
 
 /** A run that was played to its end. */
@@ -49,7 +42,7 @@ export type FinishedRun = {
 };
 
 export type WorkerReport =
-  | { readonly type: "progress"; readonly atMs: number }
+  | { readonly type: "running"; readonly atMs: number }
   | { readonly type: "finished"; readonly run: FinishedRun }
-  /** The options cannot be run. */
+  /** A link, or what was chosen, cannot be run. */
   | { readonly type: "refused"; readonly message: string };

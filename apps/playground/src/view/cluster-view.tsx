@@ -1,58 +1,81 @@
-// The simulated cluster in the step that is shown. The table of nodes has the same in words.
+// The cluster in pictures: a ring for the step that is shown, and lanes for the roles over time. The logs have the same in words.
 
-import { Ring, type RingLink, type RingNode } from "@quorate/dashboard/views";
+import { Lanes, Ring, type RingLink, type RingNode } from "@quorate/dashboard/views";
 import type { NodeView } from "@quorate/simulator";
 import type { JSX } from "preact";
-import type { Playground } from "../playground/playground.ts";
-import { cutsOf } from "../run/describe-action.ts";
-import { roleNames } from "../run/narrate.ts";
-import type { Arrow, FinishedRun } from "../run/report.ts";
+import { useMemo } from "preact/hooks";
+import type { RunProps } from "../playground.ts";
+import { cutsOf, endsOf } from "../run/describe-action.ts";
+import { titleOf } from "../run/narrate.ts";
+import type { FinishedRun, ShownStep } from "../run/report.ts";
 
-/** The cluster of a run. */
-export function ClusterView({
-  playground,
-  run,
-}: {
-  readonly playground: Playground;
-  readonly run: FinishedRun;
-}): JSX.Element {
-  const step = playground.step.value;
-  const { nodes = [], arrows = [], atMs = 0 } = step ?? {};
-  const cuts = cutAt(run, atMs);
+export function ClusterView({ playground, run }: RunProps): JSX.Element {
+  const { nodes = [], arrows = [], atMs = 0 } = playground.step.value ?? {};
   const links = [
     ...nodes.map(({ id, status }): RingLink => ({ from: id, to: status?.leaderId ?? id, kind: "idle" })),
-    ...cuts.flatMap(({ from, to }): RingLink[] => {
-      const isBothWays = cuts.some((back) => back.from === to && back.to === from);
-      return isBothWays && from > to
-        ? []
-        : [{ from, to, kind: "cut", label: isBothWays ? "cut" : `${from}→${to} cut` }];
-    }),
+    ...cutAt(run, atMs),
     ...arrows.map((arrow): RingLink => ({ ...arrow, kind: "messages" })),
   ];
   return <Ring nodes={nodes.map(ringNodeOf)} links={links} />;
 }
 
 function ringNodeOf(node: NodeView): RingNode {
-  const { id, term, condition, status } = node;
-  const title = status === undefined || condition === "paused" ? condition : roleNames[status.role];
-  return { id, role: roleOf(node), title, notes: [`term ${term}`] };
+  return { id: node.id, role: roleOf(node), title: titleOf(node), notes: [`term ${node.term}`] };
 }
 
-export function roleOf({ condition, status }: NodeView): RingNode["role"] {
+function roleOf({ condition, status }: NodeView): RingNode["role"] {
   if (status === undefined || condition !== "running") return "away";
-  if (status.role === "leader" || status.role === "follower") return status.role;
-  return "candidate";
+  return status.role === "preCandidate" ? "candidate" : status.role;
 }
 
 /** The links that an action of the script has cut; all are whole again when the faults end. */
-function cutAt({ script, settings }: FinishedRun, atMs: number): readonly Arrow[] {
+function cutAt({ script, settings }: FinishedRun, atMs: number): readonly RingLink[] {
   if (atMs >= settings.durationMs) return [];
   const names = script.flatMap((action) => {
     const cut = cutsOf(action);
     return cut !== undefined && action.atMs <= atMs && atMs < action.atMs + cut.forMs ? cut.links : [];
   });
-  return [...new Set(names)].map((name) => {
-    const [from = "", to = ""] = name.split(">");
-    return { from, to };
+  const cuts = endsOf([...new Set(names)]);
+  return cuts.map(({ from, to, isBothWays }) => ({
+    from,
+    to,
+    kind: "cut",
+    label: isBothWays ? "cut" : `${from}→${to} cut`,
+  }));
+}
+
+/** The lanes of a run. For the keyboard there is the slider below; the log has the same in words. */
+export function RunLanes({ playground, run }: RunProps): JSX.Element {
+  const lanes = useMemo(() => lanesOf(run.steps), [run]);
+  const fromMs = run.steps[0]?.atMs ?? 0;
+  const untilMs = run.steps.at(-1)?.atMs ?? fromMs;
+  const nowMs = playground.step.value?.atMs ?? 0;
+  return (
+    <Lanes lanes={lanes} fromMs={fromMs} untilMs={untilMs}>
+      {(place) => (
+        <div
+          class="seek"
+          onClick={({ offsetX, currentTarget }) =>
+            playground.seekTime(fromMs + (offsetX / currentTarget.clientWidth) * (untilMs - fromMs))
+          }
+        >
+          {run.script.map(({ atMs }, at) => (
+            <span key={at} class="fault" style={place({ fromMs: atMs, untilMs: atMs })} />
+          ))}
+          <span style={place({ fromMs: nowMs, untilMs: nowMs })} />
+        </div>
+      )}
+    </Lanes>
+  );
+}
+
+export function lanesOf(steps: readonly ShownStep[]) {
+  return (steps[0]?.nodes ?? []).map(({ id }, position) => {
+    const all = steps.flatMap(({ atMs, nodes }) => {
+      const view = nodes[position];
+      return view === undefined ? [] : [{ atMs, role: roleOf(view), term: view.term }];
+    });
+    const changes = all.filter(({ role, term }, at) => all[at - 1]?.role !== role || all[at - 1]?.term !== term);
+    return { id, changes };
   });
 }

@@ -1,29 +1,33 @@
 // Controls to move through a run: by event, by important event, by time, or automatically. The slider shows the roles of the
 // nodes.
 
-import { useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
-import type { Playground } from "../playground/playground.ts";
-import type { FinishedRun } from "../run/report.ts";
+import type { RunProps } from "../playground.ts";
+import { RunLanes } from "./cluster-view.tsx";
 import { exactMilliseconds } from "./milliseconds.ts";
-import { RunLanes } from "./run-lanes.tsx";
 
-type Props = { readonly playground: Playground; readonly run: FinishedRun };
-
-/** The controls of a run. */
-export function Controls({ playground, run }: Props): JSX.Element {
+export function Controls({ playground, run }: RunProps): JSX.Element {
+  const { isPlaying, showsRoutine } = playground;
+  // Nothing moves by itself where the reader has asked for less motion.
+  const mayPlay = !matchMedia("(prefers-reduced-motion: reduce)").matches;
   return (
     <div class="controls">
       <div class="buttons">
         <Step label="First event" icon="first" onClick={() => playground.seek(0)} />
         <Step label="Previous fault or change of role" icon="leapBack" onClick={() => playground.leap(-1)} />
         <Step label="Previous event" icon="back" onClick={() => playground.walk(-1)} />
-        <Play playground={playground} />
+        {mayPlay && (
+          <button class="play" onClick={() => playground.togglePlay()}>
+            {isPlaying.value ? "Pause" : "Play"}
+          </button>
+        )}
         <Step label="Next event" icon="forward" onClick={() => playground.walk(1)} />
         <Step label="Next fault or change of role" icon="leapForward" onClick={() => playground.leap(1)} />
         <Step label="Last event" icon="last" onClick={() => playground.seek(Infinity)} />
-        <Routine playground={playground} />
+        <label class="routine">
+          <input type="checkbox" checked={showsRoutine} onChange={() => (showsRoutine.value = !showsRoutine.value)} />{" "}
+          stop at heartbeats too
+        </label>
       </div>
       <RunLanes playground={playground} run={run} />
       <Slider playground={playground} run={run} />
@@ -56,54 +60,24 @@ function Step({ label, icon, onClick }: StepProps): JSX.Element {
   );
 }
 
-/** Nothing moves by itself where the reader has asked for less motion. */
-function Play({ playground }: { readonly playground: Playground }): JSX.Element | null {
-  const isCalm = useSignal(false);
-  useEffect(() => {
-    isCalm.value = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  }, [isCalm]);
-  if (isCalm.value) return null;
-  return (
-    <button class="play" onClick={() => playground.togglePlay()}>
-      {playground.isPlaying.value ? "Pause" : "Play"}
-    </button>
-  );
-}
-
-function Routine({ playground }: { readonly playground: Playground }): JSX.Element {
-  const { showsRoutine } = playground;
-  return (
-    <label class="routine">
-      <input
-        type="checkbox"
-        checked={showsRoutine.value}
-        onChange={(event) => (showsRoutine.value = event.currentTarget.checked)}
-      />{" "}
-      stop at heartbeats too
-    </label>
-  );
-}
-
-function Slider({ playground, run }: Props): JSX.Element {
-  const atMs = useComputed(() => playground.step.value?.atMs ?? 0);
-  const first = run.steps[0]?.atMs ?? 0;
-  const last = run.steps.at(-1)?.atMs ?? 0;
+function Slider({ playground, run }: RunProps): JSX.Element {
+  const atMs = playground.step.value?.atMs ?? 0;
   const place = `event ${playground.position.value + 1} of ${run.steps.length}`;
   return (
     <div class="slider">
       <input
         type="range"
         aria-label="Virtual time"
-        aria-valuetext={`${exactMilliseconds(atMs.value)}, ${place}`}
-        min={first}
-        max={last}
+        aria-valuetext={`${exactMilliseconds(atMs)}, ${place}`}
+        min={run.steps[0]?.atMs}
+        max={run.steps.at(-1)?.atMs}
         step="any"
-        value={atMs.value}
+        value={atMs}
         onInput={(event) => playground.seekTime(event.currentTarget.valueAsNumber)}
       />
       {/* The slider has said it. */}
       <p aria-hidden="true">
-        <b>{exactMilliseconds(atMs.value)}</b> <span>{place}</span>
+        <b>{exactMilliseconds(atMs)}</b> <span>{place}</span>
       </p>
     </div>
   );

@@ -1,57 +1,15 @@
-// Every event as text: those around the step that is shown, and all of them as a file.
+// Every event as text: the step that is shown, those around it, and all of them as a file.
 
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Playground } from "../playground/playground.ts";
+import type { RunProps } from "../playground.ts";
 import { isRoutine } from "../run/narrate.ts";
 import type { FinishedRun, Line, ShownStep } from "../run/report.ts";
 import { exactMilliseconds } from "./milliseconds.ts";
+import { Sign } from "./outcome-view.tsx";
 
 /** How many steps are listed before and after the one that is shown. */
 const AROUND = 40;
-
-type Props = { readonly playground: Playground; readonly run: FinishedRun };
-
-/** The log. */
-export function EventLog({ playground, run }: Props): JSX.Element {
-  const list = useRef<HTMLOListElement>(null);
-  const position = playground.position.value;
-  const listed = around(run.steps, { position, showsRoutine: playground.showsRoutine.value });
-  useEffect(() => {
-    const current = list.current?.querySelector<HTMLElement>("[aria-current]");
-    if (list.current !== null && current != null) {
-      list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;
-    }
-  }, [position, playground.showsRoutine.value]);
-  return (
-    <section class="log" aria-label="Log">
-      <h3>Log</h3>
-      {/* It scrolls, so it takes the focus. */}
-      <ol ref={list} tabIndex={0} aria-label="Events around this step">
-        {listed.map(({ step, place }) => (
-          <li key={place} aria-current={place === position ? "step" : undefined}>
-            <button onClick={() => playground.seek(place)}>
-              <time>{step.atMs.toFixed(1)}</time>
-              <span>
-                {step.lines.map(({ kind, text }, line) => (
-                  <span key={line} class={kind}>
-                    <span aria-hidden="true">{signOf(kind)}</span> {text}
-                  </span>
-                ))}
-              </span>
-            </button>
-          </li>
-        ))}
-      </ol>
-      <button onClick={() => save(run)}>Save the whole log as text</button>
-    </section>
-  );
-}
-
-/** A sign for each kind of line. */
-export function signOf(kind: Line["kind"]): string {
-  return signs[kind];
-}
 
 const signs: Readonly<Record<Line["kind"], string>> = {
   message: "→",
@@ -64,22 +22,66 @@ const signs: Readonly<Record<Line["kind"], string>> = {
   broken: "✗",
 };
 
-function around(
-  steps: readonly ShownStep[],
-  { position, showsRoutine }: { readonly position: number; readonly showsRoutine: boolean },
-): readonly { readonly step: ShownStep; readonly place: number }[] {
-  const take = (direction: 1 | -1) => {
+/** The step that is shown: the same for the eye and for a screen reader. */
+export function StepView({ playground, run }: RunProps): JSX.Element {
+  const isFirst = playground.position.value === 0;
+  return (
+    <div class="now" role="group" aria-live={playground.isPlaying.value ? "off" : "polite"} aria-label="This step">
+      {isFirst && run.forgotten > 0 && <p>{run.forgotten} earlier steps were too many to keep.</p>}
+      <ul>
+        {playground.step.value?.lines.map(({ kind, text }, position) => (
+          <li key={position} class={kind}>
+            <Sign>{signs[kind]}</Sign> {text}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function EventLog({ playground, run }: RunProps): JSX.Element {
+  const list = useRef<HTMLOListElement>(null);
+  const position = playground.position.value;
+  const showsRoutine = playground.showsRoutine.value;
+  const isListed = (step: ShownStep, place: number) => place === position || showsRoutine || !isRoutine(step);
+  /** Returns up to `count` listed steps, from a place on in one direction. */
+  const take = (from: number, { direction, count }: { direction: 1 | -1; count: number }) => {
     const found: { step: ShownStep; place: number }[] = [];
-    for (let place = position + direction; found.length < AROUND; place += direction) {
-      const step = steps[place];
-      if (step === undefined) break;
-      if (showsRoutine || !isRoutine(step)) found.push({ step, place });
+    for (let place = from, step = run.steps[place]; step && found.length < count; step = run.steps[place]) {
+      if (isListed(step, place)) found.push({ step, place });
+      place += direction;
     }
     return found;
   };
-  const step = steps[position];
-  const current = step === undefined ? [] : [{ step, place: position }];
-  return [...take(-1).toReversed(), ...current, ...take(1)];
+  const earlier = take(position - 1, { direction: -1, count: AROUND }).toReversed();
+  const listed = [...earlier, ...take(position, { direction: 1, count: AROUND + 1 })];
+  useEffect(() => {
+    const current = list.current?.querySelector<HTMLElement>("[aria-current]");
+    if (list.current && current) list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;
+  }, [position, showsRoutine]);
+  return (
+    <section class="log" aria-label="Log">
+      <h3>Log</h3>
+      {/* It scrolls, so it takes the focus. */}
+      <ol ref={list} tabIndex={0} aria-label="Events around this step">
+        {listed.map(({ step, place }) => (
+          <li key={place} aria-current={place === position ? "step" : undefined}>
+            <button onClick={() => playground.seek(place)}>
+              <time>{step.atMs.toFixed(1)}</time>
+              <span>
+                {step.lines.map(({ kind, text }, line) => (
+                  <span key={line} class={kind}>
+                    <span aria-hidden="true">{signs[kind]}</span> {text}
+                  </span>
+                ))}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      <button onClick={() => save(run)}>Save the whole log as text</button>
+    </section>
+  );
 }
 
 function save({ steps, settings }: FinishedRun): void {
@@ -87,9 +89,6 @@ function save({ steps, settings }: FinishedRun): void {
     each.map(({ text }) => `${exactMilliseconds(atMs).padStart(14)}  ${text}`),
   );
   const url = URL.createObjectURL(new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
-  const link = document.createElement("a");
-  link.href = url;
-  link.download = `quorate-seed-${settings.seed}.txt`;
-  link.click();
+  Object.assign(document.createElement("a"), { href: url, download: `quorate-seed-${settings.seed}.txt` }).click();
   URL.revokeObjectURL(url);
 }

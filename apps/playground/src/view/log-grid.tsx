@@ -4,15 +4,14 @@
 import type { NodeView } from "@quorate/simulator";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Playground } from "../playground/playground.ts";
-import { roleNames } from "../run/narrate.ts";
-import { termColour } from "./term-colour.ts";
+import type { PageProps } from "../playground.ts";
+import { titleOf } from "../run/narrate.ts";
 
 /** How many indexes are shown: the latest. */
 const COLUMNS = 24;
 
 /** The logs of all nodes in the step that is shown. */
-export function LogGrid({ playground }: { readonly playground: Playground }): JSX.Element {
+export function LogGrid({ playground }: PageProps): JSX.Element {
   const nodes = playground.step.value?.nodes ?? [];
   const lastIndex = Math.max(0, ...nodes.map(({ log }) => log.lastIndex));
   const firstIndex = Math.max(1, lastIndex - COLUMNS + 1);
@@ -41,71 +40,56 @@ export function LogGrid({ playground }: { readonly playground: Playground }): JS
           </thead>
           <tbody>
             {nodes.map((node) => (
-              <Row key={node.id} node={node} indexes={indexes} />
+              <tr key={node.id} class={node.condition}>
+                <th scope="row">{node.id}</th>
+                <td>{titleOf(node)}</td>
+                <td>{node.term}</td>
+                <td>{node.votedFor ?? "–"}</td>
+                <td>{node.status?.commitIndex ?? "–"}</td>
+                {indexes.map((index) => (
+                  <td key={index}>{entryAt(node, index)}</td>
+                ))}
+              </tr>
             ))}
           </tbody>
         </table>
       </div>
       <p class="legend">
-        <span class="entry committed" aria-hidden="true">
-          2
-        </span>{" "}
-        committed entry of term 2, as this node knows{" "}
-        <span class="entry" aria-hidden="true">
-          2
-        </span>{" "}
-        not known to be committed{" "}
-        <span class="entry committed applied" aria-hidden="true">
-          2
-        </span>{" "}
-        with a dot: applied <span class="entry snapshot" aria-hidden="true" /> in a snapshot
+        <Sample kind="committed" /> committed entry of term 2, as this node knows <Sample kind="" /> not known to be
+        committed <Sample kind="committed applied" /> with a dot: applied <Sample kind="snapshot" /> in a snapshot
       </p>
     </section>
   );
 }
 
-function Row({ node, indexes }: { readonly node: NodeView; readonly indexes: readonly number[] }): JSX.Element {
-  const { id, condition, term, votedFor, status } = node;
+function Sample({ kind }: { readonly kind: string }): JSX.Element {
   return (
-    <tr class={condition}>
-      <th scope="row">{id}</th>
-      <td>{status === undefined || condition === "paused" ? condition : roleNames[status.role]}</td>
-      <td>{term}</td>
-      <td>{votedFor ?? "–"}</td>
-      <td>{status?.commitIndex ?? "–"}</td>
-      {indexes.map((index) => (
-        <Cell key={index} node={node} index={index} />
-      ))}
-    </tr>
+    <span class={`entry ${kind}`} aria-hidden="true">
+      {kind !== "snapshot" && 2}
+    </span>
   );
 }
 
-function Cell({ node, index }: { readonly node: NodeView; readonly index: number }): JSX.Element {
-  const { log, status } = node;
+function entryAt({ log, status }: NodeView, index: number): JSX.Element | undefined {
   if (index <= log.base.index) {
     return (
-      <td>
-        <span class="entry snapshot" title={`${index}: in a snapshot`}>
-          <span class="unseen">in a snapshot</span>
-        </span>
-      </td>
+      <span class="entry snapshot" title={`${index}: in a snapshot`}>
+        <span class="unseen">in a snapshot</span>
+      </span>
     );
   }
   const term = log.termRuns.findLast(({ firstIndex }) => firstIndex <= index)?.term;
-  if (index > log.lastIndex || term === undefined) return <td />;
+  if (index > log.lastIndex || term === undefined) return undefined;
   const isCommitted = index <= (status?.commitIndex ?? 0);
   const isApplied = index <= (status?.lastApplied ?? 0);
-  const says = `${isCommitted ? "committed" : "not known to be committed"}${isApplied ? ", applied" : ""}`;
+  const state = `${isCommitted ? "committed" : "not known to be committed"}${isApplied ? ", applied" : ""}`;
+  const kind = `entry${isCommitted ? " committed" : ""}${isApplied ? " applied" : ""}`;
+  // Neighbouring terms get distant hues; the stylesheet sets the lightness.
+  const colour = `oklch(var(--term-light) var(--term-chroma) ${(200 + term * 137.5) % 360})`;
   return (
-    <td>
-      <span
-        class={`entry${isCommitted ? " committed" : ""}${isApplied ? " applied" : ""}`}
-        style={{ "--term": termColour(term) }}
-        title={`entry ${index} of term ${term}: ${says}`}
-      >
-        {term}
-        <span class="unseen">, {says}</span>
-      </span>
-    </td>
+    <span class={kind} style={{ "--term": colour }} title={`entry ${index} of term ${term}: ${state}`}>
+      {term}
+      <span class="unseen">, {state}</span>
+    </span>
   );
 }

@@ -1,4 +1,4 @@
 // The playground as it is, with another worker.
-import { openPlayground } from "../../src/playground/open-playground.tsx";
+import { openPlayground } from "../../src/open-playground.tsx";
 
 openPlayground(() => new Worker(new URL("./broken-worker.ts", import.meta.url), { type: "module" }));

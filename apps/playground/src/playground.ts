@@ -1,32 +1,30 @@
 // The state of the page: which run it shows and where in it the reader is. Views read its signals and call its methods.
 
-import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { playgroundLink, readPlaygroundLink } from "@quorate/simulator";
-import { isLandmark, isRoutine } from "../run/narrate.ts";
-import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "../run/report.ts";
+import { isLandmark, isRoutine } from "./run/narrate.ts";
+import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "./run/report.ts";
 
-export type Phase =
-  | { readonly type: "idle" }
-  | { readonly type: "running"; readonly atMs: number }
-  | { readonly type: "finished"; readonly run: FinishedRun }
-  /** A link, or what was chosen, cannot be run. */
-  | { readonly type: "refused"; readonly message: string };
+/** The properties of a view of the page, and of a view of a finished run. */
+export type PageProps = { readonly playground: Playground };
+export type RunProps = PageProps & { readonly run: FinishedRun };
+
+/** A run in progress, its end, or nothing. */
+type Phase = WorkerReport | { readonly type: "idle" };
 
 /** Time between two steps while the run is played, in ms. */
 const PLAY_MS = 120;
 
 /** The playground behind the page. */
 export class Playground {
-  readonly phase: Signal<Phase> = signal<Phase>({ type: "idle" });
+  readonly phase = signal<Phase>({ type: "idle" });
   /** Which step is shown. */
-  readonly position: Signal<number> = signal(0);
+  readonly position = signal(0);
   /** Whether stepping stops at heartbeats too. */
-  readonly showsRoutine: Signal<boolean> = signal(false);
-  readonly isPlaying: Signal<boolean> = signal(false);
-  readonly run: ReadonlySignal<FinishedRun | undefined> = computed(() =>
-    this.phase.value.type === "finished" ? this.phase.value.run : undefined,
-  );
-  readonly step: ReadonlySignal<ShownStep | undefined> = computed(() => this.run.value?.steps[this.position.value]);
+  readonly showsRoutine = signal(false);
+  readonly isPlaying = signal(false);
+  readonly run = computed(() => (this.phase.value.type === "finished" ? this.phase.value.run : undefined));
+  readonly step = computed(() => this.run.value?.steps[this.position.value]);
   readonly #startWorker: () => Worker;
   #worker: Worker | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -55,8 +53,7 @@ export class Playground {
       event.preventDefault();
       this.#end({ type: "refused", message: `the run could not be carried out: ${event.message}` });
     });
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A worker has no origin.
-    worker.postMessage(options);
+    worker.postMessage(options, []);
   }
 
   /** Gives up a run that takes too long. */
@@ -78,8 +75,7 @@ export class Playground {
 
   /** Shows the latest step at a moment, in ms of virtual time. */
   seekTime(atMs: number): void {
-    const next = this.#steps.findIndex((step) => step.atMs > atMs);
-    this.seek(next === -1 ? this.#steps.length - 1 : next - 1);
+    this.seek(this.#steps.findLastIndex((step) => step.atMs <= atMs));
   }
 
   /** Goes to the next (1) or the previous (-1) step that is worth a stop. */
@@ -94,20 +90,16 @@ export class Playground {
 
   /** Begins to walk by itself, or stops. */
   togglePlay(): void {
-    if (this.isPlaying.value) this.#pause();
-    else {
-      this.isPlaying.value = true;
-      this.#timer = setInterval(() => this.#playOn(), PLAY_MS);
-    }
+    if (this.isPlaying.value) return this.#pause();
+    this.isPlaying.value = true;
+    this.#timer = setInterval(() => {
+      this.walk(1);
+      if (this.position.value >= this.#steps.length - 1) this.#pause();
+    }, PLAY_MS);
   }
 
   get #steps(): readonly ShownStep[] {
     return this.run.value?.steps ?? [];
-  }
-
-  #playOn(): void {
-    this.walk(1);
-    if (this.position.value >= this.#steps.length - 1) this.#pause();
   }
 
   #pause(): void {
@@ -123,18 +115,10 @@ export class Playground {
   }
 
   #onReport(report: WorkerReport): void {
-    switch (report.type) {
-      case "progress":
-        this.phase.value = { type: "running", atMs: report.atMs };
-        return;
-      case "refused":
-        this.#end(report);
-        return;
-      case "finished":
-        this.#end(report);
-        // A broken run is read from its end, another from its beginning.
-        this.seek(report.run.outcome.type === "broken" ? Infinity : 0);
-    }
+    if (report.type === "running") this.phase.value = report;
+    else this.#end(report);
+    // A broken run is read from its end, another from its beginning.
+    if (this.run.value?.outcome.type === "broken") this.seek(Infinity);
   }
 
   #end(phase: Phase): void {
