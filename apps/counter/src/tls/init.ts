@@ -55,6 +55,7 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
     const message = `"${wrong}" is not a valid name.`;
     throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
   }
+  refuseSharedFiles(directory, ["ca", "ca-next", ...ids, ...names.map((name) => `client-${name}`)]);
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const ca = filesOf(directory, "ca");
   const known = readAuthority(ca);
@@ -73,4 +74,15 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   const nodes = await Promise.all(ids.map(issueNode));
   const clients = await Promise.all(names.map((name) => issue(name, `client-${name}`, { subject: name })));
   return { ca: ca.cert, caKey: ca.key, isNewAuthority: known === undefined, nodes, clients };
+}
+
+/** A node named `ca` or `ca-key` would overwrite the key of the authority. Some file systems ignore the case. */
+function refuseSharedFiles(directory: string, names: readonly string[]): void {
+  const files = names.flatMap((name) => Object.values(filesOf(directory, name)));
+  const shared = files.find((file, at) =>
+    files.slice(0, at).some((other) => other.toLowerCase() === file.toLowerCase()),
+  );
+  if (shared === undefined) return;
+  const message = `${shared} would be the file of two certificates or keys.`;
+  throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint: "Rename the node or client." });
 }

@@ -97,6 +97,20 @@ describe("quorate tls init", () => {
     expect(stderr).toMatch(message);
   });
 
+  test.each([
+    ["--nodes", "ca"],
+    ["--nodes", "CA-key"],
+    ["--nodes", "ca-next"],
+    ["--nodes", "n1,n1-key"],
+    ["--nodes", "client-a", "--clients", "a"],
+  ])("refuses names whose files would replace others: %s %s", async (...names) => {
+    await forDemo();
+    const key = () => readFileSync(join(directory, "ca-key.pem"), "utf8");
+    const before = key();
+    const { exitCode } = await init("--cluster", "demo", "--renew", ...names);
+    expect({ exitCode, isKept: key() === before }).toEqual({ exitCode: 2, isKept: true });
+  });
+
   test("refuses an authority without its key", async () => {
     await forDemo();
     rmSync(join(directory, "ca-key.pem"));
