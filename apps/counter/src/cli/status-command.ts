@@ -52,7 +52,7 @@ function conditionOf(health: ClusterHealth): string {
 
 function textOf({ io }: Cli, health: ClusterHealth): string {
   const head = ["NODE", "ADDRESS", "ROLE", "TERM", "COMMIT", "APPLIED", "LAG", "LAST CONTACT", "ERRORS"];
-  const leaderText = io.isTerminal && !io.env["NO_COLOR"] ? "\u001b[1mLEADER\u001b[22m" : "LEADER";
+  const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
   const rows = health.reports.map((report) => {
     const { endpoint, id, status } = report;
     const leads = id === health.leaderId && status?.role === "leader";
@@ -60,7 +60,7 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
     return [
       id ?? "?",
       endpoint.replace(/^https?:\/\//, ""),
-      leads ? leaderText : status && roleOf(status),
+      leads ? leaderCell : status && roleOf(status),
       status?.term,
       status?.commitIndex,
       status?.lastApplied,

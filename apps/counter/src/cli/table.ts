@@ -1,16 +1,29 @@
 // Tables, durations and counts, as every command prints them.
 
-import { stripVTControlCharacters } from "node:util";
+type Cell = string | number | undefined | { readonly bold: string };
 
-type Row = readonly (string | number | undefined)[];
+/** East Asian scripts and emoji, which take two columns of a terminal. */
+const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\p{Emoji_Presentation}]/gu;
 
 /** Returns columns with two blanks between them and none at the ends of lines. An undefined cell is a dash. */
-export function tableText(head: Row, body: readonly Row[]): string {
-  const rows = [head, ...body].map((row) => row.map((cell) => String(cell ?? "-")));
-  const widthOf = (cell = ""): number => stripVTControlCharacters(cell).length;
-  const widths = head.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]))));
-  const padded = (cell: string, column: number): string => cell + " ".repeat((widths[column] ?? 0) - widthOf(cell));
+export function tableText(head: readonly string[], body: readonly (readonly Cell[])[]): string {
+  const rows = [head, ...body];
+  const widths = head.map((_, column) => Math.max(...rows.map((row) => widthOf(textOf(row[column])))));
+  const padded = (cell: Cell, column: number): string => {
+    const text = textOf(cell);
+    const shown = cell instanceof Object ? `\u001b[1m${text}\u001b[22m` : text;
+    return shown + " ".repeat((widths[column] ?? 0) - widthOf(text));
+  };
   return rows.map((row) => `${row.map(padded).join("  ").trimEnd()}\n`).join("");
+}
+
+/** Cells come from the nodes. Control characters are replaced, so that they cannot forge rows or control the terminal. */
+function textOf(cell: Cell): string {
+  return String((cell instanceof Object ? cell.bold : cell) ?? "-").replaceAll(/\p{Cc}/gu, "\uFFFD");
+}
+
+function widthOf(text: string): number {
+  return text.replaceAll(/\p{Mn}/gu, "").replaceAll(wide, "..").length;
 }
 
 export function durationText(ms: number | undefined): string | undefined {
