@@ -19,6 +19,7 @@ type Mistake =
   | "reads the buffer around its input"
   | "returns a Buffer"
   | "throws errors without a code"
+  | "throws a code instead of an error"
   | "accepts whatever can be parsed"
   | "accepts bytes after the end"
   | "has no limit";
@@ -59,6 +60,7 @@ class JsonCodec implements Codec {
       if (this.#mistake === "changes its input") input.fill(0, 0, 1);
       return envelope;
     } catch (error) {
+      if (this.#mistake === "throws a code instead of an error") throw refuse("QUORATE_DECODE_FAILED").code;
       throw this.#mistake === "throws errors without a code" ? error : refuse("QUORATE_DECODE_FAILED");
     }
   }
@@ -123,6 +125,7 @@ describe("the codec suite", () => {
     { mistake: "reads the buffer around its input", law: "reads bytes that are a part of a larger buffer" },
     { mistake: "returns a Buffer", law: "returns the bytes of entries as plain Uint8Array" },
     { mistake: "throws errors without a code", law: "rejects empty input" },
+    { mistake: "throws a code instead of an error", law: "rejects empty input" },
     { mistake: "throws errors without a code", law: "rejects a message truncated at any byte" },
     { mistake: "accepts bytes after the end", law: "rejects trailing bytes" },
     {

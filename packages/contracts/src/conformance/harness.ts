@@ -91,9 +91,9 @@ export function assertThrows(call: () => unknown, code: string, what: string): v
 
 /** Fails unless the error has this code. */
 export function assertCode(cause: unknown, code: string, what: string): void {
-  const actual = codeOf(cause) ?? String(cause);
-  if (actual !== code)
-    throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
+  if (codeOf(cause) === code) return;
+  const actual = codeOf(cause) ?? `without a code: ${String(cause)}`;
+  throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
 }
 
 /** Returns the reason if the promise rejects, and undefined if it resolves. */
