@@ -124,9 +124,9 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
     throw unanswered(attempt, error);
   }
   const { status, headers } = response;
-  const location = headers.get("location");
-  if (status === 307 && location !== null) {
-    const to = new URL(location, endpoint).origin;
+  const location = status === 307 ? headers.get("location") : null;
+  const to = location === null ? undefined : URL.parse(location, endpoint)?.origin;
+  if (to !== undefined) {
     return (
       refuseRedirect({ endpoint, to, redirectsLeft }) ?? send(cli, { ...attempt, endpoint: to }, redirectsLeft - 1)
     );

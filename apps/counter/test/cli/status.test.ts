@@ -82,3 +82,14 @@ test.each([
   const shown = await run(["status", "--endpoints", "127.0.0.1:8101"], nodes, { env, isTerminal });
   expect(shown.stdout.includes("\u001b[1mLEADER")).toBe(bold);
 });
+
+test("an endpoint that redirects to no address is reported, and the others are still shown", async () => {
+  const { service, nodes } = oneNode();
+  const fetch = async (url: string, init?: RequestInit): Promise<Response> =>
+    url.includes(":8101")
+      ? service.handle(new Request(url, init))
+      : new Response(null, { status: 307, headers: { location: "http://[" } });
+  const shown = await run(["status"], nodes, { fetch });
+  expect(shown.exitCode).toBe(0);
+  expect(shown.stderr).toContain("http://127.0.0.1:8102: QUORATE_ANSWER_INVALID");
+});
