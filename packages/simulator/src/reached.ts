@@ -108,6 +108,12 @@ export type ReachedCounters = { -readonly [Situation in keyof typeof situations]
 /** All counters at 0. */
 export const nothingReached: Readonly<ReachedCounters> = situations;
 
+/** Returns the counters that prove faults of the network and the disks. The recovery must not add to them. */
+export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {
+  const { lostWrites, tornWrites, reorderedMessages, lostStoreMessages, chunksRepeated, chunksMixed } = reached;
+  return { lostWrites, tornWrites, reorderedMessages, lostStoreMessages, chunksRepeated, chunksMixed };
+}
+
 /** Counts the situations of leaders. */
 export function countLeaderships(reached: ReachedCounters): Observer {
   const leaders = new Set<NodeId>();

@@ -11,7 +11,7 @@ import type { FaultKind } from "./faults/fault-options.ts";
 import type { Nemesis } from "./faults/nemesis.ts";
 import type { Machine } from "./machine.ts";
 import type { Settings } from "./options.ts";
-import type { ReachedCounters } from "./reached.ts";
+import { damageIn, type ReachedCounters } from "./reached.ts";
 import type { Clients } from "./workload/clients.ts";
 import type { HistoryEvent } from "./workload/history.ts";
 
@@ -62,6 +62,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   nemesis.start();
   await world.run(settings.durationMs);
   failOnViolation(run);
+  const damage = damageIn(world.reached);
 
   nemesis.heal();
   retireOutsiders(cluster);
@@ -87,7 +88,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
     committed: cluster.inspector.lastCommitted,
     operations: clients.counts,
     faults: world.injected,
-    reached: world.reached,
+    reached: { ...world.reached, ...damage },
     script: nemesis.script,
     history: [...clients.history],
   };

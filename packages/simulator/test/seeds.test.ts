@@ -89,6 +89,11 @@ test("a calm network elects once, refuses nothing for long and recovers at once"
   expect(result.recoveryMs).toBeLessThan(1_000);
 });
 
+test("messages that overtake each other during the recovery do not count as a fault", async () => {
+  const { reached } = await simulate({ seed: 1, nodes: 5, durationMs: 0, clients: 20, thinkMs: 1, ...registers() });
+  expect(reached.reorderedMessages).toBe(0);
+});
+
 test("a leader that takes itself out is needed until that is committed", async () => {
   const raft = { preVote: false, leaderLease: false };
   const { operations } = await simulate({ seed: 100_863, raft, ...registers() });

@@ -6,6 +6,8 @@ import { isCurrent, isQuorum } from "./configurations.ts";
 
 const REMEMBERED_CONFIGURATIONS = 10;
 
+type Response = { readonly atMs: number; readonly incarnation: string | undefined };
+
 export const clientCheckers: Checkers = {
   // An acknowledged write is committed exactly once, at the acknowledged position. A refused write is never committed.
   "acknowledged writes": ({ committed, report }) => {
@@ -74,8 +76,8 @@ export const clientCheckers: Checkers = {
   // A linearizable read sees every write that was acknowledged, and every state that was read, before it began. The leader
   // received messages of a majority after the read arrived, because only that proves that it still leads. Thesis 6.4.
   "fresh reads": ({ nodes, nowMs, report }) => {
-    /** Time and incarnation of the latest message that a node sent as a follower, by sender and receiver. */
-    const responses = new Map<string, { readonly atMs: number; readonly incarnation: string | undefined }>();
+    /** Time and incarnation of the latest message that a node sent as a follower, by receiver and sender. */
+    const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Response>()]));
     /** The configurations that a node has used lately, and until when; the last one is in use. */
     const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
     /** The latest heartbeat round of each term. */
@@ -87,7 +89,7 @@ export const clientCheckers: Checkers = {
       return [leader, ...inUse].some(({ configuration }) =>
         isQuorum(configuration, (voter) => {
           if (voter === leader.id) return true;
-          const latest = responses.get(`${voter} ${leader.id}`);
+          const latest = responses.get(leader.id)?.get(voter);
           return latest !== undefined && latest.atMs >= sinceMs && isCurrent(configuration, voter, latest.incarnation);
         }),
       );
@@ -100,7 +102,7 @@ export const clientCheckers: Checkers = {
           report(`${id} confirmed round ${message.round} of term ${term} before it began`);
         }
         if (type !== "heartbeatResponse" && type !== "appendResponse") return;
-        responses.set(`${id} ${to}`, { atMs: nowMs(), incarnation });
+        responses.get(to)?.set(id, { atMs: nowMs(), incarnation });
       },
       onTurn: ({ id, configuration }) => {
         const history = used.get(id) ?? [];

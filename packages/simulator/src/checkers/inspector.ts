@@ -39,13 +39,15 @@ export class Inspector {
 
   /** Calls a hook of all observers that have it. */
   readonly notify = <Name extends keyof Hooks>(name: Name, ...facts: Parameters<Hooks[Name]>): void => {
-    if (!this.#hooks.has(name))
-      this.#hooks.set(
-        name,
-        this.#observers.flatMap((observer) => observer[name] ?? []),
-      );
-    for (const hook of this.#hooks.get(name) as NonNullable<Observer[Name]>[]) hook(...facts);
+    const hooks = this.#hooks.get(name) ?? this.#collect(name);
+    for (const hook of hooks as NonNullable<Observer[Name]>[]) hook(...facts);
   };
+
+  #collect(name: keyof Hooks): readonly unknown[] {
+    const hooks = this.#observers.flatMap((observer) => observer[name] ?? []);
+    this.#hooks.set(name, hooks);
+    return hooks;
+  }
 
   #followCommitIndex(node: ObservedNode, status: NodeStatus): void {
     const seen = this.#commitSeen.get(node.id) ?? 0;

@@ -47,7 +47,8 @@ export class Network {
   readonly #random: SeededRandom;
   readonly #longestDelayMs: number;
   readonly #chunks: ChunkWatch;
-  readonly #links = new Map<LinkName, Link>();
+  /** By sender and receiver, so that no name is built for each message. */
+  readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   readonly #listeners = new Map<NodeId, Endpoint & { readonly receiver: TransportReceiver }>();
   /** The store that each server has used last. */
   readonly #incarnations = new Map<NodeId, string>();
@@ -100,14 +101,14 @@ export class Network {
   /** Cuts links, and returns a function that restores them. A link that was cut twice must be restored twice. */
   cut(names: readonly LinkName[]): () => void {
     this.#disconnect(names);
-    const links = names.map((name) => this.#link(name));
+    const links = names.map((name) => this.#link(...endsOf(name)));
     for (const link of links) link.cuts += 1;
     return () => links.forEach((link) => (link.cuts -= 1));
   }
 
   /** Links take so long for each message from now on; 0 makes them fast again. */
   slow(names: readonly LinkName[], messageMs: number): void {
-    for (const name of names) this.#link(name).messageMs = messageMs;
+    for (const name of names) this.#link(...endsOf(name)).messageMs = messageMs;
   }
 
   /**
@@ -129,7 +130,7 @@ export class Network {
 
   /** Restores all links and releases all messages. Messages that are late stay late. */
   heal(): void {
-    for (const link of this.#links.values()) Object.assign(link, { cuts: 0, messageMs: 0 });
+    for (const links of this.#links.values()) links.forEach((link) => Object.assign(link, { cuts: 0, messageMs: 0 }));
     for (const hold of this.#holds) this.#release(hold);
   }
 
@@ -143,7 +144,7 @@ export class Network {
     this.#failures += 1;
     if (this.#failures % 2 === 0) return;
     for (const name of names) {
-      const [peer = "", to = ""] = name.split(">");
+      const [peer, to] = endsOf(name);
       const event = { type: "peerDisconnected", peer, code: "QUORATE_PEER_UNREACHABLE", detail: "closed" } as const;
       const listener = this.#listeners.get(to);
       listener?.process.post(MAX_DELAY_MS, () => listener.receiver.onEvent(event));
@@ -166,7 +167,7 @@ export class Network {
 
   #travel(sent: Sent): void {
     const { nowMs, reached } = this.#world;
-    const link = this.#link(`${sent.message.from}>${sent.message.to}`);
+    const link = this.#link(sent.message.from, sent.message.to);
     const freeMs = link.messageMs === 0 ? nowMs : Math.max(nowMs, link.busyUntilMs) + link.messageMs;
     const queueMs = freeMs - nowMs;
     if (queueMs > MAX_QUEUE_MS) {
@@ -206,7 +207,13 @@ export class Network {
     else if (listener.process.isAlive) deliver();
   }
 
-  #link(name: LinkName): Link {
-    return getOrInsert(this.#links, name, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 });
+  #link(from: NodeId, to: NodeId): Link {
+    const links = this.#links.get(from) ?? getOrInsert(this.#links, from, new Map());
+    return links.get(to) ?? getOrInsert(links, to, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 });
   }
+}
+
+function endsOf(name: LinkName): [from: NodeId, to: NodeId] {
+  const [from = "", to = ""] = name.split(">");
+  return [from, to];
 }
