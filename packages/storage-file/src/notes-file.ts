@@ -20,6 +20,7 @@ export class NotesFile {
   readonly #fileSystem: FileSystem;
   readonly #path: string;
   #exists = false;
+  /** Stays rejected after a failure, which may have torn one copy: a later write could tear the other. */
   #latest: Promise<void> = Promise.resolve();
 
   constructor({ fileSystem, directory }: Place) {
@@ -47,14 +48,14 @@ export class NotesFile {
     const bytes = encode(notes);
     const textBytes = bytes.length - headerBytes;
     if (textBytes > maxNotesBytes) throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
-    const written = this.#latest.then(() => this.#store(bytes)).catch(failedTo({ action: "write", path: this.#path }));
-    this.#latest = written.catch(() => undefined);
-    return written;
+    const failed = failedTo({ action: "write", path: this.#path });
+    this.#latest = this.#latest.then(() => this.#store(bytes).catch(failed));
+    return this.#latest;
   }
 
   /** Resolves when no write is under way. */
   settled(): Promise<void> {
-    return this.#latest;
+    return this.#latest.catch(() => undefined);
   }
 
   async #store(bytes: Uint8Array): Promise<void> {

@@ -121,8 +121,7 @@ export class SegmentSupply {
   readonly #observer: SupplyObserver;
   /** The segment that is being created or was created ahead of time. */
   #prepared: Segment | undefined;
-  /** Segments that do not fit on the disk. */
-  readonly #missing = new Set<Segment>();
+  #isShortOfSpace = false;
   readonly #closing = new AbortController();
   /** Resolves at the next attempt; shared by all waiting segments. */
   #pause: Promise<void> | undefined;
@@ -133,15 +132,18 @@ export class SegmentSupply {
 
   /** Whether the disk has no space for the next segment. */
   get isShortOfSpace(): boolean {
-    return this.#missing.size > 0;
+    return this.#isShortOfSpace;
   }
 
   /** Creates a segment ahead of time. Replaces a prepared one that is too small. */
   prepare(segment: Segment): void {
     this.#prepared = segment;
     this.provide(segment, () => this.#prepared === segment).catch((error: unknown) => {
-      // Ignore the error here: the group that needs the segment tries again and reports a failure.
-      if (!isForLackOfSpace(error)) this.#observer.onFailed(error);
+      if (isForLackOfSpace(error) || this.#prepared !== segment) return;
+      // The attempts end here: the group that needs the segment tries again and reports a failure.
+      this.#prepared = undefined;
+      this.#isShortOfSpace = false;
+      this.#observer.onFailed(error);
     });
   }
 
@@ -153,19 +155,19 @@ export class SegmentSupply {
         await ensureFile(segment);
         break;
       } catch (error) {
-        if (!isForLackOfSpace(error) || signal.aborted || !isWanted()) {
-          this.#missing.delete(segment);
-          throw error;
-        }
-        if (!this.isShortOfSpace) this.#observer.onFailed(error);
-        this.#missing.add(segment);
+        if (!isForLackOfSpace(error) || signal.aborted || !isWanted()) throw error;
+        if (!this.#isShortOfSpace) this.#observer.onFailed(error);
+        this.#isShortOfSpace = true;
         this.#pause ??= delay(tryAgainMs, undefined, { signal }).catch(() => undefined);
         await this.#pause;
         this.#pause = undefined;
         if (signal.aborted) throw error;
       }
     }
-    if (this.#missing.delete(segment) && !this.isShortOfSpace) this.#observer.onSpaceReturned(segment);
+    // Only the newest segment ends a shortage: it is created last, and an older one may have been replaced without a file.
+    if (!this.#isShortOfSpace || segment !== (this.#prepared ?? segment)) return;
+    this.#isShortOfSpace = false;
+    this.#observer.onSpaceReturned(segment);
   }
 
   /** Stops waiting for disk space: pending segments fail. */

@@ -62,6 +62,18 @@ describe("after a failed sync", () => {
     expect(await codeOfRejection(storage.read(someRange))).toBe("QUORATE_CLOSED");
   });
 
+  test("queued notes are not written: they could tear the only sound copy", async () => {
+    const disk = new TestDisk();
+    const storage = storageOn(disk);
+    await storage.load();
+    await storage.writeNotes("first");
+    const failed = failOn(disk, "sync", { name: /notes/, code: "EIO" });
+    const writes = ["second", "third"].map(async (notes) => codeOfRejection(storage.writeNotes(notes)));
+    expect(await Promise.all(writes)).toEqual(["QUORATE_STORAGE_FAILED", "QUORATE_STORAGE_FAILED"]);
+    await storage.close();
+    expect(failed).toHaveLength(1);
+  });
+
   test("a store that is opened again has everything that was acknowledged", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
@@ -115,7 +127,7 @@ describe("a full disk", () => {
     });
     const range = { firstIndex: 1, lastIndex: 4, maxBytes: 1_000_000 };
     expect(await storage.read(range)).toHaveLength(4);
-    // Let the attempt for segment 3 fail too. Otherwise only segment 2 is missing, and `spaceReturned` names that one.
+    // The test disk works in microtasks: after them, the attempts for both segments have failed.
     await new Promise((resolve) => setImmediate(resolve));
     expect(order).toEqual([]);
     disk.capacityBytes = 1_000_000;

@@ -37,6 +37,10 @@ export class TestDisk {
     return [...this.#current().keys()];
   }
 
+  get usedBytes(): number {
+    return [...this.#current().values()].reduce((sum, { current }) => sum + current.length, 0);
+  }
+
   /** The bytes of a file; changes to them are changes to the file, durable at once. */
   bytesOf(name: string): Uint8Array {
     const inode = this.#find(name);
@@ -145,8 +149,7 @@ export class TestDisk {
   }
 
   #refuseBeyondCapacity(additionalBytes: number): void {
-    const used = [...this.#current().values()].reduce((sum, { current }) => sum + current.length, 0);
-    if (used + additionalBytes <= this.capacityBytes) return;
+    if (additionalBytes === 0 || this.usedBytes + additionalBytes <= this.capacityBytes) return;
     throw Object.assign(new Error("ENOSPC: no space left on the disk"), { code: "ENOSPC" });
   }
 
