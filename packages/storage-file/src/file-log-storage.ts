@@ -23,11 +23,11 @@ import {
 import type { EntryIndex } from "./entry-index.ts";
 import { type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, overwrite, withFile } from "./file-system.ts";
 import { hexOf, LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
-import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
+import { hardStateFileName, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
-import { NotesFile } from "./notes-file.ts";
+import { NotesFile, notesFileName } from "./notes-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
 import { type LogPlace, removeSegment, segmentPath, unfinishedSegmentName } from "./segment-files.ts";
@@ -194,6 +194,10 @@ class FileLogStorage implements LogStorage {
   async #repair(place: LockedPlace, names: readonly string[], log: RecoveredLog | undefined): Promise<void> {
     const { fileSystem, directory } = place;
     for (const name of names) if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
+    // These files have two copies. One must be durable before the other is written.
+    for (const name of [hardStateFileName, notesFileName].filter((each) => names.includes(each))) {
+      await withFile(fileSystem, { path: join(directory, name), mode: "write" }, (file) => file.datasync());
+    }
     if (log === undefined) return fileSystem.syncDirectory(directory);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {

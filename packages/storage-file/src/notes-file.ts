@@ -8,7 +8,7 @@ import { formatUnsupported, logCorrupt, writeRefused } from "@quorate/contracts/
 import { createFile, failedTo, type FileSystem, overwrite, type Place, readFile } from "./file-system.ts";
 import { beginsWith, viewOf } from "./format.ts";
 
-const notesFileName = "notes.bin";
+export const notesFileName = "notes.bin";
 const NOTES_VERSION = 1;
 const magic = Buffer.from("QUONOTE\n");
 const headerBytes = 20;

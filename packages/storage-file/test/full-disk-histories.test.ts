@@ -71,7 +71,7 @@ class History {
     const { hardState, base, entries } = await completed(findIn(this.#storage));
     this.#state = { hardState, base, entries };
     const isAllowed = this.#allowed.some((state) => isDeepStrictEqual(state, this.#state));
-    expect(isAllowed, "the log has everything that was acknowledged").toBe(true);
+    if (!isAllowed) throw new Error("the log has lost an acknowledged change");
     this.#allowed = [this.#state];
   }
 
