@@ -3,26 +3,26 @@
 import { codeOf, type CommittedCommand, QuorateError } from "@quorate/contracts";
 import { runBatch } from "./batch.ts";
 import { type BoundFunction, type Contents, versionUnknown } from "./contents.ts";
+import { DataCopier } from "./data.ts";
 import { hashOf, type HashParts } from "./data-hash.ts";
 import type { Context } from "./definition.ts";
 import { type Call, decodeEntry, type Entry } from "./entry.ts";
-import type { Write } from "./journal.ts";
 import { isRefusal } from "./refusal.ts";
 import { answered, type CallResult, refused } from "./result.ts";
-import { rulesFrom } from "./rules.ts";
+import type { Watches } from "./watches.ts";
 
 /** A command that threw an error, which is a defect of the command. */
 export type CommandFailure = { readonly path: string; readonly index: number; readonly error: unknown };
 
 /** Receives what happens while entries are applied. None of it may influence the result. */
-export type ApplyObserver = {
-  readonly onCommandFailed: (failure: CommandFailure) => void;
-  readonly onWritten: (last: Write | undefined) => void;
-  readonly onTime: () => void;
-};
+export type ApplyObserver = { readonly onCommandFailed: (failure: CommandFailure) => void; readonly watches: Watches };
 
 type CallEntry = Extract<Entry, { type: "call" | "batch" }>;
+/** Where a command runs. `copier` copies its answer. */
+type Scope = { readonly contents: Contents; readonly observer: ApplyObserver; readonly copier: DataCopier };
 
+/** The answers of a batch are encoded at once. */
+const batchCopier = new DataCopier({ freezes: false });
 const unhashed: HashParts = [0, 0];
 /** The errors of V8, JavaScriptCore and SpiderMonkey when the stack or the memory has ended. */
 const exhaustion =
@@ -55,16 +55,16 @@ export function applyEntry(
       if (answers.close(entry.session)) return answered(contents);
       return refused(contents, "QUORATE_SESSION_UNKNOWN", { session: entry.session });
     case "conditions":
-      if (entry.rules !== undefined) contents.enforce(rulesFrom(entry.rules));
+      if (entry.rules !== undefined) contents.enforce(entry.rules);
       // Time never runs backwards, whatever clock the next leader has.
       contents.now = Math.max(now, entry.now);
       contents.termMs = Math.max(contents.termMs, entry.termMs);
       answers.expire(contents.now);
-      observer.onTime();
+      observer.watches.timePassed();
       return answered(contents);
     case "restore":
       contents.runRestoreHooks(entry.restoredAt);
-      observer.onWritten(journal.lastWrite);
+      observer.watches.written(journal.lastWrite);
       return answered(contents);
     case undefined:
       return refused(contents, "QUORATE_BYTES_MALFORMED");
@@ -103,17 +103,17 @@ function requestOf(entry: CallEntry): HashParts {
 }
 
 function runAll(contents: Contents, entry: CallEntry, observer: ApplyObserver): CallResult {
-  if (entry.type === "call") return run(contents, entry, observer);
-  const results = runBatch(entry.calls, contents, (call) => run(contents, call, observer));
+  if (entry.type === "call") return run(entry, { contents, observer, copier: contents.journal.copier });
+  const scope = { contents, observer, copier: batchCopier };
+  const results = runBatch(entry.calls, contents, (call) => run(call, scope));
   return answered(contents, results);
 }
 
 /** Runs a command. It has all of its effects or, if it refuses the call or throws, none. */
-function run(contents: Contents, { path, input }: Call, observer: ApplyObserver): CallResult {
+function run({ path, input }: Call, { contents, observer, copier }: Scope): CallResult {
   const { commands, journal, index } = contents;
   const command = commands.get(path);
   if (command === undefined) throw versionUnknown(`the command ${path}`);
-  const { copier, hash } = journal;
   let result: CallResult;
   journal.begin();
   try {
@@ -130,8 +130,8 @@ function run(contents: Contents, { path, input }: Call, observer: ApplyObserver)
     return result;
   }
   journal.commit();
-  hash.addValue(result.answer);
-  observer.onWritten(journal.lastWrite);
+  journal.hash.addValue(result.answer);
+  observer.watches.written(journal.lastWrite);
   return result;
 }
 

@@ -26,12 +26,8 @@ export class CallerSession {
 
   /** `maxInFlight`: at most the limit of the same name on the servers. Default 10 000. */
   constructor(session: number, maxInFlight: number = defaultStateLimits.maxInFlight) {
-    checkWholeNumber({
-      option: "maxInFlight",
-      value: maxInFlight,
-      from: 1,
-      hint: "give the limit of the servers, or less",
-    });
+    const hint = "give the limit of the servers, or less";
+    checkWholeNumber({ option: "maxInFlight", value: maxInFlight, from: 1, hint });
     this.#session = session;
     this.#maxInFlight = maxInFlight;
     this.#isWaiting = Array.from({ length: maxInFlight }, () => false);

@@ -2,15 +2,8 @@
 // which sends the call.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import {
-  type Calls,
-  definitionShape,
-  type PlannedCalls,
-  type Reads,
-  type State,
-  type Watches,
-  type WatchOptions,
-} from "./definition.ts";
+import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
+import { definitionShape } from "./definition.ts";
 import type { Call } from "./entry.ts";
 
 /** Carries a call out. */
@@ -39,11 +32,7 @@ export function queryWatchers<S extends State>(
   return callers(state, "queries", invoke) as Watches<S>; // of the same names and functions
 }
 
-function callers<Options, Result>(
-  state: State,
-  kind: "commands" | "queries",
-  invoke: Invoke<Options, Result>,
-): unknown {
+function callers<Options>(state: State, kind: "commands" | "queries", invoke: Invoke<Options, unknown>): unknown {
   checkArgument(shape.recordOf(definitionShape), "state", state);
   checkArgument(shape.callback, "invoke", invoke);
   const definitions = Object.entries(state).map(([name, definition]) => {

@@ -2,9 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { Data } from "./data.ts";
+import { type Data, transientData } from "./data.ts";
 import type { Answer, Context } from "./definition.ts";
-import { plainData } from "./encoding.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {
@@ -49,6 +48,11 @@ export function checked<T, Result extends Answer, S extends StandardSchema>(
   return run;
 }
 
+/** Returns true if `checked` made the command. */
+export function hasSchema(command: object): boolean {
+  return schemas.has(command);
+}
+
 /**
  * Returns the input as the command's schema returns it, or as it is if the command has none.
  *
@@ -65,7 +69,7 @@ export function checkInput(path: string, command: object, input: Data | undefine
       hint: "use a schema without asynchronous checks",
     });
   }
-  if (result.issues === undefined) return plainData(result.value);
+  if (result.issues === undefined) return transientData(result.value);
   const issues = result.issues.map(({ message, path: place = [] }) => ({
     path: place.map((step) => String(typeof step === "object" ? step.key : step)).join("."),
     message,

@@ -3,19 +3,22 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { type Context, type Definition, definitionShape, type State } from "./definition.ts";
+import type { Data } from "./data.ts";
+import { HashHistory } from "./data-hash.ts";
+import { type Context, definitionShape, type State } from "./definition.ts";
 import { interned } from "./encoding.ts";
-import { HashHistory } from "./hash-history.ts";
 import { Journal } from "./journal.ts";
 import { KeptAnswers } from "./kept-answers.ts";
 import type { Rules } from "./rules.ts";
 import type { Tables } from "./table.ts";
 import { TableStore } from "./table-store.ts";
 
+type Stores = Readonly<Record<string, TableStore>>;
+
 /** A command or query, with the tables that it gets. */
 export type BoundFunction = {
-  readonly run: (tables: Readonly<Record<string, TableStore>>, input: unknown, context: Context) => unknown;
-  readonly tables: Readonly<Record<string, TableStore>>;
+  readonly run: (tables: Stores, input: unknown, context: Context) => unknown;
+  readonly tables: Stores;
   /** The name of its definition. */
   readonly definition: string;
 };
@@ -42,17 +45,8 @@ export class Contents {
 
   constructor(state: State) {
     this.#state = state;
-    const parts = Object.entries(state).map(([name, definition]) => {
-      const tables = this.#open(definition.tables);
-      // The definition has checked these types: its functions get the tables that it names, and the input that callers give.
-      const bind = (functions: Definition["commands"]) =>
-        Object.entries(functions as Readonly<Record<string, BoundFunction["run"]>>).map(
-          ([each, run]): [string, BoundFunction] => [interned(`${name}.${each}`), { run, tables, definition: name }],
-        );
-      return { commands: bind(definition.commands), queries: bind(definition.queries) };
-    });
-    this.commands = new Map(parts.flatMap(({ commands }) => commands));
-    this.queries = new Map(parts.flatMap(({ queries }) => queries));
+    this.commands = this.#bind("commands");
+    this.queries = this.#bind("queries");
   }
 
   /** All tables in the order of their names, which no program changes by moving its definitions. */
@@ -68,19 +62,20 @@ export class Contents {
     return this.#rules;
   }
 
-  /** Puts rules in force. Throws `QUORATE_VERSION_UNKNOWN` if this program is too old for them. */
-  enforce(rules: Rules): void {
+  /** Puts the rules of an entry or a snapshot in force. Throws `QUORATE_VERSION_UNKNOWN` if this program is too old for them. */
+  enforce(data: Data): void {
+    const rules = data as unknown as Rules; // written by `rulesOf` on the leader; callers cannot propose them
+    const inForce = new Set<string>();
     for (const [name, { version, commands }] of Object.entries(rules.definitions)) {
-      const missing = commands.find((command) => !this.commands.has(`${name}.${command}`));
-      if (missing !== undefined) throw versionUnknown(`the command ${name}.${missing}`);
+      for (const path of commands.map((command) => interned(`${name}.${command}`))) {
+        if (!this.commands.has(path)) throw versionUnknown(`the command ${path}`);
+        inForce.add(path);
+      }
       const known = this.#state[name]?.version ?? version;
       if (version > known) throw versionUnknown(`version ${version} of "${name}" (this program has version ${known})`);
     }
     this.#rules = rules;
-    const names = Object.entries(rules.definitions);
-    this.#inForce = new Set(
-      names.flatMap(([name, { commands }]) => commands.map((command) => interned(`${name}.${command}`))),
-    );
+    this.#inForce = inForce;
     this.answers.limits = rules.limits;
     this.journal.maxSizeBytes = rules.limits.maxStateBytes;
   }
@@ -110,7 +105,19 @@ export class Contents {
     journal.maxSizeBytes = maxSizeBytes;
   }
 
-  #open(tables: Tables): Readonly<Record<string, TableStore>> {
+  #bind(kind: "commands" | "queries"): ReadonlyMap<string, BoundFunction> {
+    const bound = new Map<string, BoundFunction>();
+    for (const [definition, { tables: declared, [kind]: functions }] of Object.entries(this.#state)) {
+      const tables = this.#open(declared);
+      // The definition has checked these types: its functions get the tables that it names, and the input that callers give.
+      for (const [name, run] of Object.entries(functions as Readonly<Record<string, BoundFunction["run"]>>)) {
+        bound.set(interned(`${definition}.${name}`), { run, tables, definition });
+      }
+    }
+    return bound;
+  }
+
+  #open(tables: Tables): Stores {
     const opened = Object.entries(tables).map(([name, table]) => {
       const store = this.#tables.get(table.name) ?? new TableStore(table.name, this.journal);
       this.#tables.set(table.name, store);

@@ -23,17 +23,25 @@ const HEADER_BYTES = 24;
 const NUMBER_BYTES = 8;
 /** Faster than `isWellFormed`, which calls the runtime of V8. */
 const halfPair = /\p{Surrogate}/u;
+/** For each length, the latest member name that was well-formed. Names repeat, and comparing them costs less than `halfPair`. */
+const checkedNames = Array.from({ length: 32 }, () => "");
 
-/** Copies values to frozen plain data, and measures them. */
+/** Copies values to plain data, frozen by default, and measures them. */
 export class DataCopier {
   /** The approximate size of the latest copy in memory, in bytes. Equal on every server. */
   sizeBytes = 0;
   /** True if the latest copy holds bytes, which cannot be frozen. */
   holdsBytes = false;
   readonly #path: (string | number)[] = [];
+  readonly #freezes: boolean;
+
+  /** Freezing is slow. A copy that is only hashed or encoded does not need it. */
+  constructor({ freezes = true }: { readonly freezes?: boolean } = {}) {
+    this.#freezes = freezes;
+  }
 
   /**
-   * Returns a frozen copy. Members that are undefined are left out, and -0 becomes 0. Numbers and text are returned as they are.
+   * Returns a copy. Members that are undefined are left out, and -0 becomes 0. Numbers and text are returned as they are.
    *
    * Throws `QUORATE_DATA_INVALID` with the place of the first value that is not plain data.
    */
@@ -89,7 +97,7 @@ export class DataCopier {
         this.#path[depth] = at;
         copy.push(this.#copy(value[at], depth + 1));
       }
-      return Object.freeze(copy);
+      return this.#freezes ? Object.freeze(copy) : copy;
     }
     const prototype: unknown = Object.getPrototypeOf(value);
     // The prototype of plain objects has none itself, also if they come from another realm.
@@ -102,10 +110,17 @@ export class DataCopier {
       const member = (value as Readonly<Record<string, unknown>>)[name]; // a plain object
       if (member === undefined || !Object.prototype.hasOwnProperty.call(value, name)) continue;
       this.#path[depth] = name;
-      this.#copy(name, depth);
+      this.#name(name, depth);
       setMember(copy, name, this.#copy(member, depth + 1));
     }
-    return Object.freeze(copy);
+    return this.#freezes ? Object.freeze(copy) : copy;
+  }
+
+  #name(name: string, depth: number): void {
+    const isShort = name.length < checkedNames.length;
+    if (isShort && checkedNames[name.length] === name) return this.#grow(HEADER_BYTES + name.length, depth);
+    this.#copy(name, depth);
+    if (isShort) checkedNames[name.length] = name;
   }
 
   #grow(bytes: number, depth: number): void {
@@ -146,13 +161,25 @@ export function setMember(target: Record<string, Data>, name: string, value: Dat
  * returned as it is.
  */
 export function detached<Value extends Data | undefined>(value: Value): Value {
-  return (
-    typeof value === "object" && value !== null && holdsBytes(value) ? new DataCopier().copy(value) : value
-  ) as Value;
+  return holdsBytes(value) ? (new DataCopier().copy(value) as Value) : value; // a copy has the type of its original
 }
 
-function holdsBytes(value: Data): boolean {
+function holdsBytes(value: Data | undefined): boolean {
   if (typeof value !== "object" || value === null) return false;
   if (value instanceof Uint8Array) return true;
   return (Array.isArray(value) ? value : Object.values(value)).some(holdsBytes);
+}
+
+const sharedCopier = new DataCopier();
+
+/** Returns a frozen copy of plain data. Throws `QUORATE_DATA_INVALID`. */
+export function plainData(value: unknown): Data | undefined {
+  return sharedCopier.copyOptional(value);
+}
+
+const transientCopier = new DataCopier({ freezes: false });
+
+/** Like `plainData`, for a copy that is only hashed or encoded. */
+export function transientData(value: unknown): Data | undefined {
+  return transientCopier.copyOptional(value);
 }

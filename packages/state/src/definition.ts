@@ -115,15 +115,11 @@ type InputOf<F> = F extends (tables: never, input: never, context: never, schema
         : undefined
       : never
   : never;
-type Caller<F, Options> =
+/** A function of a caller. Its input is optional if the command or query accepts undefined. */
+type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
   undefined extends InputOf<F>
-    ? (input?: InputOf<F>, options?: Options) => Promise<AnswerOf<F>>
-    : (input: InputOf<F>, options?: Options) => Promise<AnswerOf<F>>;
-
-type Watcher<F> =
-  undefined extends InputOf<F>
-    ? (input?: InputOf<F>, options?: WatchOptions) => AsyncIterableIterator<AnswerOf<F>>
-    : (input: InputOf<F>, options?: WatchOptions) => AsyncIterableIterator<AnswerOf<F>>;
+    ? (input?: InputOf<F>, options?: Options) => Result
+    : (input: InputOf<F>, options?: Options) => Result;
 
 /** Options of a watch. */
 export type WatchOptions = {
@@ -177,6 +173,6 @@ export type Reads<S, Options> = {
 /** The queries of a state as functions that return every new answer. */
 export type Watches<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
-    ? { readonly [Query in keyof Q]: Watcher<Q[Query]> }
+    ? { readonly [Query in keyof Q]: Caller<Q[Query], WatchOptions, AsyncIterableIterator<AnswerOf<Q[Query]>>> }
     : never;
 };

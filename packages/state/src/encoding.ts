@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, DataCopier, maxDataDepth, setMember } from "./data.ts";
+import { type Data, maxDataDepth, setMember } from "./data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 
 /** The bytes of one number: a view of each entry would cost more than the few numbers that it holds. */
@@ -16,6 +16,8 @@ const POOL_BYTES = 8192;
 const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) => Array.from({ length }, () => 0));
 const RECENT_NAMES = 256;
 const recentNames: string[] = Array.from({ length: RECENT_NAMES }, () => "");
+/** The bytes of those names, `SHORT_TEXT` for each: comparing bytes is faster than `charCodeAt`. */
+const recentBytes = new Uint8Array(RECENT_NAMES * SHORT_TEXT);
 
 const tag = {
   nil: 0xc0,
@@ -34,6 +36,7 @@ const tag = {
 const SHORT_OBJECT = 0x80;
 const SHORT_ARRAY = 0x90;
 const SHORT_TEXT_TAG = 0xa0;
+const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
 
 /** Appends values to a buffer that grows. Values must be plain data: see `DataCopier`. */
 export class DataWriter {
@@ -61,6 +64,10 @@ export class DataWriter {
     if (value === undefined) return this.byte(tag.undefined);
     this.#head(tag.int64, 8);
     this.#view.setBigInt64(this.#length - 8, value);
+  }
+
+  values(...values: readonly (Data | undefined)[]): void {
+    for (const value of values) this.value(value);
   }
 
   /** Returns a copy of what was written, and starts again. */
@@ -138,10 +145,12 @@ export class DataWriter {
       else this.#count(tag.array32, value.length);
       for (const item of value) this.value(item);
     } else {
-      const names = Object.keys(value);
-      if (names.length < 16) this.byte(SHORT_OBJECT + names.length);
-      else this.#count(tag.object32, names.length);
-      for (const name of names) {
+      const count = Object.keys(value).length;
+      if (count < 16) this.byte(SHORT_OBJECT + count);
+      else this.#count(tag.object32, count);
+      // Inside of `for in`, V8 reads a member without looking up its name.
+      for (const name in value) {
+        if (!Object.prototype.hasOwnProperty.call(value, name)) continue;
         this.#text(name);
         this.value(value[name]);
       }
@@ -173,6 +182,7 @@ export class DataWriter {
 export class DataReader {
   readonly #bytes: Uint8Array;
   #offset = 0;
+  #isSkipping = false;
 
   constructor(bytes: Uint8Array) {
     checkArgument(shape.bytes, "bytes", bytes);
@@ -196,13 +206,15 @@ export class DataReader {
     if (length < 1 || length >= SHORT_TEXT || start + length > this.#bytes.length) return this.text();
     const place = ((this.#bytes[start] ?? 0) * 7 + (this.#bytes[start + length - 1] ?? 0) + length * 31) % RECENT_NAMES;
     const recent = recentNames[place] ?? "";
-    if (recent.length === length && this.#matches(recent, start)) {
+    if (recent.length === length && this.#isNext(place, length)) {
       this.#offset = start + length;
       return recent;
     }
     const name = this.text();
-    // As long as its bytes: ASCII. Other text could match bytes that are not UTF-8.
-    if (name.length === length) recentNames[place] = interned(name);
+    // Only ASCII is as long as its bytes, which the comparison above relies on.
+    if (name.length !== length) return name;
+    recentNames[place] = interned(name);
+    for (let at = 0; at < length; at += 1) recentBytes[place * SHORT_TEXT + at] = name.charCodeAt(at);
     return name;
   }
 
@@ -256,23 +268,38 @@ export class DataReader {
     }
   }
 
+  /** Checks the next value like `value`, but fills no objects and builds no short text. */
+  skip(): undefined {
+    this.#isSkipping = true;
+    this.value();
+    this.#isSkipping = false;
+  }
+
+  /** Reads a count, and then as many items. */
+  list<Item>(readItem: () => Item): Item[] {
+    const items: Item[] = [];
+    for (let count = this.wholeNumber(0); count > 0; count -= 1) items.push(readItem());
+    return items;
+  }
+
   /** Call last: bytes that belong to no value are as wrong as missing ones. */
   end(): void {
     if (this.#offset !== this.#bytes.length) this.fail(`${this.#bytes.length - this.#offset} bytes too many`);
   }
 
   #object(count: number, depth: number): Data {
-    this.#descend(depth);
+    if (depth >= maxDataDepth) this.fail(TOO_DEEP);
     const object: Record<string, Data> = {};
     for (let at = 0; at < count; at += 1) {
       const name = this.name();
-      setMember(object, name, this.value(depth + 1) as Data); // undefined was refused
+      const member = this.value(depth + 1) as Data; // undefined was refused
+      if (!this.#isSkipping) setMember(object, name, member);
     }
     return object;
   }
 
   #array(count: number, depth: number): Data {
-    this.#descend(depth);
+    if (depth >= maxDataDepth) this.fail(TOO_DEEP);
     const array: Data[] = [];
     // Not allocated by the announced count: a wrong one reaches the end of the bytes instead of the end of the memory.
     for (let at = 0; at < count; at += 1) array.push(this.value(depth + 1) as Data);
@@ -285,7 +312,7 @@ export class DataReader {
     if (units !== undefined) {
       let bits = 0;
       for (let at = 0; at < length; at += 1) bits |= units[at] = this.#bytes[start + at] ?? 0;
-      if (bits <= 0x7f) return String.fromCharCode(...units);
+      if (bits <= 0x7f) return this.#isSkipping ? "" : String.fromCharCode(...units);
     }
     try {
       return readUtf8(this.#bytes, start, start + length);
@@ -294,8 +321,11 @@ export class DataReader {
     }
   }
 
-  #matches(text: string, start: number): boolean {
-    for (let at = 0; at < text.length; at += 1) if (text.charCodeAt(at) !== this.#bytes[start + at]) return false;
+  /** Returns true if the next short text is the recent name at this place. */
+  #isNext(place: number, length: number): boolean {
+    const bytes = this.#bytes;
+    const start = this.#offset + 1;
+    for (let at = 0; at < length; at += 1) if (recentBytes[place * SHORT_TEXT + at] !== bytes[start + at]) return false;
     return true;
   }
 
@@ -308,10 +338,6 @@ export class DataReader {
     const start = this.#take(length);
     for (let at = 0; at < length; at += 1) scratch.setUint8(at, this.#bytes[start + at] ?? 0);
     return scratch;
-  }
-
-  #descend(depth: number): void {
-    if (depth >= maxDataDepth) this.fail(`more than ${maxDataDepth} levels of nesting`);
   }
 
   #take(length: number): number {
@@ -332,7 +358,6 @@ export class DataReader {
 }
 
 const sharedWriter = new DataWriter();
-const sharedCopier = new DataCopier();
 
 /** Returns the bytes that `write` writes. Must not be nested. */
 export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
@@ -343,11 +368,6 @@ export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
     throw error;
   }
   return sharedWriter.takePooled();
-}
-
-/** Returns the value as plain data, to be written. Throws `QUORATE_DATA_INVALID`. */
-export function plainData(value: unknown): Data | undefined {
-  return sharedCopier.copyOptional(value);
 }
 
 /** Returns the engine's one copy of a name, which maps and objects compare by identity instead of by content. */

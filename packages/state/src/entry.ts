@@ -4,8 +4,8 @@
 //   kind of a batch · its name, if it has one · the number of calls · command and input of each
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { Data } from "./data.ts";
-import { bytesOf, DataReader, plainData } from "./encoding.ts";
+import { type Data, transientData } from "./data.ts";
+import { bytesOf, DataReader } from "./encoding.ts";
 
 /** Identifies a call, so that a repetition gets the first answer instead of taking effect again. */
 export type CallName =
@@ -46,6 +46,9 @@ export type Entry =
   /** Facts that the leader adds: the time, and now and then the rules. */
   | { readonly type: "conditions"; readonly now: number; readonly termMs: number; readonly rules: Data | undefined };
 
+type PathFilter = (path: string) => boolean;
+const everyPath: PathFilter = () => true;
+
 const kind = { call: 0x11, sessionCall: 0x12, keyedCall: 0x13, open: 0x14, keep: 0x15, close: 0x16, conditions: 0x17 };
 const RESTORE = 0x18;
 /** Added to the kind of a call, it gives the kind of a batch with such a name. */
@@ -67,7 +70,7 @@ export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8
   checkArgument(callShape, "call", call);
   checkArgument(nameShape, "name", name);
   const batch = "path" in call ? 0 : BATCH;
-  const calls = ("path" in call ? [call] : call).map(({ path, input }) => ({ path, input: plainData(input) }));
+  const calls = ("path" in call ? [call] : call).map(({ path, input }) => ({ path, input: transientData(input) }));
   return bytesOf((writer) => {
     if (name === undefined) writer.byte(kind.call + batch);
     else if ("key" in name) {
@@ -75,9 +78,7 @@ export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8
       writer.value(name.key);
     } else {
       writer.byte(kind.sessionCall + batch);
-      writer.value(name.session);
-      writer.value(name.sequence);
-      writer.value(name.acknowledgedBelow);
+      writer.values(name.session, name.sequence, name.acknowledgedBelow);
     }
     if (batch === BATCH) writer.value(calls.length);
     for (const { path, input } of calls) {
@@ -90,7 +91,7 @@ export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8
 /** Reads a call, such as that of a query, without its name. Throws `QUORATE_BYTES_MALFORMED` for all other bytes. */
 export function decodeCall(bytes: Uint8Array): Call {
   const reader = new DataReader(bytes);
-  const entry = readEntry(reader);
+  const entry = readEntry(reader, everyPath);
   if (entry?.type !== "call") return reader.fail("a call expected");
   reader.end();
   return { path: entry.path, input: entry.input };
@@ -112,68 +113,61 @@ export function encodeOpenSession(): Uint8Array {
 export function encodeKeepSession(session: number, acknowledgedBelow: number): Uint8Array {
   checkArgument(shape.number, "session", session);
   checkArgument(shape.number, "acknowledgedBelow", acknowledgedBelow);
-  return bytesOf((writer) => {
-    writer.byte(kind.keep);
-    writer.value(session);
-    writer.value(acknowledgedBelow);
-  });
+  return encodeEntry(kind.keep, session, acknowledgedBelow);
 }
 
 /** Returns the bytes that end a session and discard its answers. */
 export function encodeCloseSession(session: number): Uint8Array {
   checkArgument(shape.number, "session", session);
-  return bytesOf((writer) => {
-    writer.byte(kind.close);
-    writer.value(session);
-  });
+  return encodeEntry(kind.close, session);
 }
 
 /** Returns the bytes of the facts that a leader adds to the log. */
-export function encodeConditions(
-  { now, termMs }: { now: number; termMs: number },
-  rules: Data | undefined,
-): Uint8Array {
-  return bytesOf((writer) => {
-    writer.byte(kind.conditions);
-    writer.value(now);
-    writer.value(termMs);
-    writer.value(rules);
-  });
+export function encodeConditions({ now, termMs }: { now: number; termMs: number }, rules?: Data): Uint8Array {
+  return encodeEntry(kind.conditions, now, termMs, rules);
 }
 
 /** Returns the entry that runs `onRestore` of all definitions. `restoredAt` counts ms since 1970. Callers cannot propose it. */
 export function encodeRestore(restoredAt: number): Uint8Array {
   checkArgument(shape.number, "restoredAt", restoredAt);
+  return encodeEntry(RESTORE, Math.max(0, Math.floor(restoredAt)));
+}
+
+function encodeEntry(first: number, ...values: readonly (Data | undefined)[]): Uint8Array {
   return bytesOf((writer) => {
-    writer.byte(RESTORE);
-    writer.value(Math.max(0, Math.floor(restoredAt)));
+    writer.byte(first);
+    writer.values(...values);
   });
 }
 
-/** Reads an entry. Throws `QUORATE_BYTES_MALFORMED`; returns undefined if a later version of this package wrote the entry. */
-export function decodeEntry(bytes: Uint8Array): Entry | undefined {
+/**
+ * Reads an entry. Throws `QUORATE_BYTES_MALFORMED`; returns undefined if a later version of this package wrote the entry.
+ *
+ * @param needsInput Selects commands by their path. The inputs of other commands are checked, but left undefined.
+ */
+export function decodeEntry(bytes: Uint8Array, needsInput: PathFilter = everyPath): Entry | undefined {
   const reader = new DataReader(bytes);
-  const entry = readEntry(reader);
+  const entry = readEntry(reader, needsInput);
   if (entry !== undefined) reader.end();
   return entry;
 }
 
-function readEntry(reader: DataReader): Entry | undefined {
+function readEntry(reader: DataReader, needsInput: PathFilter): Entry | undefined {
   const first = reader.byte();
   const read = first > kind.conditions ? readBatch : readCall;
   switch (first) {
     case kind.call:
     case kind.call + BATCH:
-      return read(reader, undefined);
+      return read(reader, undefined, needsInput);
     case kind.sessionCall:
     case kind.sessionCall + BATCH: {
       const session = reader.wholeNumber(1);
       const sequence = reader.wholeNumber(1);
-      return read(reader, { session, sequence, acknowledgedBelow: reader.wholeNumber(1) });
+      return read(reader, { session, sequence, acknowledgedBelow: reader.wholeNumber(1) }, needsInput);
     }
     case kind.keyedCall:
     case kind.keyedCall + BATCH:
-      return read(reader, { key: reader.text() });
+      return read(reader, { key: reader.text() }, needsInput);
     case kind.open:
       return { type: "openSession" };
     case kind.keep:
@@ -189,14 +183,18 @@ function readEntry(reader: DataReader): Entry | undefined {
   }
 }
 
-function readBatch(reader: DataReader, name: CallName | undefined): Entry {
+function readBatch(reader: DataReader, name: CallName | undefined, needsInput: PathFilter): Entry {
   const count = reader.wholeNumber(1);
   if (count > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
   const calls: LoggedCall[] = [];
-  while (calls.length < count) calls.push({ path: reader.name(), input: reader.value() });
+  while (calls.length < count) {
+    const path = reader.name();
+    calls.push({ path, input: needsInput(path) ? reader.value() : reader.skip() });
+  }
   return { type: "batch", name, calls };
 }
 
-function readCall(reader: DataReader, name: CallName | undefined): Entry {
-  return { type: "call", name, path: reader.name(), input: reader.value() };
+function readCall(reader: DataReader, name: CallName | undefined, needsInput: PathFilter): Entry {
+  const path = reader.name();
+  return { type: "call", name, path, input: needsInput(path) ? reader.value() : reader.skip() };
 }

@@ -1,15 +1,11 @@
 // Replicated state from plain functions.
 
-export { checked } from "./checked.ts";
-export type { StandardSchema } from "./checked.ts";
+export { checked, type StandardSchema } from "./checked.ts";
 export type { CommandFailure } from "./apply.ts";
 export { batchCaller } from "./batch.ts";
-export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers.ts";
-export type { Invoke } from "./callers.ts";
-export { CallerSession } from "./caller-session.ts";
-export type { NumberedCall } from "./caller-session.ts";
-export { isSameData } from "./data.ts";
-export type { Data } from "./data.ts";
+export { commandCallers, commandPlanners, queryCallers, queryWatchers, type Invoke } from "./callers.ts";
+export { CallerSession, type NumberedCall } from "./caller-session.ts";
+export { isSameData, type Data } from "./data.ts";
 export { defineState } from "./definition.ts";
 export type {
   Batch,
@@ -33,15 +29,12 @@ export {
   encodeRestore,
 } from "./entry.ts";
 export type { Call, CallName } from "./entry.ts";
-export type { StateHash } from "./hash-history.ts";
-export { localState } from "./local-state.ts";
-export type { LocalState, LocalStateOptions } from "./local-state.ts";
-export { refusal, refusalOf } from "./refusal.ts";
-export type { Refusal, RefusalsOf } from "./refusal.ts";
+export type { StateHash } from "./data-hash.ts";
+export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
+export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
 export { emptyQuery, ReplicatedState, TIME_STEP_MS } from "./replicated-state.ts";
 export type { ReplicatedStateOptions, StateSize } from "./replicated-state.ts";
-export { answerOf, decodeResult, encodeFailure, encodeResult } from "./result.ts";
-export type { CallResult, Place } from "./result.ts";
+export { answerOf, decodeResult, encodeFailure, encodeResult, type CallResult, type Place } from "./result.ts";
 export type { StateLimits } from "./rules.ts";
 export type { Watcher } from "./watches.ts";
 export { maxPageEntries, table } from "./table.ts";

@@ -22,11 +22,7 @@ export type NamedCall = Place & {
 export type KeptCall = { readonly result: CallResult; readonly sizeBytes: number };
 
 /** The answer to a call with an idempotency key. */
-export type KeptKey = KeptCall & {
-  readonly key: string;
-  readonly request: HashParts;
-  readonly keptUntil: number;
-};
+export type KeptKey = KeptCall & { readonly key: string; readonly request: HashParts; readonly keptUntil: number };
 
 /** A session. */
 export type Session = {
@@ -93,14 +89,15 @@ export class KeptAnswers {
   /** Keeps the first result of a call that `recall` did not know. */
   keep({ name, request, now }: NamedCall, { result, sizeBytes }: KeptCall): void {
     const kept = { result, sizeBytes: KEPT_BYTES + sizeBytes };
-    if ("session" in name) this.#sessions.get(name.session)?.calls.set(name.sequence, kept);
-    else {
-      const { keyWindowMs } = this.limits;
-      // A caller's clock may be ahead. Its key must not be forgotten while it still looks new.
-      const from = Math.max(now, Math.min(timeOf(name.key) ?? 0, now + keyWindowMs));
-      this.#add({ ...kept, key: name.key, request, keptUntil: from + keyWindowMs });
+    if ("session" in name) {
+      this.#sessions.get(name.session)?.calls.set(name.sequence, kept);
+      this.#sizeBytes += kept.sizeBytes;
+      return;
     }
-    this.#sizeBytes += kept.sizeBytes;
+    const { keyWindowMs } = this.limits;
+    // A caller's clock may be ahead. Its key must not be forgotten while it still looks new.
+    const from = Math.max(now, Math.min(timeOf(name.key) ?? 0, now + keyWindowMs));
+    this.addKey({ ...kept, key: name.key, request, keptUntil: from + keyWindowMs });
   }
 
   /** Ends sessions and discards keys whose time is over. */
@@ -140,9 +137,10 @@ export class KeptAnswers {
     this.#sessions.set(session.id, { ...session, calls: kept });
   }
 
-  /** Adds a key of a snapshot. */
-  loadKey(kept: KeptKey): void {
-    this.#add(kept);
+  /** Adds the newest key, of a call or of a snapshot. */
+  addKey(kept: KeptKey): void {
+    this.#keys.set(kept.key, kept);
+    this.#order.push(kept);
     this.#sizeBytes += kept.sizeBytes;
   }
 
@@ -168,11 +166,6 @@ export class KeptAnswers {
     const madeAt = timeOf(key);
     if (madeAt === undefined || madeAt + this.limits.keyWindowMs >= now) return undefined;
     return refused(call, "QUORATE_KEY_EXPIRED", { madeAt, now });
-  }
-
-  #add(kept: KeptKey): void {
-    this.#keys.set(kept.key, kept);
-    this.#order.push(kept);
   }
 }
 

@@ -3,13 +3,12 @@
 import { type CommittedCommand, QuorateError, type StateMachine } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type ApplyObserver, applyEntry, type CommandFailure } from "./apply.ts";
-import { checkInput } from "./checked.ts";
+import { checkInput, hasSchema } from "./checked.ts";
 import { checkState, Contents } from "./contents.ts";
-import { DataHash, hashOf, isSameHash } from "./data-hash.ts";
+import { plainData } from "./data.ts";
+import { DataHash, haveSameHash, type StateHash } from "./data-hash.ts";
 import type { Context, State } from "./definition.ts";
-import { plainData } from "./encoding.ts";
-import { type Call, decodeEntry, encodeCall, encodeConditions, type LoggedCall } from "./entry.ts";
-import type { StateHash } from "./hash-history.ts";
+import { type Call, decodeCalls, decodeEntry, encodeCall, encodeConditions, type LoggedCall } from "./entry.ts";
 import type { ReadObserver } from "./journal.ts";
 import type { CallResult } from "./result.ts";
 import { type Rules, rulesOf, type StateLimits } from "./rules.ts";
@@ -62,6 +61,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     () => this.#contents.index,
   );
   readonly #observer: ApplyObserver;
+  readonly #hasSchema: (path: string) => boolean;
   #contents: Contents;
   #proposedTime = 0;
   #proposedTermMs = 0;
@@ -73,12 +73,10 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     checkState(state);
     this.#state = state;
     this.#ownRules = rulesOf(state, limits);
-    this.#observer = {
-      onCommandFailed,
-      onWritten: (last) => this.#watches.written(last),
-      onTime: () => this.#watches.timePassed(),
-    };
+    this.#observer = { onCommandFailed, watches: this.#watches };
     this.#contents = new Contents(state);
+    const withSchema = new Map([...this.#contents.commands].filter(([, { run }]) => hasSchema(run)));
+    this.#hasSchema = (path) => withSchema.has(path);
   }
 
   /**
@@ -119,7 +117,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
    * Throws `QUORATE_BYTES_MALFORMED`, `QUORATE_COMMAND_UNKNOWN`, `QUORATE_COMMAND_NOT_IN_FORCE` or `QUORATE_INPUT_INVALID`.
    */
   admit(data: Uint8Array): Uint8Array {
-    const entry = decodeEntry(data);
+    // Only schemas look at inputs here.
+    const entry = decodeEntry(data, this.#hasSchema);
     if (entry === undefined || entry.type === "conditions" || entry.type === "restore") throw notACall();
     if (entry.type === "call") {
       const call = this.#checked(entry);
@@ -127,7 +126,11 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     }
     if (entry.type !== "batch") return data;
     const calls = entry.calls.map((call) => this.#checked(call));
-    return calls.every((call, at) => call === entry.calls[at]) ? data : encodeCall(calls, entry.name);
+    if (calls.every((call, at) => call === entry.calls[at])) return data;
+    // The new bytes also need the inputs that were skipped.
+    const sent = calls.every(({ path }) => this.#hasSchema(path)) ? calls : decodeCalls(data);
+    const completed = calls.map((call, at) => (this.#hasSchema(call.path) ? call : (sent[at] ?? call)));
+    return encodeCall(completed, entry.name);
   }
 
   /** Returns the same call, unless the schema of its command changes the input. */
@@ -137,8 +140,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     if (command === undefined) throw unknownFunction("command", path, this.#contents.commands);
     if (!this.#contents.isInForce(path)) throw notInForce(path);
     const checkedInput = checkInput(path, command.run, input);
-    if (checkedInput === input) return call;
-    return isSameHash(hashOf(checkedInput), hashOf(input)) ? call : { path, input: checkedInput };
+    return checkedInput === input || haveSameHash(checkedInput, input) ? call : { path, input: checkedInput };
   }
 
   /**
@@ -158,7 +160,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     this.#proposedTime = time;
     const { limits, definitions } = this.#ownRules;
     const wanted = { limits, definitions: isUpgraded || inForce === undefined ? definitions : inForce.definitions };
-    const isNew = inForce === undefined || !isSameHash(hashOf(wanted), hashOf(inForce));
+    const isNew = inForce === undefined || !haveSameHash(wanted, inForce);
     return encodeConditions({ now: time, termMs: this.#proposedTermMs }, isNew ? wanted : undefined);
   }
 
@@ -201,7 +203,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   /** True if this program has versions or commands that are not in force. */
   get isUpgradeDue(): boolean {
     const { rules } = this.#contents;
-    return rules !== undefined && !isSameHash(hashOf(this.#ownRules.definitions), hashOf(rules.definitions));
+    return rules !== undefined && !haveSameHash(this.#ownRules.definitions, rules.definitions);
   }
 
   /** 16 hexadecimal digits that are equal on servers which applied the same entries with the same effects. */

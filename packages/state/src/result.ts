@@ -2,8 +2,8 @@
 
 import { codeOf, errorCatalogue, isQuorateError, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, detached } from "./data.ts";
-import { bytesOf, DataReader, type DataWriter, plainData } from "./encoding.ts";
+import { type Data, detached, transientData } from "./data.ts";
+import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
 import { refusalError } from "./refusal.ts";
 
 /** The entry of the log in which a call took effect, or was refused. */
@@ -59,15 +59,7 @@ export function answerOf(result: CallResult): unknown {
 }
 
 /** Returns the error that a caller gets for a refusal. */
-export function errorOf({
-  code,
-  facts,
-  index,
-}: {
-  code: string;
-  facts: Data | undefined;
-  index: number;
-}): QuorateError {
+export function errorOf({ code, facts, index }: { code: string; facts: unknown; index: number }): QuorateError {
   if (!rejections.includes(code)) return refusalError(code, facts);
   return new QuorateError({ code, message: errorCatalogue[code]?.title ?? code, details: { index, facts } });
 }
@@ -82,19 +74,20 @@ export function encodeResult(result: CallResult): Uint8Array {
 export function encodeFailure(error: unknown): Uint8Array {
   const { message, hint, retryable, outcome, details } = isQuorateError(error) ? error : unexpected(error);
   const facts = { code: codeOf(error) ?? "QUORATE_CALL_FAILED", message, hint, retryable, outcome };
-  const data = plainData({ ...facts, details: plainDetails(details) });
+  const data = transientData({ ...facts, details: plainDetails(details) });
   return bytesOf((writer) => {
     writer.byte(FAILURE);
     writer.value(data);
   });
 }
 
-/**
- * Reads what `encodeResult` wrote. Throws the error of `encodeFailure`, and `QUORATE_BYTES_MALFORMED` for other bytes.
- */
+/** Reads what `encodeResult` wrote. Throws the error of `encodeFailure`, and `QUORATE_BYTES_MALFORMED` for other bytes. */
 export function decodeResult(bytes: Uint8Array): CallResult {
   const reader = new DataReader(bytes);
-  if (bytes[0] === FAILURE) throw readFailure(reader);
+  if (bytes[0] === FAILURE) {
+    reader.byte();
+    throw new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]); // written by `encodeFailure`
+  }
   const result = readResult(reader);
   reader.end();
   return result;
@@ -109,15 +102,10 @@ function unexpected(cause: unknown): QuorateError {
 /** Details are for programs on this server as well, so some are not plain data. */
 function plainDetails(details: unknown): unknown {
   try {
-    return plainData(details);
+    return transientData(details);
   } catch {
     return {};
   }
-}
-
-function readFailure(reader: DataReader): QuorateError {
-  reader.byte();
-  return new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]); // written by `encodeFailure`
 }
 
 /** Writes a result. */

@@ -2,7 +2,6 @@
 // the leader, because servers that applied the same entry under different rules would differ.
 
 import { checkWholeNumber } from "@quorate/contracts/adapter-kit";
-import type { Data } from "./data.ts";
 import type { State } from "./definition.ts";
 
 /** Limits of a replicated state. Those of the leader apply to all servers. */
@@ -33,34 +32,22 @@ export const defaultStateLimits: StateLimits = {
   maxInFlight: 10_000,
 };
 
-/** The rules in force for one definition. */
-export type DefinitionRules = { readonly version: number; readonly commands: readonly string[] };
-
 /** Everything that is in force. */
 export type Rules = {
   readonly limits: StateLimits;
-  readonly definitions: { readonly [name: string]: DefinitionRules };
+  readonly definitions: { readonly [name: string]: { readonly version: number; readonly commands: readonly string[] } };
 };
 
 /** Returns the rules of this program. Throws `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
 export function rulesOf(state: State, given: Partial<StateLimits> = {}): Rules {
   const limits = { ...defaultStateLimits, ...given };
-  for (const [option, value] of Object.entries(limits)) {
-    checkWholeNumber({
-      option: `limits.${option}`,
-      value,
-      from: 1,
-      hint: "correct the limits of the replicated state",
-    });
+  const hint = "correct the limits of the replicated state";
+  for (const [name, value] of Object.entries(limits)) {
+    checkWholeNumber({ option: `limits.${name}`, value, from: 1, hint });
   }
   const definitions = Object.entries(state).map(([name, { version, commands }]) => [
     name,
     { version, commands: Object.keys(commands).toSorted() },
   ]);
   return { limits, definitions: Object.fromEntries(definitions) as Rules["definitions"] };
-}
-
-/** Rules as they were read from the log or a snapshot. */
-export function rulesFrom(data: Data): Rules {
-  return data as unknown as Rules; // written by `rulesOf` on the leader; callers cannot propose them
 }

@@ -6,10 +6,8 @@ import { Contents, versionUnknown } from "./contents.ts";
 import type { HashParts } from "./data-hash.ts";
 import type { State } from "./definition.ts";
 import { DataReader, DataWriter } from "./encoding.ts";
-import type { StateHash } from "./hash-history.ts";
 import type { KeptCall, KeptKey, SessionView } from "./kept-answers.ts";
 import { readResult, writeResult } from "./result.ts";
-import { rulesFrom } from "./rules.ts";
 import type { TableView } from "./table-store.ts";
 
 const FORMAT = "quorate-state-1";
@@ -19,30 +17,23 @@ const PIECE_BYTES = 16 * 1024;
 export function takeSnapshot(contents: Contents): Iterable<Uint8Array> {
   const writer = new DataWriter();
   const { now, term, termMs, index, rules, journal, answers, hashes } = contents;
-  for (const value of [FORMAT, now, term, termMs, index, rules, ...journal.hash.parts, hashes.kept.length])
-    writer.value(value);
-  for (const kept of hashes.kept) {
-    writer.value(kept.index);
-    writer.value(kept.hash);
-  }
-  const tables = contents.tables
-    .filter(({ size }) => size > 0)
-    .map((table) => ({ name: table.name, view: table.view() }));
+  writer.values(FORMAT, now, term, termMs, index, rules, ...journal.hash.parts, hashes.kept.length);
+  for (const kept of hashes.kept) writer.values(kept.index, kept.hash);
+  const tables = contents.tables.filter(({ size }) => size > 0).map((table) => table.view());
   return writePieces(writer, { tables, ...answers.view() });
 }
 
 type SnapshotParts = {
-  readonly tables: readonly { readonly name: string; readonly view: TableView }[];
+  readonly tables: readonly TableView[];
   readonly sessions: readonly SessionView[];
   readonly keys: readonly KeptKey[];
 };
 
 function* writePieces(writer: DataWriter, { tables, sessions, keys }: SnapshotParts): Generator<Uint8Array> {
   writer.value(tables.length);
-  for (const { name, view } of tables) {
-    writer.value(name);
-    writer.value(view.size);
-    for (const [key, value] of view.entries) {
+  for (const { name, size, entries } of tables) {
+    writer.values(name, size);
+    for (const [key, value] of entries) {
       writer.value(key);
       writer.value(value);
       if (writer.length >= PIECE_BYTES) yield writer.take();
@@ -50,7 +41,7 @@ function* writePieces(writer: DataWriter, { tables, sessions, keys }: SnapshotPa
   }
   writer.value(sessions.length);
   for (const { id, usedAt, acknowledgedBelow, calls } of sessions) {
-    for (const value of [id, usedAt, acknowledgedBelow, calls.length]) writer.value(value);
+    writer.values(id, usedAt, acknowledgedBelow, calls.length);
     for (const [sequence, call] of calls) {
       writer.value(sequence);
       writeCall(writer, call);
@@ -59,7 +50,7 @@ function* writePieces(writer: DataWriter, { tables, sessions, keys }: SnapshotPa
   }
   writer.value(keys.length);
   for (const kept of keys) {
-    for (const value of [kept.key, ...kept.request, kept.keptUntil]) writer.value(value);
+    writer.values(kept.key, ...kept.request, kept.keptUntil);
     writeCall(writer, kept);
     if (writer.length >= PIECE_BYTES) yield writer.take();
   }
@@ -98,13 +89,12 @@ function read(reader: DataReader, contents: Contents): Contents {
   contents.termMs = reader.wholeNumber(0);
   contents.index = reader.wholeNumber(0);
   const rules = reader.value();
-  if (rules !== undefined) contents.enforce(rulesFrom(rules));
-  const hash: HashParts = [readHashPart(reader), readHashPart(reader)];
-  contents.hashes.kept = Array.from({ length: reader.wholeNumber(0) }, () => readStateHash(reader));
-  for (let tables = reader.wholeNumber(0); tables > 0; tables -= 1) readTable(reader, contents);
-  for (let sessions = reader.wholeNumber(0); sessions > 0; sessions -= 1)
-    contents.answers.loadSession(readSession(reader));
-  for (let keys = reader.wholeNumber(0); keys > 0; keys -= 1) contents.answers.loadKey(readKey(reader));
+  if (rules !== undefined) contents.enforce(rules);
+  const hash = readHash(reader);
+  contents.hashes.kept = reader.list(() => ({ index: reader.wholeNumber(1), hash: reader.text() }));
+  reader.list(() => readTable(reader, contents));
+  reader.list(() => contents.answers.loadSession(readSession(reader)));
+  reader.list(() => contents.answers.addKey(readKey(reader)));
   reader.end();
   contents.journal.hash.parts = hash;
   return contents;
@@ -114,8 +104,7 @@ function readTable(reader: DataReader, contents: Contents): void {
   const name = reader.text();
   const table = contents.table(name);
   if (table === undefined) throw versionUnknown(`the table "${name}"`);
-  const size = reader.wholeNumber(0);
-  for (let at = 0; at < size; at += 1) {
+  for (let keys = reader.wholeNumber(0); keys > 0; keys -= 1) {
     const key = reader.text();
     const value = reader.value();
     if (table.has(key)) reader.fail(`a key of table "${name}" is there twice`);
@@ -125,20 +114,14 @@ function readTable(reader: DataReader, contents: Contents): void {
 
 function readSession(reader: DataReader): SessionView {
   const [id, usedAt, acknowledgedBelow] = [reader.wholeNumber(1), reader.wholeNumber(0), reader.wholeNumber(1)];
-  const calls = Array.from({ length: reader.wholeNumber(0) }, () => [reader.wholeNumber(1), readCall(reader)] as const);
+  const calls = reader.list(() => [reader.wholeNumber(1), readCall(reader)] as const);
   return { id, usedAt, acknowledgedBelow, calls };
 }
 
 function readKey(reader: DataReader): KeptKey {
-  const key = reader.text();
-  const request = [readHashPart(reader), readHashPart(reader)] as const;
-  return { key, request, keptUntil: reader.wholeNumber(0), ...readCall(reader) };
+  return { key: reader.text(), request: readHash(reader), keptUntil: reader.wholeNumber(0), ...readCall(reader) };
 }
 
-function readStateHash(reader: DataReader): StateHash {
-  return { index: reader.wholeNumber(1), hash: reader.text() };
-}
-
-function readHashPart(reader: DataReader): number {
-  return reader.wholeNumber(-(2 ** 31));
+function readHash(reader: DataReader): HashParts {
+  return [reader.wholeNumber(-(2 ** 31)), reader.wholeNumber(-(2 ** 31))];
 }

@@ -17,6 +17,7 @@ export interface Cell extends Chained<Cell> {
 
 /** The contents of a table at one moment. */
 export type TableView = {
+  readonly name: string;
   readonly size: number;
   /** Can be read once, until the next view is taken. */
   readonly entries: Iterable<readonly [key: string, value: Data]>;
@@ -140,15 +141,17 @@ export class TableStore implements WritableTable<Data> {
   /** Forgets deleted cells when they are the majority. Must not run during a command, which may be undone. */
   tidy(): void {
     const deleted = this.#order.length - this.#cells.size;
+    if (deleted <= MIN_TIDY || deleted <= this.#cells.size) return;
     // A new list: a view may still be reading the old one.
-    if (deleted > MIN_TIDY && deleted > this.#cells.size) this.#order = this.#order.filter(isPresent);
+    this.#order = this.#order.filter(({ value }) => value !== undefined);
   }
 
   /** Returns the contents of this moment, to be read while writes go on. Taking it costs nothing. */
   view(): TableView {
     const overwritten = new Map<Cell, Data | undefined>();
     this.#overwritten = overwritten;
-    return { size: this.#cells.size, entries: this.#read(this.#order, this.#order.length, overwritten) };
+    const entries = this.#read(this.#order, this.#order.length, overwritten);
+    return { name: this.name, size: this.#cells.size, entries };
   }
 
   *#read(order: readonly Cell[], length: number, overwritten: Map<Cell, Data | undefined>): Generator<[string, Data]> {
@@ -222,8 +225,4 @@ function newCell(key: string): Cell {
     message: `the key ${JSON.stringify(key)} is not text, or holds half a surrogate pair`,
     hint: "use well-formed text as keys",
   });
-}
-
-function isPresent({ value }: Cell): boolean {
-  return value !== undefined;
 }
