@@ -6,6 +6,7 @@ import {
   type CodecOptions,
   createCodec,
   decodeFailed,
+  entryKinds,
   envelopeFields,
   type FieldKind,
   type Fields,
@@ -14,7 +15,6 @@ import {
   visitFields,
   voteRefusals,
 } from "@quorate/contracts/adapter-kit";
-import { readEntries, writeEntries } from "./entries.ts";
 import { Reader } from "./reader.ts";
 import { Writer } from "./writer.ts";
 
@@ -47,6 +47,7 @@ export function msgpackCodec(options: MsgpackCodecOptions = {}): Codec {
 
 class EnvelopeWriter {
   readonly #out = new Writer();
+  readonly #listOut = new Writer();
   #elements = 0;
   /** A leader sends the same list to every peer. Lists of entries are not modified after hand-over. */
   readonly #entries = new WeakMap<readonly Entry[], Uint8Array>();
@@ -63,7 +64,7 @@ class EnvelopeWriter {
     this.#out.count(types.indexOf(message.type));
     this.#writeFields(message, headerFields);
     this.#writeFields(message, messageFields[message.type]);
-    const bytes = this.#out.copy(0);
+    const bytes = this.#out.take();
     bytes[4] = this.#elements;
     return bytes;
   }
@@ -88,14 +89,27 @@ class EnvelopeWriter {
   }
 
   #writeEntries(entries: readonly Entry[]): void {
-    const known = this.#entries.get(entries);
-    if (known !== undefined) this.#out.append(known);
-    else {
-      const start = this.#out.length;
-      writeEntries(this.#out, entries);
-      if (this.#out.length - start < largeEntryBytes * entries.length)
-        this.#entries.set(entries, this.#out.copy(start));
+    let bytes = this.#entries.get(entries);
+    if (bytes === undefined) {
+      const dataBytes = entries.reduce((sum, { data }) => sum + data.length, 0);
+      if (dataBytes >= largeEntryBytes * entries.length) return writeEntries(this.#out, entries);
+      this.#listOut.clear();
+      writeEntries(this.#listOut, entries);
+      bytes = this.#listOut.take();
+      this.#entries.set(entries, bytes);
     }
+    this.#out.append(bytes);
+  }
+}
+
+function writeEntries(out: Writer, entries: readonly Entry[]): void {
+  out.array(entries.length);
+  for (const { index, term, kind, data } of entries) {
+    out.array(4);
+    out.count(index);
+    out.count(term);
+    out.count(entryKinds.indexOf(kind));
+    out.bytes(data);
   }
 }
 
@@ -132,4 +146,26 @@ function readValue(reader: Reader, kind: FieldKind): unknown {
   if (kind !== "refusal?") return reader.value();
   // Null is no refusal, so validation rejects it.
   return reader.nil() ? undefined : (reader.word(voteRefusals) ?? null);
+}
+
+/** Returns a list whose elements may be anything: they are validated with the message. */
+function readEntries(reader: Reader): unknown {
+  const length = reader.array();
+  if (length === undefined) return reader.value();
+  const entries: unknown[] = [];
+  while (entries.length < length) entries.push(readEntry(reader));
+  return entries;
+}
+
+/** Skips additional elements: a later minor version may add some. */
+function readEntry(reader: Reader): unknown {
+  const length = reader.array();
+  if (length === undefined) return reader.value();
+  if (length < 4) {
+    reader.skip(length);
+    return undefined;
+  }
+  const entry = { index: reader.value(), term: reader.value(), kind: reader.word(entryKinds), data: reader.value() };
+  reader.skip(length - 4);
+  return entry;
 }

@@ -7,6 +7,8 @@ const integerHeads: Heads = { short: 0, shortEnd: 0x80, sized: [0xcc, 0xcd, 0xce
 const binaryHeads: Heads = { short: 0, shortEnd: 0, sized: [0xc4, 0xc5, 0xc6] };
 const textHeads: Heads = { short: 0xa0, shortEnd: 0x20, sized: [0xd9, 0xda, 0xdb] };
 const utf8 = new TextEncoder();
+/** Bytes of this size bypass the buffer, so they are copied once. For fewer, the bookkeeping costs more than a second copy. */
+const largeBytes = 4096;
 const initialBytes = 1024;
 /** A larger buffer is released after use. */
 const maxKeptBytes = 4 * 1024 * 1024;
@@ -15,10 +17,8 @@ const maxKeptBytes = 4 * 1024 * 1024;
 export class Writer {
   #buffer = new Uint8Array(initialBytes);
   #length = 0;
-
-  get length(): number {
-    return this.#length;
-  }
+  /** Large values, each with the place in the buffer at which it belongs. */
+  #large: { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
   byte(value: number): void {
     this.#reserve(1);
@@ -56,7 +56,7 @@ export class Writer {
   }
 
   bytes(value: Uint8Array): void {
-    this.#reserve(5 + value.length);
+    this.#reserve(5);
     this.#head(value.length, binaryHeads);
     this.append(value);
   }
@@ -79,22 +79,42 @@ export class Writer {
     }
   }
 
-  /** Appends values that were written before. */
+  /** Appends bytes as they are. They must not change before `take`. */
   append(bytes: Uint8Array): void {
-    this.#reserve(bytes.length);
-    this.#buffer.set(bytes, this.#length);
-    this.#length += bytes.length;
+    if (bytes.length >= largeBytes) this.#large.push({ offset: this.#length, bytes });
+    else {
+      this.#reserve(bytes.length);
+      this.#buffer.set(bytes, this.#length);
+      this.#length += bytes.length;
+    }
   }
 
-  /** Returns a copy of everything that was written since the offset. */
-  copy(offset: number): Uint8Array {
-    return this.#buffer.slice(offset, this.#length);
+  /** Returns a copy of everything that was written, and clears. */
+  take(): Uint8Array {
+    const taken = this.#large.length === 0 ? this.#buffer.slice(0, this.#length) : this.#joined();
+    this.clear();
+    return taken;
   }
 
   /** Forgets everything that was written. */
   clear(): void {
     this.#length = 0;
+    if (this.#large.length > 0) this.#large = [];
     if (this.#buffer.length > maxKeptBytes) this.#buffer = new Uint8Array(initialBytes);
+  }
+
+  #joined(): Uint8Array {
+    const joined = new Uint8Array(this.#large.reduce((sum, { bytes }) => sum + bytes.length, this.#length));
+    let from = 0;
+    let insertedBytes = 0;
+    for (const { offset, bytes } of this.#large) {
+      joined.set(this.#buffer.subarray(from, offset), from + insertedBytes);
+      joined.set(bytes, offset + insertedBytes);
+      from = offset;
+      insertedBytes += bytes.length;
+    }
+    joined.set(this.#buffer.subarray(from, this.#length), from + insertedBytes);
+    return joined;
   }
 
   #head(value: number, { short, shortEnd, sized }: Heads): void {
