@@ -2,7 +2,7 @@
 
 import type { ClientRequest } from "@quorate/client/protocol";
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { Queried, StateNode } from "@quorate/node";
+import type { StateNode } from "@quorate/node";
 import {
   type CallResult,
   type Data,
@@ -69,7 +69,9 @@ export class NodeAnswers {
   async answer(request: SingleRequest, audit?: Audit): Promise<Uint8Array> {
     try {
       if (request.type === "query") {
-        const queried = await this.#query(request);
+        const { call, conditions } = request;
+        const options = conditions.timeoutMs > MAX_WAIT_MS ? { ...conditions, timeoutMs: MAX_WAIT_MS } : conditions;
+        const queried = await this.#node.raft.query(decodeCall(call), options);
         return encodeResult(answered(queried, queried.answer));
       }
       const result =
@@ -93,19 +95,9 @@ export class NodeAnswers {
     return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
   }
 
-  #query({ call, conditions }: Extract<SingleRequest, { type: "query" }>): Promise<Queried<unknown>> {
-    const options = conditions.timeoutMs > MAX_WAIT_MS ? { ...conditions, timeoutMs: MAX_WAIT_MS } : conditions;
-    return this.#node.raft.query(decodeCall(call), options);
-  }
-
   async #resultOf(request: Exclude<SingleRequest, { type: "entry" | "query" }>): Promise<CallResult> {
-    const { raft } = this.#node;
-    switch (request.type) {
-      case "status":
-        return answered(noPlace, serverStatus(this.#node));
-      case "transfer":
-        return answered(noPlace, { ...(await raft.transferLeadership(request.to)) });
-    }
+    if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
+    return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });
   }
 }
 

@@ -1,14 +1,13 @@
 // Spreading work over the event loop.
 
 import { expect, test } from "vitest";
-import { Turns } from "@quorate/server/src/http/turns.ts";
+import { ownTurn } from "@quorate/server/src/http/body.ts";
 import { FakeService } from "./fake-node.ts";
 
 test("other work runs between two computations that were asked for at once", async () => {
-  const turns = new Turns();
   const order: string[] = [];
   const compute = async (name: string): Promise<void> => {
-    await turns.next();
+    await ownTurn();
     order.push(name);
     setImmediate(() => order.push(`after ${name}`));
   };

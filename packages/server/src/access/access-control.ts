@@ -6,7 +6,7 @@ import type { CertificateSet } from "@quorate/connection/certificates";
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Call, State } from "@quorate/state";
-import { plainJson } from "../http/plain-json.ts";
+import { plainJson } from "../http/json-value.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
 

@@ -2,13 +2,13 @@
 
 import { codeOf } from "@quorate/contracts";
 import { earlyProblem } from "../http/early-problems.ts";
+import { Exchange, type RouteContext } from "../http/exchange.ts";
 import { healthCheckAt } from "../http/probes.ts";
 import { pathOf } from "../http/problem.ts";
-import type { Caller, ClientRefusal, RequiredRole } from "./access-control.ts";
+import type { Answer } from "../http/routes.ts";
+import type { Caller, ClientRefusal } from "./access-control.ts";
 
-type Respond = (request: Request) => Response | Promise<Response>;
-/** The role that a route needs, and its answer. `fail` returns the problem for an error. */
-type Guarded = { readonly role: RequiredRole; readonly respond: Respond; readonly fail: (error: unknown) => Response };
+type ServedRoute = RouteContext & { readonly answer: Answer };
 
 const auditedBytes = 1024;
 
@@ -21,42 +21,44 @@ export function tokenOf({ headers }: Request): string | undefined {
 export async function answerUnidentified(
   request: Request,
   { code, detail }: ClientRefusal,
-  respond: Respond,
+  respond: () => Response | Promise<Response>,
 ): Promise<Response> {
   const [path = ""] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
   const check = healthCheckAt(path);
   if (check !== undefined) {
-    const response = await respond(request);
+    const response = await respond();
     if (check === "livez" && response.ok) return response;
     return new Response(null, { status: response.status, headers: { "cache-control": "no-store" } });
   }
   // For a browser, the body of the 401 is the cluster page: the same bytes on every node, which ask for a token.
   const page =
-    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond(request) : undefined;
+    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond() : undefined;
   const { body, headers } = page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
   return new Response(body, { status: 401, headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']] });
 }
 
 /** Answers the request of an identified client. */
-export async function answerCaller(caller: Caller, request: Request, route: Guarded): Promise<Response> {
-  const { role, respond, fail } = route;
+export async function answerCaller(caller: Caller, request: Request, route: ServedRoute): Promise<Response> {
+  const { role, answer } = route;
   const isAudited = role === "admin" && caller.control.onAudit !== undefined;
   let input = "";
   const onBytes = (bytes: Uint8Array): void => {
     caller.countBytes(bytes.length);
     if (isAudited && input.length < auditedBytes) input += Buffer.from(bytes.subarray(0, auditedBytes)).toString();
   };
+  const isObserved = isAudited || caller.hasByteLimit;
+  const exchange = new Exchange(route, isObserved ? observedRequest(request, onBytes) : request, caller);
   let response: Response;
   try {
     caller.require(role);
-    response = await respond(isAudited || caller.hasByteLimit ? observedRequest(request, onBytes) : request);
+    response = await answer(exchange);
     // The router discards the body of this response, which would leave a stream open.
     if (request.method === "HEAD") response = await withoutBody(response);
     else if (!caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true) {
       response = asWatch(caller, response);
     }
   } catch (error) {
-    response = fail(error);
+    response = exchange.failure(error);
   }
   if (isAudited)
     caller.audit({ action: `${request.method} ${pathOf(request.url)}`, input, result: await resultOf(response) });

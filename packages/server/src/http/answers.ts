@@ -1,12 +1,18 @@
-// Successful answers and their headers.
+// The responses to calls: successes with their headers, and for failures a problem or the way to the leader.
 
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Consistency, LogPosition } from "@quorate/node";
+import type { Service } from "../service-node.ts";
+import { detailOf, leaderOf, pathOf, problemResponse } from "./problem.ts";
+import { refusesRedirect } from "./request-headers.ts";
+
+type HeaderValues = Readonly<Record<string, string>>;
 
 /**
  * Headers of an answer that arrives in parts. Without them a reverse proxy collects the parts, or compresses them, and
  * sends the first ones late or never.
  */
-export const streamHeaders: Readonly<Record<string, string>> = {
+export const streamHeaders: HeaderValues = {
   "cache-control": "no-store, no-transform",
   "x-accel-buffering": "no",
 };
@@ -19,39 +25,55 @@ export type AnswerFacts = {
   readonly ageMs?: number | undefined;
 };
 
-/** Returns the response to a leadership transfer, with the new leader. */
-export function transferAnswer(
-  leader: { readonly id: string; readonly http: string },
-  position: LogPosition,
-): Response {
-  const { id, http } = leader;
-  return jsonAnswer({ leader: { id, http }, term: position.term }, { position, consistency: "stale" });
-}
-
-/** A success with a JSON object. */
+/** Returns a success with a JSON object. */
 export function jsonAnswer(
   body: object,
   facts: AnswerFacts,
-  {
-    status = 200,
-    headers = {},
-  }: { readonly status?: number; readonly headers?: Readonly<Record<string, string>> } = {},
+  { status = 200, headers }: { readonly status?: number; readonly headers?: HeaderValues } = {},
 ): Response {
-  const all = Object.assign(headersOf(facts), { "content-type": "application/json" }, headers);
-  return new Response(JSON.stringify(body), { status, headers: all });
+  const own = headersOf(facts);
+  own["content-type"] = "application/json";
+  return new Response(JSON.stringify(body), { status, headers: Object.assign(own, headers) });
 }
 
-/** A success without a body. */
-export function emptyAnswer(facts: AnswerFacts, headers: Readonly<Record<string, string>>): Response {
-  return new Response(null, { status: 204, headers: { ...headersOf(facts), ...headers } });
-}
-
-function headersOf({ position, consistency, ageMs }: AnswerFacts): Record<string, string> {
-  return {
+/** Returns the headers of every success. */
+export function headersOf({ position, consistency, ageMs }: AnswerFacts): Record<string, string> {
+  const headers: Record<string, string> = {
     "raft-index": String(position.index),
     "raft-term": String(position.term),
     "raft-consistency": consistency,
     "cache-control": "no-store",
-    ...(ageMs !== undefined && { "raft-age-ms": String(Math.round(ageMs)) }),
   };
+  if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
+  return headers;
+}
+
+/** Returns the way to the leader if the call has to be repeated there, else the problem. */
+export function failureResponse(service: Service, request: Request, error: unknown, headers: HeaderValues): Response {
+  const { url } = request;
+  if (codeOf(error) !== "QUORATE_NOT_LEADER") return problemResponse(service, url, error, { headers });
+  const { nodeId } = service;
+  const { role, term, leaderId: knownId } = service.node.currentStatus();
+  const namedId = detailOf(error, "leaderId");
+  const leaderId = typeof namedId === "string" ? namedId : knownId;
+  const leader = leaderOf(service, leaderId);
+  if (leader === null && leaderId !== undefined) {
+    const message = `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`;
+    const hint = "Add the address http of every member to the members, or send the request to the leader.";
+    return problemResponse(service, url, new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
+  }
+  // This node may have become the leader in the meantime: a redirect to itself would be a loop.
+  if (leader === null || leader.id === nodeId) {
+    const message = `${nodeId} knows no leader in term ${term}.`;
+    const hint = "Retry after a moment. If the error persists, check that a majority of the nodes is running.";
+    const noLeader = new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
+    return problemResponse(service, url, noLeader);
+  }
+  const message = `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`;
+  const hint = "Follow the Location header.";
+  const notLeader = new QuorateError({ code: "QUORATE_NOT_LEADER", message, hint, retryable: true });
+  return problemResponse(service, url, notLeader, {
+    status: refusesRedirect(request) ? 421 : 307,
+    headers: { location: leader.http + pathOf(url), "raft-leader": leader.id },
+  });
 }

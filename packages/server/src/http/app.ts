@@ -3,27 +3,20 @@
 import { pageResponse } from "@quorate/dashboard";
 import { Hono } from "hono";
 import * as v from "valibot";
-import {
-  AccessControl,
-  anonymousCaller,
-  type Caller,
-  type Remote,
-  type RequiredRole,
-} from "../access/access-control.ts";
+import { AccessControl, anonymousCaller } from "../access/access-control.ts";
+import type { Caller, Remote, RequiredRole } from "../access/access-control.ts";
 import { answerCaller, answerUnidentified, tokenOf } from "../access/http-access.ts";
 import type { Service } from "../service-node.ts";
-import { failureResponse } from "./calls.ts";
-import { Exchange } from "./exchange.ts";
 import { transferLeadership } from "./leadership.ts";
 import { addMember, changeMember, changeMembers, getMembers, readmitMember, removeMember } from "./members.ts";
 import { corsHeaders, type HostRules, refuseOtherSites } from "./guard.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
-import { builtIn, type BuiltInAnswer, optional } from "./operation.ts";
+import { optional } from "./operation.ts";
 import * as responses from "./responses.ts";
 import { pathOf, problemResponse, requestError } from "./problem.ts";
 import { healthCheckAt, livenessResponse, ReadinessRoute } from "./probes.ts";
-import type { Answer, Route } from "./routes.ts";
+import { builtIn, type BuiltInAnswer, type Route } from "./routes.ts";
 import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
 import { statusResponse } from "./status.ts";
 
@@ -31,19 +24,10 @@ import { statusResponse } from "./status.ts";
 export type HttpHandler = (request: Request, remote?: Remote) => Response | Promise<Response>;
 
 /** A route of the application or of every service. The role `member` admits other nodes and all clients. */
-export type ListedRoute = {
-  readonly method: string;
-  readonly path: string;
-  readonly role: RequiredRole;
-  readonly answer: Answer | BuiltInAnswer;
-};
+export type ListedRoute = Omit<Route, "role"> & { readonly role: RequiredRole };
 
 /** The handler of a node, and its routes. */
 export type HttpInterface = HttpHandler & { readonly routes: readonly ListedRoute[] };
-
-type ServedRoute = ListedRoute & {
-  readonly respond: (request: Request, caller: Caller) => Response | Promise<Response>;
-};
 
 /** Options of a node's HTTP interface. */
 export type HttpOptions = {
@@ -63,6 +47,7 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
   const app = createApp(service, routes);
   // Routes of the application never receive a request without credentials, whatever their paths are.
   const [common, anonymous] = [createApp(service, routes.slice(options.routes?.length)), anonymousCaller()];
+  const corsRules = { rules: hostRules, isOpen: access.isOpen };
   const answer: HttpHandler = (request, remote) => {
     const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
     if ("code" in caller) return answerUnidentified(request, caller, () => common.fetch(request, anonymous));
@@ -72,7 +57,7 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     return app.fetch(request, caller);
   };
   const handle: HttpHandler = async (request, remote) => {
-    const cors = corsHeaders(service, request, { rules: hostRules, isOpen: access.isOpen });
+    const cors = corsHeaders(service, request, corsRules);
     // A browser sends its preflight without credentials.
     if (cors !== undefined && request.method === "OPTIONS") return new Response(null, { status: 204, headers: cors });
     let response: Response;
@@ -104,82 +89,59 @@ const described = {
 } as const;
 
 /** Returns the routes of the application, followed by those that every service has. */
-function routeTable(service: Service, { routes = [], limits }: HttpOptions): readonly ServedRoute[] {
+function routeTable(service: Service, { routes = [], limits }: HttpOptions): readonly ListedRoute[] {
   const snapshots = new SnapshotRoute(limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots);
   const readiness = new ReadinessRoute();
-  const table = routes.map(({ method, path, answer, role = method === "GET" ? "read" : "write" }): ServedRoute => {
-    const parameters = parametersOf(path);
-    const respond: ServedRoute["respond"] = (request, caller) =>
-      answerWith(answer, new Exchange(service, request, { path, parameters, role, caller }));
-    return { method, path, role, answer, respond };
-  });
-  const route = (
-    method: string,
-    path: string,
-    answer: BuiltInAnswer,
-    role: RequiredRole = method === "GET" ? "read" : "admin",
-  ): void => {
-    table.push({ method, path, role, answer, respond: (request) => answer(service, request) });
-  };
-  route("POST", "/v1/cluster/leader-transfer", transferLeadership);
-  route("GET", "/v1/cluster/members", getMembers, "member");
-  route("POST", "/v1/cluster/members", addMember);
-  route("PATCH", "/v1/cluster/members", changeMembers);
-  route("PATCH", "/v1/cluster/members/:id", changeMember);
-  route("DELETE", "/v1/cluster/members/:id", removeMember);
-  route("POST", "/v1/cluster/members/:id/readmission", readmitMember);
-  route("GET", "/v1/cluster/snapshot", builtIn(described.backup, snapshots.get.bind(snapshots)), "admin");
-  route("POST", "/v1/cluster/snapshot", builtIn(described.snapshot, takeSnapshot));
-  route("GET", "/v1/status", builtIn(described.status, statusResponse), "member");
-  route("GET", "/livez", builtIn(described.live, livenessResponse), "member");
-  route("GET", "/readyz", builtIn(described.ready, readiness.get.bind(readiness)), "member");
   const page = (): Promise<Response> => pageResponse();
-  route("GET", "/", builtIn(described.page, page));
   let document: Promise<object> | undefined;
   const describe = async (): Promise<Response> => {
     document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
     return Response.json(await document);
   };
-  route("GET", "/openapi.json", builtIn(described.openApi, describe));
+  const builtIns: readonly (readonly [method: string, path: string, RequiredRole, BuiltInAnswer])[] = [
+    ["POST", "/v1/cluster/leader-transfer", "admin", transferLeadership],
+    ["GET", "/v1/cluster/members", "member", getMembers],
+    ["POST", "/v1/cluster/members", "admin", addMember],
+    ["PATCH", "/v1/cluster/members", "admin", changeMembers],
+    ["PATCH", "/v1/cluster/members/:id", "admin", changeMember],
+    ["DELETE", "/v1/cluster/members/:id", "admin", removeMember],
+    ["POST", "/v1/cluster/members/:id/readmission", "admin", readmitMember],
+    ["GET", "/v1/cluster/snapshot", "admin", builtIn(described.backup, snapshots.get.bind(snapshots))],
+    ["POST", "/v1/cluster/snapshot", "admin", builtIn(described.snapshot, takeSnapshot)],
+    ["GET", "/v1/status", "member", builtIn(described.status, statusResponse)],
+    ["GET", "/livez", "member", builtIn(described.live, livenessResponse)],
+    ["GET", "/readyz", "member", builtIn(described.ready, readiness.get.bind(readiness))],
+    ["GET", "/", "read", builtIn(described.page, page)],
+    ["GET", "/openapi.json", "read", builtIn(described.openApi, describe)],
+  ];
+  const table: readonly ListedRoute[] = [
+    ...routes.map((route) => ({ ...route, role: route.role ?? (route.method === "GET" ? "read" : "write") })),
+    ...builtIns.map(([method, path, role, answerOf]) => ({ method, path, role, answer: answerOf(service) })),
+  ];
   return table;
 }
 
-function createApp(service: Service, routes: readonly ServedRoute[]): Hono<{ Bindings: Caller }> {
+function createApp(service: Service, routes: readonly ListedRoute[]): Hono<{ Bindings: Caller }> {
   const app = new Hono<{ Bindings: Caller }>();
   const methods = new Map<string, string[]>();
-  for (const { method, path, role, respond } of routes) {
+  for (const { method, path, role, answer } of routes) {
     methods.set(path, [...(methods.get(path) ?? []), method]);
-    app.on(method, path, ({ env: caller, req: { raw } }) => {
-      const fail = (error: unknown): Response => failureResponse(service, raw, error);
-      return answerCaller(caller, raw, { role, respond: (request) => respond(request, caller), fail });
-    });
+    const route = { service, path, role, answer, parameters: parametersOf(path) };
+    app.on(method, path, ({ env: caller, req }) => answerCaller(caller, req.raw, route));
   }
   // A router of its own: Hono is faster if only one handler matches a request.
   const others = new Hono();
   for (const [path, known] of methods) {
     const allow = [...known, ...(known.includes("GET") ? ["HEAD"] : [])].toSorted().join(", ");
-    others.all(path, (context) => methodNotAllowed(service, context.req.raw, allow));
+    others.all(path, ({ req: { method, url } }) => {
+      const error = requestError("QUORATE_METHOD_NOT_ALLOWED", `${method} is not allowed here; allowed: ${allow}.`);
+      return problemResponse(service, url, error, { headers: { allow } });
+    });
   }
-  app.notFound((context) => others.fetch(context.req.raw));
-  others.notFound((context) => routeNotFound(service, context.req.raw));
-  app.onError((error, context) => failureResponse(service, context.req.raw, error));
+  others.notFound(({ req }) =>
+    problemResponse(service, req.url, requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route.")),
+  );
+  app.notFound(({ req }) => others.fetch(req.raw));
+  app.onError((error, { req }) => problemResponse(service, req.url, error));
   return app;
-}
-
-async function answerWith(answer: Answer, exchange: Exchange): Promise<Response> {
-  try {
-    return await answer(exchange);
-  } catch (error) {
-    return exchange.failure(error);
-  }
-}
-
-function methodNotAllowed(service: Service, request: Request, allow: string): Response {
-  const message = `${request.method} is not allowed here; allowed: ${allow}.`;
-  const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
-  return problemResponse(service, request.url, error, { headers: { allow } });
-}
-
-function routeNotFound(service: Service, request: Request): Response {
-  return problemResponse(service, request.url, requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route."));
 }

@@ -4,36 +4,20 @@ import { codeOf } from "@quorate/contracts";
 import * as v from "valibot";
 import { refuseInexactIntegers } from "./exact-integers.ts";
 import { jsonErrorPosition } from "./json-position.ts";
-import { checkStorable, isDeeperThan, type JsonValue, maxNesting } from "./json-value.ts";
+import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "./json-value.ts";
 import { requestError } from "./problem.ts";
-import { Turns } from "./turns.ts";
-
-/** Largest body, in bytes. */
-export const maxBodyBytes: number = 1024 * 1024;
 
 /** The members of a JSON object. */
 export type JsonObject = { readonly [key: string]: JsonValue };
 
+const maxBodyBytes = 1024 * 1024;
 /** Parsing, checking and encoding a larger body takes milliseconds. */
 const largeBytes = 64 * 1024;
-const largeBodies = new Turns();
+let latestTurn: Promise<void> = Promise.resolve();
 
+const unstorable = "contains a value that cannot be stored";
 const decoder = new TextDecoder("utf-8", { fatal: true });
 const jsonType = /^application\/json[ \t]*(?:;[ \t]*charset="?utf-8"?[ \t]*)?;?$/i;
-
-/**
- * The body as a JSON object whose members are all in `allowed`. An empty body is an empty object if `emptyAllowed`.
- *
- * Throws `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`, `QUORATE_REQUEST_INVALID`.
- */
-export async function readObject(
-  request: Request,
-  allowed: readonly string[],
-  emptyAllowed = false,
-): Promise<JsonObject> {
-  const value = await readValue(request, emptyAllowed);
-  return value === undefined ? {} : checkMembers(value, allowed);
-}
 
 /**
  * Returns the body as any JSON value; undefined if it is empty and `emptyAllowed`.
@@ -41,7 +25,7 @@ export async function readObject(
  * Throws `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`, `QUORATE_REQUEST_INVALID`.
  */
 export async function readValue(request: Request, emptyAllowed: boolean): Promise<JsonValue | undefined> {
-  const headers = request.headers;
+  const { headers } = request;
   const contentType = headers.get("content-type");
   const length = headers.get("content-length");
   if (length !== null && Number(length) > maxBodyBytes) throw tooLarge(`${length} bytes`);
@@ -52,15 +36,33 @@ export async function readValue(request: Request, emptyAllowed: boolean): Promis
   if (encoding.toLowerCase() !== "identity") {
     throw requestError("QUORATE_CONTENT_TYPE", `The content encoding "${encoding.slice(0, 64)}" is not supported.`);
   }
-  const bytes = await readBytes(request, length);
+  let bytes: Uint8Array | ArrayBuffer;
+  try {
+    bytes = await (length === null ? readStream(request) : request.arrayBuffer());
+  } catch (error) {
+    if (codeOf(error) === "QUORATE_TOO_LARGE") throw error;
+    // The client is slow or gone: no defect of this node.
+    throw requestError("QUORATE_REQUEST_INVALID", "The connection was closed before the end of the body.");
+  }
   // The HTTP server may not enforce the announced length.
-  if (bytes.length > maxBodyBytes) throw tooLarge(`${bytes.length} bytes`);
-  if (bytes.length === 0 && emptyAllowed) return undefined;
+  if (bytes.byteLength > maxBodyBytes) throw tooLarge(`${bytes.byteLength} bytes`);
+  if (bytes.byteLength === 0 && emptyAllowed) return undefined;
   if (contentType === null) {
     throw requestError("QUORATE_CONTENT_TYPE", "The request has no content type, expected application/json.");
   }
-  if (bytes.length > largeBytes) await largeBodies.next();
+  if (bytes.byteLength > largeBytes) await ownTurn();
   return parseJson(textOf(bytes), "The body");
+}
+
+/** Returns the members of a body, which must all be in `allowed`. An empty body has none. Throws `QUORATE_REQUEST_INVALID`. */
+export function checkMembers(body: JsonValue | undefined, allowed: readonly string[]): JsonObject {
+  if (body === undefined) return {};
+  if (typeof body !== "object" || body === null || Array.isArray(body)) {
+    throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
+  }
+  const unknown = Object.keys(body).find((name) => !allowed.includes(name));
+  if (unknown === undefined) return body as JsonObject; // checked above: an object, and not an array
+  throw invalidField(unknown.slice(0, 64), `is unknown; known: ${allowed.map((name) => `"${name}"`).join(" and ")}`);
 }
 
 /** The schema of a member that may be any JSON value that the state can store. */
@@ -68,25 +70,15 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
   v.custom<JsonValue>((value) => value !== undefined),
   v.check(
     (value) => whyUnstorable(value) === undefined,
-    ({ input }) => whyUnstorable(input) ?? "",
+    ({ input }) => `${unstorable}: ${whyUnstorable(input)}`,
   ),
 );
 
 /** Returns a value that can be stored. Throws `QUORATE_REQUEST_INVALID`; `subject` names the value there. */
 export function storable(value: JsonValue, subject: string): JsonValue {
-  const problem = whyUnstorable(value);
-  if (problem === undefined) return value;
-  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`);
-}
-
-function whyUnstorable(value: JsonValue): string | undefined {
-  try {
-    checkStorable(value);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-    return `contains a value that cannot be stored: ${error.message}`;
-  }
+  const reason = whyUnstorable(value);
+  if (reason === undefined) return value;
+  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${unstorable}: ${reason}.`);
 }
 
 /** The error for a member that does not have the right type. */
@@ -94,14 +86,10 @@ export function invalidField(field: string, problem: string): Error {
   return requestError("QUORATE_REQUEST_INVALID", `The member "${field}" ${problem}.`, { field });
 }
 
-async function readBytes(request: Request, length: string | null): Promise<Uint8Array> {
-  try {
-    return length === null ? await readStream(request) : new Uint8Array(await request.arrayBuffer());
-  } catch (error) {
-    if (codeOf(error) === "QUORATE_TOO_LARGE") throw error;
-    // The client is slow or gone: no defect of this node.
-    throw requestError("QUORATE_REQUEST_INVALID", "The connection was closed before the end of the body.");
-  }
+/** Resolves in a turn of the event loop that no other caller gets. Heartbeats and votes are sent between such turns. */
+export function ownTurn(): Promise<void> {
+  latestTurn = latestTurn.then(() => new Promise((resolve) => setImmediate(resolve)));
+  return latestTurn;
 }
 
 /** Buffers a body of unannounced length, but not more than the limit. */
@@ -121,7 +109,7 @@ async function readStream(request: Request): Promise<Uint8Array> {
   return Buffer.concat(chunks, sizeBytes);
 }
 
-function textOf(bytes: Uint8Array): string {
+function textOf(bytes: Uint8Array | ArrayBuffer): string {
   try {
     return decoder.decode(bytes);
   } catch {
@@ -133,10 +121,8 @@ function textOf(bytes: Uint8Array): string {
 export function parseJson(text: string, subject: string): JsonValue {
   // The body is one level around the value.
   if (isDeeperThan(maxNesting + 1, text)) {
-    throw requestError(
-      "QUORATE_REQUEST_INVALID",
-      `The value has more than ${maxNesting} levels of arrays and objects.`,
-    );
+    const message = `The value has more than ${maxNesting} levels of arrays and objects.`;
+    throw requestError("QUORATE_REQUEST_INVALID", message);
   }
   let value: JsonValue;
   try {
@@ -144,31 +130,14 @@ export function parseJson(text: string, subject: string): JsonValue {
   } catch {
     const position = jsonErrorPosition(text);
     const found = position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
-    throw requestError("QUORATE_JSON_INVALID", `${subject} is not JSON: ${found} at position ${position}.`, {
-      position,
-    });
+    const message = `${subject} is not JSON: ${found} at position ${position}.`;
+    throw requestError("QUORATE_JSON_INVALID", message, { position });
   }
   refuseInexactIntegers(text);
   return value;
 }
 
-function checkMembers(value: JsonValue, allowed: readonly string[]): JsonObject {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
-  }
-  for (const field of Object.keys(value)) {
-    if (!allowed.includes(field)) {
-      const list = allowed.map((name) => `"${name}"`).join(" and ");
-      throw requestError("QUORATE_REQUEST_INVALID", `The member "${field.slice(0, 64)}" is unknown; known: ${list}.`, {
-        field: field.slice(0, 64),
-      });
-    }
-  }
-  return value as JsonObject; // checked above: an object, and not an array
-}
-
 function tooLarge(found: string): Error {
-  return requestError("QUORATE_TOO_LARGE", `The body has ${found}; ${maxBodyBytes} are allowed.`, {
-    limitBytes: maxBodyBytes,
-  });
+  const message = `The body has ${found}; ${maxBodyBytes} are allowed.`;
+  return requestError("QUORATE_TOO_LARGE", message, { limitBytes: maxBodyBytes });
 }

@@ -2,8 +2,8 @@
 
 import * as v from "valibot";
 import type { Exchange } from "./exchange.ts";
+import { plainJson } from "./json-value.ts";
 import { type Operation, optional } from "./operation.ts";
-import { plainJson } from "./plain-json.ts";
 import { answerSchema } from "./responses.ts";
 import { checkedRoute, type Route } from "./routes.ts";
 

@@ -13,14 +13,14 @@ const ordinaryMs = 5000;
 /** Passes a request on to the handler. */
 type Answer = (incoming: IncomingMessage, outgoing: ServerResponse) => void;
 
-type Busy = {
-  readonly sinceMs: number;
-  /** Requests without a complete response. */
-  waiting: number;
-  latest: ServerResponse;
-  /** The response to the oldest of these requests. */
-  current: ServerResponse;
-  /** Received bytes of the body of that request. */
+/** A connection is busy while it has a request without a complete response, and otherwise idle. */
+type Connection = {
+  readonly socket: Socket;
+  /** The responses that are not complete, the oldest first. */
+  readonly responses: ServerResponse[];
+  /** When the connection became busy or idle. */
+  sinceMs: number;
+  /** Received bytes of the body of the oldest request. */
   bodyBytes: number;
   /** The handler has received that request. */
   isHandled: boolean;
@@ -30,12 +30,10 @@ type Busy = {
 export class Connections {
   readonly #limits: HttpLimits;
   readonly #answer: Answer;
-  /** Without a request that waits for its answer; the longest idle first. */
-  readonly #idle = new Set<Socket>();
-  /** With such requests; the longest busy first. */
-  readonly #busy = new Map<Socket, Busy>();
+  readonly #open = new Map<Socket, Connection>();
+  #busyCount = 0;
   /** The requests of this turn of the event loop. Handling them together keeps each step's code in the processor's cache. */
-  #arrived: (readonly [Busy, ServerResponse])[] = [];
+  #arrived: Connection[] = [];
   #isTurnDue = false;
 
   constructor(limits: HttpLimits, answer: Answer) {
@@ -45,86 +43,73 @@ export class Connections {
 
   /** Takes a new connection. If there are too many, the longest idle one is closed. */
   add(socket: Socket): void {
-    if (this.#idle.size + this.#busy.size >= this.#limits.maxConnections) {
-      const [oldest = socket] = this.#idle;
-      this.#idle.delete(oldest);
-      oldest.destroy();
-      if (oldest === socket) return;
+    if (this.#open.size >= this.#limits.maxConnections) {
+      const oldest = this.#oldest((other) => !isBusy(other));
+      if (oldest === undefined) return void socket.destroy();
+      this.#remove(oldest);
+      oldest.socket.destroy();
     }
-    this.#idle.add(socket);
-    socket.once("close", () => {
-      this.#idle.delete(socket);
-      this.#busy.delete(socket);
-    });
+    const connection = { socket, responses: [], sinceMs: performance.now(), bodyBytes: 0, isHandled: false };
+    this.#open.set(socket, connection);
+    socket.once("close", () => this.#remove(connection));
   }
 
   /** Answers a request after those that its connection has sent before. */
-  onRequest(incoming: IncomingMessage, outgoing: ServerResponse): void {
-    const { socket } = incoming;
+  onRequest({ socket }: IncomingMessage, outgoing: ServerResponse): void {
     // The parser continues to the end of the bytes that arrived together.
     if (socket.destroyed) return;
-    outgoing.on("close", () => this.#end(socket));
-    const busy = this.#busy.get(socket);
-    if (busy === undefined) {
-      this.#idle.delete(socket);
-      const first = {
-        sinceMs: performance.now(),
-        waiting: 1,
-        latest: outgoing,
-        current: outgoing,
-        bodyBytes: 0,
-        isHandled: false,
-      };
-      this.#busy.set(socket, first);
-      this.#begin(first, outgoing);
-    } else if (busy.waiting >= this.#limits.maxPipelined) {
+    const connection = this.#open.get(socket);
+    if (connection === undefined) return void socket.destroy();
+    outgoing.on("close", () => this.#end(connection));
+    const waiting = connection.responses.push(outgoing);
+    if (waiting === 1) {
+      this.#busyCount += 1;
+      connection.sinceMs = performance.now();
+      this.#begin(connection, outgoing);
+    } else if (waiting > this.#limits.maxPipelined) {
       // Each response would need memory until its turn comes.
       socket.destroy();
-    } else {
-      busy.waiting += 1;
-      busy.latest.once("close", () => this.#begin(busy, outgoing));
-      busy.latest = outgoing;
     }
   }
 
   /** Nothing was sent or received for a while: ends the connection, unless its client waits for this node. */
   onTimeout(socket: Socket): void {
-    if (!this.#busy.has(socket) || socket.writableLength > 0) socket.destroy();
+    const connection = this.#open.get(socket);
+    if (connection === undefined || !isBusy(connection) || socket.writableLength > 0) socket.destroy();
   }
 
   /** Ends a connection after invalid or late bytes. The client takes the problem for the response to its oldest request. */
   onClientError(error: Error, socket: Socket): void {
-    const busy = this.#busy.get(socket);
-    if (busy === undefined || canReject(busy)) answerClientError(error, socket);
+    const connection = this.#open.get(socket);
+    if (connection === undefined || canReject(connection)) answerClientError(error, socket);
     else socket.destroy();
   }
 
-  #begin(busy: Busy, outgoing: ServerResponse): void {
-    const incoming = outgoing.req;
-    if (incoming.socket.destroyed) return;
-    busy.current = outgoing;
-    busy.bodyBytes = 0;
-    busy.isHandled = false;
+  #begin(connection: Connection, outgoing: ServerResponse): void {
+    if (connection.socket.destroyed) return;
+    connection.bodyBytes = 0;
+    connection.isHandled = false;
     this.#scheduleTurn();
-    if (isProbe(incoming.url ?? "")) this.#handle(busy, outgoing);
-    else if (this.#hasRoomFor(busy)) this.#arrived.push([busy, outgoing]);
-    else sendProblem(outgoing, "QUORATE_BUSY", `${this.#busy.size - 1} connections are already waiting for responses.`);
+    if (isProbe(outgoing.req.url ?? "")) this.#handle(connection);
+    else if (this.#hasRoomFor(connection)) this.#arrived.push(connection);
+    else sendProblem(outgoing, "QUORATE_BUSY", `${this.#busyCount - 1} connections are already waiting for responses.`);
   }
 
-  #handle(busy: Busy, outgoing: ServerResponse): void {
-    const incoming = outgoing.req;
+  #handle(connection: Connection): void {
+    const outgoing = connection.responses[0];
     // The request may have been rejected while it waited for this turn.
-    if (!incoming.socket.writable) return;
-    busy.isHandled = true;
+    if (outgoing === undefined || !connection.socket.writable) return;
+    const incoming = outgoing.req;
+    connection.isHandled = true;
     if (incoming.complete && incoming.readableLength === Number(incoming.headers["content-length"])) {
-      busy.bodyBytes = incoming.readableLength;
+      connection.bodyBytes = incoming.readableLength;
       // The adapter takes a body that has arrived from this property, which saves the work of a stream. Its version is pinned.
-      Object.assign(incoming, { rawBody: incoming.read(busy.bodyBytes) });
+      Object.assign(incoming, { rawBody: incoming.read(connection.bodyBytes) });
     } else {
       // The handler decides whether the body is read; a listener for its data would begin to read it.
       incoming.once("resume", () => {
         incoming.on("data", ({ length }: Uint8Array) => {
-          busy.bodyBytes += length;
+          if (connection.responses[0] === outgoing) connection.bodyBytes += length;
           this.#scheduleTurn();
         });
       });
@@ -136,28 +121,25 @@ export class Connections {
    * Returns whether one more connection may wait for this node. If there are too many, closes the first that waits for its
    * client, or else the first that waits for longer than an ordinary request takes.
    */
-  #hasRoomFor(newest: Busy): boolean {
+  #hasRoomFor(newest: Connection): boolean {
     const { maxConnections, probeConnections } = this.#limits;
-    if (this.#busy.size <= maxConnections - probeConnections) return true;
-    const others = [...this.#busy].filter(([, busy]) => busy !== newest);
+    if (this.#busyCount <= maxConnections - probeConnections) return true;
     const latestMs = performance.now() - ordinaryMs;
     const found =
-      others.find(([socket, busy]) => waitsForClient(socket, busy)) ??
-      others.find(([, busy]) => busy.sinceMs < latestMs);
-    if (found === undefined) return false;
-    this.#giveUp(...found);
-    return true;
+      this.#oldest((other) => other !== newest && waitsForClient(other)) ??
+      this.#oldest((other) => other !== newest && isBusy(other) && other.sinceMs < latestMs);
+    if (found !== undefined) this.#giveUp(found);
+    return found !== undefined;
   }
 
-  #end(socket: Socket): void {
-    const busy = this.#busy.get(socket);
-    if (busy === undefined) return;
-    busy.waiting -= 1;
-    if (busy.waiting > 0) return;
-    // The discarded tables of a Map keep their values until a full garbage collection: see `RecentMap`.
-    Object.assign(busy, { latest: undefined, current: undefined });
-    this.#busy.delete(socket);
-    if (!socket.destroyed) this.#idle.add(socket);
+  /** The oldest response is complete: begins the next request. */
+  #end(connection: Connection): void {
+    if (!this.#open.has(connection.socket)) return;
+    connection.responses.shift();
+    const next = connection.responses[0];
+    if (next !== undefined) return this.#begin(connection, next);
+    this.#busyCount -= 1;
+    connection.sinceMs = performance.now();
   }
 
   /** Handles the requests that have arrived, and checks the memory of all connections once for all of them. */
@@ -168,41 +150,60 @@ export class Connections {
       const arrived = this.#arrived;
       this.#arrived = [];
       this.#isTurnDue = false;
-      for (const [busy, outgoing] of arrived) this.#handle(busy, outgoing);
+      for (const connection of arrived) this.#handle(connection);
       this.#limitBytes();
     });
   }
 
   #limitBytes(): void {
     let bytes = 0;
-    for (const [socket, busy] of this.#busy) bytes += bytesOf(socket, busy);
-    for (const [socket, busy] of this.#busy) {
-      if (bytes <= this.#limits.maxBufferedBytes) return;
-      if (bytesOf(socket, busy) === 0 || !waitsForClient(socket, busy)) continue;
-      bytes -= bytesOf(socket, busy);
-      this.#giveUp(socket, busy);
+    for (const connection of this.#open.values()) bytes += bytesOf(connection);
+    while (bytes > this.#limits.maxBufferedBytes) {
+      const slowest = this.#oldest((connection) => bytesOf(connection) > 0 && waitsForClient(connection));
+      if (slowest === undefined) return;
+      bytes -= bytesOf(slowest);
+      this.#giveUp(slowest);
     }
   }
 
-  #giveUp(socket: Socket, busy: Busy): void {
-    this.#busy.delete(socket);
-    if (busy.current.req.complete || !canReject(busy)) socket.destroy();
-    else
-      endWithProblem(socket, "QUORATE_BUSY", "Too many requests are waiting, and this one has not arrived completely.");
+  /** Returns the matching connection that has been busy or idle for the longest time. */
+  #oldest(matches: (connection: Connection) => boolean): Connection | undefined {
+    let oldest: Connection | undefined;
+    for (const connection of this.#open.values()) {
+      if (connection.sinceMs < (oldest?.sinceMs ?? Infinity) && matches(connection)) oldest = connection;
+    }
+    return oldest;
+  }
+
+  #giveUp(connection: Connection): void {
+    const { socket, responses } = connection;
+    this.#remove(connection);
+    if (responses[0]?.req.complete === true || !canReject(connection)) return void socket.destroy();
+    endWithProblem(socket, "QUORATE_BUSY", "Too many requests are waiting, and this one has not arrived completely.");
+  }
+
+  #remove(connection: Connection): void {
+    if (this.#open.delete(connection.socket) && isBusy(connection)) this.#busyCount -= 1;
   }
 }
 
+function isBusy({ responses }: Connection): boolean {
+  return responses.length > 0;
+}
+
 /** Returns whether the oldest request has no response and no effect: it only reads, or waits for its turn or for its body. */
-function canReject({ current: { req, headersSent }, isHandled }: Busy): boolean {
+function canReject({ responses: [oldest], isHandled }: Connection): boolean {
+  if (oldest === undefined) return true;
+  const { req, headersSent } = oldest;
   const waitsForBody = !req.complete && req.readableFlowing !== null;
   return !headersSent && (req.method === "GET" || !isHandled || waitsForBody);
 }
 
 /** Returns whether the client has to send the rest of its request, or to read its response. */
-function waitsForClient(socket: Socket, { current }: Busy): boolean {
-  return !current.req.complete || socket.writableLength > 0;
+function waitsForClient({ socket, responses: [oldest] }: Connection): boolean {
+  return oldest !== undefined && (!oldest.req.complete || socket.writableLength > 0);
 }
 
-function bytesOf(socket: Socket, { bodyBytes }: Busy): number {
-  return bodyBytes + socket.writableLength;
+function bytesOf(connection: Connection): number {
+  return isBusy(connection) ? connection.bodyBytes + connection.socket.writableLength : 0;
 }

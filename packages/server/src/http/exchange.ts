@@ -2,20 +2,19 @@
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
-import type { Caller } from "../access/access-control.ts";
-import type { Role } from "../access/rules.ts";
+import type { Caller, RequiredRole } from "../access/access-control.ts";
 import type { Service } from "../service-node.ts";
-import { type AnswerFacts, emptyAnswer, jsonAnswer, streamHeaders } from "./answers.ts";
-import { type JsonObject, parseJson, readObject, readValue, storable } from "./body.ts";
-import { failureResponse, read } from "./calls.ts";
+import { type AnswerFacts, failureResponse, headersOf, jsonAnswer, streamHeaders } from "./answers.ts";
+import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
 import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
-import { idempotencyKeyOf, lastEventIdOf } from "./request-headers.ts";
+import { idempotencyKeyOf, lastEventIdOf, readRequestOf } from "./request-headers.ts";
 
-/** The path of a route, its role, and the segments of its parameters. */
-export type RoutePath = {
+/** The facts that all requests to one route share. `parameters` has their segments in the path. */
+export type RouteContext = {
+  readonly service: Service;
   readonly path: string;
-  readonly role: Role;
+  readonly role: RequiredRole;
   readonly parameters: ReadonlyMap<string, number>;
 };
 
@@ -26,15 +25,13 @@ export class Exchange {
   readonly caller: Caller;
   /** Headers of the answer, also if it is a problem. */
   readonly headers: Record<string, string> = {};
-  readonly #service: Service;
-  readonly #route: RoutePath;
+  readonly #route: RouteContext;
   #facts: AnswerFacts | undefined;
 
-  constructor(service: Service, request: Request, route: RoutePath & { readonly caller: Caller }) {
-    this.caller = route.caller;
-    this.#service = service;
-    this.request = request;
+  constructor(route: RouteContext, request: Request, caller: Caller) {
     this.#route = route;
+    this.request = request;
+    this.caller = caller;
   }
 
   /** Returns a parameter of the path, such as `name` of `/v1/counters/:name`, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
@@ -44,12 +41,9 @@ export class Exchange {
     return nameInPath(this.request.url, segment);
   }
 
-  /** Reads the body: a JSON object with some of these members. Throws the errors of `readObject`. */
-  body(
-    members: readonly string[],
-    { mayBeEmpty = false }: { readonly mayBeEmpty?: boolean } = {},
-  ): Promise<JsonObject> {
-    return readObject(this.request, members, mayBeEmpty);
+  /** Reads the body: a JSON object with some of these members. Throws the errors of `readValue`. */
+  async body(members: readonly string[], options: { readonly mayBeEmpty?: boolean } = {}): Promise<JsonObject> {
+    return checkMembers(await readValue(this.request, options.mayBeEmpty ?? false), members);
   }
 
   /** Reads the body: any JSON value, or undefined if it is empty. Throws the errors of `readValue`. */
@@ -70,36 +64,37 @@ export class Exchange {
     const key = idempotencyKeyOf(this.request.headers);
     // A route for the role admin has its own audit record.
     const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands([call]);
-    const proposal = this.#service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
+    const proposal = this.#route.service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
     if (audit !== undefined) proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
     const { result } = await proposal;
     audit?.(result.type === "refused" ? result.code : "ok");
-    const { index, term, replayed } = result;
-    this.#facts = { position: { index, term }, consistency: "linearizable" };
-    if (replayed) this.headers["idempotency-replayed"] = "true";
+    this.#facts = { position: result, consistency: "linearizable" };
+    if (result.replayed) this.headers["idempotency-replayed"] = "true";
     if (result.type === "refused") throw this.#refusalOf(result);
     return answerOf(result);
   }
 
   /** Answers a query at the level that the request asks for. Rejects with the error of `RaftNode.query`. */
   async read(call: Call): Promise<unknown> {
-    const { answer, facts } = await read(this.#service, this.request, call);
-    this.#facts = facts;
+    const { node } = this.#route.service;
+    const options = readRequestOf(this.request);
+    // Without a valid lease, the node answers a lease read as linearizable and returns that level.
+    const { answer, index, term, consistency } = await node.query(call, options);
+    const ageMs = options.consistency === "stale" ? node.currentStatus().stateAgeMs : undefined;
+    this.#facts = { position: { index, term }, consistency, ageMs };
     return answer;
   }
 
   /** Returns the response with these members, and with index and term of the latest call or query. */
   answer(body: object, status = 200): Response {
     const facts = this.#latestFacts();
-    return jsonAnswer({ ...body, index: facts.position.index, term: facts.position.term }, facts, {
-      status,
-      headers: this.headers,
-    });
+    const { index, term } = facts.position;
+    return jsonAnswer({ ...body, index, term }, facts, { status, headers: this.headers });
   }
 
   /** Returns the response without a body. */
   emptyAnswer(): Response {
-    return emptyAnswer(this.#latestFacts(), this.headers);
+    return new Response(null, { status: 204, headers: Object.assign(headersOf(this.#latestFacts()), this.headers) });
   }
 
   /**
@@ -108,14 +103,14 @@ export class Exchange {
    */
   events(call: Call, membersOf: (answer: unknown) => object): Response {
     const minIndex = lastEventIdOf(this.request.headers);
-    const stream = this.#service.events.open(call, { minIndex, membersOf, route: this.#route.path });
+    const stream = this.#route.service.events.open(call, { minIndex, membersOf, route: this.#route.path });
     const headers = { "content-type": "text/event-stream", "raft-consistency": "stale", ...streamHeaders };
     return new Response(stream, { status: 200, headers });
   }
 
   /** Returns the problem for an error, or the way to the leader. */
   failure(error: unknown): Response {
-    return failureResponse(this.#service, this.request, error, this.headers);
+    return failureResponse(this.#route.service, this.request, error, this.headers);
   }
 
   #latestFacts(): AnswerFacts {
@@ -127,7 +122,7 @@ export class Exchange {
   #refusalOf(result: Extract<CallResult, { type: "refused" }>): QuorateError {
     const { code, facts } = result;
     const details = typeof facts === "object" && facts !== null ? Object.fromEntries(Object.entries(facts)) : {};
-    const described = this.#service.describeRefusal(code, facts);
+    const described = this.#route.service.describeRefusal(code, facts);
     if (described !== undefined) return new QuorateError({ code, message: described, hint: "", details });
     try {
       answerOf(result);

@@ -1,4 +1,4 @@
-// JSON values in requests: how deep they may be, and what of JSON's notation cannot be stored.
+// JSON values: how deep they may be, which of them cannot be stored, and how the plain data of a state becomes JSON.
 
 /** Any value that JSON can express. */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
@@ -6,17 +6,45 @@ export type JsonValue = null | boolean | number | string | readonly JsonValue[] 
 /** Levels of arrays and objects that a value may have. */
 export const maxNesting = 100;
 
-/** Throws a `RangeError` for numbers that are too large for JavaScript (`1e999`), and for text that is not Unicode (`"\ud800"`). */
-export function checkStorable(value: JsonValue): void {
-  if (typeof value === "number" && !Number.isFinite(value)) {
-    throw new RangeError("a number is too large for a double-precision value");
+/**
+ * Returns plain data as JSON: bigints as decimal text, bytes as base64, and numbers that JSON lacks (`NaN`, `Infinity`) as `null`.
+ * `undefined` remains.
+ */
+export function plainJson(data: unknown): JsonValue | undefined {
+  switch (typeof data) {
+    case "string":
+    case "boolean":
+      return data;
+    case "number":
+      return Number.isFinite(data) ? data : null;
+    case "bigint":
+      return String(data);
+    case "object":
+      if (data === null) return null;
+      if (data instanceof Uint8Array) return Buffer.from(data).toString("base64");
+      if (Array.isArray(data)) return data.map((element) => plainJson(element) ?? null);
+      return Object.fromEntries(Object.entries(data).flatMap(plainMember));
+    default:
+      return undefined;
   }
-  if (typeof value === "string" && !value.isWellFormed()) throw new RangeError("a text has half a surrogate pair");
-  if (typeof value !== "object" || value === null) return;
-  for (const [name, member] of Object.entries(value)) {
-    checkStorable(name);
-    checkStorable(member);
+}
+
+function plainMember([name, value]: readonly [string, unknown]): readonly (readonly [string, JsonValue])[] {
+  const json = plainJson(value);
+  return json === undefined ? [] : [[name, json]];
+}
+
+/** Returns why a value cannot be stored: a number is too large (`1e999`), or a text is not Unicode (`"\ud800"`). */
+export function whyUnstorable(value: JsonValue): string | undefined {
+  if (typeof value === "number" && !Number.isFinite(value)) return "a number is too large for a double-precision value";
+  if (typeof value === "string" && !value.isWellFormed()) return "a text has half a surrogate pair";
+  if (typeof value !== "object" || value === null) return undefined;
+  // An entry is an array of name and value, so names are checked too.
+  for (const part of Array.isArray(value) ? value : Object.entries(value)) {
+    const reason = whyUnstorable(part);
+    if (reason !== undefined) return reason;
   }
+  return undefined;
 }
 
 /**
@@ -24,29 +52,23 @@ export function checkStorable(value: JsonValue): void {
  * many times longer than parsing a flat one of the same size.
  */
 export function isDeeperThan(levels: number, text: string): boolean {
+  if (text.length <= levels) return false;
   let level = 0;
-  for (let i = 0; i < text.length; i += 1) {
-    switch (text[i]) {
-      case '"':
-        i = endOfString(text, i);
-        break;
-      case "[":
-      case "{":
-        level += 1;
-        if (level > levels) return true;
-        break;
-      case "]":
-      case "}":
-        level -= 1;
-        break;
-      default:
-    }
+  for (let i = 0; i < text.length && level <= levels; i += 1) {
+    const character = text[i];
+    if (character === '"') i = endOfString(text, i);
+    else if (character === "[" || character === "{") level += 1;
+    else if (character === "]" || character === "}") level -= 1;
   }
-  return false;
+  return level > levels;
 }
 
+/** Returns the position of the next quote that is not escaped. */
 function endOfString(text: string, start: number): number {
-  let i = start + 1;
-  while (i < text.length && text[i] !== '"') i += text[i] === "\\" ? 2 : 1;
-  return i;
+  for (let end = text.indexOf('"', start + 1); end !== -1; end = text.indexOf('"', end + 1)) {
+    let backslashes = 0;
+    while (text[end - 1 - backslashes] === "\\") backslashes += 1;
+    if (backslashes % 2 === 0) return end;
+  }
+  return text.length;
 }

@@ -2,10 +2,11 @@
 
 import { codeOf } from "@quorate/contracts";
 import * as v from "valibot";
-import { transferAnswer } from "./answers.ts";
-import { builtIn, type BuiltInAnswer, optional, refuseHeaders } from "./operation.ts";
+import { jsonAnswer } from "./answers.ts";
+import { optional, refuseHeaders } from "./operation.ts";
 import { detailOf, leaderOf, problemResponse } from "./problem.ts";
 import { newLeader } from "./responses.ts";
+import { builtIn, type BuiltInAnswer } from "./routes.ts";
 
 const maxIdBytes = 256;
 
@@ -32,7 +33,8 @@ export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (servic
     const { leaderId, term } = await service.node.transferLeadership(to);
     const leader = leaderOf(service, leaderId);
     if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
-    return transferAnswer(leader, { index: service.node.currentStatus().lastApplied, term });
+    const position = { index: service.node.currentStatus().lastApplied, term };
+    return jsonAnswer({ leader, term }, { position, consistency: "stale" });
   } catch (error) {
     if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
       const hint = "Check the current leader before you repeat the request.";

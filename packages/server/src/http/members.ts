@@ -10,10 +10,11 @@ import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
 import { invalidField } from "./body.ts";
 import { memberList } from "./member-list.ts";
-import { builtIn, type BuiltInAnswer, flag, type InputOf, optional, refuseHeaders } from "./operation.ts";
+import { flag, type InputOf, optional, refuseHeaders } from "./operation.ts";
 import { detailOf, pathOf, type ProblemOptions, problemResponse, requestError } from "./problem.ts";
 import { readRequestOf } from "./request-headers.ts";
 import { members } from "./responses.ts";
+import { builtIn, type BuiltInAnswer } from "./routes.ts";
 
 const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 const anId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));

@@ -4,8 +4,7 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 import * as v from "valibot";
 import type { Role } from "../access/rules.ts";
-import type { Service } from "../service-node.ts";
-import { readObject } from "./body.ts";
+import { checkMembers, readValue } from "./body.ts";
 import { requestError } from "./problem.ts";
 
 /** Synchronous schemas by name, of valibot or another Standard Schema library. A field is optional if its schema accepts undefined. */
@@ -34,43 +33,25 @@ type ValuesOf<F> = F extends Fields
 /** The checked query parameters, headers and body members of a request, in one object. */
 export type InputOf<O extends Operation> = ValuesOf<O["query"]> & ValuesOf<O["headers"]> & ValuesOf<O["body"]>;
 
-/** Answers a request to a route that every service has. */
-export type BuiltInAnswer = ((service: Service, request: Request) => Response | Promise<Response>) & {
-  readonly operation?: Operation;
-};
-
-/** For each declared body: whether all of its members are optional. */
-const optionalBodies = new WeakMap<Fields, boolean>();
-
-/** Returns an answer that checks its requests by the operation. */
-export function builtIn<const O extends Operation>(
-  operation: O,
-  answer: (service: Service, request: Request, input: InputOf<O>) => Response | Promise<Response>,
-): BuiltInAnswer {
-  const checked: BuiltInAnswer = async (service, request) =>
-    answer(service, request, await inputOf(operation, request));
-  return Object.assign(checked, { operation });
-}
-
-/** Reads and checks a request. Rejects with `QUORATE_REQUEST_INVALID` and the errors of `readObject`. */
-export async function inputOf<O extends Operation>(operation: O, request: Request): Promise<InputOf<O>> {
+/** Returns the function that reads and checks a request. It rejects with the errors of `readValue`. */
+export function inputReader<O extends Operation>(operation: O): (request: Request) => Promise<InputOf<O>> {
   const { kind, query, headers, body } = operation;
-  if (kind === "write") {
-    if (headers?.["If-Match"] === undefined) refuseHeaders(request.headers, ["if-match"]);
-    if (headers?.["If-None-Match"] === undefined) refuseHeaders(request.headers, ["if-none-match"]);
-  }
-  const input = {
-    ...(query && checkQuery(query, request.url)),
-    ...(headers && checkHeaders(headers, request.headers)),
+  const conditions = kind === "write" ? ["If-Match", "If-None-Match"] : [];
+  const refused = conditions.filter((name) => headers?.[name] === undefined).map((name) => name.toLowerCase());
+  let mayBeEmpty: boolean | undefined;
+  return async (request) => {
+    refuseHeaders(request.headers, refused);
+    const input = {};
+    if (query !== undefined) Object.assign(input, checkQuery(query, request.url));
+    if (headers !== undefined) Object.assign(input, checkHeaders(headers, request.headers));
+    if (typeof body === "object") {
+      mayBeEmpty ??= Object.values(body).every(isOptional);
+      const members = checkMembers(await readValue(request, mayBeEmpty), Object.keys(body));
+      const memberOf = (name: string): unknown => (Object.hasOwn(members, name) ? members[name] : undefined);
+      Object.assign(input, checkFields(body, "member", memberOf));
+    }
+    return input as InputOf<O>; // the outputs of these three groups of schemas
   };
-  if (typeof body === "object") {
-    const mayBeEmpty =
-      optionalBodies.get(body) ?? optionalBodies.set(body, Object.values(body).every(isOptional)).get(body);
-    const members = await readObject(request, Object.keys(body), mayBeEmpty);
-    const memberOf = (name: string): unknown => (Object.hasOwn(members, name) ? members[name] : undefined);
-    Object.assign(input, checkFields(body, "member", memberOf));
-  }
-  return input as InputOf<O>; // the outputs of these three groups of schemas
 }
 
 export function checkQuery<F extends Fields>(fields: F, url: string): ValuesOf<F> {

@@ -46,7 +46,7 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
 /** Returns the key that makes a write safe to repeat. Throws `QUORATE_KEY_INVALID`. */
 export function idempotencyKeyOf(headers: Headers): string | undefined {
   const key = headers.get("idempotency-key") ?? undefined;
-  if (v.is(idempotencyKey, key)) return key;
+  if (key === undefined || v.is(idempotencyKey, key)) return key;
   throw requestError("QUORATE_KEY_INVALID", "The Idempotency-Key must be 1 to 128 visible ASCII characters.");
 }
 

@@ -1,14 +1,18 @@
-// How applications declare routes of their own, with the commands and queries of their state.
+// How routes are declared: those of applications, with the commands and queries of their state, and those of every service.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
+import type { Service } from "../service-node.ts";
 import type { Exchange } from "./exchange.ts";
-import { type InputOf, inputOf, type Operation } from "./operation.ts";
+import { type InputOf, inputReader, type Operation } from "./operation.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
 export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & { readonly operation?: Operation };
+
+/** Returns the answer of a route that every service has. */
+export type BuiltInAnswer = (service: Service) => Answer;
 
 type CheckedAnswer<O extends Operation> = (exchange: Exchange, input: InputOf<O>) => Response | Promise<Response>;
 
@@ -49,15 +53,14 @@ export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): 
   const takers = methods.map((name) => {
     const method = name.toUpperCase();
     const take = (path: string, first: Answer | Operation, second?: RouteOptions | CheckedAnswer<Operation>): void => {
-      if (typeof first === "function" && typeof second !== "function")
+      if (typeof first === "function" && typeof second !== "function") {
         routes.push({ ...second, method, path, answer: first });
-      else if (typeof first === "object" && typeof second === "function")
+      } else if (typeof first === "object" && typeof second === "function") {
         routes.push(checkedRoute([method, path], first, second));
-      else
-        throw new QuorateError({
-          code: "QUORATE_ARGUMENT_INVALID",
-          message: `the route ${method} ${path} needs one function that answers it`,
-        });
+      } else {
+        const message = `the route ${method} ${path} needs one function that answers it`;
+        throw new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message });
+      }
     };
     return [name, take];
   });
@@ -75,9 +78,22 @@ export function checkedRoute<const O extends Operation>(
   operation: O,
   answer: CheckedAnswer<O>,
 ): Route {
-  const checked: Answer = (exchange) => inputOf(operation, exchange.request).then((input) => answer(exchange, input));
   const { role } = operation;
-  return { method, path, ...(role && { role }), answer: Object.assign(checked, { operation }) };
+  return { method, path, ...(role && { role }), answer: checked(operation, answer) };
+}
+
+/** Declares an answer that every service has. Its requests are checked by the operation. */
+export function builtIn<const O extends Operation>(
+  operation: O,
+  answer: (service: Service, request: Request, input: InputOf<O>) => Response | Promise<Response>,
+): BuiltInAnswer {
+  return (service) => checked(operation, ({ request }, input) => answer(service, request, input));
+}
+
+function checked<O extends Operation>(operation: O, answer: CheckedAnswer<O>): Answer {
+  const readInput = inputReader(operation);
+  const respond: Answer = (exchange) => readInput(exchange.request).then((input) => answer(exchange, input));
+  return Object.assign(respond, { operation });
 }
 
 function exchangeOf(exchange: Exchange | undefined): Exchange {
