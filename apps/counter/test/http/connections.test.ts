@@ -100,6 +100,18 @@ test("where all connections are taken, the longest idle one makes room", async (
   expect(await silent.closed()).toBe(true);
 });
 
+test("a connection is idle since its latest response, not since it was opened", async () => {
+  await listen({ maxConnections: 2 });
+  const first = new TestClient().send("GET /livez");
+  await first.answered(200);
+  const second = new TestClient().send("GET /livez");
+  await second.answered(200);
+  await first.send("GET /livez").answered(200, 200);
+  await new TestClient().send("GET /livez").answered(200);
+  expect(await second.closed()).toBe(true);
+  expect(first.isClosed).toBe(false);
+});
+
 test("watches leave connections for health checks, and other requests are 503", async () => {
   await listen({ maxConnections: 3, probeConnections: 1 });
   for (let i = 0; i < 2; i += 1) await new TestClient().send(watch).answered(200);
