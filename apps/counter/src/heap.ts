@@ -15,10 +15,18 @@ const MAX_STATE_BYTES = 2 ** 30;
 
 /** Returns how large the state may grow by default in this process. */
 export function defaultMaxStateBytes(): number {
-  // V8's limit includes the young generation, which holds no state. If only the old one was reduced, that may be half of it.
+  return Math.min(MAX_STATE_BYTES, Math.floor(STATE_SHARE * usableHeapBytes()));
+}
+
+/**
+ * `--max-old-space-size` leaves the young generation as large as it was. V8 collects garbage without pause when the old generation
+ * has less room than two thirds of that, so this room is not usable.
+ */
+function usableHeapBytes(): number {
+  const limitBytes = getHeapStatistics().heap_size_limit;
   const oldMiB = [...nodeOptions().matchAll(/--max.old.space.size=([1-9]\d*)/g)].at(-1)?.[1] ?? Infinity;
-  const heapBytes = Math.min(getHeapStatistics().heap_size_limit, Number(oldMiB) * 2 ** 20);
-  return Math.min(MAX_STATE_BYTES, Math.floor(STATE_SHARE * heapBytes));
+  const oldBytes = Math.min(limitBytes, Number(oldMiB) * 2 ** 20);
+  return Math.max(oldBytes / 4, oldBytes - (2 / 3) * (limitBytes - oldBytes));
 }
 
 /** Applies to the whole process. Does nothing in other runtimes, or if Node was started with `--max-semi-space-size`. */

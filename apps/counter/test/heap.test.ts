@@ -24,11 +24,13 @@ test("the young generation stops growing under load", () => {
 });
 
 test.each([
-  { flags: ["--max-old-space-size=100"], variable: "" },
-  { flags: [], variable: "--max_old_space_size=100" },
-  { flags: ["--max-old-space-size=100"], variable: "--max-old-space-size=50" },
-])("the state may take a fifth of an old generation of 100 MiB: %j", ({ flags, variable }) => {
+  { flags: ["--max-old-space-size=164"], variable: "", stateMiB: 20 },
+  { flags: [], variable: "--max_old_space_size=164", stateMiB: 20 },
+  { flags: ["--max-old-space-size=164"], variable: "--max-old-space-size=50", stateMiB: 20 },
+  { flags: ["--max-old-space-size=60"], variable: "", stateMiB: 3 },
+])("the state leaves room for the young generation in a reduced heap: %j", ({ flags, variable, stateMiB }) => {
   const code = `process.stdout.write(String((await import(${heap})).defaultMaxStateBytes() / 2 ** 20))`;
-  const options = { encoding: "utf8", env: { ...process.env, NODE_OPTIONS: variable } } as const;
-  expect(execFileSync(process.execPath, [...flags, "--input-type=module", "--eval", code], options)).toBe("20");
+  const args = ["--max-semi-space-size=32", ...flags, "--input-type=module", "--eval", code];
+  const env = { ...process.env, NODE_OPTIONS: variable };
+  expect(Number(execFileSync(process.execPath, args, { encoding: "utf8", env }))).toBeCloseTo(stateMiB);
 });
