@@ -8,10 +8,9 @@ export type { FrameLimits, FrameType } from "./frame.ts";
 export { FrameReader } from "./frame-reader.ts";
 export {
   chooseVersion,
-  HandshakeFields,
   handshakeFrame,
   maxHandshakeBytes,
-  printable,
+  readHandshake,
   readRefusal,
   refusalFrame,
 } from "./handshake.ts";

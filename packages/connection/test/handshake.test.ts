@@ -1,6 +1,7 @@
 // The fields of a handshake: each that is missing or wrong is named, and no frame is larger than the other side accepts.
 
-import { HandshakeFields, handshakeFrame, headerBytes, readRefusal, refusalFrame } from "@quorate/connection";
+import { handshakeFrame, headerBytes, readHandshake, readRefusal, refusalFrame } from "@quorate/connection";
+import { shape } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 
 const node = { clusterId: "orders", nodeId: "n1" };
@@ -17,17 +18,26 @@ test("names that are too long for a handshake are refused before anything is sen
   expect(() => handshakeFrame("hello", { clusterId: "c".repeat(1024) })).toThrow(/a hello takes 1040 of 1024 bytes/);
 });
 
+const encode = (text: string) => new TextEncoder().encode(text);
+
 test.each([
-  ["text", (fields: HandshakeFields) => fields.text("number")],
-  ["count", (fields: HandshakeFields) => fields.count("text")],
-  ["versions", (fields: HandshakeFields) => fields.versions()],
-  ["object", (fields: HandshakeFields) => fields.object("list")],
-  ["inherited", (fields: HandshakeFields) => fields.text("toString")],
-])("a field that is no %s is named", (_kind, read) => {
-  const fields = new HandshakeFields("hello", { number: 1, text: "1", versions: [1, "2"], list: [] });
-  expect(() => read(fields)).toThrow(/^Not a handshake of this protocol: \w+ of the hello is missing or wrong\.$/);
+  ["text", { number: shape.string }, "number"],
+  ["count", { text: shape.count }, "text"],
+  ["list of counts", { versions: shape.listOf(shape.count) }, "versions[1]"],
+  ["object", { list: shape.object({}) }, "list"],
+  ["field of the frame", { toString: shape.string }, "toString"],
+])("a field that is no %s is named", (_kind, fields, name) => {
+  const payload = encode(JSON.stringify({ number: 1, text: "1", versions: [1, "2"], list: [] }));
+  expect(() => readHandshake<object>("hello", payload, fields)).toThrow(
+    `Not a handshake of this protocol: ${name} of the hello is missing or wrong.`,
+  );
+});
+
+test("unknown fields of a refusal are skipped", () => {
+  const refusal = { ...node, code: "QUORATE_PEER_UNKNOWN", detail: "", configurationIndex: 0 };
+  expect(readRefusal(encode(JSON.stringify({ ...refusal, later: 1 })))).toStrictEqual(refusal);
 });
 
 test.each(["", "[]", "null", "{"])("%j is no handshake", (text) => {
-  expect(() => HandshakeFields.read("welcome", new TextEncoder().encode(text))).toThrow("JSON of the welcome");
+  expect(() => readHandshake("welcome", encode(text), {})).toThrow("JSON of the welcome");
 });

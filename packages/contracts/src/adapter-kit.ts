@@ -32,15 +32,17 @@ export { crc32 } from "./crc32.ts";
 
 // Transports
 export { laneOf, lanes } from "./transport.ts";
+export { notStartable, printable, Reports } from "./transport-reports.ts";
 
 // State machines
 export { applyBatch } from "./apply-batch.ts";
 export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
-// Options and arguments
+// Options, arguments and errors
+export { messageOf } from "./errors.ts";
 export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
-export { checkWholeNumber, type WholeNumberOption } from "./whole-number.ts";
+export { checkWholeNumber, wholeNumbersOf, type WholeNumberOption } from "./whole-number.ts";
 
 // Pending requests and leases
 export { RecentMap } from "./recent-map.ts";

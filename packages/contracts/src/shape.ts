@@ -89,6 +89,8 @@ export function wholeNumber({ from, to }: { readonly from: number; readonly to?:
   );
 }
 
+export const count: Shape = wholeNumber({ from: 0 });
+
 export function oneOf(...allowed: readonly string[]): Shape {
   const names = allowed.map((name) => JSON.stringify(name)).join(" or ");
   return is(names, (value) => typeof value === "string" && allowed.includes(value));

@@ -1,4 +1,4 @@
-// Checks a single whole number, the most common kind of option, without a shape.
+// Checks whole numbers, the most common kind of option, without a shape.
 
 import { check, wholeNumber } from "./shape.ts";
 
@@ -17,6 +17,22 @@ export type WholeNumberOption = {
 /** @throws QuorateError `QUORATE_OPTIONS_INVALID` if the value is not a whole number within its bounds. */
 export function checkWholeNumber({ option, value, hint, ...bounds }: WholeNumberOption): void {
   check(wholeNumber(bounds), { name: option, value, hint });
+}
+
+/**
+ * Returns a function that reads one whole number of a group of options, for bounds that depend on other options. It raises a
+ * default to the minimum, which is 1 unless given, and throws as `checkWholeNumber`.
+ */
+export function wholeNumbersOf<Name extends string>(
+  group: string,
+  given: { readonly [Key in Name]?: number } | undefined,
+  hint: string,
+): (name: Name, byDefault: number, bounds?: Pick<WholeNumberOption, "from" | "to">) => number {
+  return (name, byDefault, bounds = { from: 1 }) => {
+    const value = given?.[name] ?? Math.max(byDefault, bounds.from);
+    checkWholeNumber({ option: `${group}.${name}`, value, hint, ...bounds });
+    return value;
+  };
 }
 
 /** Returns whether a number is a safe integer and not negative. */

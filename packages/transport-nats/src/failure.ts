@@ -1,6 +1,7 @@
 // Failures of the broker as a code and a message that is the same for each attempt, so that repetitions can be dropped.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 
 /** One reason, ready for an event. */
 export type Failure = { readonly code: string; readonly detail: string };
@@ -35,12 +36,6 @@ export function startError({ code, detail }: Failure, neededBytes: number, cause
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, or limits.maxMessageBytes to at most what the broker carries, on every server.`
       : "Check user, password and permissions in the broker's configuration; the README lists what is needed.";
   return new QuorateError({ code, message: `${detail}.`, hint, cause });
-}
-
-/** Text from outside made fit for a log line: no control characters, not long. */
-export function printable(text: string): string {
-  const clean = text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, "?");
-  return clean.length > 200 ? `${clean.slice(0, 200)}…` : clean;
 }
 
 function reasonOf(error: unknown): string {

@@ -2,7 +2,8 @@
 // sender in the envelope with the one in the subject, and with the store of its earlier messages.
 
 import { type Codec, codeOf, type Envelope, type TransportIdentity } from "@quorate/contracts";
-import { codes, type Failure, printable } from "./failure.ts";
+import { messageOf, printable } from "@quorate/contracts/adapter-kit";
+import { codes, type Failure } from "./failure.ts";
 import { tokenOf } from "./subjects.ts";
 
 /** Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never throws. */
@@ -16,7 +17,7 @@ export function readArrival(
     // A plain view of the library's Buffer.
     envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
   } catch (error) {
-    return garbage(codeOf(error) ?? codes.garbage, error instanceof Error ? error.message : String(error));
+    return garbage(codeOf(error) ?? codes.garbage, messageOf(error));
   }
   const { from, to } = envelope.message;
   if (envelope.clusterId !== clusterId) {

@@ -6,18 +6,17 @@ import {
   type Lane,
   type Message,
   type PeerDirectory,
-  QuorateError,
+  systemClock,
   type Transport,
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { laneOf } from "@quorate/contracts/adapter-kit";
+import { laneOf, notStartable, printable, Reports } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
-import { codes, type Failure, printable } from "./failure.ts";
+import { codes, type Failure } from "./failure.ts";
 import { Incarnations, readArrival } from "./inbox.ts";
 import { maxControlBytes, type NatsTransportOptions, readOptions, type Settings } from "./options.ts";
 import { Outflow } from "./outflow.ts";
-import { Reports } from "./reports.ts";
 import { Subjects, tokenOf } from "./subjects.ts";
 
 /** A transport over NATS. `await using` closes it. */
@@ -54,7 +53,7 @@ type Parts = {
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
-  readonly #reports = new Reports();
+  readonly #reports = new Reports(systemClock);
   readonly #incarnations = new Incarnations();
   /** Subjects by peer; a name that cannot be part of one is remembered as undefined. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
@@ -76,7 +75,7 @@ class RunningTransport implements NatsTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#parts !== undefined || this.#closing !== undefined) throw notStartable();
+    if (this.#parts !== undefined || this.#closing !== undefined) throw notStartable("natsTransport");
     const { clusterId, nodeId } = receiver.identity;
     const settings = this.#settings;
     const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterId, nodeId });
@@ -101,7 +100,7 @@ class RunningTransport implements NatsTransport {
       await this.close();
       throw error;
     }
-    if (this.#closing !== undefined) throw notStartable();
+    if (this.#closing !== undefined) throw notStartable("natsTransport");
   }
 
   setPeers(peers: PeerDirectory, configurationIndex?: number): void {
@@ -212,12 +211,4 @@ class RunningTransport implements NatsTransport {
   #emit(event: TransportEvent): void {
     if (this.#closing === undefined) this.#parts?.receiver.onEvent(event);
   }
-}
-
-function notStartable(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CLOSED",
-    message: "This transport was started or closed before.",
-    hint: "Make a new one with natsTransport for every start.",
-  });
 }

@@ -2,7 +2,7 @@
 
 import type { Authenticator, ConnectionOptions, NatsConnection, TlsOptions } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 
 /** Bounds of what the transport holds and sends. */
 export type NatsLimits = {
@@ -107,7 +107,7 @@ const MiB = 1024 * KiB;
 /** Control messages are small by nature; a larger one is a mistake. */
 export const maxControlBytes: number = 16 * KiB;
 
-const { object, optional, port, wholeNumber } = shape;
+const { object, optional, port } = shape;
 
 /** Types alone: bounds are checked where their defaults are known, and how the broker is reached by `readServers`. */
 const transportOptions = object<CommonOptions>({
@@ -145,21 +145,21 @@ function readOwnConnection({ servers, authenticator, tls }: OwnConnection): OwnR
 }
 
 function readLimits(given: NatsLimits, defaultMessageBytes: number): Required<NatsLimits> {
-  const read = numbersOf("limits", given);
+  const read = wholeNumbersOf("limits", given, hint);
   const maxMessageBytes = read("maxMessageBytes", defaultMessageBytes, { from: maxControlBytes, to: 64 * MiB });
-  const appendQueueBytes = read("appendQueueBytes", Math.max(16 * MiB, maxMessageBytes), { from: maxMessageBytes });
+  const appendQueueBytes = read("appendQueueBytes", 16 * MiB, { from: maxMessageBytes });
   return {
     maxMessageBytes,
     controlInFlightBytes: read("controlInFlightBytes", MiB, { from: maxControlBytes }),
     appendQueueBytes,
-    snapshotQueueBytes: read("snapshotQueueBytes", Math.max(8 * MiB, maxMessageBytes), { from: maxMessageBytes }),
-    totalQueueBytes: read("totalQueueBytes", Math.max(64 * MiB, appendQueueBytes), { from: appendQueueBytes }),
+    snapshotQueueBytes: read("snapshotQueueBytes", 8 * MiB, { from: maxMessageBytes }),
+    totalQueueBytes: read("totalQueueBytes", 64 * MiB, { from: appendQueueBytes }),
     windowBytes: read("windowBytes", MiB, { from: 64 * KiB }),
   };
 }
 
 function readTimeouts(given: NatsTimeouts = {}): Required<NatsTimeouts> {
-  const read = numbersOf("timeouts", given);
+  const read = wholeNumbersOf("timeouts", given, hint);
   return {
     connectMs: read("connectMs", 2000),
     startMs: read("startMs", 2000),
@@ -169,18 +169,9 @@ function readTimeouts(given: NatsTimeouts = {}): Required<NatsTimeouts> {
 }
 
 function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
-  const read = numbersOf("reconnect", given);
+  const read = wholeNumbersOf("reconnect", given, hint);
   const minMs = read("minMs", 100);
-  return { minMs, maxMs: read("maxMs", Math.max(300, minMs), { from: minMs }) };
-}
-
-/** Returns a function that reads and checks one whole number of a group of options. */
-function numbersOf<Name extends string>(group: string, given: { readonly [Key in Name]?: number }) {
-  return (name: Name, byDefault: number, bounds: Parameters<typeof wholeNumber>[0] = { from: 1 }): number => {
-    const value = given[name] ?? byDefault;
-    check(wholeNumber(bounds), { name: `${group}.${name}`, value, hint });
-    return value;
-  };
+  return { minMs, maxMs: read("maxMs", 300, { from: minMs }) };
 }
 
 /** Reads the option `servers`. @throws QuorateError `QUORATE_OPTIONS_INVALID` naming the URL without its password. */

@@ -9,11 +9,11 @@ import {
   Liveness,
   maxHandshakeBytes,
   type Overdue,
-  printable,
   protocolVersion,
   refusalFrame,
 } from "@quorate/connection";
 import type { Envelope } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import type { Listener } from "./listener.ts";
 import { maxBytesOn } from "./options.ts";

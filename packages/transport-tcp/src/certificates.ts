@@ -2,7 +2,6 @@
 
 import type { Socket } from "node:net";
 import { connect, createServer, type Server, TLSSocket } from "node:tls";
-import { printable } from "@quorate/connection";
 import {
   CertificateFiles,
   certificateIdentity,
@@ -11,6 +10,7 @@ import {
   PeerTrust,
 } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure } from "./handshake.ts";
 import type { TcpAddress, TcpTls } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";

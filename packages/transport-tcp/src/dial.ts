@@ -9,12 +9,12 @@ import {
   Liveness,
   maxHandshakeBytes,
   type Overdue,
-  printable,
   protocolVersion,
   readRefusal,
   type Refusal,
 } from "@quorate/connection";
 import { codeOf, type Lane } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
 import { findDuplicate } from "./listener.ts";
 import { checkPlainText, type TcpAddress } from "./options.ts";

@@ -1,7 +1,8 @@
 // The peers and their addresses: initially from the options, later from the cluster's configuration.
 
-import { describeAddress, printable } from "@quorate/connection";
+import { describeAddress } from "@quorate/connection";
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";
 import { parseAddress, type TcpAddress, type TcpPeers } from "./options.ts";
 

@@ -1,8 +1,8 @@
 // The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
 
-import { HandshakeFields, printable } from "@quorate/connection";
+import { readHandshake } from "@quorate/connection";
 import { codeOf, type Lane, type TransportIdentity } from "@quorate/contracts";
-import { lanes } from "@quorate/contracts/adapter-kit";
+import { lanes, messageOf, printable, shape } from "@quorate/contracts/adapter-kit";
 
 /** The dialler's first frame. */
 export type Hello = TransportIdentity & {
@@ -42,38 +42,27 @@ export const codes = {
   certificateRefused: "QUORATE_CERTIFICATE_REFUSED",
 } as const;
 
+const { count, listOf, object, oneOf, optional, string } = shape;
+const identity = { clusterId: string, nodeId: string, incarnation: string };
+
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
 export function readHello(payload: Uint8Array): Hello {
-  const fields = HandshakeFields.read("hello", payload);
-  const lane = lanes.find((one) => fields.has("lane") && one === fields.text("lane"));
-  if (lane === undefined) throw fields.malformed("lane");
-  const codec = fields.object("codec");
-  return {
-    ...readIdentity(fields),
-    expects: fields.text("expects"),
-    lane,
-    versions: fields.versions(),
-    codec: { name: codec.text("name"), version: codec.count("version") },
-    ...(fields.has("term") && { term: fields.count("term") }),
-  };
+  return readHandshake<Hello>("hello", payload, {
+    lane: oneOf(...lanes),
+    ...identity,
+    expects: string,
+    versions: listOf(count),
+    codec: object({ name: string, version: count }),
+    term: optional(count),
+  });
 }
 
 /** @throws QuorateError as `readHello`. */
 export function readWelcome(payload: Uint8Array): Welcome {
-  const fields = HandshakeFields.read("welcome", payload);
-  return { ...readIdentity(fields), version: fields.count("version") };
+  return readHandshake<Welcome>("welcome", payload, { ...identity, version: count });
 }
 
 /** Describes an error that was thrown while a frame was read or written. */
 export function failureOf(error: unknown): Failure {
-  const detail = printable(error instanceof Error ? error.message : String(error));
-  return { code: codeOf(error) ?? codes.garbage, detail };
-}
-
-function readIdentity(fields: HandshakeFields): TransportIdentity {
-  return {
-    clusterId: fields.text("clusterId"),
-    nodeId: fields.text("nodeId"),
-    incarnation: fields.text("incarnation"),
-  };
+  return { code: codeOf(error) ?? codes.garbage, detail: printable(messageOf(error)) };
 }

@@ -2,6 +2,7 @@
 
 import { Backoff, frameHeader } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { DialledConnection, type Route } from "./dial.ts";
 import { codes, type Failure } from "./handshake.ts";
 import type { Context } from "./tcp-transport.ts";
@@ -65,7 +66,7 @@ export class LaneLink {
       // A look-up function of the user, or an address from it that cannot be dialled.
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
-        detail: `${this.#route.peer} cannot be dialled: ${error instanceof Error ? error.message : String(error)}`,
+        detail: `${this.#route.peer} cannot be dialled: ${messageOf(error)}`,
       });
     }
   }

@@ -1,8 +1,9 @@
 // The listening port. Limits the number of accepted connections, decides which hellos are refused, and reports refusals.
 
 import { createServer, type Server, type Socket } from "node:net";
-import { chooseVersion, listenError, printable } from "@quorate/connection";
+import { chooseVersion, listenError } from "@quorate/connection";
 import { codeOf, type TransportIdentity } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
 import { codes, type Failure, type Hello } from "./handshake.ts";
 import type { TcpAddress } from "./options.ts";

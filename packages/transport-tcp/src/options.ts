@@ -3,7 +3,7 @@
 import { isIP } from "node:net";
 import { describeAddress } from "@quorate/connection";
 import { type Clock, type Codec, type Lane, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, lanes, shape } from "@quorate/contracts/adapter-kit";
+import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { codes } from "./handshake.ts";
 
@@ -130,18 +130,8 @@ export function readOptions(options: TcpTransportOptions): Settings {
   const tls = options.tls && readTls(options.tls);
   if (tls === undefined)
     for (const address of [listen, ...Object.values(fixedPeers)]) checkPlainText(address, insecure);
-  return {
-    listen,
-    peers,
-    codec,
-    tls,
-    insecure,
-    limits,
-    timeouts,
-    backoff: readBackoff(options.backoff),
-    clock,
-    random,
-  };
+  const backoff = readBackoff(options.backoff);
+  return { listen, peers, codec, tls, insecure, limits, timeouts, backoff, clock, random };
 }
 
 /** Returns the size of the largest message on a lane. */
@@ -178,7 +168,7 @@ function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {
 }
 
 function readLimits(given: TcpLimits = {}): Required<TcpLimits> {
-  const read = numbersOf("limits", given);
+  const read = wholeNumbersOf("limits", given, hint);
   const maxMessageBytes = read("maxMessageBytes", 8 * MiB, { from: maxControlBytes, to: 64 * MiB });
   return {
     maxMessageBytes,
@@ -190,7 +180,7 @@ function readLimits(given: TcpLimits = {}): Required<TcpLimits> {
 }
 
 function readTimeouts(given: TcpTimeouts = {}): Required<TcpTimeouts> {
-  const read = numbersOf("timeouts", given);
+  const read = wholeNumbersOf("timeouts", given, hint);
   const handshakeMs = read("handshakeMs", 5000);
   const keepAliveMs = read("keepAliveMs", 2000);
   const idleMs = read("idleMs", Math.max(6000, 3 * keepAliveMs), { from: 2 * keepAliveMs });
@@ -198,18 +188,9 @@ function readTimeouts(given: TcpTimeouts = {}): Required<TcpTimeouts> {
 }
 
 function readBackoff(given: TcpBackoff = {}): Required<TcpBackoff> {
-  const read = numbersOf("backoff", given);
+  const read = wholeNumbersOf("backoff", given, hint);
   const minMs = read("minMs", 50);
   return { minMs, maxMs: read("maxMs", 1000, { from: minMs }) };
-}
-
-/** Returns a function that reads and checks one whole number of a group of options. A default is raised to its minimum. */
-function numbersOf<Name extends string>(group: string, given: { readonly [Key in Name]?: number }) {
-  return (name: Name, byDefault: number, bounds: Parameters<typeof wholeNumber>[0] = { from: 1 }): number => {
-    const value = given[name] ?? Math.max(byDefault, bounds.from);
-    check(wholeNumber(bounds), { name: `${group}.${name}`, value, hint });
-    return value;
-  };
 }
 
 function checkAddress(name: string, address: TcpAddress | undefined, firstPort: number): void {

@@ -1,7 +1,7 @@
 // All lanes to one peer. The peer is connected when all lanes are.
 
-import { type Clock, codeOf, type DropReason, type Lane, type Message, type TransportEvent } from "@quorate/contracts";
-import { laneOf, lanes } from "@quorate/contracts/adapter-kit";
+import { codeOf, type DropReason, type Lane, type Message } from "@quorate/contracts";
+import { laneOf, lanes, Reports } from "@quorate/contracts/adapter-kit";
 import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
 import { maxBytesOn } from "./options.ts";
@@ -9,14 +9,13 @@ import type { Context } from "./tcp-transport.ts";
 
 /** A peer that only the look-up function of the options names is dialled for this long after a message to it. */
 const interestMs = 60_000;
-const dropReportMs = 1000;
 
 /** Sends to one peer, and reports changes of its state, each once. */
 export class PeerLink {
   readonly #context: Context;
   readonly #peer: string;
   readonly #lanes: Readonly<Record<Lane, LaneLink>>;
-  readonly #drops: DropReport;
+  readonly #drops: Reports;
   readonly #openLanes = new Set<Lane>();
   readonly #reportedFailures = new Map<Lane, string>();
   /** Lanes that are still closing, after `peerDisconnected` was emitted. */
@@ -26,7 +25,7 @@ export class PeerLink {
   constructor(context: Context, peer: string) {
     this.#context = context;
     this.#peer = peer;
-    this.#drops = new DropReport(peer, context.settings.clock, context.emit);
+    this.#drops = new Reports(context.settings.clock);
     this.#lanes = { control: this.#link("control"), append: this.#link("append"), snapshot: this.#link("snapshot") };
   }
 
@@ -47,10 +46,10 @@ export class PeerLink {
     try {
       payload = settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
     } catch (error) {
-      return this.#drops.add(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
+      return this.#drop(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
     }
-    if (payload.length > maxBytesOn(lane, settings)) this.#drops.add(lane, "tooLarge");
-    else if (!this.#lanes[lane].send(payload)) this.#drops.add(lane, "queueFull");
+    if (payload.length > maxBytesOn(lane, settings)) this.#drop(lane, "tooLarge");
+    else if (!this.#lanes[lane].send(payload)) this.#drop(lane, "queueFull");
   }
 
   /** Dials the lanes that are neither connected nor waiting for their next attempt. */
@@ -76,6 +75,11 @@ export class PeerLink {
 
   get #isConnected(): boolean {
     return this.#openLanes.size === lanes.length;
+  }
+
+  #drop(lane: Lane, reason: DropReason): void {
+    const dropped = { type: "messagesDropped", peer: this.#peer, lane, reason } as const;
+    this.#drops.add(`${lane} ${reason}`, (count) => this.#context.emit({ ...dropped, count }));
   }
 
   #link(lane: Lane): LaneLink {
@@ -107,41 +111,5 @@ export class PeerLink {
     const isReported = [...this.#reportedFailures.values()].includes(text);
     this.#reportedFailures.set(lane, text);
     if (!isReported) this.#context.emit({ type: "peerUnreachable", peer: this.#peer, ...failure });
-  }
-}
-
-/** Turns the dropped messages of one peer into few events: the first at once, then at most one per second with the sum. */
-export class DropReport {
-  readonly #peer: string;
-  readonly #clock: Clock;
-  readonly #emit: (event: TransportEvent) => void;
-  readonly #counts = new Map<string, { readonly lane: Lane; readonly reason: DropReason; readonly count: number }>();
-  #lastMs = -Infinity;
-  #cancel: (() => void) | undefined;
-
-  constructor(peer: string, clock: Clock, emit: (event: TransportEvent) => void) {
-    this.#peer = peer;
-    this.#clock = clock;
-    this.#emit = emit;
-  }
-
-  add(lane: Lane, reason: DropReason): void {
-    const key = `${lane} ${reason}`;
-    this.#counts.set(key, { lane, reason, count: (this.#counts.get(key)?.count ?? 0) + 1 });
-    this.#cancel ??= this.#clock.schedule(Math.max(this.#clock.now(), this.#lastMs + dropReportMs), () =>
-      this.#report(),
-    );
-  }
-
-  close(): void {
-    this.#cancel?.();
-  }
-
-  #report(): void {
-    this.#cancel = undefined;
-    this.#lastMs = this.#clock.now();
-    const counts = [...this.#counts.values()];
-    this.#counts.clear();
-    for (const dropped of counts) this.#emit({ type: "messagesDropped", peer: this.#peer, ...dropped });
   }
 }

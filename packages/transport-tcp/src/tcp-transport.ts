@@ -1,6 +1,6 @@
 // The TCP transport: one listener for incoming connections, and one link for each peer that it sends to.
 
-import { handshakeFrame, printable } from "@quorate/connection";
+import { handshakeFrame } from "@quorate/connection";
 import {
   type Envelope,
   type LoadedCertificate,
@@ -12,7 +12,7 @@ import {
   type TransportIdentity,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, notStartable, printable, shape } from "@quorate/contracts/adapter-kit";
 import type { AcceptedConnection } from "./accepted-connection.ts";
 import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
@@ -124,7 +124,7 @@ class RunningTransport implements TcpTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#context !== undefined || this.#closing !== undefined) throw notStartable();
+    if (this.#context !== undefined || this.#closing !== undefined) throw notStartable("tcpTransport");
     const { identity } = receiver;
     // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
     const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec, term: Number.MAX_SAFE_INTEGER };
@@ -134,7 +134,7 @@ class RunningTransport implements TcpTransport {
     this.#listener = new Listener(context);
     this.#listening = this.#listen(context, this.#listener);
     const address = await this.#listening;
-    if (this.#closing !== undefined) throw notStartable();
+    if (this.#closing !== undefined) throw notStartable("tcpTransport");
     this.#address = address;
     this.#dialStanding();
   }
@@ -203,7 +203,7 @@ class RunningTransport implements TcpTransport {
       context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();
-    if (this.#closing !== undefined) throw notStartable();
+    if (this.#closing !== undefined) throw notStartable("tcpTransport");
     return listener.listen();
   }
 
@@ -227,12 +227,4 @@ class RunningTransport implements TcpTransport {
     if (!context.links.has(peer)) context.links.set(peer, new PeerLink(context, peer));
     return context.links.get(peer);
   }
-}
-
-function notStartable(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_CLOSED",
-    message: "This transport was started or closed before.",
-    hint: "Make a new one with tcpTransport for every start.",
-  });
 }

@@ -1,13 +1,10 @@
-// The small parts on their own: queue, report of drops, options.
+// The small parts on their own: queue, log of refusals, options.
 
-import type { TransportEvent } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
-import { DropReport } from "../src/peer-link.ts";
 import { tcpTransport } from "../src/index.ts";
 import { Outbox } from "../src/lane-link.ts";
 import { RefusalLog } from "../src/listener.ts";
-import { ManualClock } from "./manual-clock.ts";
 
 const header = new Uint8Array(20);
 
@@ -34,25 +31,6 @@ describe("outbox", () => {
     expect(outbox.take(1000)?.length).toBe(1);
     expect(outbox.take(1000)?.length).toBe(5000);
     expect(outbox.take(1000)?.length).toBe(11);
-  });
-});
-
-describe("drop report", () => {
-  test("tells the first drops at once and then the sum of every second", () => {
-    const clock = new ManualClock();
-    const events: TransportEvent[] = [];
-    const report = new DropReport("n2", clock, (event) => events.push(event));
-    for (let count = 0; count < 3; count += 1) report.add("append", "queueFull");
-    clock.advance(0);
-    for (let count = 0; count < 500; count += 1) report.add("append", "queueFull");
-    report.add("control", "tooLarge");
-    clock.advance(999);
-    expect(events).toEqual([{ type: "messagesDropped", peer: "n2", lane: "append", count: 3, reason: "queueFull" }]);
-    clock.advance(1);
-    expect(events.slice(1)).toEqual([
-      { type: "messagesDropped", peer: "n2", lane: "append", count: 500, reason: "queueFull" },
-      { type: "messagesDropped", peer: "n2", lane: "control", count: 1, reason: "tooLarge" },
-    ]);
   });
 });
 

@@ -35,7 +35,9 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   },
   {
     reason: "They are the checks of all others, and run for each call.",
-    names: ["check", "checkArgument", "checkWholeNumber"].map((name) => `contracts/adapter-kit ${name}`),
+    names: ["check", "checkArgument", "checkWholeNumber", "wholeNumbersOf"].map(
+      (name) => `contracts/adapter-kit ${name}`,
+    ),
   },
   {
     reason: "They create the error for another failure. An error about their arguments would hide that failure.",
@@ -47,8 +49,8 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "linearizability HistoryError",
       "server/http requestError",
       "simulator SimulationFailure",
-      ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt queueFull
-        snapshotCorrupt storageFailed storeClosed writeRefused writeTooLarge`
+      ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt notStartable
+        queueFull snapshotCorrupt storageFailed storeClosed writeRefused writeTooLarge`
         .split(/\s+/)
         .map((name) => `contracts/adapter-kit ${name}`),
     ],
@@ -60,6 +62,7 @@ const acceptingAnything = [
   "contracts codeOf",
   "contracts isQuorateError",
   "contracts rootCauseOf",
+  "contracts/adapter-kit messageOf",
   "node decodeAddress",
   "server/http accessMistake",
   "state encodeFailure",

@@ -3,8 +3,9 @@
 //
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 
-import { HandshakeFields, handshakeFrame, headerBytes, protocolVersion, writeHeader } from "@quorate/connection";
+import { handshakeFrame, headerBytes, protocolVersion, readHandshake, writeHeader } from "@quorate/connection";
 import type { FrameType } from "@quorate/connection";
+import { shape } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */
@@ -38,10 +39,12 @@ export function helloFrame(token?: string): Uint8Array {
 
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readHello(payload: Uint8Array): Hello {
-  const fields = HandshakeFields.read("hello", payload);
-  // Servers have a hello of their own, for their peer ports.
-  if (fields.has("lane")) throw fields.malformed("lane");
-  return { versions: fields.versions(), ...(fields.has("token") && { token: fields.text("token") }) };
+  return readHandshake<Hello & { readonly lane?: never }>("hello", payload, {
+    // Servers have a hello of their own, for their peer ports.
+    lane: shape.is("absent", (lane) => lane === undefined),
+    versions: shape.listOf(shape.count),
+    token: shape.optional(shape.string),
+  });
 }
 
 /** Returns the frame after which a client may send requests. */
@@ -51,11 +54,8 @@ export function welcomeFrame(welcome: Welcome): Uint8Array {
 
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readWelcome(payload: Uint8Array): Welcome {
-  const fields = HandshakeFields.read("welcome", payload);
-  const maxInFlight = fields.count("maxInFlight");
-  if (maxInFlight < 1) throw fields.malformed("maxInFlight");
-  const version = fields.count("version");
-  return { version, clusterId: fields.text("clusterId"), nodeId: fields.text("nodeId"), maxInFlight };
+  const fields = { version: shape.count, clusterId: shape.string, nodeId: shape.string };
+  return readHandshake<Welcome>("welcome", payload, { maxInFlight: shape.wholeNumber({ from: 1 }), ...fields });
 }
 
 /** Collects messages into frames of one type. */

@@ -3,7 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
@@ -130,8 +130,7 @@ function issuersOf(certificate: X509Certificate): readonly X509Certificate[] {
 }
 
 function reasonOf(socket: TLSSocket): string {
-  const error: unknown = socket.authorizationError;
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(socket.authorizationError);
   if (reason !== "INVALID_PURPOSE") return reason;
   return "INVALID_PURPOSE, it needs the key usage digitalSignature and the extended key usages serverAuth and clientAuth, or none";
 }

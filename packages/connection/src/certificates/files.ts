@@ -3,7 +3,7 @@
 
 import { readFile } from "node:fs/promises";
 import { type Clock, codeOf, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { unusable } from "../pem.ts";
 import { type CertificateSet, type CertificateUse, type Credentials, makeCredentials } from "./credentials.ts";
 
@@ -102,7 +102,7 @@ export class CertificateFiles {
       this.#suspected = undefined;
     } catch (error) {
       if (this.#isClosed) return;
-      this.#suspect(error instanceof Error ? error.message : String(error));
+      this.#suspect(messageOf(error));
     }
     this.#events.onLooked?.();
     this.#warnOfExpiry();
