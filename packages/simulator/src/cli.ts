@@ -8,6 +8,7 @@ import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli-totals.ts";
 import { type CliTask, loadBuilds, type SeedReport } from "./cli-worker.ts";
@@ -59,7 +60,7 @@ const flags = {
 } as const;
 
 process.exitCode = await main().catch((error: unknown) => {
-  console.error(error instanceof Error ? error.message : String(error));
+  console.error(messageOf(error));
   return error instanceof SimulationFailure ? 1 : 2;
 });
 
@@ -129,7 +130,7 @@ function readOptions() {
     const range = { seeds: whole("seeds", 1), first: whole("first", 0) };
     return { ...values, ...range, workers: whole("workers", 1), goals: whole("goals", 0), task };
   } catch (cause) {
-    throw new RangeError(`${cause instanceof Error ? cause.message : String(cause)}\n\n${usage}`, { cause });
+    throw new RangeError(`${messageOf(cause)}\n\n${usage}`, { cause });
   }
 }
 

@@ -9,7 +9,7 @@ import { ProcessClock } from "./ports/clock.ts";
 import { Disk } from "./ports/disk.ts";
 import type { DiskOperation, LogImage } from "./ports/log-image.ts";
 import { Process } from "./ports/process.ts";
-import { SimulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
+import { simulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
 import { WatchedStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "./world/random.ts";
 
@@ -222,7 +222,7 @@ export class Machine implements ObservedNode {
       }),
       clock,
       stateMachine,
-      ...(snapshots !== false && { snapshots: { store: new SimulatedSnapshots(handle), ...snapshots } }),
+      ...(snapshots !== false && { snapshots: { store: simulatedSnapshots(handle), ...snapshots } }),
       random: this.#random.next,
       raft: { adaptive: false, ...raft },
       onEvent: (event) => {

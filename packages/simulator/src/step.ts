@@ -2,6 +2,7 @@
 // does not change the run: it uses no random numbers and schedules nothing.
 
 import type { EntryId, Message, NodeId, TermRun } from "@quorate/contracts";
+import { storedStateOf } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "@quorate/node";
 import type { Action } from "./faults/action.ts";
 import type { Machine } from "./machine.ts";
@@ -101,7 +102,7 @@ function viewOf(machine: Machine): NodeView {
   const condition = conditionOf(machine);
   const status = condition === "running" || condition === "paused" ? machine.status : undefined;
   const { term, votedFor } = status ?? log.hardState;
-  const { base, lastIndex, termRuns } = log.load().log;
+  const { base, lastIndex, termRuns } = storedStateOf(log).log;
   return { id, condition, term, votedFor, status: status && pick(status), log: { base, lastIndex, termRuns } };
 }
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Entry, LogStorage, SnapshotReader, SnapshotStore, SnapshotWriter } from "@quorate/contracts";
 import { Disk } from "../src/ports/disk.ts";
 import { Process } from "../src/ports/process.ts";
-import { SimulatedSnapshots, simulatedStorage } from "../src/ports/storage.ts";
+import { simulatedSnapshots, simulatedStorage } from "../src/ports/storage.ts";
 import { SeededRandom } from "../src/world/random.ts";
 import { World } from "../src/world/world.ts";
 
@@ -58,7 +58,7 @@ function driven(world: World, storage: LogStorage): LogStorage {
 function openSnapshots({ world, disk }: Place): SnapshotStore {
   const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
   disk.open();
-  const store = new SimulatedSnapshots({ process, disk });
+  const store = simulatedSnapshots({ process, disk });
   const drive = driver(world);
   const writer = (inner: SnapshotWriter): SnapshotWriter => ({
     get sizeBytes() {
@@ -101,7 +101,7 @@ storageConformance(
 
 snapshotStoreConformance(
   { describe, test },
-  { name: "SimulatedSnapshots", newLocation: () => newPlace(), open: openSnapshots },
+  { name: "simulatedSnapshots", newLocation: () => newPlace(), open: openSnapshots },
 );
 
 describe("the simulated disk", () => {

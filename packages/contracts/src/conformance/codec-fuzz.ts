@@ -1,5 +1,5 @@
-// Fuzzes codecs with invalid input. Each case has a seed of its own, so that one number reproduces a failure. The suite runs
-// a few hundred cases; a separate test with a memory limit runs a million.
+// Fuzzes codecs with invalid input. Each case has a seed of its own, so that one number reproduces a failure. The suite
+// does not run these cases: a million of them need a separate test with a memory limit.
 
 import { hex } from "../apply-batch.ts";
 import type { Codec } from "../codec.ts";

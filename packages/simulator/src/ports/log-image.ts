@@ -1,17 +1,9 @@
 // The log and the latest snapshot on a disk as plain data, with the effects of each operation. A disk has two images: the
 // visible one, and the one that would survive a loss of power.
 
-import type {
-  Configuration,
-  Entry,
-  EntryId,
-  HardState,
-  LogRange,
-  LogWrite,
-  StoredSnapshot,
-  StoredState,
-  StoreIdentity,
-} from "@quorate/contracts";
+import type { Configuration, Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
+import type { StoredSnapshot, StoreIdentity } from "@quorate/contracts";
+import type { LogContent } from "@quorate/contracts/adapter-kit";
 import { configurationOf } from "../checkers/configurations.ts";
 
 /** A snapshot with its content. */
@@ -36,13 +28,13 @@ type StoreNotes = {
   readonly peers?: readonly { readonly nodeId: string; readonly incarnation: string; readonly generation: number }[];
 };
 
-export class LogImage {
+export class LogImage implements LogContent {
   identity: StoreIdentity | undefined;
   hardState: HardState = { term: 0, votedFor: undefined };
   base: EntryId = { index: 0, term: 0 };
   snapshot: SnapshotImage | undefined;
   notes: string | undefined;
-  #entries: Entry[] = [];
+  entries: Entry[] = [];
   /** The source of the configuration as of the base, if there is one. */
   #baseConfiguration: Entry | Configuration | undefined;
   /** Decoded on request, because a storage accepts any bytes. Kept until it changes, because every turn requests it. */
@@ -55,11 +47,11 @@ export class LogImage {
   }
 
   get lastIndex(): number {
-    return this.base.index + this.#entries.length;
+    return this.base.index + this.entries.length;
   }
 
   get lastTerm(): number {
-    return this.#entries.at(-1)?.term ?? this.base.term;
+    return this.entries.at(-1)?.term ?? this.base.term;
   }
 
   /** True if the entry is here, or in the snapshot that has taken the place of the log's beginning. */
@@ -68,7 +60,7 @@ export class LogImage {
   }
 
   entryAt(index: number): Entry | undefined {
-    return this.#entries[index - this.base.index - 1];
+    return this.entries[index - this.base.index - 1];
   }
 
   /** The term at `index`, also of the base; undefined outside the log. */
@@ -76,22 +68,9 @@ export class LogImage {
     return index === this.base.index ? this.base.term : this.entryAt(index)?.term;
   }
 
-  /** Both ends inclusive; within `maxBytes` of data, but at least one. */
-  slice({ firstIndex, lastIndex, maxBytes }: LogRange): readonly Entry[] {
-    const found: Entry[] = [];
-    let bytes = 0;
-    for (const entry of this.#entries.slice(firstIndex - this.base.index - 1, lastIndex - this.base.index)) {
-      bytes += entry.data.byteLength;
-      if (found.length > 0 && bytes > maxBytes) break;
-      found.push(entry);
-    }
-    return found;
-  }
-
   /** A copy that later operations on either side do not share. */
   copy(): LogImage {
-    const image: LogImage = Object.assign(new LogImage(), this);
-    image.#entries = this.#entries.slice();
+    const image: LogImage = Object.assign(new LogImage(), this, { entries: this.entries.slice() });
     image.#baseConfiguration = this.#baseConfiguration;
     return image;
   }
@@ -104,19 +83,9 @@ export class LogImage {
     if (operation.kind === "notes") this.notes = operation.notes;
   }
 
-  /** Returns the stored state for a process that starts. */
-  load(): StoredState {
-    const { identity, hardState, base, lastIndex, notes } = this;
-    const termRuns = this.#entries
-      .filter(({ term }, position) => term !== this.#entries[position - 1]?.term)
-      .map(({ index, term }) => ({ firstIndex: index, term }));
-    const configurations = this.#entries.filter(isConfiguration);
-    return { identity, hardState, log: { base, lastIndex, termRuns }, configurations, notes };
-  }
-
   #write({ hardState, truncateFrom, entries }: LogWrite): void {
-    if (truncateFrom !== undefined) this.#entries.length = truncateFrom - this.base.index - 1;
-    this.#entries.push(...entries);
+    if (truncateFrom !== undefined) this.entries.length = truncateFrom - this.base.index - 1;
+    this.entries.push(...entries);
     if (truncateFrom !== undefined || entries.some(isConfiguration)) this.#newest = undefined;
     this.hardState = hardState ?? this.hardState;
   }
@@ -124,9 +93,7 @@ export class LogImage {
   #compact(base: EntryId): void {
     if (base.index <= this.base.index) return;
     const isInLog = this.termAt(base.index) === base.term;
-    const covered = this.#entries
-      .splice(0, isInLog ? base.index - this.base.index : Infinity)
-      .findLast(isConfiguration);
+    const covered = this.entries.splice(0, isInLog ? base.index - this.base.index : Infinity).findLast(isConfiguration);
     if (!isInLog) this.#baseConfiguration = this.snapshot?.stored.configuration;
     else if (covered !== undefined) this.#baseConfiguration = covered;
     this.base = base;
@@ -134,7 +101,7 @@ export class LogImage {
   }
 
   #findNewest(): PlacedConfiguration | undefined {
-    const entry = this.#entries.findLast(isConfiguration);
+    const entry = this.entries.findLast(isConfiguration);
     const source = entry ?? this.#baseConfiguration;
     if (source === undefined) return undefined;
     return { index: (entry ?? this.base).index, configuration: "data" in source ? configurationOf(source) : source };

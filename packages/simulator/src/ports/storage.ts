@@ -1,23 +1,17 @@
 // The log storage and the snapshot store that a node sees: one process's handles on a disk. A snapshot takes its place in one
 // flush of the disk, so a crash leaves the old one or the new one, whole.
 
-import {
-  type LogStorage,
-  QuorateError,
-  type SnapshotPosition,
-  type SnapshotReader,
-  type SnapshotStore,
-  type SnapshotWriter,
-  type StoredSnapshot,
-} from "@quorate/contracts";
+import { type LogStorage, QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import type { SnapshotPosition, SnapshotReader, SnapshotStore, SnapshotWriter } from "@quorate/contracts";
 import {
   alreadyInitialised,
-  checkRange,
   checkWrite,
   crc32,
   logCorrupt,
+  readLog,
   snapshotBytes,
   storeClosed,
+  storedStateOf,
 } from "@quorate/contracts/adapter-kit";
 import type { Disk } from "./disk.ts";
 import type { DiskOperation, SnapshotImage } from "./log-image.ts";
@@ -50,15 +44,14 @@ export function simulatedStorage(handle: Handle): LogStorage {
     load: () =>
       whileOpen(() => {
         refuseRotten(disk.rottenEntries[0]);
-        const stored = disk.visible.load();
+        const stored = storedStateOf(disk.visible);
         return soon(process, () => stored);
       }),
     read: (range) =>
       whileOpen(() => {
         if (disk.failure !== undefined) throw disk.failure;
-        checkRange(disk.visible, range);
+        const entries = readLog(disk.visible, range);
         refuseRotten(disk.rottenEntries.find((index) => range.firstIndex <= index && index <= range.lastIndex));
-        const entries = disk.visible.slice(range);
         return soon(process, () => entries);
       }),
     initialise: (identity) =>
@@ -80,32 +73,30 @@ export function simulatedStorage(handle: Handle): LogStorage {
   };
 }
 
-export class SimulatedSnapshots implements SnapshotStore {
-  readonly #handle: Handle;
-  #isClosed = false;
+export function simulatedSnapshots(handle: Handle): SnapshotStore {
+  const { process, disk } = handle;
+  let isClosed = false;
+  const refuseUnusable = (): void => {
+    refuseIfClosed(isClosed);
+    if (disk.failure !== undefined) throw disk.failure;
+  };
+  const whileUsable = <T>(work: () => T): Promise<T> =>
+    soon(process, () => {
+      refuseUnusable();
+      return work();
+    });
 
-  constructor(handle: Handle) {
-    this.#handle = handle;
-  }
-
-  load(): Promise<StoredSnapshot | undefined> {
-    return this.#soon(() => this.#readable()?.stored);
-  }
-
-  create(position: SnapshotPosition): Promise<SnapshotWriter> {
-    return this.#soon(() => this.#writer(position));
-  }
-
-  openLatest(): Promise<SnapshotReader | undefined> {
-    return this.#soon(() => this.#reader(this.#readable()));
-  }
-
-  async close(): Promise<void> {
-    this.#isClosed = true;
-  }
-
-  #writer(position: SnapshotPosition): SnapshotWriter {
-    this.#refuseStale(position);
+  const install = async (snapshot: SnapshotImage, expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">) => {
+    const { sizeBytes, checksum } = snapshot.stored;
+    refuseUnusable();
+    if (sizeBytes !== expected.sizeBytes || checksum !== expected.checksum) {
+      throw snapshotCorrupt(`${sizeBytes} bytes with checksum ${checksum} instead of what was expected`);
+    }
+    refuseStale(disk, snapshot.stored);
+    return submit(handle, { kind: "snapshot", snapshot });
+  };
+  const writerAt = (position: SnapshotPosition): SnapshotWriter => {
+    refuseStale(disk, position);
     let content: Uint8Array = new Uint8Array(0);
     let isOver = false;
     return {
@@ -113,7 +104,7 @@ export class SimulatedSnapshots implements SnapshotStore {
         return content.byteLength;
       },
       write: (chunk) =>
-        this.#soon(() => {
+        whileUsable(() => {
           refuseIfClosed(isOver);
           content = snapshotBytes([content, chunk]);
         }),
@@ -121,66 +112,46 @@ export class SimulatedSnapshots implements SnapshotStore {
         refuseIfClosed(isOver);
         isOver = true;
         const stored = { ...position, sizeBytes: content.byteLength, checksum: crc32(content) };
-        await this.#commit({ stored, content }, expected ?? stored);
+        await install({ stored, content }, expected ?? stored);
         return stored;
       },
       abort: async () => void (isOver = true),
     };
-  }
-
-  async #commit(snapshot: SnapshotImage, expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">): Promise<void> {
-    const { sizeBytes, checksum } = snapshot.stored;
-    this.#refuseUnusable();
-    if (sizeBytes !== expected.sizeBytes || checksum !== expected.checksum) {
-      throw snapshotCorrupt(`${sizeBytes} bytes with checksum ${checksum} instead of what was expected`);
-    }
-    this.#refuseStale(snapshot.stored);
-    return submit(this.#handle, { kind: "snapshot", snapshot });
-  }
-
-  #reader(snapshot: SnapshotImage | undefined): SnapshotReader | undefined {
+  };
+  const readerOf = (snapshot: SnapshotImage | undefined): SnapshotReader | undefined => {
     if (snapshot === undefined) return undefined;
     let isOver = false;
     return {
       snapshot: snapshot.stored,
       read: (offsetBytes, lengthBytes) =>
-        this.#soon(() => {
+        whileUsable(() => {
           refuseIfClosed(isOver);
-          if (this.#handle.disk.snapshotRot !== undefined) throw snapshotCorrupt();
+          if (disk.snapshotRot !== undefined) throw snapshotCorrupt();
           return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
         }),
       close: async () => void (isOver = true),
     };
-  }
+  };
 
-  /** Only a durable snapshot can be read. */
-  #readable(): SnapshotImage | undefined {
-    const { snapshotRot, durable } = this.#handle.disk;
-    if (snapshotRot === "damaged") throw snapshotCorrupt();
-    return snapshotRot === "missing" ? undefined : durable.snapshot;
-  }
+  return {
+    load: () => whileUsable(() => readableOn(disk)?.stored),
+    create: (position) => whileUsable(() => writerAt(position)),
+    openLatest: () => whileUsable(() => readerOf(readableOn(disk))),
+    close: async () => void (isClosed = true),
+  };
+}
 
-  #refuseUnusable(): void {
-    refuseIfClosed(this.#isClosed);
-    if (this.#handle.disk.failure !== undefined) throw this.#handle.disk.failure;
-  }
+/** Only a durable snapshot can be read. */
+function readableOn({ snapshotRot, durable }: Disk): SnapshotImage | undefined {
+  if (snapshotRot === "damaged") throw snapshotCorrupt();
+  return snapshotRot === "missing" ? undefined : durable.snapshot;
+}
 
-  #refuseStale({ index }: SnapshotPosition): void {
-    const latest = this.#handle.disk.visible.snapshot?.stored.index ?? 0;
-    if (index > latest) return;
-    throw new QuorateError({
-      code: "QUORATE_SNAPSHOT_STALE",
-      message: `A snapshot at index ${index} goes no further than the latest one, at ${latest}.`,
-      hint: "Use the latest one; there is nothing to do.",
-    });
-  }
-
-  #soon<T>(work: () => T): Promise<T> {
-    return soon(this.#handle.process, () => {
-      this.#refuseUnusable();
-      return work();
-    });
-  }
+function refuseStale({ visible }: Disk, { index }: SnapshotPosition): void {
+  const latest = visible.snapshot?.stored.index ?? 0;
+  if (index > latest) return;
+  const message = `A snapshot at index ${index} goes no further than the latest one, at ${latest}.`;
+  throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
 }
 
 /** Resolves when the operation is durable. After a crash of the process, it never reaches the disk and never settles. */
