@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { initTls } from "@quorate/counter/tls";
 import type { FaultCounts } from "@quorate/memory";
+import { NatsServer } from "@quorate/transport-nats/test-server";
 import type { NetworkOrder } from "./network.ts";
 import { describeExit, NodeProcess, type ServerCommand } from "./node-process.ts";
 import { findFreePorts } from "./ports.ts";
@@ -14,8 +15,6 @@ export type ClusterOptions = {
   readonly command: ServerCommand;
   readonly nodes: number;
   readonly transport: string;
-  /** Addresses of the brokers, for transports that need them. */
-  readonly brokers?: readonly string[];
   readonly storage: string;
   /** More keys of the configuration file, such as `raft`. */
   readonly config?: Readonly<Record<string, unknown>>;
@@ -44,6 +43,8 @@ const readyWithinMs = 60_000;
 /** Server processes on loopback ports with data in a temporary directory. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
+  /** The nats-server of the transport `nats`. */
+  readonly broker: NatsServer | undefined;
   readonly #directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
   readonly #options: ClusterOptions;
   /** All processes that were started, the latest last. */
@@ -52,8 +53,9 @@ export class Cluster {
   #network: NetworkOrder | undefined;
   readonly #removeDirectory = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
 
-  private constructor(options: ClusterOptions, addresses: Addresses) {
+  private constructor(options: ClusterOptions, addresses: Addresses, broker: NatsServer | undefined) {
     this.#options = options;
+    this.broker = broker;
     this.members = Object.entries(addresses).map(([id, { peer, http, client }]) => {
       const data = join(this.#directory, id);
       return { id, peer, url: `http://${http}`, clientUrl: `tcp://${client}`, configFile: `${data}.json`, data };
@@ -61,7 +63,7 @@ export class Cluster {
     process.once("exit", this.#removeDirectory);
   }
 
-  /** Writes the configuration of a new cluster; starts nothing. */
+  /** Writes the configuration of a new cluster; starts no node, only a broker if the transport needs one. */
   static async create(options: ClusterOptions): Promise<Cluster> {
     const free = (await findFreePorts(options.nodes * 3)).map((port) => `127.0.0.1:${port}`);
     const members: Addresses = {};
@@ -69,7 +71,8 @@ export class Cluster {
       const [peer = "", http = "", client = ""] = free.splice(0, 3);
       members[`n${Object.keys(members).length + 1}`] = { peer, http, client };
     }
-    const cluster = new Cluster(options, members);
+    const broker = options.transport === "nats" ? await NatsServer.start() : undefined;
+    const cluster = new Cluster(options, members, broker);
     const tls = { directory: join(cluster.#directory, "tls"), cluster: clusterName, validDays: 1, renew: false };
     const made = options.transport === "tcp+tls" ? await initTls({ ...tls, nodes: cluster.ids }) : undefined;
     for (const { id, configFile, data } of cluster.members) {
@@ -77,7 +80,7 @@ export class Cluster {
       const own = made?.nodes.find((node) => node.id === id);
       const transport = own
         ? { type: "tcp", tls: { ca: made?.ca, cert: own.cert, key: own.key } }
-        : { type: options.transport, servers: options.brokers };
+        : { type: options.transport, servers: broker && [broker.url] };
       const config = { cluster: clusterName, id, data, members, transport, storage: { type: options.storage } };
       writeFileSync(configFile, JSON.stringify({ ...config, ...options.config }, undefined, 2));
     }
@@ -194,5 +197,6 @@ export class Cluster {
     await Promise.all(this.ids.map((id) => this.kill(id)));
     this.#removeDirectory();
     process.off("exit", this.#removeDirectory);
+    await this.broker?.close();
   }
 }

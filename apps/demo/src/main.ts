@@ -4,6 +4,7 @@
 import { once } from "node:events";
 import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { runInteractive } from "./interactive.ts";
 import { type DemoOptions, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";
@@ -37,14 +38,9 @@ async function main(): Promise<number> {
     }
     return await run(demo);
   } catch (error) {
-    console.error(`demo: ${describeError(error)}`);
+    console.error(`demo: ${messageOf(error)}${error instanceof QuorateError ? ` ${error.hint}` : ""}`);
     return codeOf(error) === "QUORATE_USAGE" ? usageExitCode : 1;
   }
-}
-
-function describeError(error: unknown): string {
-  if (error instanceof QuorateError) return `${error.message} ${error.hint}`;
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** An unattended run prints its story to stderr, and only the report to stdout. */

@@ -2,6 +2,7 @@
 
 import { parseArgs } from "node:util";
 import { QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
@@ -72,7 +73,7 @@ function parse(args: readonly string[]) {
     // pnpm passes its own separator on.
     return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags }).values;
   } catch (error) {
-    throw usageError(error instanceof Error ? error.message : String(error));
+    throw usageError(messageOf(error));
   }
 }
 

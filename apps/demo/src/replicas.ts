@@ -4,27 +4,23 @@
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import type { Cluster } from "./cluster.ts";
-import type { LedgerFacts } from "./ledger.ts";
-import type { Observer } from "./observer.ts";
-import type { ReplicaContents } from "./proof.ts";
+import type { Ledger } from "./ledger.ts";
+import { Observer } from "./observer.ts";
+import { prove, type ReplicaContents, type Verdict } from "./proof.ts";
 
 /** Requests to one node at a time. */
 const concurrency = 16;
 
-/** The contents of all replicas, or of those with these ids, once all have applied the same index, `index` or later. */
-export async function readReplicas(options: {
-  readonly cluster: Cluster;
-  readonly observer: Observer;
-  readonly facts: LedgerFacts;
-  readonly index: number;
-  readonly signal: AbortSignal;
-  readonly ids?: readonly string[];
-}): Promise<readonly ReplicaContents[]> {
-  const { cluster, observer, facts, index, signal, ids = cluster.ids } = options;
-  const statuses = await observer.settled(index, signal, ids);
-  const names = new Set(facts.additions.map(({ counter }) => counter));
-  const keys = new Set(facts.sets.map(({ key }) => key));
-  const stale = { consistency: "stale", signal } as const;
+/** Compares the ledger with all replicas, or with those that `ids` names, once they have applied the same index. */
+export async function proveReplicas(
+  cluster: Cluster,
+  ledger: Ledger,
+  { signal, ids = cluster.ids }: { readonly signal?: AbortSignal; readonly ids?: readonly string[] } = {},
+): Promise<Verdict> {
+  const statuses = await new Observer(cluster).settled(ledger.lastIndex, signal, ids);
+  const names = new Set(ledger.additions.map(({ counter }) => counter));
+  const keys = new Set(ledger.sets.map(({ key }) => key));
+  const stale = { consistency: "stale", ...(signal && { signal }) } as const;
   const readReplica = async (id: string): Promise<ReplicaContents> => {
     await using client = connect<ServiceState>({ endpoints: [cluster.member(id).url] });
     const { lastApplied = 0, stateHash = "" } = statuses.get(id) ?? {};
@@ -32,7 +28,7 @@ export async function readReplicas(options: {
     const registers = await readAll(keys, (key) => client.read.registers.get(key, stale));
     return { id, lastApplied, stateHash, counters, registers };
   };
-  return Promise.all(ids.map(readReplica));
+  return prove(ledger, await Promise.all(ids.map(readReplica)));
 }
 
 /** Returns the values that exist, by key. */

@@ -1,15 +1,14 @@
 // One run of the demo: the cluster, its load, and the actions on both.
 
 import { setTimeout as delay } from "node:timers/promises";
-import { NatsServer } from "@quorate/transport-nats/test-server";
 import { Cluster } from "./cluster.ts";
 import { largestGapMs, Ledger } from "./ledger.ts";
 import { NetworkPlan, type NetworkQuality } from "./network.ts";
 import { Observer } from "./observer.ts";
 import type { DemoOptions } from "./options.ts";
-import { prove, type Verdict } from "./proof.ts";
+import type { Verdict } from "./proof.ts";
 import { type Condition, Recorder, type Story } from "./recorder.ts";
-import { readReplicas } from "./replicas.ts";
+import { proveReplicas } from "./replicas.ts";
 import { demoNodeCommand } from "./server-command.ts";
 import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
@@ -47,34 +46,30 @@ export class Session {
   readonly ending: AbortController = new AbortController();
   verdict: Verdict | undefined;
   readonly #signal: AbortSignal;
-  readonly #broker: NatsServer | undefined;
   #workload: Workload | undefined;
   #isClosed = false;
 
-  private constructor({ demo, story, signal }: SessionOptions, cluster: Cluster, broker: NatsServer | undefined) {
+  private constructor({ demo, story, signal }: SessionOptions, cluster: Cluster) {
     this.cluster = cluster;
     this.observer = new Observer(cluster);
     this.network = new NetworkPlan(cluster.ids, demo.network);
     this.story = story;
     this.recorder = new Recorder(this.ledger, story);
     this.#signal = signal;
-    this.#broker = broker;
   }
 
   /** Starts the processes, and resolves when they have formed the cluster. */
   static async start(options: SessionOptions): Promise<Session> {
     const { demo, story, signal, onFailure } = options;
-    const broker = demo.transport === "nats" ? await NatsServer.start() : undefined;
-    if (broker !== undefined) story.tell(`broker  nats-server at ${broker.url}`);
     const cluster = await Cluster.create({
       command: demoNodeCommand(),
       nodes: demo.nodes,
       transport: demo.transport,
       storage: demo.storage,
-      ...(broker === undefined ? {} : { brokers: [broker.url] }),
       onUnexpectedExit: (id, detail) => onFailure(`${id} ended by itself: ${detail}`),
     });
-    const session = new Session(options, cluster, broker);
+    if (cluster.broker !== undefined) story.tell(`broker  nats-server at ${cluster.broker.url}`);
+    const session = new Session(options, cluster);
     try {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
@@ -185,17 +180,16 @@ export class Session {
     if (this.network.hasCuts) await this.heal();
     this.network.reset();
     await this.#applyNetwork();
-    const { cluster, observer, ledger } = this;
+    const { cluster, ledger } = this;
     for (const id of cluster.ids) if (cluster.isPaused(id)) this.resume(id);
     await Promise.all(cluster.ids.filter((id) => !cluster.isRunning(id)).map((id) => this.restart(id)));
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
     this.story.tell(`load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`);
-    const index = ledger.lastIndex;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index, signal: this.#signal });
+    const verdict = await proveReplicas(cluster, ledger, { signal: this.#signal });
     await this.#sample();
-    this.verdict = prove(ledger, replicas);
-    return this.verdict;
+    this.verdict = verdict;
+    return verdict;
   }
 
   /** Ends the load and every process, and removes the data. Idempotent. */
@@ -203,7 +197,6 @@ export class Session {
     this.#isClosed = true;
     await this.#workload?.abandon();
     await this.cluster.close();
-    await this.#broker?.close();
   }
 
   /**

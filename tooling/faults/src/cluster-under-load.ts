@@ -4,15 +4,13 @@
 import { Cluster, type ClusterOptions } from "@quorate/demo/cluster";
 import { Ledger } from "@quorate/demo/ledger";
 import { Observer } from "@quorate/demo/observer";
-import { prove } from "@quorate/demo/proof";
-import { readReplicas } from "@quorate/demo/replicas";
+import { proveReplicas } from "@quorate/demo/replicas";
 import { serverCommand } from "@quorate/demo/server-command";
 import { until } from "@quorate/demo/wait";
 import { Workload } from "@quorate/demo/workload";
 
 const workers = 6;
 const writesPerSecond = 300;
-const neverAborted = new AbortController().signal;
 
 export class ClusterUnderLoad {
   readonly cluster: Cluster;
@@ -27,14 +25,8 @@ export class ClusterUnderLoad {
 
   /** Writes the configuration of three nodes; starts nothing. */
   static async create(options: Partial<ClusterOptions> = {}): Promise<ClusterUnderLoad> {
-    const cluster = await Cluster.create({
-      command: serverCommand(),
-      nodes: 3,
-      transport: "tcp",
-      storage: "file",
-      ...options,
-    });
-    return new ClusterUnderLoad(cluster);
+    const defaults = { command: serverCommand(), nodes: 3, transport: "tcp", storage: "file" };
+    return new ClusterUnderLoad(await Cluster.create({ ...defaults, ...options }));
   }
 
   /** Starts all nodes, waits for a leader, and lets the clients write. */
@@ -56,10 +48,7 @@ export class ClusterUnderLoad {
   /** Ends the load, compares all replicas with what was acknowledged, and returns what is wrong. All nodes must run. */
   async problems(): Promise<readonly string[]> {
     await this.#workload?.stop(60_000);
-    const { cluster, observer, ledger } = this;
-    const { lastIndex: index } = ledger;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index, signal: neverAborted });
-    return prove(ledger, replicas).problems;
+    return (await proveReplicas(this.cluster, this.ledger)).problems;
   }
 
   /** Ends everything. */

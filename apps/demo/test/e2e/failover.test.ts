@@ -1,13 +1,10 @@
 // The leader dies, or sleeps, under a cluster of real processes: what was acknowledged stays, and happened once.
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
-import { prove } from "../../src/proof.ts";
-import { readReplicas } from "../../src/replicas.ts";
+import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
 import { ask, startCluster, transports } from "./harness.ts";
-
-const neverAborted = new AbortController().signal;
 
 describe.each(transports("tcp"))("over %s, when the leader is killed", (transport) => {
   test("another one leads, nothing is lost, and the dead node catches up when it is back", async () => {
@@ -26,14 +23,7 @@ describe.each(transports("tcp"))("over %s, when the leader is killed", (transpor
     await cluster.start(dead.id);
     await observer.applied(ledger.lastIndex, [dead.id]);
     await workload.stop(20_000);
-    const replicas = await readReplicas({
-      cluster,
-      observer,
-      facts: ledger,
-      index: ledger.lastIndex,
-      signal: neverAborted,
-    });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   });
 
   test("a retry with the same Idempotency-Key gets the first answer from the next leader and has no second effect", async () => {
@@ -78,14 +68,7 @@ describe.each(transports("tcp+tls"))("over %s, when all nodes are killed at once
     await cluster.startAll();
     await observer.leader();
     await workload.stop(20_000);
-    const replicas = await readReplicas({
-      cluster,
-      observer,
-      facts: ledger,
-      index: ledger.lastIndex,
-      signal: neverAborted,
-    });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   });
 });
 

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { text as readText } from "node:stream/consumers";
 import { connect, type StateClient } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
-import { NatsServer } from "@quorate/transport-nats/test-server";
 import { onTestFinished } from "vitest";
 import { Cluster } from "../../src/cluster.ts";
 import { Observer } from "../../src/observer.ts";
@@ -34,20 +33,12 @@ export function transports(first: TransportName): readonly TransportName[] {
 
 /** A cluster whose configuration exists and whose processes do not run yet. */
 export async function prepareCluster(nodes = 3, transport: TransportName = "tcp"): Promise<TestCluster> {
-  const broker = transport === "nats" ? await NatsServer.start() : undefined;
-  const cluster = await Cluster.create({
-    command: testedCommand,
-    nodes,
-    transport,
-    storage: "file",
-    ...(broker === undefined ? {} : { brokers: [broker.url] }),
-  });
+  const cluster = await Cluster.create({ command: testedCommand, nodes, transport, storage: "file" });
   const observer = new Observer(cluster);
   const client = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 20_000 });
   onTestFinished(async () => {
     await client.close();
     await cluster.close();
-    await broker?.close();
   });
   return { cluster, observer, client };
 }

@@ -5,14 +5,12 @@ import type { Cluster } from "../../src/cluster.ts";
 import { Ledger } from "../../src/ledger.ts";
 import type { Observer } from "../../src/observer.ts";
 import { findFreePorts } from "../../src/ports.ts";
-import { prove } from "../../src/proof.ts";
-import { readReplicas } from "../../src/replicas.ts";
+import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
 import { ask, prepareCluster, type TestCluster, type TransportName, transports, variants } from "./harness.ts";
 
 const timeout = 120_000;
-const neverAborted = new AbortController().signal;
 const path = "/v1/cluster/members";
 
 /** Three founders that run, and nodes that can be started and added. */
@@ -127,9 +125,7 @@ test.each(transports("tcp+tls"))(
     );
     await workload.stop(20_000);
     const ids = ["n4", "n5", "n6"];
-    const signal = neverAborted;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index: ledger.lastIndex, signal, ids });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger, { ids })).problems).toEqual([]);
   },
 );
 
@@ -156,9 +152,7 @@ test.each(transports("nats"))(
     expect(index).toBeGreaterThan(50);
     await voters(observer, (ids) => ids.length === 3);
     await workload.stop(20_000);
-    const signal = neverAborted;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index: ledger.lastIndex, signal });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   },
 );
 

@@ -1,13 +1,11 @@
 // Three processes that reach each other only through a broker: the leader dies, then the broker, and nothing is lost.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
-import { NatsServer } from "@quorate/transport-nats/test-server";
-import { expect, onTestFinished, test } from "vitest";
+import { assert, expect, onTestFinished, test } from "vitest";
 import { Cluster } from "../../src/cluster.ts";
 import { Ledger } from "../../src/ledger.ts";
 import { Observer } from "../../src/observer.ts";
-import { prove } from "../../src/proof.ts";
-import { readReplicas } from "../../src/replicas.ts";
+import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { testedCommand } from "./harness.ts";
 import { Workload } from "../../src/workload.ts";
@@ -16,20 +14,10 @@ const withinMs = 30_000;
 
 /** A cluster over a broker of its own; no process of it runs yet. */
 async function prepareNatsCluster() {
-  const broker = await NatsServer.start();
-  const cluster = await Cluster.create({
-    command: testedCommand,
-    nodes: 3,
-    transport: "nats",
-    brokers: [broker.url],
-    storage: "file",
-  });
-  const observer = new Observer(cluster);
-  onTestFinished(async () => {
-    await cluster.close();
-    await broker.close();
-  });
-  return { broker, cluster, observer };
+  const cluster = await Cluster.create({ command: testedCommand, nodes: 3, transport: "nats", storage: "file" });
+  onTestFinished(() => cluster.close());
+  assert(cluster.broker !== undefined);
+  return { broker: cluster.broker, cluster, observer: new Observer(cluster) };
 }
 
 test("over NATS, a killed leader and a killed broker cost no acknowledged write", async () => {
@@ -58,9 +46,7 @@ test("over NATS, a killed leader and a killed broker cost no acknowledged write"
   await moreWrites(50);
   await observer.applied(ledger.lastIndex, [dead.id]);
   await workload.stop(withinMs);
-  const signal = new AbortController().signal;
-  const replicas = await readReplicas({ cluster, observer, facts: ledger, index: ledger.lastIndex, signal });
-  expect(prove(ledger, replicas).problems).toEqual([]);
+  expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
 });
 
 test("over NATS, a broker that sleeps and wakes under load costs no acknowledged write", async () => {
@@ -89,9 +75,7 @@ test("over NATS, a broker that sleeps and wakes under load costs no acknowledged
     ledger.lastIndex,
     cluster.members.map(({ id }) => id),
   );
-  const signal = new AbortController().signal;
-  const replicas = await readReplicas({ cluster, observer, facts: ledger, index: ledger.lastIndex, signal });
-  expect(prove(ledger, replicas).problems).toEqual([]);
+  expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
 });
 
 test("nodes that start before the broker form the cluster when it comes", async () => {

@@ -5,13 +5,10 @@ import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
-import { prove } from "../../src/proof.ts";
-import { readReplicas } from "../../src/replicas.ts";
+import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
 import { ask, prepareCluster, startCluster, toBeVoter, transports, variants } from "./harness.ts";
-
-const neverAborted = new AbortController().signal;
 
 describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log", (transport) => {
   test("refuses to start, is rebuilt under load, votes again, and nothing is lost", async () => {
@@ -43,9 +40,7 @@ describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log"
     await acknowledge(ledger, 50);
     await workload.stop(20_000);
     await cluster.start(other);
-    const { lastIndex: index } = ledger;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index, signal: neverAborted });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   });
 });
 

@@ -6,8 +6,7 @@ import { initTls } from "@quorate/counter/tls";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
-import { prove } from "../../src/proof.ts";
-import { readReplicas } from "../../src/replicas.ts";
+import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
 import { others, startCluster, variants } from "./harness.ts";
@@ -67,8 +66,6 @@ test.each(
       await observer.applied(ledger.lastIndex, ids);
     }
     await workload.stop(withinMs);
-    const signal = new AbortController().signal;
-    const replicas = await readReplicas({ cluster, observer, facts: ledger, index: ledger.lastIndex, signal });
-    expect(prove(ledger, replicas).problems).toEqual([]);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   },
 );
