@@ -5,7 +5,8 @@ import { execFileSync } from "node:child_process";
 import { mkdir, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
-import { getProgram, run } from "../../programs/src/programs.ts";
+import { run } from "../../programs/src/processes.ts";
+import { getProgram } from "../../programs/src/programs.ts";
 import { obstacleOf } from "./obstacle.ts";
 
 /** FS_IOC_SHUTDOWN with the flag not to flush the journal, out of a language that every Debian has. */
@@ -49,7 +50,7 @@ export class LoopDisk {
       await writeFile(disk.#image, "");
       await truncate(disk.#image, mebibytes * 1024 * 1024);
       const mkfs = await getProgram("mkfs.ext4");
-      await run(mkfs.path, ["-q", "-F", disk.#image], mkfs.env);
+      await run([mkfs.path, "-q", "-F", disk.#image], { env: mkfs.env });
       await mkdir(point, { recursive: true });
       await disk.#attach();
       return disk;
@@ -61,7 +62,7 @@ export class LoopDisk {
 
   /** From now on every operation on the file system fails, and nothing more of it reaches the disk. */
   async cutPower(): Promise<void> {
-    await run("perl", ["-e", cutScript, this.point]);
+    await run(["perl", "-e", cutScript, this.point]);
   }
 
   /** Mounts the file system again after `cutPower`. No process may have a file of it open. */
@@ -77,13 +78,13 @@ export class LoopDisk {
   }
 
   async #attach(): Promise<void> {
-    await run("mount", ["-o", "loop", this.#image, this.point]);
+    await run(["mount", "-o", "loop", this.#image, this.point]);
     mounted.add(this.point);
   }
 
   async #detach(): Promise<void> {
     if (!mounted.has(this.point)) return;
-    await run("umount", [this.point]);
+    await run(["umount", this.point]);
     mounted.delete(this.point);
   }
 }

@@ -7,7 +7,7 @@ export async function obstacleOf(problem: string, trial: () => Promise<void>): P
     await trial();
     return undefined;
   } catch (error) {
-    return `${problem}: ${String(error).replaceAll(/\s+/g, " ").slice(0, 200)}`;
+    return `${problem}: ${String(error).replaceAll(/\s+/g, " ").slice(0, 400)}`;
   }
 }
 

@@ -16,7 +16,7 @@ export interface Started extends AsyncDisposable {
 }
 
 /** Resolves with the output. Rejects with its last lines unless the exit code is 0. */
-export async function run(command: Command, place: Place): Promise<string> {
+export async function run(command: Command, place: Partial<Place> = {}): Promise<string> {
   const ended = await start(command, place).ended;
   if (ended.exitCode !== 0) throw failure(command, ended);
   return ended.output;

@@ -20,13 +20,3 @@ export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program>
   await execute(path, ["-V"], { env });
   return { path, env };
 }
-
-/** Runs a command to its end; rejects with what it printed if it fails. */
-export async function run(path: string, args: readonly string[], env = process.env): Promise<string> {
-  try {
-    return (await execute(path, args, { env })).stdout;
-  } catch (cause) {
-    const said = cause instanceof Error && "stderr" in cause ? String(cause.stderr).trim() : "";
-    throw new Error(`${path}: ${said === "" ? String(cause) : said}`, { cause });
-  }
-}

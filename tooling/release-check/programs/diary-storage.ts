@@ -1,8 +1,9 @@
 // A log storage as a third party would write it from the published documentation: everything in one file, rewritten for every
 // group of writes. Slow, and correct; unless it is told to make a mistake.
 import { mkdirSync } from "node:fs";
-import { open, readFile, rename } from "node:fs/promises";
-import { join } from "node:path";
+import { open, readFile, rename, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { deserialize, serialize } from "node:v8";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
 import { crc32, createLogStorage, type LogContent } from "@quorate/contracts/adapter-kit";
 
@@ -10,7 +11,7 @@ import { crc32, createLogStorage, type LogContent } from "@quorate/contracts/ada
 export type Mistake = "none" | "loses the hard state" | "acknowledges before storing";
 
 export function diaryStorage(directory: string, mistake: Mistake = "none"): LogStorage {
-  const path = join(directory, "diary.json");
+  const path = join(directory, "diary");
   let stored: Promise<void> = Promise.resolve();
   return createLogStorage({
     load: async () => {
@@ -18,55 +19,34 @@ export function diaryStorage(directory: string, mistake: Mistake = "none"): LogS
       return readDiary(path);
     },
     async store(_changes, content) {
-      const text = textOf(mistake === "loses the hard state" ? { ...content, hardState: undefined } : content);
-      if (mistake !== "acknowledges before storing") return storeText(directory, text);
-      stored = stored.then(() => storeText(directory, text));
+      const hardState = mistake === "loses the hard state" ? { term: 0, votedFor: undefined } : content.hardState;
+      const bytes = serialize({ ...content, hardState });
+      if (mistake !== "acknowledges before storing") return writeDiary(path, bytes);
+      stored = stored.then(() => writeDiary(path, bytes));
     },
     close: () => stored,
   });
 }
 
-async function storeText(directory: string, text: string): Promise<void> {
-  const path = join(directory, "diary.json");
-  const file = await open(`${path}.tmp`, "w");
-  await file.writeFile(JSON.stringify({ checksum: crc32(Buffer.from(text)), text }));
-  await file.sync();
-  await file.close();
+async function writeDiary(path: string, bytes: Uint8Array): Promise<void> {
+  await writeFile(`${path}.tmp`, [checksumOf(bytes), bytes], { flush: true });
   await rename(`${path}.tmp`, path);
-  const folder = await open(directory, "r");
+  const folder = await open(dirname(path), "r");
   await folder.sync();
   await folder.close();
 }
 
 async function readDiary(path: string): Promise<LogContent | undefined> {
-  const content = await readFile(path, "utf8").catch((error: NodeJS.ErrnoException) => {
+  const file = await readFile(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
   });
-  if (content === undefined) return undefined;
-  try {
-    const { checksum, text } = JSON.parse(content) as { readonly checksum: number; readonly text: string };
-    if (checksum !== crc32(Buffer.from(text))) throw new Error("another checksum");
-    return contentOf(text);
-  } catch (cause) {
-    throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: `${path} is not as it was written.`, cause });
-  }
+  if (file === undefined) return undefined;
+  const bytes = file.subarray(8);
+  if (file.toString("latin1", 0, 8) === checksumOf(bytes)) return deserialize(bytes);
+  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: `${path} is not as it was written.` });
 }
 
-/** JSON with bytes as text. */
-function textOf(content: object): string {
-  return JSON.stringify(content, (_, value: unknown) =>
-    value instanceof Uint8Array ? { bytes: Buffer.from(value).toString("base64") } : value,
-  );
-}
-
-function contentOf(text: string): LogContent {
-  const content = JSON.parse(text, (_, value: unknown) =>
-    typeof value === "object" && value !== null && "bytes" in value
-      ? Uint8Array.from(Buffer.from(String(value.bytes), "base64"))
-      : value,
-  ) as LogContent;
-  // JSON omits what is undefined.
-  const { term, votedFor } = content.hardState ?? { term: 0, votedFor: undefined };
-  return { ...content, hardState: { term, votedFor } };
+function checksumOf(bytes: Uint8Array): string {
+  return crc32(bytes).toString(16).padStart(8, "0");
 }

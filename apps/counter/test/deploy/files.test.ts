@@ -8,22 +8,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { validate } from "dockerfile-utils";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { cacheFolder, findInstalled, provideProgram } from "@quorate/programs/src/debian-package.ts";
-import { run as execute } from "@quorate/programs/src/programs.ts";
+import { cacheFolder, execute, findInstalled, provideProgram } from "@quorate/programs/src/debian-package.ts";
 import { run } from "../cli/run.ts";
 
 const home = process.cwd();
 const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
 const read = (file: string): string => readFileSync(join(copy, file), "utf8");
 const tools = cacheFolder("deploy-tools");
-const tool = (name: string, line: string) => execute(join(tools, "bin", name), line.split(" "));
+const tool = async (name: string, line: string) => (await execute(join(tools, "bin", name), line.split(" "))).stdout;
 const installers = process.env["CI"] === "true" ? [await findInstalled("micromamba")] : [];
 
 /** Runs a line of a shell in a folder of the copy; `quorate` runs in this process. Rejects if it fails. */
 async function shell(folder: string, line: string): Promise<string> {
   process.chdir(join(copy, folder));
   try {
-    if (!line.startsWith("quorate ")) return await execute("sh", ["-c", line]);
+    if (!line.startsWith("quorate ")) return (await execute("sh", ["-c", line])).stdout;
     const { exitCode, stdout, stderr } = await run(line.split(" ").slice(1), {});
     if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
     return stderr + stdout;
