@@ -7,6 +7,7 @@ import { closeSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
+import { codeOf } from "@quorate/contracts";
 import { formatUnsupported, storageFailed } from "@quorate/contracts/adapter-kit";
 import { findHeaderDamage, findWalDamage, withFile } from "./file-checks.ts";
 import { type DatabaseKind, stateTable } from "./formats.ts";
@@ -29,15 +30,13 @@ const settings = [
 
 /** An open, verified database. */
 export class Database {
-  /** Whether its tables were created just now. */
-  readonly isFresh: boolean;
   readonly #kind: DatabaseKind;
   readonly #file: string;
   readonly #sqlite: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
 
-  /** Opens or creates the database. Throws if it is damaged or unusable, and closes it then. */
-  constructor(kind: DatabaseKind, { directory, maxPages }: DatabasePlace) {
+  /** Opens the database, or creates it with `initialState`. Throws if it is damaged or unusable, and closes it then. */
+  constructor(kind: DatabaseKind, { directory, maxPages }: DatabasePlace, initialState: object) {
     const file = join(directory, kind.fileName);
     this.#kind = kind;
     this.#file = file;
@@ -52,10 +51,10 @@ export class Database {
       const tables = this.statement("SELECT sql FROM sqlite_schema ORDER BY rowid")
         .all()
         .map(({ sql }) => String(sql));
-      this.isFresh = this.#pragma("application_id") === 0 && this.#pragma("user_version") === 0 && tables.length === 0;
-      if (!this.isFresh) this.#checkFormat(tables);
+      const isFresh = this.#pragma("application_id") === 0 && this.#pragma("user_version") === 0 && tables.length === 0;
+      if (!isFresh) this.#checkFormat(tables);
       this.#configure();
-      if (this.isFresh) this.#createTables();
+      if (isFresh) this.#createTables(initialState);
       else this.#checkPages();
       // Readable data need not be durable: a process may have ended between a write and its sync.
       this.moveWalIntoDatabase();
@@ -152,10 +151,14 @@ export class Database {
     }
   }
 
-  #createTables(): void {
+  /** Uses one transaction, because tables without the state count as damage. */
+  #createTables(state: object): void {
     const { applicationId, formatVersion, table } = this.#kind;
     const marks = `PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${formatVersion}`;
-    this.transaction(() => this.#sqlite.exec(`${stateTable}; ${table}; ${marks}`));
+    this.transaction(() => {
+      this.#sqlite.exec(`${stateTable}; ${table}; ${marks}`);
+      this.putState(state);
+    });
   }
 
   /** Verifies the page structure: a page that is used twice, or not at all, would be overwritten later. */
@@ -182,9 +185,16 @@ function makePrivateFile(file: string): void {
 
 /** Creates the directory durably, so that a loss of power does not remove it. */
 function makeDirectory(directory: string): void {
-  const firstMade = mkdirSync(directory, { recursive: true, mode: 0o700 });
-  if (firstMade === undefined) return;
-  for (let made = directory; made.length >= firstMade.length; made = dirname(made)) withFile(dirname(made), fsyncSync);
+  const firstMade = mkdirSync(directory, { recursive: true, mode: 0o700 }) ?? directory;
+  // Also sync the parent of an existing directory: the process that created it may have ended before its sync.
+  for (let made = directory; made.length >= firstMade.length && made !== dirname(made); made = dirname(made)) {
+    try {
+      withFile(dirname(made), fsyncSync);
+    } catch (error) {
+      // The parent need not be readable, nor on a file system that can be synced.
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) throw error;
+    }
+  }
 }
 
 /**

@@ -47,15 +47,14 @@ export class LogEngine {
     const logId = randomUUID();
     const base = baseLink(logId, { index: 0, term: 0 });
     this.#state = { logId, identity: null, term: 0, votedFor: null, base, last: base };
-    this.#database = new Database(logDatabase, place);
+    this.#database = new Database(logDatabase, place, this.#state);
   }
 
   /** Reads and verifies the whole log. */
   load(): StoredState & Leftovers {
     const database = this.#database;
-    if (database.isFresh) database.transaction(() => database.putState(this.#state));
     // The checksum proves that this class wrote the state.
-    else this.#state = database.getState() as LogState;
+    this.#state = database.getState() as LogState;
     this.#findFirstRow();
     const { identity, term, votedFor, base, last } = this.#state;
     const termRuns: TermRun[] = [];

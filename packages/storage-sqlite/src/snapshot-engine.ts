@@ -22,12 +22,11 @@ export class SnapshotEngine {
   readonly #database: Database;
 
   constructor(place: DatabasePlace) {
-    this.#database = new Database(snapshotDatabase, place);
+    this.#database = new Database(snapshotDatabase, place, { latest: null });
   }
 
   /** Verifies the whole latest snapshot, then deletes all other blocks. */
   load(): InstalledSnapshot | undefined {
-    if (this.#database.isFresh) this.#database.putState({ latest: null });
     // The checksum proves that this class wrote the state.
     const { latest } = this.#database.getState() as { readonly latest: InstalledSnapshot | null };
     if (latest !== null) this.#verify(latest);

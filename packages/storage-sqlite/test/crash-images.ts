@@ -17,10 +17,10 @@ const whole: readonly Loss[] = ["nothing", "everything", "everything but names",
 const losses: readonly Loss[] = [...whole, ...Array.from({ length: 6 }, () => "some sectors" as const)];
 const sectorBytes = 512;
 
-/** Every crash, between any two calls that change something. The program has said `done 0` before the first that counts. */
+/** Every crash, between any two calls that change something. */
 export function* crashImages(calls: readonly SystemCall[], random: () => number): Generator<CrashImage> {
   const disk = new Disk();
-  let acknowledged = -1;
+  let acknowledged = 0;
   let begun = 0;
   for (const [position, call] of calls.entries()) {
     if (call.type === "said") {
@@ -28,7 +28,6 @@ export function* crashImages(calls: readonly SystemCall[], random: () => number)
       if (verb === "done") acknowledged = Number(number);
       if (verb === "call") begun = Number(number);
     } else disk.take(call);
-    if (acknowledged < 0) continue;
     for (const loss of losses) {
       const what = `after call ${position} of the system (${call.type}), losing ${loss}`;
       yield { what, files: disk.after(loss, random), acknowledged, begun };

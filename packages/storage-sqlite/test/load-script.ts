@@ -1,7 +1,8 @@
 // A program that loads a log, says so, and goes without closing it.
 
 import { writeSync } from "node:fs";
+import { join } from "node:path";
 import { sqliteLogStorage } from "../src/index.ts";
 
-await sqliteLogStorage({ directory: process.argv[2] ?? "", sealAfterMs: 60_000 }).load();
+await sqliteLogStorage({ directory: join(...process.argv.slice(2)), sealAfterMs: 60_000 }).load();
 writeSync(1, "loaded\n");

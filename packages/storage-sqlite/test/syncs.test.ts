@@ -1,5 +1,7 @@
 // How often the disk is flushed, counted where it cannot be pretended: among the system calls.
 
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { copyOf } from "./copies.ts";
@@ -21,7 +23,8 @@ async function countSyncs(): Promise<Readonly<Record<string, number>>> {
 describe.runIf(process.platform === "linux")("flushes", () => {
   test("every commit has one, however many writes share it, and a read has none", async () => {
     const { alone, together, ...others } = await countSyncs();
-    expect(alone).toBe(20);
+    // The first commit also flushes the header of the empty write-ahead log.
+    expect(alone).toBe(20 + 1);
     expect(others).toMatchObject({ "term and vote": 1, compaction: 1, reads: 0 });
     expect(together).toBe(1);
   });
@@ -37,5 +40,12 @@ describe.runIf(process.platform === "linux")("flushes", () => {
     const loaded = calls.findIndex((call) => call.type === "said");
     const synced = calls.slice(0, loaded).flatMap((call) => (call.type === "sync" ? call.name : []));
     expect(synced).toEqual(expect.arrayContaining(["log.sqlite-wal", "log.sqlite", directoryName]));
+  });
+
+  test("the parent of an existing directory is synced: the process that created it may have ended before", async () => {
+    const parent = temporaryDirectory();
+    mkdirSync(join(parent, "data"));
+    const calls = await traceScript("load-script.ts", parent, "data");
+    expect(calls).toContainEqual({ type: "sync", name: directoryName });
   });
 });
