@@ -53,10 +53,16 @@ export async function recover(options: Options): Promise<Recovered> {
   const { index, term, configuration, sizeBytes } = snapshot;
   refuseGap(stored.log.base.index, index);
   const log = logBehind(snapshot, stored.log);
-  if (log !== stored.log) await storage.compact(log.base);
+  // A received snapshot may become durable before the leader's term does. The node cannot have voted in that term then.
+  const raised = term > hardState.term ? { term, votedFor: undefined } : undefined;
+  // Both calls begin at once: on a full disk, the compaction may free the space for the term.
+  await Promise.all([
+    raised && storage.write({ hardState: raised, entries: [] }),
+    log === stored.log ? undefined : storage.compact(log.base),
+  ]);
   stateMachine.restore(await readSnapshot(snapshots.store));
   const kept = configurations.filter((entry) => entry.index > log.base.index && entry.index <= log.lastIndex);
-  const restored = { hardState, log, configuration, configurations: kept, applied: index };
+  const restored = { hardState: raised ?? hardState, log, configuration, configurations: kept, applied: index };
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
 }
 
@@ -100,7 +106,7 @@ export function refuseGap(baseIndex: number, snapshotIndex: number): void {
 async function claimIdentity(stored: StoredState, snapshot: StoredSnapshot | undefined, options: Options) {
   const { clusterId, nodeId, configuration, storage, random = Math.random } = options;
   if (stored.identity === undefined) {
-    checkFresh(stored);
+    checkFresh(stored, snapshot);
     const identity = { clusterId, nodeId, configuration, incarnation: newIncarnation(random) };
     await storage.initialise(identity);
     return identity;
@@ -156,11 +162,11 @@ function members({ voters, learners }: Configuration): string {
 }
 
 /** Throws unless a store without identity is empty: the origin of its entries would be unknown. */
-function checkFresh(stored: StoredState): void {
-  if (stored.log.lastIndex === 0 && stored.hardState.term === 0) return;
+function checkFresh({ log, hardState }: StoredState, snapshot: StoredSnapshot | undefined): void {
+  if (log.lastIndex === 0 && hardState.term === 0 && snapshot === undefined) return;
   throw new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
-    message: `the store has a log up to index ${stored.log.lastIndex} but no identity`,
+    message: `the store has ${snapshot ? "a snapshot" : `a log up to index ${log.lastIndex}`} but no identity`,
     hint: "its identity was lost: do not start from it; remove the directory and let the other servers bring this one up to date",
   });
 }

@@ -176,7 +176,9 @@ export class SnapshotReceiver {
     }
     this.#current = undefined;
     const snapshot = await writer.commit({ sizeBytes, checksum });
-    input({ type: "snapshotReceived", snapshot, content: await readSnapshot(this.#store) });
+    // The store rejects this snapshot from now on, so a repeated transfer cannot mend a failed read.
+    const onRead = (content: Uint8Array) => input({ type: "snapshotReceived", snapshot, content });
+    await readSnapshot(this.#store).then(onRead, this.#onError);
   }
 
   /** The writer of the snapshot that the chunk belongs to; a newer snapshot takes the place of an unfinished one. */

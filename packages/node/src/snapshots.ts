@@ -30,8 +30,8 @@ export class SnapshotWork {
   readonly #taker: SnapshotTaker;
   readonly #sender: SnapshotSender;
   readonly #receiver: SnapshotReceiver;
-  /** No snapshot is taken or received before: the disk was full. */
-  #retryAtMs = Number.NEGATIVE_INFINITY;
+  /** No snapshot is taken or received before: the disk was full. Infinity if nothing is postponed. */
+  #retryAtMs = Number.POSITIVE_INFINITY;
 
   /** `sizeBytes` is the size of the snapshot that the node started from; 0 without one. */
   constructor(parts: Parts, sizeBytes: number) {
@@ -55,11 +55,15 @@ export class SnapshotWork {
     for (const chunk of snapshotChunks) this.#receiver.take(chunk);
   }
 
-  /** Continues or ends the transfers to peers. Returns when it must be called again; Infinity for never. */
+  /** Retries a postponed snapshot, and continues or ends transfers. Returns when it must be called again; Infinity for never. */
   tick(nowMs: number): number {
+    if (nowMs >= this.#retryAtMs) {
+      this.#retryAtMs = Number.POSITIVE_INFINITY;
+      this.#takeIfDue();
+    }
     if (!this.#parts.raft.isLeader) this.#sender.close();
     else if (nowMs >= this.#sender.nextDeadline()) this.#sender.tick(nowMs);
-    return this.#sender.nextDeadline();
+    return Math.min(this.#sender.nextDeadline(), this.#retryAtMs);
   }
 
   /** Takes a snapshot if the log has grown enough. */
@@ -110,7 +114,7 @@ export class SnapshotWork {
   }
 
   get #isPostponed(): boolean {
-    return this.#parts.clock.now() < this.#retryAtMs;
+    return this.#retryAtMs !== Number.POSITIVE_INFINITY;
   }
 
   #takeIfDue(): void {

@@ -133,8 +133,8 @@ test("a snapshot for which there is no space is postponed, and the node goes on"
   expect(attempts, "not at every command").toBe(1);
   expect(events).toContainEqual({ type: "snapshotPostponed", detail: "no space", retryInMs: 10_000 });
   isFull = false;
+  // A leader that is short of space accepts no command that could cause the next attempt.
   await cluster.clock.run(10_000);
-  await proposed(id, "one more");
   expect(attempts).toBe(2);
   expect(cluster.disks.get("n1")?.snapshot?.stored.index).toBeGreaterThan(20);
 });
