@@ -21,8 +21,15 @@ import {
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./entry-index.ts";
-import { type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, overwrite, withFile } from "./file-system.ts";
-import { hexOf, LOG_ID_BYTES, SEGMENT_HEADER_BYTES } from "./format.ts";
+import {
+  type FileSystem,
+  loadLocked,
+  type LockedPlace,
+  nodeFileSystem,
+  overwrite,
+  persistAgain,
+} from "./file-system.ts";
+import { hexOf, LOG_ID_BYTES } from "./format.ts";
 import { hardStateFileName, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
@@ -30,7 +37,7 @@ import { LogWriter } from "./log-writer.ts";
 import { NotesFile, notesFileName } from "./notes-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
-import { type LogPlace, removeSegment, segmentPath, unfinishedSegmentName } from "./segment-files.ts";
+import { type LogPlace, removeSegment, unfinishedSegmentName } from "./segment-files.ts";
 
 /**
  * Durable log storage in a directory, for one server. `load` creates and locks the directory.
@@ -172,7 +179,6 @@ class FileLogStorage implements LogStorage {
     const slots = new HardStateSlots(place, place.logId, slot);
     const onFailure = (cause: unknown) => this.#lifecycle.fail(cause);
     const writer = new LogWriter({ place, settings: this.#settings, index, slots, onFailure }, hardState, log);
-    // The reported state must survive a later crash. The slot refers to durable batches only, so sync the log first.
     try {
       await writer.seal();
       await slots.record(hardState, hardStateSequence);
@@ -188,28 +194,25 @@ class FileLogStorage implements LogStorage {
   }
 
   /**
-   * Removes the remains of a crash, and syncs everything that the recovered state depends on. Readable data need not be
-   * durable: a process may have ended between a write and its sync. The seal then syncs the last segment.
+   * Removes the remains of a crash, and persists everything that the recovered state depends on. Readable data need not be
+   * durable: a process may have ended between a write and its sync, or the sync may have failed.
    */
   async #repair(place: LockedPlace, names: readonly string[], log: RecoveredLog | undefined): Promise<void> {
     const { fileSystem, directory } = place;
     for (const name of names) if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
     // These files have two copies. One must be durable before the other is written.
-    for (const name of [hardStateFileName, notesFileName].filter((each) => names.includes(each))) {
-      await withFile(fileSystem, { path: join(directory, name), mode: "write" }, (file) => file.datasync());
+    for (const name of [hardStateFileName, notesFileName]) {
+      if (names.includes(name)) await persistAgain(fileSystem, { path: join(directory, name) });
     }
-    if (log === undefined) return fileSystem.syncDirectory(directory);
+    await fileSystem.syncDirectory(directory);
+    if (log === undefined) return;
+    if (log.lastGroup !== undefined) await persistAgain(fileSystem, log.lastGroup);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {
       // After this, no part of the torn write can be mistaken for a later batch.
       await overwrite(fileSystem, { path: segment.path, position: offset, bytes: new Uint8Array(log.tornBytes) });
       this.#settings.onEvent({ type: "tornWriteRemoved", file: segment.path, offset, bytes: log.tornBytes });
     }
-    await fileSystem.syncDirectory(directory);
-    // If the last segment is unused, the log ends with the end batch of the previous one.
-    if (offset !== SEGMENT_HEADER_BYTES || segment.segmentId === 1) return;
-    const path = segmentPath(place, segment.segmentId - 1);
-    await withFile(fileSystem, { path, mode: "write" }, (file) => file.datasync());
   }
 
   /**

@@ -49,6 +49,9 @@ export type FileSystem = {
 export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 export type LockedPlace = Place & { readonly lock: DirectoryLock };
 
+/** A part of a file. */
+export type FileSpan = { readonly path: string; readonly position: number; readonly length: number };
+
 /** A file, and the mode to open it in. */
 type Opening = { readonly path: string; readonly mode: OpenMode };
 
@@ -124,10 +127,7 @@ export function readFile(fileSystem: FileSystem, path: string, maxBytes: number 
 }
 
 /** Returns `length` bytes, or fewer at the end of the file. */
-export async function readBytes(
-  file: OpenFile,
-  span: { readonly position: number; readonly length: number },
-): Promise<Uint8Array> {
+export async function readBytes(file: OpenFile, span: Omit<FileSpan, "path">): Promise<Uint8Array> {
   const bytes = new Uint8Array(span.length);
   return bytes.subarray(0, await file.read(bytes, span.position));
 }
@@ -149,6 +149,18 @@ export function overwrite(
 ): Promise<void> {
   return withFile(fileSystem, { path, mode: "write" }, async (file) => {
     await file.write(bytes, position);
+    await file.datasync();
+  });
+}
+
+/**
+ * Makes a readable file, or a part of it, durable. A sync is not enough: after a failed one, Linux keeps the data readable and never writes it.
+ * A crash cannot tear this write, because it changes nothing.
+ */
+export function persistAgain(fileSystem: FileSystem, span: FileSpan | { readonly path: string }): Promise<void> {
+  return withFile(fileSystem, { path: span.path, mode: "write" }, async (file) => {
+    const part = "position" in span ? span : { position: 0, length: await file.sizeBytes() };
+    await file.write(await readBytes(file, part), part.position);
     await file.datasync();
   });
 }

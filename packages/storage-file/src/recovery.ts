@@ -2,7 +2,7 @@
 // rejected.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
-import { numbersIn, type Place, readFile } from "./file-system.ts";
+import { type FileSpan, numbersIn, type Place, readFile } from "./file-system.ts";
 import {
   batchKinds,
   decodeSegmentHeader,
@@ -22,6 +22,8 @@ export type RecoveredLog = {
   readonly firstSegmentId: number;
   readonly replay: LogReplay;
   readonly end: SegmentScan;
+  /** The last group that was written, if any. It need not be durable; all earlier ones are. */
+  readonly lastGroup: FileSpan | undefined;
   /** The next segment, if its file exists. */
   readonly spare: Segment | undefined;
   /** Number of bytes that a torn write left after the end of the log. */
@@ -50,6 +52,7 @@ export class Recovery {
     const [firstSegmentId = 1] = segmentIds;
     let logId: Uint8Array | undefined;
     let end: SegmentScan | undefined;
+    let lastGroup: FileSpan | undefined;
     let spare: Segment | undefined;
     let tornBytes = 0;
     for (const [position, segmentId] of segmentIds.entries()) {
@@ -73,6 +76,8 @@ export class Recovery {
         replay.take(record),
       );
       this.segments.set(segmentId, { sizeBytes, usedBytes: end.offset, state: "used" });
+      const { groupOffset: at, offset } = end;
+      if (at !== undefined) lastGroup = { path: segment.path, position: at, length: offset - at };
       if (end.lastKind !== batchKinds.end) tornBytes = measureTornWrite(bytes, end);
       if (replay.adopts !== undefined) throw checkpointMissing(segment, end.problem ?? "none");
     }
@@ -85,7 +90,7 @@ export class Recovery {
         `a log that begins with entry ${replay.index.base.index + 1}, without it`,
       );
     }
-    return { logId, firstSegmentId, replay, end, spare, tornBytes };
+    return { logId, firstSegmentId, replay, end, lastGroup, spare, tornBytes };
   }
 
   /** Returns the state before the first existing segment. Earlier segments are deleted only after its checkpoint is durable. */

@@ -28,6 +28,8 @@ export type ScannedRecord = LogRecord & {
 export type SegmentScan = LogEnd & {
   /** Kind of the last valid batch of this segment, if there is one. */
   readonly lastKind?: number;
+  /** Offset of the last group that has a valid batch, if there is one. */
+  readonly groupOffset?: number;
   /** Why the bytes at `offset` are not the next batch. Undefined after an end batch. */
   readonly problem?: string;
   /** The next batch has correct checksums, but contradicts the log. */
@@ -83,12 +85,12 @@ export function endOfContent(bytes: Uint8Array, from: number): number {
 /** Returns the batch after `before` if it is complete and continues it. */
 function readBatch(
   bytes: Uint8Array,
-  before: LogEnd,
+  before: SegmentScan,
 ): { readonly records: readonly ScannedRecord[]; readonly after: SegmentScan } | { readonly problem: string } {
   const view = viewOf(bytes);
   const found = getBatchHeader({ bytes, view, at: before.offset }, before.segment);
   if ("problem" in found) return found;
-  const { kind: lastKind, segmentId, sequence, previousCrc, recordCount, bodyBytes } = found.header;
+  const { kind: lastKind, segmentId, sequence, durableSequence, previousCrc, recordCount, bodyBytes } = found.header;
   if (sequence !== before.sequence + 1) return { problem: `batch ${sequence}` };
   if (previousCrc !== before.crc) return { problem: `a batch ${sequence} that continues another log` };
   let offset = before.offset + BATCH_HEADER_BYTES;
@@ -103,5 +105,6 @@ function readBatch(
   }
   if (offset !== end) return { problem: `a batch whose records end at ${offset} and not at ${end}` };
   const crc = view.getUint32(end - CRC_BYTES, true);
-  return { records, after: { segment: before.segment, offset, crc, sequence, lastKind } };
+  const groupOffset = durableSequence === before.sequence ? before.offset : (before.groupOffset ?? before.offset);
+  return { records, after: { segment: before.segment, offset, crc, sequence, lastKind, groupOffset } };
 }

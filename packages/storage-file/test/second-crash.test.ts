@@ -1,10 +1,10 @@
-// Term, vote and notes have two copies, so that a crash tears at most one. That must also hold if a process ends before it
-// has synced one copy, and the power fails while the next process writes the other.
+// A process that ends before a sync, or whose sync fails, leaves data that is readable but not durable. The next process must
+// persist it before it relies on it, because the power may fail then.
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { mulberry } from "./histories.ts";
-import { codeOfRejection, findOn, storageOn } from "./logs.ts";
+import { codeOfRejection, command, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
 type Write = (storage: LogStorage, version: number) => Promise<void>;
@@ -29,6 +29,45 @@ test.each([
     }
     expect(await codeOfRejection(findOn(disk)), `seed ${seed}`).toBeUndefined();
   }
+});
+
+test("a segment is deleted only when the checkpoint of the next one is durable, also if that is sealed", async () => {
+  const disk = new TestDisk();
+  const first = storageOn(disk);
+  await first.load();
+  await first.write({ entries: [command(1, 1, 40_000)] });
+  await first.compact({ index: 1, term: 1 });
+  disk.onOperation = (operation, name) => {
+    if (operation === "open" && name === "segment-0000000002.log") disk.crashAfter(0);
+  };
+  await codeOfRejection(first.write({ entries: [command(2, 1, 40_000)] }));
+  await first.close();
+  disk.restart({ losesPower: false });
+  crashAtSync(disk, "segment-0000000002.log", 0);
+  await codeOfRejection(findOn(disk));
+  disk.onOperation = () => {};
+  disk.restart({ losesPower: false });
+  const found = await findOn(disk);
+  disk.restart({ losesPower: true });
+  expect(await findOn(disk)).toEqual(found);
+});
+
+test("entries whose sync failed are durable once the next process has reported them", async () => {
+  const disk = new TestDisk();
+  const first = storageOn(disk);
+  await first.load();
+  await first.write({ entries: [command(1, 1)] });
+  disk.onOperation = (operation) => {
+    if (operation === "sync") throw Object.assign(new Error("EIO"), { code: "EIO" });
+  };
+  await codeOfRejection(first.write({ entries: [command(2, 1, 5000)] }));
+  await first.close();
+  disk.onOperation = () => {};
+  const second = storageOn(disk);
+  expect((await findIn(second)).entries).toHaveLength(2);
+  await second.close();
+  disk.restart({ losesPower: true });
+  expect((await findOn(disk)).entries).toHaveLength(2);
 });
 
 /** Lets this many syncs of the file succeed, and crashes before the next. */

@@ -1,5 +1,6 @@
 // A disk in memory that counts, fails, rots and loses power. What was not synced survives a loss of power in part, sector by
-// sector, or not at all, and names that were not made durable by a sync of the directory may be the old ones.
+// sector, or not at all, and names that were not made durable by a sync of the directory may be the old ones. As on Linux, the data
+// of a failed sync stays readable, and no later sync makes it durable.
 
 import { basename } from "node:path";
 import type { FileSystem, OpenFile, OpenMode } from "../src/file-system.ts";
@@ -9,7 +10,8 @@ const sectorBytes = 512;
 /** Thrown by every operation after the crash. */
 class Crash extends Error {}
 
-type Inode = { durable: Uint8Array; current: Uint8Array };
+/** `dropped` has the offsets of the sectors whose sync failed, until they are written again. */
+type Inode = { durable: Uint8Array; current: Uint8Array; dropped?: Set<number> };
 type Operation = "open" | "write" | "sync" | "rename" | "remove" | "syncDirectory" | "makeDirectory";
 type Names = ReadonlyMap<string, Inode>;
 
@@ -113,16 +115,24 @@ export class TestDisk {
     }
     const inode = this.#find(name);
     const written: { readonly bytes: Uint8Array; readonly position: number }[] = [];
+    const beginSync = (): void => {
+      try {
+        this.#step("sync", name);
+      } catch (error) {
+        if (!this.hasCrashed) inode.dropped = new Set(sectorsOf(0, inode.current.length));
+        throw error;
+      }
+    };
     const sync = async (): Promise<void> => {
-      this.#step("sync", name);
-      inode.durable = inode.current.slice();
+      beginSync();
+      inode.durable = withoutDropped(inode);
     };
     // No more than the system promises.
     const syncOwnWrites = async (): Promise<void> => {
-      this.#step("sync", name);
+      beginSync();
       for (const { bytes, position } of written.splice(0)) inode.durable = withBytes(inode.durable, bytes, position);
     };
-    if (mode === "writeThrough") inode.durable = inode.current.slice();
+    if (mode === "writeThrough") inode.durable = withoutDropped(inode);
     return {
       read: async (target, position) => {
         const bytes = inode.current.subarray(position, position + target.length);
@@ -133,6 +143,7 @@ export class TestDisk {
         this.#step("write", name);
         this.#refuseBeyondCapacity(Math.max(0, position + bytes.length - inode.current.length));
         inode.current = withBytes(inode.current, bytes, position);
+        if (inode.dropped) for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
         written.push({ bytes: bytes.slice(), position });
       },
       datasync: mode === "writeThrough" ? syncOwnWrites : sync,
@@ -171,6 +182,8 @@ export class TestDisk {
 
   /** Each sector is the synced one or the written one; of a file that grew, the new size survives or not. */
   #losePower(inode: Inode): void {
+    inode.current = withoutDropped(inode);
+    inode.dropped?.clear();
     const survived = this.#random() < 0.5 ? inode.durable.slice() : inode.current.slice();
     const sectorsKept = this.#random();
     for (let at = 0; at < survived.length; at += sectorBytes) {
@@ -182,6 +195,17 @@ export class TestDisk {
     inode.current = survived;
     inode.durable = survived.slice();
   }
+}
+
+/** The bytes that a sync makes durable. */
+function withoutDropped({ durable, current, dropped }: Inode): Uint8Array {
+  const bytes = current.slice();
+  for (const at of dropped ?? []) bytes.fill(0, at, at + sectorBytes).set(durable.subarray(at, at + sectorBytes), at);
+  return bytes;
+}
+
+function* sectorsOf(start: number, end: number): Generator<number> {
+  for (let at = start - (start % sectorBytes); at < end; at += sectorBytes) yield at;
 }
 
 function withBytes(content: Uint8Array, bytes: Uint8Array, position: number): Uint8Array {
