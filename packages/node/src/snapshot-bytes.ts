@@ -47,18 +47,9 @@ export function snapshotFailed(cause: unknown): QuorateError {
 export async function readSnapshot(store: SnapshotStore): Promise<Uint8Array> {
   const reader = await store.openLatest();
   if (reader === undefined) throw incomplete();
-  try {
-    return await readAll(reader);
-  } finally {
-    await reader.close();
-  }
-}
-
-async function readAll(reader: SnapshotReader): Promise<Uint8Array> {
   const content = new Uint8Array(reader.snapshot.sizeBytes);
-  for (let offset = 0; offset < content.byteLength; ) {
-    const chunk = await reader.read(offset, READ_BYTES);
-    if (chunk.byteLength === 0) throw incomplete();
+  let offset = 0;
+  for await (const chunk of chunksOf(reader)) {
     content.set(chunk, offset);
     offset += chunk.byteLength;
   }
