@@ -109,6 +109,9 @@ export type LogStorage = {
    *
    * Takes effect in call order with `write`, and resolves when it and all preceding writes are durable. Disk space may be
    * freed later. Reads at or before `base.index` then reject with `QUORATE_OUT_OF_RANGE`.
+   *
+   * While preceding writes wait for space, an adapter may delete durable entries up to `base` ahead of them. After a crash,
+   * its base may then be one of these entries.
    */
   compact(base: EntryId): Promise<void>;
   /** Waits for writes in flight and releases everything. Idempotent. Later calls reject with `QUORATE_CLOSED`. */

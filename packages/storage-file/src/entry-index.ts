@@ -8,7 +8,7 @@ const entriesPerChunk = 8192;
 const nowhere = 0;
 
 /** The term and the segment of the entries from `firstIndex` to the next run. The segment is 0 if it was deleted. */
-type Run = { readonly firstIndex: number; readonly term: number; readonly segmentId: number };
+export type Run = { readonly firstIndex: number; readonly term: number; readonly segmentId: number };
 
 /** An entry and its location on disk. */
 export type EntryPlace = {
@@ -58,6 +58,11 @@ export class EntryIndex {
     return run && { firstIndex: run.firstIndex, lastIndex: this.#lastIndexUpTo(segmentId) };
   }
 
+  /** Returns the runs that begin at or before an index. */
+  runsUpTo(index: number): readonly Run[] {
+    return this.#runs.slice(0, this.#countRunsUpTo(index));
+  }
+
   /** The entry before the first one whose location is known. */
   get baseOfPlaces(): EntryId {
     const index = this.#lastIndexUpTo(nowhere);
@@ -103,7 +108,7 @@ export class EntryIndex {
   /** Removes the entry at this index and all after it. The index must be higher than the base. */
   truncateFrom(index: number): void {
     this.#lastIndex = Math.min(this.#lastIndex, index - 1);
-    this.#runs.length = this.#runsUpTo(index - 1);
+    this.#runs.length = this.#countRunsUpTo(index - 1);
     this.#dropUnusedChunks();
   }
 
@@ -112,14 +117,14 @@ export class EntryIndex {
     this.#base = base;
     this.#lastIndex = Math.max(this.#lastIndex, base.index);
     const firstIndex = base.index + 1;
-    const [first, ...later] = this.#lastIndex < firstIndex ? [] : this.#runs.slice(this.#runsUpTo(firstIndex) - 1);
+    const [first, ...later] = this.#lastIndex < firstIndex ? [] : this.#runs.slice(this.#countRunsUpTo(firstIndex) - 1);
     this.#runs = first === undefined ? [] : [{ ...first, firstIndex }, ...later];
     this.#dropUnusedChunks();
   }
 
   /** Returns the term of an entry of the log, or of the base. */
   termAt(index: number): number {
-    return this.#runs[this.#runsUpTo(index) - 1]?.term ?? this.#base.term;
+    return this.#runs[this.#countRunsUpTo(index) - 1]?.term ?? this.#base.term;
   }
 
   /** Returns whether the log contains an entry with this index and term. */
@@ -131,7 +136,7 @@ export class EntryIndex {
   placeAt(index: number): EntryPlace {
     const chunk = this.#chunks.get(chunkNumberOf(index));
     const position = positionOf(index);
-    const { term = this.#base.term, segmentId = nowhere } = this.#runs[this.#runsUpTo(index) - 1] ?? {};
+    const { term = this.#base.term, segmentId = nowhere } = this.#runs[this.#countRunsUpTo(index) - 1] ?? {};
     return { term, segmentId, offset: chunk?.[position] ?? 0, dataBytes: chunk?.[position + 1] ?? 0 };
   }
 
@@ -142,7 +147,7 @@ export class EntryIndex {
   }
 
   /** Counts the runs that begin at or before an index, by binary search. */
-  #runsUpTo(index: number): number {
+  #countRunsUpTo(index: number): number {
     let low = 0;
     let high = this.#runs.length;
     while (low < high) {

@@ -26,6 +26,7 @@ import {
   loadLocked,
   type LockedPlace,
   nodeFileSystem,
+  numbersIn,
   overwrite,
   persistAgain,
 } from "./file-system.ts";
@@ -37,7 +38,7 @@ import { LogWriter } from "./log-writer.ts";
 import { NotesFile, notesFileName } from "./notes-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
-import { type LogPlace, removeSegment, unfinishedSegmentName } from "./segment-files.ts";
+import { type LogPlace, removeSegment, segmentName, unfinishedSegmentName } from "./segment-files.ts";
 
 /**
  * Durable log storage in a directory, for one server. `load` creates and locks the directory.
@@ -85,7 +86,7 @@ class FileLogStorage implements LogStorage {
   }
 
   get isShortOfSpace(): boolean {
-    return this.#lifecycle.loaded?.writer.isShortOfSpace === true;
+    return this.#lifecycle.loaded?.writer.supply.isShortOfSpace === true;
   }
 
   async load(): Promise<StoredState> {
@@ -101,7 +102,7 @@ class FileLogStorage implements LogStorage {
     this.#initialising = writer
       .ensureSegment()
       .then(() => writeIdentity(place, { identity, logId: hexOf(place.logId) }));
-    await this.#initialising.catch((cause: unknown) => Promise.reject(this.#lifecycle.fail(cause)));
+    await this.#initialising.catch((cause: unknown) => Promise.reject(this.#fail(cause)));
   }
 
   // Not `async`: the writes of a group share one promise.
@@ -120,7 +121,7 @@ class FileLogStorage implements LogStorage {
     try {
       await log.notes.write(notes);
     } catch (error) {
-      throw codeOf(error) === "QUORATE_WRITE_REFUSED" ? error : this.#lifecycle.fail(error);
+      throw codeOf(error) === "QUORATE_WRITE_REFUSED" ? error : this.#fail(error);
     }
   }
 
@@ -130,7 +131,7 @@ class FileLogStorage implements LogStorage {
     try {
       return await reading;
     } catch (error) {
-      if (codeOf(error) !== "QUORATE_OUT_OF_RANGE") this.#lifecycle.fail(error);
+      if (codeOf(error) !== "QUORATE_OUT_OF_RANGE") this.#fail(error);
       throw error;
     } finally {
       this.#reads.delete(reading);
@@ -139,12 +140,9 @@ class FileLogStorage implements LogStorage {
 
   compact(base: EntryId): Promise<void> {
     try {
-      const { writer, place } = this.#lifecycle.use();
+      const { writer } = this.#lifecycle.use();
       checkBase(base);
-      const durable = writer.compact(base);
-      // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
-      this.#removeSegments(place, writer.neededSegmentId, durable);
-      return durable;
+      return writer.compact(base);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -166,19 +164,21 @@ class FileLogStorage implements LogStorage {
     refuseOtherLogStorage({ directory, names, own: identityFileName });
     const identity = await readIdentity(locked, names);
     const recovery = new Recovery(locked, names);
-    const log = await recovery.run();
     const slot = await readHardStateSlots(locked, names);
+    const log = await recovery.run(slot?.base.index);
     refuseOtherLog(locked, identity, log);
     refuseForgottenVote(locked, slot, log);
     await this.#repair(locked, names, log);
-    const notes = new NotesFile(locked);
-    const noted = await notes.read(names);
 
     const { index, hardState, hardStateSequence, configurations } = recovery.replay;
     const place = { ...locked, logId: log?.logId ?? slot?.logId ?? randomBytes(LOG_ID_BYTES) };
     const slots = new HardStateSlots(place, place.logId, slot);
-    const onFailure = (cause: unknown) => this.#lifecycle.fail(cause);
-    const writer = new LogWriter({ place, settings: this.#settings, index, slots, onFailure }, hardState, log);
+    const onFailure = (cause: unknown) => this.#fail(cause);
+    const onCompacted = (neededId: number) => this.#removeSegments(place, neededId);
+    const parts = { place, settings: this.#settings, index, slots, onFailure, onCompacted };
+    const writer = new LogWriter(parts, hardState, log);
+    const notes = new NotesFile(place, writer.supply);
+    const noted = await notes.read(names);
     try {
       await writer.seal();
       await slots.record(hardState, hardStateSequence);
@@ -189,7 +189,10 @@ class FileLogStorage implements LogStorage {
     this.#identity = identity?.identity;
     this.#firstSegmentId = log?.firstSegmentId ?? 1;
     this.#removeSegments(place, writer.neededSegmentId);
-    const stored = { identity: this.#identity, hardState, log: index.summary, configurations, notes: noted };
+    // The slot has made this compaction durable. Its record may wait for space, and a failure ends the store.
+    if (slot !== undefined) void writer.compact(slot.base);
+    const kept = configurations.filter((entry) => index.has(entry));
+    const stored = { identity: this.#identity, hardState, log: index.summary, configurations: kept, notes: noted };
     return { stored, place, index, writer, notes };
   }
 
@@ -213,21 +216,30 @@ class FileLogStorage implements LogStorage {
       await overwrite(fileSystem, { path: segment.path, position: offset, bytes: new Uint8Array(log.tornBytes) });
       this.#settings.onEvent({ type: "tornWriteRemoved", file: segment.path, offset, bytes: log.tornBytes });
     }
+    // Only one unused segment is reused. The others may hold the space that is needed to create them again.
+    for (const segmentId of numbersIn(names, segmentName).toReversed()) {
+      if (segmentId > segment.segmentId + 1) await removeSegment(place, segmentId);
+    }
   }
 
   /**
-   * Deletes the segments before `neededId` in the background, once the compaction is durable. The oldest is deleted first,
-   * each durably before the next, so that a crash never leaves a gap.
+   * Deletes the segments before `neededId` in the background. The oldest is deleted first, each durably before the next, so
+   * that a crash never leaves a gap.
    */
-  #removeSegments(place: LockedPlace, neededId: number, compaction?: Promise<void>): void {
+  #removeSegments(place: LockedPlace, neededId: number): void {
     const remove = async (): Promise<void> => {
-      await compaction;
       for (; this.#firstSegmentId < neededId; this.#firstSegmentId += 1) {
         await Promise.allSettled(this.#reads);
         await removeSegment(place, this.#firstSegmentId);
       }
     };
     this.#removal = this.#removal.then(remove);
-    this.#removal.catch((cause: unknown) => this.#lifecycle.fail(cause));
+    this.#removal.catch((cause: unknown) => this.#fail(cause));
+  }
+
+  /** Ends the store, and with it the calls that wait for space. */
+  #fail(cause: unknown): Error {
+    this.#lifecycle.loaded?.writer.supply.close();
+    return this.#lifecycle.fail(cause);
   }
 }

@@ -132,13 +132,24 @@ export async function readBytes(file: OpenFile, span: Omit<FileSpan, "path">): P
   return bytes.subarray(0, await file.read(bytes, span.position));
 }
 
-/** Creates a file durably. It gets its name only when it is complete. */
-export async function createFile(fileSystem: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
-  await withFile(fileSystem, { path: `${path}.tmp`, mode: "create" }, async (file) => {
-    await file.write(bytes, 0);
-    await file.sync();
-  });
-  await fileSystem.rename({ from: `${path}.tmp`, to: path });
+/** Creates a file durably from its parts. It gets its name only when it is complete. */
+export async function createFile(fileSystem: FileSystem, path: string, parts: Iterable<Uint8Array>): Promise<void> {
+  const temporary = `${path}.tmp`;
+  try {
+    await withFile(fileSystem, { path: temporary, mode: "create" }, async (file) => {
+      let position = 0;
+      for (const part of parts) {
+        await file.write(part, position);
+        position += part.length;
+      }
+      await file.sync();
+    });
+    await fileSystem.rename({ from: temporary, to: path });
+  } catch (error) {
+    // If the disk is full, this frees the space of the incomplete file.
+    await fileSystem.remove(temporary).catch(() => undefined);
+    throw error;
+  }
   await fileSystem.syncDirectory(dirname(path));
 }
 

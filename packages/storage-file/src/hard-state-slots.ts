@@ -1,10 +1,11 @@
 // A second copy of term and vote, outside the log. There are two slots, written alternately after the log's own record is
 // durable and before the write is acknowledged. If the end of the log with the latest vote is damaged, the log looks as if
-// its last write were torn; the slot proves that it was durable.
+// its last write were torn; the slot proves that it was durable. A slot needs no space, so it also records a compaction that
+// waits behind a write for which the disk is full.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { HardState } from "@quorate/contracts";
+import type { EntryId, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
 import { beginsWith, getUint53, hexOf, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
@@ -14,7 +15,8 @@ export const hardStateFileName = "hard-state.bin";
 const SLOTS_VERSION = 1;
 /** Each slot has a page of its own, so that writing one never touches the other. */
 const pageBytes = 4096;
-const nameAt = 40 + LOG_ID_BYTES;
+const baseAt = 40 + LOG_ID_BYTES;
+const nameAt = baseAt + 16;
 const crcAt = nameAt + MAX_VOTED_FOR_BYTES;
 const slotBytes = crcAt + 4;
 const magic = Buffer.from("QUOSLOT\n");
@@ -27,6 +29,8 @@ export type HardStateSlot = {
   readonly hardState: HardState;
   /** Number of the batch with the record, or 0. */
   readonly sequence: number;
+  /** The log is compacted at least up to this entry, even without a record of that. Index 0 at first. */
+  readonly base: EntryId;
   /** Counts the writes of slots from 1. The valid slot with the higher generation is the newest. */
   readonly generation: number;
   /** Position of the slot in the file, 0 or 1. */
@@ -53,15 +57,26 @@ export class HardStateSlots {
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
     if (newest?.hardState.term === hardState.term && newest.hardState.votedFor === hardState.votedFor) return;
+    await this.#write({ hardState, sequence, base: newest?.base ?? { index: 0, term: 0 } });
+  }
+
+  /** Persists a compaction to a durable entry of the log. The segments before that entry may be deleted afterwards. */
+  async recordBase(base: EntryId): Promise<void> {
+    const newest = this.#newest;
+    if (newest !== undefined && base.index > newest.base.index) await this.#write({ ...newest, base });
+  }
+
+  async #write(content: Pick<HardStateSlot, "hardState" | "sequence" | "base">): Promise<void> {
+    const newest = this.#newest;
     const position = newest === undefined ? 0 : 1 - newest.position;
     const generation = (newest?.generation ?? 0) + 1;
-    const slot = { logId: this.#logId, hardState, sequence, generation, position };
+    const slot = { ...content, logId: this.#logId, generation, position };
     const path = join(this.#place.directory, hardStateFileName);
     const { fileSystem } = this.#place;
     const bytes = encodeSlot(slot);
     const failed = failedTo({ action: "write term and vote to", path });
     // The file has its full size from the start, so that a vote needs no space.
-    if (newest === undefined) await createFile(fileSystem, path, Buffer.concat([bytes], 2 * pageBytes)).catch(failed);
+    if (newest === undefined) await createFile(fileSystem, path, [Buffer.concat([bytes], 2 * pageBytes)]).catch(failed);
     else await overwrite(fileSystem, { path, position: position * pageBytes, bytes }).catch(failed);
     this.#newest = slot;
   }
@@ -115,7 +130,7 @@ function describe({ term, votedFor }: HardState): string {
   return `term ${term} ${votedFor === undefined ? "without a vote" : `with a vote for ${votedFor}`}`;
 }
 
-function encodeSlot({ hardState, sequence, generation, logId }: HardStateSlot): Uint8Array {
+function encodeSlot({ hardState, sequence, base, generation, logId }: HardStateSlot): Uint8Array {
   const bytes = new Uint8Array(slotBytes);
   const view = viewOf(bytes);
   const name = hardState.votedFor === undefined ? undefined : new TextEncoder().encode(hardState.votedFor);
@@ -126,6 +141,8 @@ function encodeSlot({ hardState, sequence, generation, logId }: HardStateSlot): 
   setUint53(view, 24, hardState.term);
   setUint53(view, 32, sequence);
   bytes.set(logId, 40);
+  setUint53(view, baseAt, base.index);
+  setUint53(view, baseAt + 8, base.term);
   bytes.set(name ?? [], nameAt);
   view.setUint32(crcAt, crc32(bytes.subarray(0, crcAt)), true);
   return bytes;
@@ -142,9 +159,10 @@ function decodeSlot(file: Uint8Array, position: number, path: string): HardState
   const nameBytes = view.getUint32(12, true);
   const votedFor = new TextDecoder().decode(bytes.subarray(nameAt, Math.min(crcAt, nameAt + nameBytes)));
   return {
-    logId: bytes.slice(40, nameAt),
+    logId: bytes.slice(40, baseAt),
     hardState: { term: getUint53(view, 24), votedFor: nameBytes === noVote ? undefined : votedFor },
     sequence: getUint53(view, 32),
+    base: { index: getUint53(view, baseAt), term: getUint53(view, baseAt + 8) },
     generation: getUint53(view, 16),
     position,
   };

@@ -21,7 +21,7 @@ export async function writeIdentity({ fileSystem, directory }: Place, stored: St
   const path = join(directory, identityFileName);
   const content = JSON.stringify(stored);
   const text = `${JSON.stringify({ format: IDENTITY_VERSION, checksum: crc32(content), content }, undefined, 2)}\n`;
-  await createFile(fileSystem, path, Buffer.from(text)).catch(failedTo({ action: "write the identity", path }));
+  await createFile(fileSystem, path, [Buffer.from(text)]).catch(failedTo({ action: "write the identity", path }));
 }
 
 /** Returns the stored identity, or undefined. */

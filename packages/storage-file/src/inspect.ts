@@ -184,8 +184,8 @@ async function whileUnlocked<Result>(
 async function inspectLog(place: Place, names: readonly string[]): Promise<LogInspection> {
   const recovery = new Recovery(place, names);
   const [identity, ofIdentity] = await orDamage(() => readIdentity(place, names));
-  const [log, ofLog] = await orDamage(() => recovery.run());
   const [slot, ofSlots] = await orDamage(() => readHardStateSlots(place, names));
+  const [log, ofLog] = await orDamage(() => recovery.run(slot?.base.index));
   const [, betweenFiles] = await orDamage(async () => {
     refuseOtherLog(place, identity, log);
     refuseForgottenVote(place, slot, log);
@@ -207,7 +207,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
     })),
     torn: isTorn ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes } : undefined,
     isSealed: log?.end.lastKind === batchKinds.seal,
-    damage: ofLog ?? ofIdentity ?? ofSlots ?? betweenFiles,
+    damage: ofSlots ?? ofLog ?? ofIdentity ?? betweenFiles,
   };
   return { report, entries: (range) => entriesOf(place, index, range) };
 }

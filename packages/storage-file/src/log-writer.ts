@@ -4,6 +4,7 @@
 import { type Entry, type EntryId, type HardState, isQuorateError, type LogWrite } from "@quorate/contracts";
 import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
+import { ensureFile, FileSupply } from "./file-supply.ts";
 import { failedTo, type OpenFile } from "./file-system.ts";
 import {
   BATCH_HEADER_BYTES,
@@ -16,7 +17,7 @@ import {
 import type { HardStateSlots } from "./hard-state-slots.ts";
 import type { LogSettings } from "./options.ts";
 import type { RecoveredLog } from "./recovery.ts";
-import { ensureFile, type LogPlace, planSegment, type Segment, SegmentSupply } from "./segment-files.ts";
+import { type LogPlace, planSegment, type Segment } from "./segment-files.ts";
 import { type LogEnd, WriteGroup } from "./write-group.ts";
 
 /** Space for a seal and an end batch is kept free after every batch. */
@@ -35,11 +36,13 @@ type WriterParts = {
   readonly slots: HardStateSlots;
   /** Called once, before the affected writes reject. Returns the error for them. */
   readonly onFailure: (cause: unknown) => unknown;
+  /** Called when the durable log no longer needs the segments before this one. */
+  readonly onCompacted: (neededSegmentId: number) => void;
 };
 
 export class LogWriter {
+  readonly supply: FileSupply;
   readonly #parts: WriterParts;
-  readonly #supply: SegmentSupply;
   // The state of the log after all queued writes.
   #hardState: HardState;
   #end: LogEnd;
@@ -59,7 +62,7 @@ export class LogWriter {
   constructor(parts: WriterParts, hardState: HardState, log: RecoveredLog | undefined) {
     const { place, settings } = parts;
     this.#parts = parts;
-    this.#supply = new SegmentSupply({
+    this.supply = new FileSupply({
       onFailed: (error) => this.#warn(error),
       onSpaceReturned: ({ path }) => settings.onEvent({ type: "spaceReturned", file: path }),
     });
@@ -77,11 +80,6 @@ export class LogWriter {
   /** The oldest segment that the log needs after all queued writes. */
   get neededSegmentId(): number {
     return this.#parts.index.firstSegmentId ?? this.#end.segment.segmentId;
-  }
-
-  /** Whether the disk has no space for the next segment. */
-  get isShortOfSpace(): boolean {
-    return this.#supply.isShortOfSpace;
   }
 
   /**
@@ -114,15 +112,22 @@ export class LogWriter {
 
   /** Moves the base of the log and of the index. Resolves when this and all preceding writes are durable. */
   compact(base: EntryId): Promise<void> {
-    const { index } = this.#parts;
+    const { index, onCompacted } = this.#parts;
     if (base.index <= index.base.index) return this.#flushed();
     const firstIndex = index.base.index + 1;
     // If the log does not contain the new base, the first record empties the log, so that replay needs no decision.
     const isEmptying = !index.has(base) && index.lastIndex >= firstIndex;
     const truncation = isEmptying ? [marker("truncateFrom", { index: firstIndex, term: 0 })] : [];
     const group = this.#addBatch(batchKinds.write, [...truncation, marker("compaction", base)]);
+    group.compactedRuns = [...(group.compactedRuns ?? []), ...index.runsUpTo(isEmptying ? base.index - 1 : base.index)];
     if (isEmptying) index.truncateFrom(firstIndex);
     index.compactTo(base);
+    // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
+    const { neededSegmentId } = this;
+    group.durable.promise.then(
+      () => onCompacted(neededSegmentId),
+      () => undefined,
+    );
     return group.durable.promise;
   }
 
@@ -150,7 +155,7 @@ export class LogWriter {
    * to the callers of `write`.
    */
   async close(): Promise<void> {
-    this.#supply.close();
+    this.supply.close();
     await this.#flushed().catch(() => undefined);
     await this.seal().catch(() => undefined);
     clearTimeout(this.#sealTimer);
@@ -207,6 +212,9 @@ export class LogWriter {
       return;
     }
     const next = this.#prepareNext(SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes);
+    // The end batch waits for the next file, perhaps for disk space. The batches before it must not.
+    const before = this.#groups.at(-1);
+    if (before !== undefined && next.create !== undefined) before.isClosed = true;
     const last = this.#addBatch(batchKinds.end, []);
     last.next = next;
     this.#end = { segment: next, offset: SEGMENT_HEADER_BYTES, crc: last.crc, sequence: last.sequence };
@@ -219,7 +227,7 @@ export class LogWriter {
     const sizeBytes =
       Math.ceil(Math.max(settings.segmentBytes, neededBytes) / segmentGranuleBytes) * segmentGranuleBytes;
     this.#next = planSegment(place, { sizeBytes, previous: this.#end.segment, replaced: this.#next });
-    this.#supply.prepare(this.#next);
+    this.supply.prepare(this.#next);
     return this.#next;
   }
 
@@ -272,7 +280,7 @@ export class LogWriter {
   async #writeGroup(group: WriteGroup): Promise<void> {
     const { segment, hardState } = group;
     // An end batch guarantees that the next segment exists.
-    if (group.next !== undefined) await this.#supply.provide(group.next);
+    if (group.next !== undefined) await this.supply.provide(group.next, () => this.#compactEarly(segment));
     const file = this.#open?.segment === segment ? this.#open.file : await this.#switchTo(segment);
     try {
       await file.write(group.bytes, group.start);
@@ -283,9 +291,21 @@ export class LogWriter {
     if (hardState !== undefined) await this.#parts.slots.record(hardState.value, hardState.sequence);
   }
 
+  /**
+   * Frees space for the end batch of `full`, which is the only batch of the first group. Compactions behind it in the queue
+   * cannot be written before, so a slot records how far they reach into the durable log.
+   */
+  async #compactEarly(full: Segment): Promise<void> {
+    const runs = this.#groups.flatMap(({ compactedRuns }) => compactedRuns ?? []);
+    const run = runs.findLast(({ segmentId }) => segmentId <= full.segmentId);
+    if (run === undefined) return;
+    await this.#parts.slots.recordBase({ index: run.firstIndex, term: run.term });
+    this.#parts.onCompacted(run.segmentId);
+  }
+
   async #switchTo(segment: Segment): Promise<OpenFile> {
     const { path } = segment;
-    await this.#supply.provide(segment);
+    await this.supply.provide(segment);
     await this.#open?.file.close();
     this.#open = undefined;
     const opening = this.#parts.place.fileSystem.open(path, "writeThrough");

@@ -1,10 +1,11 @@
 // The notes that a node keeps beside its log, in a file of two equal copies. They are written one after the other, in place:
-// a crash tears at most one of them, and no write needs space on the disk.
+// a crash tears at most one of them, and only the first write needs space on the disk.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { maxNotesBytes } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, writeRefused } from "@quorate/contracts/adapter-kit";
+import { creationFailed, formatUnsupported, logCorrupt, writeRefused } from "@quorate/contracts/adapter-kit";
+import type { FileSupply } from "./file-supply.ts";
 import { createFile, failedTo, type FileSystem, overwrite, type Place, readFile } from "./file-system.ts";
 import { beginsWith, viewOf } from "./format.ts";
 
@@ -19,11 +20,13 @@ const copyBytes = 64 * 1024;
 export class NotesFile {
   readonly #fileSystem: FileSystem;
   readonly #path: string;
+  readonly #supply: FileSupply;
   #exists = false;
   /** Stays rejected after a failure, which may have torn one copy: a later write could tear the other. */
   #latest: Promise<void> = Promise.resolve();
 
-  constructor({ fileSystem, directory }: Place) {
+  constructor({ fileSystem, directory }: Place, supply: FileSupply) {
+    this.#supply = supply;
     this.#fileSystem = fileSystem;
     this.#path = join(directory, notesFileName);
   }
@@ -48,8 +51,7 @@ export class NotesFile {
     const bytes = encode(notes);
     const textBytes = bytes.length - headerBytes;
     if (textBytes > maxNotesBytes) throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
-    const failed = failedTo({ action: "write", path: this.#path });
-    this.#latest = this.#latest.then(() => this.#store(bytes).catch(failed));
+    this.#latest = this.#latest.then(() => (this.#exists ? this.#replace(bytes) : this.#create(bytes)));
     return this.#latest;
   }
 
@@ -58,13 +60,17 @@ export class NotesFile {
     return this.#latest.catch(() => undefined);
   }
 
-  async #store(bytes: Uint8Array): Promise<void> {
-    if (this.#exists) {
-      for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path: this.#path, position, bytes });
-      return;
-    }
+  async #replace(bytes: Uint8Array): Promise<void> {
+    const path = this.#path;
+    const failed = failedTo({ action: "write", path });
+    for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path, position, bytes }).catch(failed);
+  }
+
+  async #create(bytes: Uint8Array): Promise<void> {
+    const path = this.#path;
     const copy = Buffer.concat([bytes], copyBytes);
-    await createFile(this.#fileSystem, this.#path, Buffer.concat([copy, copy]));
+    const failed = (cause: unknown) => Promise.reject(creationFailed({ action: "write", path, cause }));
+    await this.#supply.provide({ path, create: () => createFile(this.#fileSystem, path, [copy, copy]).catch(failed) });
     this.#exists = true;
   }
 }

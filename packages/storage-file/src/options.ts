@@ -15,7 +15,7 @@ export type FileLogEvent =
     }
   | {
       /**
-       * The next segment could not be created ahead of time, usually because the disk is full. Writing continues for
+       * The next segment or the file of the notes could not be created, usually because the disk is full. Writing continues for
        * `remainingBytes`. If the disk is full, the store reports that space runs short, retries, and delays writes if
        * necessary. For other reasons, the store fails when the segment is needed.
        */
@@ -28,7 +28,7 @@ export type FileLogEvent =
       readonly hint: string;
     }
   | {
-      /** The disk has space for this segment again. The store has resumed. */
+      /** The disk has space for this file again. The store has resumed. */
       readonly type: "spaceReturned";
       readonly file: string;
     };

@@ -46,8 +46,8 @@ export class Recovery {
     this.segmentIds = numbersIn(names, segmentName);
   }
 
-  /** Returns undefined if there are no segments. */
-  async run(): Promise<RecoveredLog | undefined> {
+  /** Returns undefined if there are no segments. `slotBaseIndex` is the base in the newest slot: see `HardStateSlot`. */
+  async run(slotBaseIndex = 0): Promise<RecoveredLog | undefined> {
     const { replay, segmentIds } = this;
     const [firstSegmentId = 1] = segmentIds;
     let logId: Uint8Array | undefined;
@@ -67,7 +67,7 @@ export class Recovery {
         // A segment is used only after the end batch of the previous one is durable.
         const isUsed = endOfContent(bytes, SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES;
         if (isUsed) throw damageAt(end, `${end.problem}, although segment ${segmentId} continues the log`);
-        // A long queue may have created several segments ahead of time. Only the first is reused; the others are created again.
+        // A long queue may have created several segments ahead of time. Only the first is reused; the others are deleted.
         spare ??= segment;
         continue;
       }
@@ -84,7 +84,7 @@ export class Recovery {
     if (logId === undefined || end === undefined) return undefined;
     if (end.lastKind === batchKinds.end) throw this.#missing(end.segment.segmentId + 1, "the end of the log");
     // Compaction deletes a segment only if the base is at or after its last entry.
-    if (replay.index.hasEntriesWithoutPlace) {
+    if (replay.index.hasEntriesWithoutPlace && replay.index.baseOfPlaces.index >= slotBaseIndex) {
       throw this.#missing(
         firstSegmentId - 1,
         `a log that begins with entry ${replay.index.base.index + 1}, without it`,

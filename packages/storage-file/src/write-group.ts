@@ -2,6 +2,7 @@
 // bytes are ready when the disk is. All writes of a group share one promise.
 
 import type { HardState } from "@quorate/contracts";
+import type { Run } from "./entry-index.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -40,6 +41,10 @@ export class WriteGroup implements LogEnd {
   next: Segment | undefined;
   /** The last term and vote among its records, with the number of their batch, or undefined. */
   hardState: { readonly value: HardState; readonly sequence: number } | undefined;
+  /** The runs whose first entry a compaction in this group removes. */
+  compactedRuns: readonly Run[] | undefined;
+  /** Set if the next batch must begin a new group. */
+  isClosed = false;
   readonly durable: PromiseWithResolvers<void> = Promise.withResolvers();
   /** The last batch that is durable before the group is written. */
   readonly #durableSequence: number;
@@ -65,7 +70,7 @@ export class WriteGroup implements LogEnd {
   }
 
   get isFull(): boolean {
-    return this.next !== undefined || this.sizeBytes >= groupFullBytes;
+    return this.isClosed || this.next !== undefined || this.sizeBytes >= groupFullBytes;
   }
 
   /** A view of the encoded batches, valid until the buffer is reused. */

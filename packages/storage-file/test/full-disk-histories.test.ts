@@ -1,17 +1,20 @@
-// Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes, truncations, compactions,
-// closes and crashes overlap with the work that the store does in the background. SEED repeats a history; SEEDS runs more.
+// Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes, truncations, compactions, notes,
+// snapshots, failed operations, closes and crashes overlap with the work that the stores do in the background. SEED repeats a
+// history; SEEDS runs more.
 
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
 import timers from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { LogStorage } from "@quorate/contracts";
+import { codeOf, type Entry, type EntryId, type LogStorage, type SnapshotStore } from "@quorate/contracts";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/file-log-storage.ts";
+import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
 import type { FileSystem } from "../src/file-system.ts";
+import { inspectLogOn } from "../src/inspect.ts";
 import type { FileLogEvent } from "../src/options.ts";
-import { apply, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
-import { findIn } from "./logs.ts";
+import { apply, type Change, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
+import { take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const firstSeed = Number(process.env["SEED"] ?? 1);
@@ -21,6 +24,17 @@ const segmentBytes = 8192;
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  // Refreshing a pending fake timer disturbs the order of the others, and some of them never fire.
+  const setFakeTimeout = globalThis.setTimeout;
+  vi.spyOn(globalThis, "setTimeout").mockImplementation((callback, ms) => {
+    const timer = setFakeTimeout(callback, ms);
+    const refresh = timer.refresh.bind(timer);
+    timer.refresh = () => {
+      clearTimeout(timer);
+      return refresh();
+    };
+    return timer;
+  });
   // Fake timers do not replace this module.
   vi.spyOn(timers, "setTimeout").mockImplementation((ms, _value, options) => sleep(ms, options?.signal));
   syncBuiltinESMExports();
@@ -46,16 +60,37 @@ test.each(seeds)(
   },
 );
 
+/** The values that a restart may find: the last acknowledged one, and all later ones. */
+class Allowed<Value> {
+  values: Value[];
+
+  constructor(found: Value) {
+    this.values = [found];
+  }
+
+  async add(value: Value, call: Promise<unknown>): Promise<void> {
+    this.values.push(value);
+    await call;
+    this.values.splice(0, this.values.indexOf(value));
+  }
+}
+
+type Stores = { readonly log: LogStorage; readonly snapshots: SnapshotStore };
+
 class History {
   readonly problems: string[] = [];
   readonly #random: () => number;
   readonly #disk: TestDisk;
-  #storage: LogStorage;
+  #stores: Stores;
   /** The state after all calls. */
   #state = emptyState;
-  /** The last acknowledged state, and all later ones. */
-  #allowed: State[] = [emptyState];
+  #states = new Allowed(emptyState);
+  #notes = new Allowed<string | undefined>(undefined);
+  #snapshotIndexes = new Allowed<number | undefined>(undefined);
+  /** Entries that compactions have removed since the start. The log may delete them ahead of waiting writes. */
+  #compacted: Entry[] = [];
   #calls: Promise<void>[] = [];
+  #steps = 0;
   #mayReject = false;
   #isClosed = false;
   #wasToldOfShortage = false;
@@ -63,65 +98,135 @@ class History {
   constructor(seed: number) {
     this.#random = mulberry(seed);
     this.#disk = new TestDisk(this.#random);
-    this.#storage = this.#newStorage();
+    this.#stores = this.#newStores();
   }
 
   async open(): Promise<void> {
+    while (this.#steps > 0 && this.#random() < 0.4) await this.#openWithFault();
     this.#mayReject = this.#isClosed = this.#wasToldOfShortage = false;
-    const { hardState, base, entries } = await completed(findIn(this.#storage));
-    this.#state = { hardState, base, entries };
-    const isAllowed = this.#allowed.some((state) => isDeepStrictEqual(state, this.#state));
-    if (!isAllowed) throw new Error("the log has lost an acknowledged change");
-    this.#allowed = [this.#state];
+    const { hardState, log, notes } = await completed(this.#stores.log.load());
+    const range = { firstIndex: log.base.index + 1, lastIndex: log.lastIndex, maxBytes: Number.MAX_SAFE_INTEGER };
+    const entries = log.lastIndex === log.base.index ? [] : await completed(this.#stores.log.read(range));
+    const snapshot = await completed(this.#stores.snapshots.load());
+    this.#state = { hardState, base: log.base, entries };
+    const states = this.#states.values.flatMap((state) => [state, this.#compactedEarly(state, log.base)]);
+    if (!states.some((state) => isDeepStrictEqual(state, this.#state))) throw new Error("the log has lost a change");
+    if (!this.#notes.values.includes(notes)) throw new Error("the log has lost its notes");
+    if (!this.#snapshotIndexes.values.includes(snapshot?.index)) throw new Error("a snapshot was lost");
+    this.#states = new Allowed(this.#state);
+    this.#notes = new Allowed(notes);
+    this.#snapshotIndexes = new Allowed(snapshot?.index);
+    this.#compacted = [];
   }
 
   async step(): Promise<void> {
+    this.#steps += 1;
     const choice = this.#random();
-    if (choice < 0.5) this.#change("write");
-    else if (choice < 0.57) this.#change("compact");
-    else if (choice < 0.67) this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
-    else if (choice < 0.74) this.#disk.capacityBytes = Infinity;
+    const sizes = { usualBytes: 1500, largestBytes: 3 * segmentBytes };
+    if (choice < 0.45) this.#change({ write: randomWrite(this.#state, this.#random, sizes) });
+    else if (choice < 0.53) this.#change({ base: randomBase(this.#state, this.#random) });
+    else if (choice < 0.57) this.#writeNotes();
+    else if (choice < 0.61) this.#takeSnapshot();
+    else if (choice < 0.71) this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
+    else if (choice < 0.77) this.#disk.capacityBytes = Infinity;
+    else if (choice < 0.8) await this.#checkFreedSpace();
     else await vi.advanceTimersByTimeAsync(Math.floor(this.#random() ** 2 * 600));
-    const isReported = this.#storage.isShortOfSpace === this.#wasToldOfShortage;
+    const isReported = this.#stores.log.isShortOfSpace === this.#wasToldOfShortage;
     if (!isReported) this.problems.push("isShortOfSpace changed without an event");
   }
 
-  /** Closes the store, with or without work in progress, or crashes. */
+  /** Closes the stores, with or without work in progress, or after a fault. */
   async end(): Promise<void> {
     const choice = this.#random();
-    if (choice < 0.4) await this.#catchUp();
+    if (choice < 0.3) await this.#catchUp();
     this.#mayReject = true;
-    if (choice > 0.7) this.#disk.crashAfter(Math.floor(this.#random() * 10));
-    await completed(this.#storage.close());
+    if (choice > 0.5) {
+      this.#planFault();
+      this.#writeNotes();
+      await vi.advanceTimersByTimeAsync(Math.floor(this.#random() * 600));
+    }
+    await this.#restart();
+  }
+
+  async #openWithFault(): Promise<void> {
+    this.#isClosed = false;
+    this.#planFault();
+    await completed(Promise.allSettled([this.#stores.log.load(), this.#stores.snapshots.load()]));
+    await this.#restart();
+  }
+
+  /** One of the next operations fails, or ends the process. */
+  #planFault(): void {
+    let operations = Math.floor(this.#random() * 25);
+    if (this.#random() < 0.5) return this.#disk.crashAfter(operations);
+    this.#disk.onOperation = () => {
+      if (operations-- === 0) throw Object.assign(new Error("EIO"), { code: "EIO" });
+    };
+  }
+
+  async #restart(): Promise<void> {
+    await completed(Promise.all([this.#stores.log.close(), this.#stores.snapshots.close()]));
     this.#isClosed = true;
     await completed(Promise.all(this.#calls.splice(0)));
     await vi.advanceTimersByTimeAsync(1000);
+    this.#disk.onOperation = () => {};
     this.#disk.restart({ losesPower: this.#random() < 0.5 });
-    this.#storage = this.#newStorage();
+    this.#stores = this.#newStores();
   }
 
   async #catchUp(): Promise<void> {
     this.#disk.capacityBytes = Infinity;
     await completed(Promise.all(this.#calls));
     await vi.advanceTimersByTimeAsync(2000);
-    if (this.#storage.isShortOfSpace || this.#wasToldOfShortage) this.problems.push("the shortage did not end");
+    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage) this.problems.push("the shortage did not end");
   }
 
-  #change(kind: "write" | "compact"): void {
-    const sizes = { usualBytes: 1500, largestBytes: 3 * segmentBytes };
-    const change =
-      kind === "write"
-        ? { write: randomWrite(this.#state, this.#random, sizes) }
-        : { base: randomBase(this.#state, this.#random) };
-    const state = apply(this.#state, change);
-    this.#state = state;
-    this.#allowed.push(state);
-    const call = "write" in change ? this.#storage.write(change.write) : this.#storage.compact(change.base);
-    const onDurable = (): void => void this.#allowed.splice(0, this.#allowed.indexOf(state));
+  /** After a while, no segment is left before one with a compacted entry, even if writes wait. */
+  async #checkFreedSpace(): Promise<void> {
+    await vi.advanceTimersByTimeAsync(5000);
+    const inspection = await inspectLogOn("/disk", this.#disk.clone().fileSystem);
+    const { damage, segments } = inspection.report;
+    if (damage !== undefined) this.problems.push(`damage was reported: ${damage.found}`);
+    for await (const { file, offset: _, ...entry } of inspection.entries({ firstIndex: 1, lastIndex: Infinity })) {
+      const isCompacted = this.#compacted.some((other) => isDeepStrictEqual(other, entry));
+      if (isCompacted && file !== segments[0]?.file) this.problems.push(`the segments before ${file} were not deleted`);
+    }
+  }
+
+  /** The state with this base, if that is one of its entries and a compaction has removed it. */
+  #compactedEarly(state: State, base: EntryId): State {
+    const entry = state.entries.find(({ index, term }) => index === base.index && term === base.term);
+    return entry !== undefined && this.#compacted.includes(entry) ? apply(state, { base }) : state;
+  }
+
+  #change(change: Change): void {
+    const { log } = this.#stores;
+    if ("base" in change) {
+      const { index, term } = change.base;
+      const isCovered = (entry: Entry) => entry.index < index || (entry.index === index && entry.term === term);
+      this.#compacted.push(...this.#state.entries.filter(isCovered));
+    }
+    this.#state = apply(this.#state, change);
+    this.#track(this.#states.add(this.#state, "write" in change ? log.write(change.write) : log.compact(change.base)));
+  }
+
+  #writeNotes(): void {
+    const notes = `${this.#steps} ${this.#random()} `.repeat(100);
+    this.#track(this.#notes.add(notes, this.#stores.log.writeNotes(notes)));
+  }
+
+  #takeSnapshot(): void {
+    const index = this.#steps;
+    const taking = take(this.#stores.snapshots, { index, sizeBytes: Math.floor(this.#random() * 2 * segmentBytes) });
+    this.#track(this.#snapshotIndexes.add(index, taking), ["QUORATE_STORAGE_FULL", "QUORATE_SNAPSHOT_STALE"]);
+  }
+
+  #track(call: Promise<void>, toleratedCodes: readonly unknown[] = []): void {
     const onRejected = (error: unknown): void => {
-      if (!this.#mayReject) this.problems.push(`a call was rejected: ${String(error)}`);
+      if (this.#mayReject || toleratedCodes.includes(codeOf(error))) return;
+      this.problems.push(`a call was rejected: ${String(error)}`);
     };
-    this.#calls.push(call.then(onDurable, onRejected));
+    this.#calls.push(call.catch(onRejected));
   }
 
   #onEvent({ type, file }: FileLogEvent): void {
@@ -132,13 +237,16 @@ class History {
     this.#wasToldOfShortage = isShort;
   }
 
-  #newStorage(): LogStorage {
+  #newStores(): Stores {
     const fileSystem = delayed(this.#disk.fileSystem, async () => {
       if (this.#random() < 0.3) await sleep(Math.floor(this.#random() * 40));
       if (this.#isClosed) this.problems.push("the disk was used after close");
     });
     const onEvent = (event: FileLogEvent): void => this.#onEvent(event);
-    return openFileLogStorage({ directory: "/disk", segmentBytes, onEvent }, fileSystem);
+    return {
+      log: openFileLogStorage({ directory: "/disk", segmentBytes, onEvent }, fileSystem),
+      snapshots: openFileSnapshotStore({ directory: "/disk" }, fileSystem),
+    };
   }
 }
 

@@ -12,7 +12,7 @@ import { TestDisk } from "./test-disk.ts";
 
 const segment = "segment-0000000001.log";
 const segmentBytes = 64 * 1024;
-const slotBytes = 572;
+const slotBytes = 588;
 const slotPageBytes = 4096;
 const logId = Uint8Array.from({ length: 16 }, (_, position) => position + 1);
 const text = (value: string): Uint8Array => new TextEncoder().encode(value);

@@ -141,7 +141,7 @@ describe("the slots", () => {
     const view = new DataView(disk.bytesOf(slots).buffer);
     for (const at of [0, pageBytes]) {
       view.setUint32(at + 8, 2, true);
-      view.setUint32(at + 568, crc32(disk.bytesOf(slots).subarray(at, at + 568)), true);
+      view.setUint32(at + 584, crc32(disk.bytesOf(slots).subarray(at, at + 584)), true);
     }
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_FORMAT_UNSUPPORTED");
   });
