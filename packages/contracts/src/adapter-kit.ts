@@ -36,7 +36,7 @@ export { notStartable, printable, Reports } from "./transport-reports.ts";
 
 // State machines
 export { applyBatch } from "./apply-batch.ts";
-export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
+export { joined, snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
 // Options, arguments and errors
 export { messageOf } from "./errors.ts";

@@ -1,12 +1,13 @@
 // Converts a state machine's snapshot to pieces, or to one array of bytes.
 
-import { checkArgument, is } from "./shape.ts";
+import { bytes, checkArgument, is, listOf } from "./shape.ts";
 import type { SnapshotContent } from "./state-machine.ts";
 
 const contentShape = is(
   "a Uint8Array or an iterable of them",
   (value) => typeof value === "object" && value !== null && Symbol.iterator in value,
 );
+const partsShape = listOf(bytes);
 
 /** Returns the content in pieces. A `Uint8Array` is a single piece. */
 export function snapshotPieces(content: SnapshotContent): Iterable<Uint8Array> {
@@ -23,8 +24,9 @@ export function snapshotBytes(content: SnapshotContent): Uint8Array {
   return first !== undefined && pieces.length === 1 ? first : joined(pieces);
 }
 
-/** Returns a copy of all parts, one after the other. */
-export function joined(parts: readonly Uint8Array[]): Uint8Array {
+/** Returns a copy of all parts, one after the other. Browsers have no `Buffer.concat`. */
+export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  checkArgument(partsShape, "parts", parts);
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let offset = 0;
   for (const part of parts) {

@@ -1,9 +1,10 @@
 // Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { joined } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
 import { maxFrameBytes } from "../protocol/frames.ts";
-import { clientPath, contentType, joined, maxSilenceMs, StreamReader } from "../protocol/http.ts";
+import { clientPath, contentType, maxSilenceMs, StreamReader } from "../protocol/http.ts";
 import { type EncodedRequest, watchKind } from "../protocol/requests.ts";
 import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } from "./link.ts";
 

@@ -1,6 +1,7 @@
 // The same requests over HTTP. A request is posted to one path: its kind (one byte), then its content. The body of the response is
 // the answer; that of a watch is a stream of pieces, each an answer after its length (4 bytes). Empty pieces show that the node works.
 
+import { joined } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
 /** The path for requests of clients. */
@@ -50,15 +51,4 @@ export class StreamReader {
       rest = rest.subarray(end);
     }
   }
-}
-
-/** Returns a copy of all parts, one after the other. Browsers have no `Buffer.concat`. */
-export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let offset = 0;
-  for (const part of parts) {
-    whole.set(part, offset);
-    offset += part.length;
-  }
-  return whole;
 }
