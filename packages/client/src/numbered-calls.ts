@@ -1,7 +1,14 @@
 // The session of a client. Numbers its commands, so that each takes effect once. Commands wait until the session is open.
 
 import { isQuorateError } from "@quorate/contracts";
-import { answerOf, CallerSession, encodeCall, encodeCloseSession, encodeOpenSession } from "@quorate/state";
+import {
+  answerOf,
+  CallerSession,
+  decodeCallOrBatch,
+  encodeCall,
+  encodeCloseSession,
+  encodeOpenSession,
+} from "@quorate/state";
 import type { Call, CallResult } from "@quorate/state";
 import { type ClientCalls, tooManyCalls } from "./calls.ts";
 import { type CallBounds, type CallKind, PendingCall } from "./pending-call.ts";
@@ -34,8 +41,10 @@ export class NumberedCalls {
     this.#calls = calls;
   }
 
-  /** Resolves with the result of a command, which takes effect once. Rejects as `PendingCall`. */
-  submit(kind: CallKind, command: Command, bounds: CallBounds, lostSessions = 0): Promise<CallResult> {
+  /** Resolves with the result of a command, which takes effect once. Throws `QUORATE_DATA_INVALID`, or rejects as `PendingCall`. */
+  submit(kind: CallKind, given: Command, bounds: CallBounds, lostSessions = 0): Promise<CallResult> {
+    // The caller may change its input after this function has returned.
+    const command = this.#session === undefined ? decodeCallOrBatch(encodeCall(given)) : given;
     const pending = new PendingCall(this.#calls, kind, bounds);
     const send = (): void => {
       if (pending.isOver) return;
@@ -45,14 +54,16 @@ export class NumberedCalls {
       if (name === undefined) return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
       session.underWay += 1;
       this.#named += 1;
+      let entry: Uint8Array;
       const onEnd = (error?: unknown): Promise<CallResult> | undefined => {
         if (!this.#settle(session, name.sequence, error) || lostSessions === MAX_LOST_SESSIONS) return undefined;
-        return this.submit(kind, command, { ...bounds, ...this.#timeLeft(pending) }, lostSessions + 1);
+        return this.submit(kind, decodeCallOrBatch(entry), { ...bounds, ...this.#timeLeft(pending) }, lostSessions + 1);
       };
       // V8 allocates a function that is written in such an assignment in its old generation, where it keeps its call alive.
       pending.onEnd = onEnd;
       try {
-        void pending.send({ type: "entry", entry: encodeCall(command, name) });
+        entry = encodeCall(command, name);
+        void pending.send({ type: "entry", entry });
       } catch (error) {
         pending.end(error); // the input is not plain data
       }

@@ -13,6 +13,7 @@ import {
   type Calls,
   commandCallers,
   commandPlanners,
+  decodeCallOrBatch,
   decodeResult,
   encodeCall,
   encodeFailure,
@@ -224,11 +225,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
     if (idempotencyKey !== undefined) return this.#send(encodeCall(call, { key: idempotencyKey }), options);
     const { clock } = this.#parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
-    const session = this.#openedSession() ?? (await this.#openSession(options));
+    const opened = this.#openedSession();
+    // The caller may change its input while the session is opened.
+    const command = opened === undefined ? decodeCallOrBatch(encodeCall(call)) : call;
+    const session = opened ?? (await this.#openSession(options));
     const name = session.next();
     if (name === undefined) throw busy("calls of this member");
     try {
-      const result = await this.#send(encodeCall(call, name), { ...options, timeoutMs: deadlineMs - clock.now() });
+      const result = await this.#send(encodeCall(command, name), { ...options, timeoutMs: deadlineMs - clock.now() });
       if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN") this.#session = undefined;
       return result;
     } finally {

@@ -188,6 +188,15 @@ describe("a node for replicated state", () => {
     expect(node.raft.currentStatus().firstIndex - 1).toBe(snapshot?.index);
   });
 
+  test("a call that waits for a session has the input of its beginning", async () => {
+    const echo = defineState({ tables: {}, commands: { run: (_, input: { n: number }) => input.n }, queries: {} });
+    await using node = await startNode({ ...correct(), members: { a: "a" }, state: { echo } });
+    const input = { n: 1 };
+    const calls = Promise.all([node.call.echo.run(input), node.batch((call) => [call.echo.run(input)])]);
+    input.n = 2;
+    expect(await calls).toEqual([1, [{ status: "fulfilled", value: 1 }]]);
+  });
+
   test.each([{ timeoutMs: "500" }, { timeoutMs: Number.NaN }, { signal: {} }])(
     "rejects the options %j at once",
     async (wrong) => {

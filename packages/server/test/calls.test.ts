@@ -26,6 +26,16 @@ describe.each(wires)("over %s", (wire) => {
     expect(answers).toEqual([1, 2, 3]);
   });
 
+  test("calls have the input of their beginning, also if the caller changes it", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    const input = { name: "hits", by: 1 };
+    const calls = [client.call.counters.add(input), client.batch((call) => [call.counters.add(input)])];
+    input.by = 100;
+    await cluster.settle(Promise.all(calls));
+    expect(await cluster.settle(client.read.counters.get("hits"))).toBe(2);
+  });
+
   test("a refusal reaches the caller with its code and facts", async () => {
     cluster = await Cluster.start();
     const call = cluster.connect(wire).call.counters.add({ name: "hits", by: -1 });
@@ -253,7 +263,10 @@ test("a client whose session has ended goes on in a new one, also at a new leade
   await cluster.clock.run(sessionTimeoutMs + 1000);
   await cluster.settle(cluster.member("a").node.call.counters.add(hit));
   expect(cluster.member(cluster.leader).node.machine.size().sessions).toBe(1);
-  expect(await cluster.settle(client.call.counters.add(hit))).toBe(3);
+  const input = { ...hit };
+  const call = client.call.counters.add(input);
+  input.by = 100;
+  expect(await cluster.settle(call)).toBe(3);
 });
 
 test("the servers keep no answer and no session of a client that is idle, and then closed", async () => {

@@ -104,6 +104,12 @@ export function decodeCalls(bytes: Uint8Array): readonly Call[] {
   return entry?.type === "call" ? [entry] : [];
 }
 
+/** Returns the call or the batch that `encodeCall` was given, as a copy. Throws `QUORATE_BYTES_MALFORMED`. */
+export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
+  const entry = decodeEntry(bytes);
+  return entry?.type === "batch" ? entry.calls : decodeCall(bytes);
+}
+
 /** Returns the bytes that open a session. The answer is its number. */
 export function encodeOpenSession(): Uint8Array {
   return Uint8Array.of(kind.open);

@@ -21,6 +21,7 @@ export type {
 } from "./definition.ts";
 export {
   decodeCall,
+  decodeCallOrBatch,
   decodeCalls,
   encodeCall,
   encodeCloseSession,
