@@ -3,11 +3,12 @@ import { once } from "node:events";
 import { connect as connectSocket, createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { connect } from "@quorate/client";
-import { helloFrame } from "@quorate/client/protocol";
+import { encodeRequest, helloFrame, MessageWriter } from "@quorate/client/protocol";
 import { frameOf } from "@quorate/connection";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { encodeCall } from "@quorate/state";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { clientRequests, serveClients } from "../src/index.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { httpServer } from "./support/http-server.ts";
@@ -103,4 +104,25 @@ test("a listener that closes ends its connections, and can be closed twice", asy
   await client.call.counters.add(hit);
   await Promise.all([listener.close(1000), listener.close(1000)]);
   await expect(client.read.counters.get("hits")).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE" });
+});
+
+test("a client that does not read its answers does not keep a listener from closing", { timeout: 15_000 }, async () => {
+  const { listener } = await serve();
+  await node.call.counters.add({ name: "x".repeat(1_000_000), by: 1 });
+  const conditions = {
+    consistency: "stale",
+    forward: false,
+    minIndex: 0,
+    maxAgeMs: Infinity,
+    timeoutMs: 1000,
+  } as const;
+  const { kind, content } = encodeRequest({ type: "query", call: encodeCall({ path: "counters.all" }), conditions });
+  const requests = new MessageWriter("requests");
+  for (let id = 1; id <= 30; id += 1) requests.add(id, kind, content);
+  const queries = vi.spyOn(node.raft, "query");
+  const socket = connectSocket(listener.address).on("error", () => {});
+  onTestFinished(() => void socket.destroy());
+  socket.write(Buffer.concat([helloFrame(), requests.take()]));
+  await vi.waitFor(() => expect(queries).toHaveBeenCalledTimes(30), 10_000);
+  await expect(listener.close(100)).resolves.toBeUndefined();
 });

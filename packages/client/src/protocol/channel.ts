@@ -1,11 +1,16 @@
 // The part of a socket that both ends of a connection use. Implementations are TCP and TLS sockets, and pairs of queues in
 // tests.
 
+import { systemClock } from "@quorate/contracts";
+
+/** How long the other side may take to read the last bytes, in ms. */
+const LINGER_MS = 3000;
+
 /** A way for bytes to the other side. */
 export type ByteChannel = {
   /** False if the channel wants to be drained before more comes. The bytes are not changed afterwards. */
   write(bytes: Uint8Array): boolean;
-  /** Sends what was written, then ends. */
+  /** Sends what was written, then ends. Also ends if the other side does not read it soon. */
   end(): void;
   /** Ends at once; unsent bytes are lost. */
   destroy(): void;
@@ -30,6 +35,8 @@ export type Dial = (endpoint: string, events: ByteChannelEvents & { onOpen(): vo
 export function channelOf(socket: {
   readonly writableLength: number;
   write(bytes: Uint8Array): boolean;
+  readonly destroyed: boolean;
+  once(event: "close", listener: () => void): unknown;
   destroySoon(): void;
   destroy(): unknown;
   pause(): unknown;
@@ -37,7 +44,12 @@ export function channelOf(socket: {
 }): ByteChannel {
   return {
     write: (bytes) => socket.write(bytes),
-    end: () => socket.destroySoon(),
+    end() {
+      if (socket.destroyed) return;
+      socket.destroySoon();
+      const cancel = systemClock.schedule(systemClock.now() + LINGER_MS, () => void socket.destroy());
+      socket.once("close", cancel);
+    },
     destroy: () => void socket.destroy(),
     pause: () => void socket.pause(),
     resume: () => void socket.resume(),
