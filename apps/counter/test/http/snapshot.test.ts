@@ -47,6 +47,21 @@ test("two clients at once get one; the next may come when one was read, left, or
   expect((await get(service)).status).toBe(200);
 });
 
+test("the stored snapshot is closed also if the client has left before the first byte", async () => {
+  const service = withSnapshot();
+  let isClosed = false;
+  const chunks = async function* (): AsyncIterable<Uint8Array> {
+    try {
+      yield Buffer.from("state!");
+    } finally {
+      isClosed = true;
+    }
+  };
+  service.snapshot = { snapshot: facts, chunks };
+  await (await get(service)).body?.cancel();
+  expect(isClosed).toBe(true);
+});
+
 test("a follower stores one too when it is asked to, and says what it holds", async () => {
   const service = withSnapshot();
   service.status = { role: "follower", leaderId: "n3", firstIndex: 9 };

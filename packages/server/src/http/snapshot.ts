@@ -47,8 +47,10 @@ export class SnapshotRoute {
 
   async *#bytesOf(header: Uint8Array, chunks: () => AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
     try {
-      yield header;
-      yield* chunks();
+      // The header waits for the first chunk: the stored snapshot is closed only by an iteration that has begun.
+      const unsent = [header];
+      for await (const chunk of chunks()) yield* [...unsent.splice(0), chunk];
+      yield* unsent;
     } finally {
       this.#count -= 1;
     }
