@@ -48,30 +48,31 @@ export function clientRequests(
 ): (request: Request) => Promise<Response> {
   checkArgument(port("a node", "propose"), "node", node);
   check(requestsOptions, { name: "", value: options, hint: "correct this option of clientRequests" });
-  const [answer, caller] = [callerRequests(node, options), anonymousCaller()];
+  const [{ answer }, caller] = [callerRequests(node, options), anonymousCaller()];
   return (request) => answer(request, caller);
 }
 
-/** Returns the same handler as a route. Clients find the leader by the address of its HTTP interface. */
-export function clientRoute(node: ServedNode & { readonly addresses: AddressBook }): Route {
-  const answer = callerRequests(node, {
+/** Returns the same handler as a route, and its watches. Clients find the leader by the address of its HTTP interface. */
+export function clientRoute(node: ServedNode & { readonly addresses: AddressBook }): {
+  route: Route;
+  watches: Watches;
+} {
+  const { answer, watches } = callerRequests(node, {
     addressOf: (member) => URL.parse(node.addresses.of(member)?.http ?? "")?.host,
   });
   const summary = "The binary protocol of @quorate/client";
   const operation = { summary, role: "read", body: contentType, responses: { 200: contentType } } as const;
-  return checkedRoute(["POST", clientPath], operation, ({ request, caller }) => answer(request, caller));
+  const route = checkedRoute(["POST", clientPath], operation, ({ request, caller }) => answer(request, caller));
+  return { route, watches };
 }
 
-/** The handler rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
-function callerRequests(
-  node: ServedNode,
-  options: ClientRequestsOptions,
-): (request: Request, caller: Caller) => Promise<Response> {
+/** `answer` rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
+function callerRequests(node: ServedNode, options: ClientRequestsOptions) {
   const { addressOf = () => undefined, maxRequestBytes = defaultClientLimits.maxRequestBytes } = options;
   const { clock = systemClock } = options;
   const answers = new NodeAnswers(node, addressOf);
   const watches = new Watches({ node, answers, clock });
-  return async (request, caller) => {
+  const answer = async (request: Request, caller: Caller): Promise<Response> => {
     if (new URL(request.url).pathname !== clientPath)
       return earlyProblem("QUORATE_ROUTE_NOT_FOUND", `Clients post to ${clientPath}.`);
     if (request.method !== "POST") return earlyProblem("QUORATE_METHOD_NOT_ALLOWED", "Clients use POST.");
@@ -96,10 +97,11 @@ function callerRequests(
         send(streamPiece(failure));
         close();
       };
-      return watches.begin(watched, { isReady, onAnswer: (answer) => send(streamPiece(answer)), onEnd });
+      return watches.begin(watched, { isReady, onAnswer: (bytes) => send(streamPiece(bytes)), onEnd });
     });
     return asWatch(caller, respond(stream));
   };
+  return { answer, watches };
 }
 
 /** Returns the body, or undefined if it is too large. */

@@ -50,24 +50,26 @@ const handOverMs = 1000;
 
 export function nodeService<S extends State>(
   node: StateNode<S>,
-  options: AnswerOptions<S> & Omit<HttpOptions, "routes"> & { readonly fetch: FetchFunction },
+  options: AnswerOptions<S>,
+  { fetch, ...http }: Omit<HttpOptions, "routes"> & { readonly fetch: FetchFunction },
 ): NodeService {
   const { id: nodeId, cluster: clusterId, raft, machine, addresses } = node;
-  const { routes: declare = () => {}, onDefect = printDefect, joins = false, fetch } = options;
+  const { routes: declare = () => {}, onDefect = printDefect, joins = false } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
   const membership = new MembershipMonitor({ clusterId, nodeId, node: raft, addresses, joins, clock, fetch, onNotice });
   membership.follow(raft.events()).catch(onDefect);
-  const maxStreams = options.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
-  const events = new EventStreams({ node: raft, machine, clock, maxStreams });
+  const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
+  const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
+  const clients = clientRoute(node);
   const feed = new EventFeed({ id: nodeId, monitor: node.monitor, clock });
   const metrics = metricsRoute(node, {
     quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
     ...options.metrics,
   });
-  const routes = [...routesOf(node.state, declare), ...callRoutes, clientRoute(node), feed.route, metrics];
+  const routes = [...routesOf(node.state, declare), ...callRoutes, clients.route, feed.route, metrics];
   let draining: Promise<void> | undefined;
   const service: Service = {
     clusterId,
@@ -86,15 +88,16 @@ export function nodeService<S extends State>(
   };
   const handOver = async (): Promise<void> => {
     events.close();
+    clients.watches.close();
     // Without another voter, or if the target does not answer, the others notice soon enough by themselves.
     await raft.transferLeadership(undefined, { timeoutMs: handOverMs }).catch(() => undefined);
     feed.close();
   };
   return {
-    handle: createHttpHandler(service, { ...options, routes }),
+    handle: createHttpHandler(service, { ...http, routes }),
     onDefect,
     drain: () => (draining ??= handOver()),
-    close: () => [membership, feed, events].forEach((part) => part.close()),
+    close: () => [membership, feed, events, clients.watches].forEach((part) => part.close()),
   };
 }
 

@@ -64,6 +64,12 @@ const serveOptions = object<Omit<ServeClientsOptions, "access">>({
   wallClock: optional(callback),
 });
 
+type PortParts = {
+  readonly listen: HostPort;
+  readonly addressOf: AddressOf | undefined;
+  readonly access: AccessControl;
+};
+
 const DEFAULT_GRACE_MS = 3000;
 
 /**
@@ -76,17 +82,19 @@ const DEFAULT_GRACE_MS = 3000;
  */
 export async function serveClients(node: ServedNode, options: ServeClientsOptions): Promise<ClientListener> {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serveClients" });
-  const ports = [{ ...options.listen, tls: options.tls }];
-  return await listenClients(node, options, new AccessControl({ ...options, state: node.state, ports }));
+  const { listen, tls, addressOf, onAudit, clock = systemClock } = options;
+  const ports = [{ host: listen.host, tls }];
+  const access = new AccessControl({ access: options.access, onAudit, clock, state: node.state, ports });
+  return await listenClients(node, options, { listen, addressOf, access });
 }
 
 /** Opens the client port with checked options. */
 export async function listenClients(
   node: ServedNode,
-  options: ServeClientsOptions,
-  access: AccessControl,
+  options: Omit<ServeClientsOptions, "listen" | "addressOf">,
+  { listen, access, addressOf = () => undefined }: PortParts,
 ): Promise<ClientListener> {
-  const { listen, limits, clock = systemClock, wallClock, addressOf = () => undefined, onDisconnected } = options;
+  const { limits, clock = systemClock, wallClock, onDisconnected } = options;
   const { maxConnections, handshakeMs } = { ...defaultClientLimits, ...limits };
   const tlsParts = { createServer: createTlsServer, maxHandshakes: maxConnections, handshakeMs, wallClock };
   const tls = options.tls && new PortTls(options.tls, tlsParts);

@@ -102,18 +102,19 @@ export async function serve<S extends State>(
   const refusesOtherHosts = http !== undefined && (isLoopback(http.host) || hosts.length > 0);
   const hostRules = { hosts, refusesOtherHosts };
   const ports = [http, client].filter((each) => each !== undefined);
-  const access = new AccessControl({ ...options, state: node.state, ports });
+  const access = new AccessControl({ access: options.access, onAudit: options.onAudit, state: node.state, ports });
   let httpTls = http?.tls;
   const fetch = (url: string, init: RequestInit): Promise<Response> =>
     memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);
-  const service = nodeService(node, { ...options, fetch, hostRules, access, limits });
+  const service = nodeService(node, options, { fetch, hostRules, access, limits });
   let requests: HttpListener | undefined;
   let clients: ClientListener | undefined;
   try {
     const { handle: handler, onDefect } = service;
-    requests = http && (await listenHttp({ ...http, listen: http, clusterId: node.cluster, handler, onDefect }));
+    const parts = { limits, tls: httpTls, clusterId: node.cluster, handler, onDefect };
+    requests = http && (await listenHttp({ ...parts, listen: http }));
     const addressOf = (member: string): string | undefined => node.addresses.of(member)?.client;
-    clients = client && (await listenClients(node, { ...client, listen: client, addressOf }, access));
+    clients = client && (await listenClients(node, client, { listen: client, addressOf, access }));
   } catch (error) {
     await requests?.close(0);
     service.close();

@@ -8,7 +8,7 @@ import type { ServiceNode } from "./service-node.ts";
 
 export type WatchParts = {
   readonly node: Pick<ServiceNode, "query" | "currentStatus">;
-  readonly machine: Pick<ReplicatedState, "watch">;
+  readonly machine: Pick<ReplicatedState, "query" | "watch">;
   readonly clock: Clock;
 };
 
@@ -38,6 +38,7 @@ export type Watch = {
 /** A node that may have missed commits for longer ends its watches, so that clients continue at another one. */
 const MAX_AGE_MS = 5000;
 const AGE_CHECK_MS = 1000;
+const CLOSING = "the server is closing";
 
 /** All watches of one kind. */
 export class OpenWatches {
@@ -45,6 +46,7 @@ export class OpenWatches {
   /** The functions that end the watches with an error. */
   readonly #open = new Set<(error: unknown) => void>();
   #cancelCheck: (() => void) | undefined;
+  #isClosed = false;
 
   constructor(parts: WatchParts) {
     this.#parts = parts;
@@ -82,19 +84,21 @@ export class OpenWatches {
       watch.resume();
     };
     const begin = async (): Promise<void> => {
+      if (this.#isClosed) throw ended(CLOSING);
+      this.#checkLater();
       await node.query(call, { consistency: "stale", ...conditions });
       if (!watch.isOver) stop = machine.watch(call, { clock, onAnswer, onError });
     };
     this.#open.add(onError);
-    this.#checkLater();
     begin().catch(onError);
     return watch;
   }
 
-  /** Ends all watches: their clients continue elsewhere. */
+  /** Ends all watches, also later ones: their clients continue elsewhere. */
   close(): void {
+    this.#isClosed = true;
     this.#cancelCheck?.();
-    this.#endAll("the server is closing");
+    this.#endAll(CLOSING);
   }
 
   /** A node that is cut off from the leader would show its clients an old answer without limit. Slow heartbeats are no reason. */
@@ -110,8 +114,7 @@ export class OpenWatches {
   }
 
   #endAll(reason: string): void {
-    const message = `the watch has ended: ${reason}`;
-    const error = new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, hint: "watch at another server" });
+    const error = ended(reason);
     for (const fail of this.#open) fail(error);
   }
 }
@@ -144,4 +147,9 @@ export class Watches extends OpenWatches {
       return { isOver: true, resume() {}, end() {} };
     }
   }
+}
+
+function ended(reason: string): QuorateError {
+  const message = `the watch has ended: ${reason}`;
+  return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, hint: "watch at another server" });
 }

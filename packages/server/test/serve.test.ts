@@ -2,10 +2,11 @@
 
 import { once } from "node:events";
 import { get } from "node:http";
+import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
 import type { StateNode } from "@quorate/node";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { serve, type ServeOptions } from "../src/index.ts";
+import { createToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -100,4 +101,65 @@ test.each([
   [{ client: { host: "", port: 1 } }, 'client.host must be a string that is not empty, not "".'],
 ])("refuses %j", async (options, message) => {
   await expect(serve(node, options)).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID", message });
+});
+
+test("options that are inherited, such as the getters of a class, restrict access like others", async () => {
+  const { token, hash } = createToken();
+  const access = { tokens: [{ name: "reader", role: "read", hash }] };
+  const { url } = await start(Object.create({ http: 0, access, version: "1.2.3" }));
+  expect((await fetch(`${url}/v1/status`)).status).toBe(401);
+  const status = await fetch(`${url}/v1/status`, { headers: { authorization: `Bearer ${token}` } });
+  expect(await status.json()).toMatchObject({ version: "1.2.3" });
+});
+
+test.each(["http", "client"])("the %s port uses a certificate that its options inherit", async (name) => {
+  const authority = new Authority("Authority");
+  const tls = authority.issue({ name: "server", ips: ["127.0.0.1"] });
+  const { url, clientUrl } = await start({ [name]: Object.create({ host: "127.0.0.1", port: 0, tls }) });
+  await using client = connect<Shop>({
+    endpoints: [url ?? clientUrl ?? ""],
+    tls: { ca: authority.pem },
+    timeoutMs: 3000,
+  });
+  expect(await client.read.counters.all()).toEqual({});
+});
+
+test("a client's watch over HTTP does not delay the end of the service", async () => {
+  const service = await start({ http: 0 });
+  await using client = connect<Shop>({ endpoints: [service.url ?? ""] });
+  await client.watch.counters.all().next();
+  const startMs = performance.now();
+  await service.close();
+  expect(performance.now() - startMs).toBeLessThan(2500);
+});
+
+test("a node that drains begins no further watch", async () => {
+  const service = await start({});
+  await service.drain();
+  const response = await service.handle(new Request("http://a.test/v1/watch/counters/all"));
+  expect(await response.text()).not.toContain("data");
+});
+
+test("a route that cannot make an event from an answer ends its stream, and is reported as a defect", async () => {
+  const [defects, defect] = [[] as unknown[], new Error("no event")];
+  const membersOf = (): never => {
+    throw defect;
+  };
+  const { handle } = await start({
+    onDefect: (error) => defects.push(error),
+    routes: (http) => http.get("/all", (exchange) => exchange.events({ path: "counters.all" }, membersOf)),
+  });
+  expect(await (await handle(new Request("http://a.test/all"))).text()).not.toContain("data");
+  expect(defects).toEqual([defect]);
+});
+
+test("over HTTP, a call that is too large and a host that is not allowed are reported as such", async () => {
+  const { url = "", handle } = await start({ http: 0 });
+  await using client = connect<Shop>({ endpoints: [url] });
+  const large = client.call.counters.add({ name: "x".repeat(3_000_000), by: 1 });
+  await expect(large).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
+  const fetch = async (address: string, init: RequestInit) => handle(new Request(address, init));
+  await using proxied = connect<Shop>({ endpoints: ["http://proxy.example"], fetch });
+  const refused = { code: "QUORATE_HOST_REFUSED", hint: expect.stringContaining("http.hosts") };
+  await expect(proxied.read.counters.all()).rejects.toMatchObject(refused);
 });

@@ -108,7 +108,7 @@ test.each([
     const { node } = cluster.member(id);
     const { raft, machine } = node;
     const call = { path: "counters.all" };
-    const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1 });
+    const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1, onDefect: () => {} });
     const stream = streams.open(call, { minIndex: 0, membersOf: () => ({}), route: "/" });
     const close = vi.fn<() => void>();
     void stream.pipeTo(new WritableStream({ close }));

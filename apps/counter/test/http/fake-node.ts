@@ -100,6 +100,7 @@ export class FakeService {
         machine: this.machine,
         clock: this.clock,
         maxStreams: this.#limits?.maxWatches ?? 512,
+        onDefect: (error) => this.defects.push(error),
       }),
       stateHash: () => this.machine.stateHash(),
       describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),

@@ -24,12 +24,6 @@ const notConnected: ReadonlySet<string> = new Set([
   "UND_ERR_CONNECT_TIMEOUT",
 ]);
 
-const denials: Readonly<Record<number, string>> = {
-  401: "QUORATE_UNAUTHENTICATED",
-  403: "QUORATE_FORBIDDEN",
-  429: "QUORATE_RATE_LIMITED",
-};
-
 /** Posts one request, and passes the answers in its response to the receiver. */
 export function post({ clock, fetch }: ConnectSettings, { endpoint, request, receiver }: Exchange): Sent {
   const ending = new AbortController();
@@ -90,17 +84,17 @@ export function post({ clock, fetch }: ConnectSettings, { endpoint, request, rec
 /** The error for the denial of a node, or for the response of a proxy, a login page or another service. */
 async function errorIn(response: Response, endpoint: string): Promise<QuorateError> {
   const { status, headers, body } = response;
-  const code = denials[status];
-  if (code !== undefined && headers.get("content-type") === "application/problem+json") {
-    const problem: { code?: unknown; detail?: unknown } = Object(await response.json());
-    if (problem.code === code) return denied(endpoint, { code, detail: problem.detail });
+  const isRejection = status >= 400 && status < 500 && status !== 408;
+  if (isRejection && headers.get("content-type") === "application/problem+json") {
+    const { code, detail, hint }: Record<string, unknown> = Object(await response.json());
+    if (typeof code === "string" && code.startsWith("QUORATE_")) return denied(endpoint, { code, detail, hint });
   } else await body?.cancel();
   return new QuorateError({
     code: "QUORATE_ANSWER_INVALID",
     message: `${endpoint}${clientPath} responded with status ${status}, which is no answer of a node`,
     hint: "check that the endpoint is a node that serves clients over HTTP, and which program answers in between",
     retryable: status >= 500 || status === 408 || status === 429,
-    outcome: status >= 400 && status < 500 && status !== 408 ? "none" : "unknown",
+    outcome: isRejection ? "none" : "unknown",
     details: { endpoint, status },
   });
 }

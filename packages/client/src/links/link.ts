@@ -1,6 +1,6 @@
 // What requests over client ports and over HTTP have in common: their receivers and their errors.
 
-import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
+import { codeOf, errorCatalogue, type Outcome, QuorateError } from "@quorate/contracts";
 
 /** Receives what becomes of one request. */
 export type Receiver = {
@@ -17,9 +17,12 @@ export function isClientPort(endpoint: string): boolean {
   return endpoint.startsWith("tcp:") || endpoint.startsWith("tls:");
 }
 
-/** The error for a request that a node has rejected because of the client's credentials or limits. */
-export function denied(endpoint: string, { code, detail }: { code: string; detail: unknown }): QuorateError {
-  return new QuorateError({ code, message: `${endpoint}: ${String(detail)}`, details: { endpoint } });
+/** The error for a request that a node has rejected before it had an effect, such as for its credentials or its size. */
+export function denied(endpoint: string, reason: { code: string; detail: unknown; hint?: unknown }): QuorateError {
+  const { code, detail } = reason;
+  // Where both exist, the hint of the node is for users of plain HTTP.
+  const hint = errorCatalogue[code]?.hint ?? String(reason.hint);
+  return new QuorateError({ code, message: `${endpoint}: ${String(detail)}`, hint, details: { endpoint } });
 }
 
 /** The error for a request without an answer. */

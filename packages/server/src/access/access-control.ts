@@ -28,7 +28,7 @@ export type AccessOptions = {
   /** The clients that may use the node. Default: `"open"` on loopback addresses; other addresses require this option. */
   readonly access?: Access | undefined;
   /** Called after each request that needs the role `admin`, unless it has to be repeated at a leader. Must not throw. */
-  readonly onAudit?: (record: AuditRecord) => void;
+  readonly onAudit?: ((record: AuditRecord) => void) | undefined;
 };
 
 /** Records the result of an administrative request: `ok`, or the code of its error. */

@@ -14,7 +14,7 @@ type Outlet = {
 /** Bytes without a meaning, for a quiet stream. */
 type KeepAlive = { readonly bytes: Uint8Array; readonly everyMs: number };
 
-type EventStreamsParts = WatchParts & { readonly maxStreams: number };
+type EventStreamsParts = WatchParts & { readonly maxStreams: number; readonly onDefect: (error: unknown) => void };
 type EventOptions = {
   /** The first event is not older than this index of the log. */
   readonly minIndex: number;
@@ -72,24 +72,37 @@ export class EventStreams extends OpenWatches {
     this.#parts = parts;
   }
 
-  /** Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY` beyond `maxStreams`. */
+  /**
+   * Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY` beyond `maxStreams`, and the error of
+   * the query for a new client.
+   */
   open(call: Call, { minIndex, membersOf, route }: EventOptions): ReadableStream<Uint8Array> {
-    const { node, clock, maxStreams } = this.#parts;
+    const { node, machine, clock, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
       throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "Use another node, or raise http.maxWatches." });
     }
+    // A browser would ask again without end, and never learn of its mistake.
+    if (minIndex === 0) machine.query(call);
     const query = `${route} ${JSON.stringify(call)}`;
     return liveStream(clock, comments, ({ isReady, send, close }) => {
       const onAnswer = (answer: unknown, index: number): void => {
-        // The state as of one index is always the same.
-        if (this.#latest?.query !== query || this.#latest.index !== index) {
-          const data = JSON.stringify({ ...membersOf(answer), index });
-          this.#latest = { query, index, bytes: encoder.encode(`id: ${index}\ndata: ${data}\n\n`) };
+        try {
+          // The state as of one index is always the same.
+          if (this.#latest?.query !== query || this.#latest.index !== index) {
+            const data = JSON.stringify({ ...membersOf(answer), index });
+            this.#latest = { query, index, bytes: encoder.encode(`id: ${index}\ndata: ${data}\n\n`) };
+          }
+          send(this.#latest.bytes);
+        } catch (error) {
+          // `membersOf` is code of the application. Here its error would end the process.
+          watch.end();
+          close();
+          onDefect(error);
         }
-        send(this.#latest.bytes);
       };
-      return this.follow(call, { minIndex }, { isReady, onAnswer, onError: close });
+      const watch = this.follow(call, { minIndex }, { isReady, onAnswer, onError: close });
+      return watch;
     });
   }
 }

@@ -36,7 +36,7 @@ type ListenOptions = {
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
   /** PEM texts. Default: plain HTTP. */
-  readonly tls?: CertificateSet;
+  readonly tls?: CertificateSet | undefined;
   /** Certificates of this cluster's nodes identify members. */
   readonly clusterId?: string;
 };

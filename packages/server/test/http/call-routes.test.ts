@@ -60,6 +60,7 @@ test("a refusal is a problem with the code and the facts of the command", async 
 test.each([
   ["POST", "/v1/call/counters/subtract", 404, "QUORATE_COMMAND_UNKNOWN"],
   ["GET", "/v1/read/counters/sum", 404, "QUORATE_QUERY_UNKNOWN"],
+  ["GET", "/v1/watch/counters/sum", 404, "QUORATE_QUERY_UNKNOWN"],
   ["GET", "/v1/read/counters/get?input=hits", 400, "QUORATE_JSON_INVALID"],
   ["GET", "/v1/call/counters/add", 405, "QUORATE_METHOD_NOT_ALLOWED"],
 ])("%s %s has the status %i", async (method, path, status, code) => {
