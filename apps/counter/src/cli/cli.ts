@@ -5,6 +5,7 @@ import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/prot
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { Command } from "commander";
 import { exitCodes } from "../errors/catalogue.ts";
+import { escapeControls } from "./terminal.ts";
 
 /** The parts of the process that the command line uses, so that tests can replace them. */
 export type CliIo = {
@@ -15,6 +16,8 @@ export type CliIo = {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** True if stdout is a terminal that shows colours. */
   readonly isTerminal: boolean;
+  /** Aborted when stdout has lost its reader. Commands that print without end stop then. */
+  readonly readerLeft?: AbortSignal;
   /** Default: the global `fetch`. */
   readonly fetch?: FetchFunction;
   /** Runs a node until a signal stops it. Resolves with the exit code. */
@@ -35,13 +38,21 @@ export class UsageError extends Error {
 export class Cli {
   /** The root command. It collects the options of `addClusterOptions`, whether they precede or follow the name of a command. */
   readonly program = new Command("quorate");
+  /** Its streams escape control characters, except in data for scripts. */
   readonly io: CliIo;
+  /** Writes to stdout with colours and movements of the cursor. The caller escapes all text from outside. */
+  readonly draw: (text: string) => void;
   /** The exit code if the command does not throw. */
   exitCode: number = exitCodes.ok;
   #send: FetchFunction | undefined;
 
   constructor(io: CliIo) {
-    this.io = io;
+    this.draw = (text) => io.stdout(text);
+    this.io = {
+      ...io,
+      stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
+      stderr: (text) => io.stderr(escapeControls(text)),
+    };
   }
 
   get isJson(): boolean {

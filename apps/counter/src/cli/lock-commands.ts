@@ -9,6 +9,7 @@ import { type Lock, type Locks, locks } from "@quorate/locks";
 import type { Cli, CliIo } from "./cli.ts";
 import { addClusterOptions, wholeNumber } from "./options.ts";
 import { askCluster, connectClient } from "./requests.ts";
+import { nameText } from "./terminal.ts";
 
 type LockFlags = { readonly ttlMs: number; readonly wait: boolean; readonly owner?: string };
 
@@ -141,5 +142,6 @@ function describeLock(lock: Awaited<ReturnType<Locks["inspect"]>>): string {
   if (lock === undefined) return "free\n";
   const { owner, token = "not issued yet", remainingMs, isRevoked, waiting } = lock;
   const remaining = `${remainingMs} ms${isRevoked ? ", revoked" : ""}`;
-  return `owner      ${owner}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${waiting.join(", ") || "-"}\n`;
+  const others = waiting.map(nameText).join(", ") || "-";
+  return `owner      ${nameText(owner)}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${others}\n`;
 }

@@ -7,7 +7,13 @@ import { UsageError } from "./cli.ts";
 /** The values of `addAddresses`. */
 export type Addresses = { readonly peer?: string; readonly http?: string; readonly client?: string };
 
-export const milliseconds = wholeNumber(1, { expected: "a whole number of milliseconds, 1 or more" });
+/** A longer timer would expire at once. */
+const maxTimerMs = 2 ** 31 - 1;
+
+export const milliseconds = wholeNumber(1, {
+  to: maxTimerMs,
+  expected: `a whole number of milliseconds from 1 to ${maxTimerMs}`,
+});
 
 /** Adds the options of every command that sends requests to a cluster. `Cli` reads their values. */
 export function addClusterOptions(command: Command): Command {

@@ -12,9 +12,11 @@ const flushNodeWithinMs = 1000;
 /** Runs the command of this process, then ends the process. A node that it starts gets its transport through `wrap`. */
 export async function runProcess(wrap: (transport: Transport) => Transport): Promise<never> {
   let isNode = false;
+  const reading = new AbortController();
   process.stdout.on("error", (error) => {
     // The reader has seen enough, such as head.
     if (codeOf(error) !== "EPIPE") throw error;
+    reading.abort();
   });
   process.stderr.on("error", () => {});
   const io: CliIo = {
@@ -22,6 +24,7 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
     stderr: (text) => process.stderr.write(text),
     env: process.env,
     isTerminal: process.stdout.isTTY,
+    readerLeft: reading.signal,
     startNode: async (file, flags) => {
       isNode = true;
       const problem = nodeVersionProblem(process.versions.node);

@@ -80,7 +80,7 @@ export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promi
       throw new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true, cause });
     });
     if (response.status === 200 && (header === undefined || response.headers.has(header))) return response;
-    const problem = problemIn((await readBody(response)) ?? {}, endpoint, response.status);
+    const problem = problemIn(bodyIn(await response.text().catch(() => "")) ?? {}, endpoint, response.status);
     const hint = problem.hint || "Check that the endpoint is the HTTP address of a Quorate node.";
     throw new QuorateError({ ...problem, hint, outcome: "none" });
   });
@@ -109,6 +109,7 @@ async function repeatWhileLimited<T>(request: () => Promise<T>): Promise<T> {
 async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<Answer | QuorateError> {
   const { method = "GET", endpoint, path } = attempt;
   let response: Response;
+  let text: string;
   try {
     response = await cli.fetch(endpoint + path, {
       method,
@@ -117,6 +118,7 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
       ...(attempt.body !== undefined && { body: JSON.stringify(attempt.body) }),
       signal: AbortSignal.timeout(Math.max(1, Math.ceil(attempt.timeoutMs))),
     });
+    text = await response.text();
   } catch (cause) {
     if (cause instanceof QuorateError) return cause;
     const error = unreachable(attempt, cause);
@@ -131,14 +133,14 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
       refuseRedirect({ endpoint, to, redirectsLeft }) ?? send(cli, { ...attempt, endpoint: to }, redirectsLeft - 1)
     );
   }
-  const body = status === 204 ? {} : await readBody(response);
-  if (body === undefined) {
-    const message = `${endpoint} responded with status ${status} and without JSON.`;
-    const hint = "Check that the endpoint is a Quorate node.";
-    throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, outcome: "unknown" });
-  }
-  if (response.ok) return { body, headers };
-  const error = new QuorateError(problemIn(body, endpoint, status));
+  const body = status === 204 ? {} : bodyIn(text);
+  if (response.ok && body !== undefined) return { body, headers };
+  const withoutJson = {
+    message: `${endpoint} responded with status ${status} and without JSON.`,
+    hint: "Check that the endpoint is a Quorate node.",
+  };
+  const problem = { ...problemIn(body ?? {}, endpoint, status), ...(body === undefined && withoutJson) };
+  const error = new QuorateError({ ...problem, ...(method === "GET" && { outcome: "none" }) });
   if (error.retryable && (error.outcome === "none" || isRepeatable(attempt))) return error;
   // Other nodes may have loaded a new token already.
   if (status === 401) return error;
@@ -169,9 +171,13 @@ function originOf(endpoint: string): string {
 }
 
 /** Returns undefined if the body is no JSON object. */
-async function readBody(response: Response): Promise<Body | undefined> {
-  const body: unknown = await response.json().catch(() => undefined);
-  return typeof body === "object" && body !== null ? { ...body } : undefined;
+function bodyIn(text: string): Body | undefined {
+  try {
+    const body: unknown = JSON.parse(text);
+    return typeof body === "object" && body !== null ? { ...body } : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Returns the error in a response. Members may be missing, if a proxy or another version wrote it. */
@@ -181,7 +187,8 @@ function problemIn(body: Body, endpoint: string, status: number): ErrorFacts {
     code: text("code") || "QUORATE_ANSWER_INVALID",
     message: text("detail") || `${endpoint} responded with status ${status}.`,
     hint: text("hint"),
-    retryable: body["retryable"] === true,
+    // A proxy responds with these statuses while its node is down.
+    retryable: (body["retryable"] ?? [502, 503, 504].includes(status)) === true,
     outcome: body["outcome"] === "none" ? "none" : "unknown",
     details: body,
   };

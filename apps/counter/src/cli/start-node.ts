@@ -11,6 +11,7 @@ import { prettyLine } from "../log.ts";
 import { LogOutput } from "../log-output.ts";
 import { startServer } from "../server.ts";
 import { tuneHeap } from "../heap.ts";
+import { escapeControls } from "./terminal.ts";
 
 const graceMs = 10_000;
 
@@ -19,7 +20,7 @@ const graceMs = 10_000;
  * with code 0. Rejects if the node cannot start.
  */
 export async function startNode(checked: CheckedConfig, wrap: (transport: Transport) => Transport): Promise<number> {
-  const tell = (text: string): void => void process.stderr.write(text);
+  const tell = (text: string): void => void process.stderr.write(escapeControls(text));
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
   const { cluster, id, log } = checked.config;
   const isPretty = log.format === "auto" ? isatty(1) : log.format === "pretty";

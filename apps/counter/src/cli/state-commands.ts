@@ -8,6 +8,7 @@ import type { Register } from "../state/registers.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "./options.ts";
 import { askCluster, type Body, type ClusterRequest, connectClient } from "./requests.ts";
+import { nameText } from "./terminal.ts";
 
 type Collection = "counters" | "registers";
 type ReadFlags = Readonly<{ consistency?: string; maxAgeMs?: number; minIndex?: number; forward?: true }>;
@@ -118,7 +119,7 @@ function addReadOptions(command: Command): Command {
 
 function addWriteOptions(command: Command): Command {
   const help = "key for safe retries: the write takes effect once per key";
-  return addClusterOptions(command).option("--idempotency-key <key>", help);
+  return addClusterOptions(command).option("--idempotency-key <key>", help, parseKey);
 }
 
 /** Reads at the level of the flags. Rejects with a `UsageError` for flags that exclude each other. */
@@ -175,7 +176,8 @@ async function* listed(cli: Cli, { collection, prefix }: Selection, flags: ListF
 async function* changed(cli: Cli, { collection, prefix }: Selection): AsyncIterable<Item> {
   await using client = await connectClient(cli);
   const query = { prefix, limit: maxPageEntries };
-  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(query);
+  const { readerLeft: signal } = cli.io;
+  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(query, signal && { signal });
   let before = new Map<string, number | Register>();
   for await (const { entries, next } of pages) {
     if (next !== undefined) {
@@ -200,11 +202,9 @@ async function printItems(cli: Cli, items: AsyncIterable<Item>, { limit }: ListF
   let count = 0;
   for await (const item of items) {
     const key = "name" in item ? item.name : item.key;
-    // A key with control characters is quoted, so that it cannot forge lines or control the terminal.
-    const shown = /[\p{Cc}"]/u.test(key) ? JSON.stringify(key) : key;
-    cli.print(item, `${shown}\t${JSON.stringify(item.value) ?? "deleted"}\n`);
+    cli.print(item, `${nameText(key)}\t${JSON.stringify(item.value) ?? "deleted"}\n`);
     count += 1;
-    if (count === limit) break;
+    if (count === limit || cli.io.readerLeft?.aborted === true) break;
   }
 }
 
@@ -226,4 +226,10 @@ function parseInteger(text: string): number {
   const value = Number(text);
   if (text.trim() !== "" && Number.isSafeInteger(value)) return value;
   throw new InvalidArgumentError("It must be an integer within ±(2^53−1).");
+}
+
+/** `fetch` rejects other characters in a header with the same kind of error as a lost connection. */
+function parseKey(text: string): string {
+  if (/^[!-~]{1,128}$/.test(text)) return text;
+  throw new InvalidArgumentError("It must be 1 to 128 visible ASCII characters.");
 }

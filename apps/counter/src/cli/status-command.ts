@@ -4,8 +4,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "./cli.ts";
 import { checkHealth, type ClusterHealth, jsonOf, type NodeReport, stateOf, summaryOf } from "./cluster-health.ts";
-import { addClusterOptions, wholeNumber } from "./options.ts";
+import { addClusterOptions, milliseconds, wholeNumber } from "./options.ts";
 import { durationText, tableText } from "./table.ts";
+import { escapeControls } from "./terminal.ts";
 
 type Flags = { readonly watch?: true; readonly intervalMs: number; readonly count?: number };
 
@@ -22,13 +23,14 @@ export function addStatusCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("status"))
     .description("print the status of every node")
     .option("--watch", "refresh the table until interrupted; without a terminal, print only changes")
-    .option("--interval-ms <ms>", "time between refreshes of --watch", wholeNumber(1), 1000)
+    .option("--interval-ms <ms>", "time between refreshes of --watch", milliseconds, 1000)
     .option("--count <number>", "end --watch after so many refreshes", wholeNumber(1))
     .action(async ({ watch, intervalMs, count = Infinity }: Flags) => {
       const redraws = watch && cli.io.isTerminal && !cli.isJson;
       let health: ClusterHealth | undefined;
       for (let round = 0; round < (watch ? count : 1); round += 1) {
         if (round > 0) await pause(intervalMs);
+        if (cli.io.readerLeft?.aborted === true) return;
         const previous = health;
         // The members that were found stay visible when the given endpoints fail.
         const isMember = ({ id }: NodeReport) =>
@@ -38,7 +40,8 @@ export function addStatusCommand(cli: Cli): void {
         cli.exitCode = health.exitCode;
         if (!redraws && previous !== undefined && conditionOf(previous) === conditionOf(health)) continue;
         const title = watch ? `${redraws ? "\u001b[H\u001b[J" : ""}${new Date().toISOString()}\n` : "";
-        cli.print(jsonOf(health), title + textOf(cli, health));
+        if (cli.isJson) cli.print(jsonOf(health), "");
+        else cli.draw(title + textOf(cli, health));
         for (const line of health.reports.flatMap(detailsOf)) cli.io.stderr(`${line}\n`);
       }
     });
@@ -69,7 +72,7 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
       errorsOf(report, health),
     ];
   });
-  return `${tableText(head, rows)}${summaryOf(health)}\n`;
+  return `${tableText(head, rows)}${escapeControls(summaryOf(health))}\n`;
 }
 
 /** Returns the role of a node that is not the confirmed leader. */

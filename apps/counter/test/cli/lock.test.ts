@@ -52,6 +52,15 @@ test("a forced release stops the program and its children, and then the waiting 
   expect(await waiting).toMatchObject({ exitCode: 0 });
 });
 
+test("the name of an owner cannot forge lines", async () => {
+  const holding = quorate("lock v --owner", "a\ntoken 1", "--", "sh", "-c", "echo yes > $DIR/held; sleep 200");
+  await written("held");
+  const { stdout } = await quorate("locks show v");
+  await quorate("locks release v");
+  await holding;
+  expect(stdout).toMatch(/^owner +"a\\ntoken 1"\n/);
+});
+
 test("a program that ignores SIGTERM is killed", async () => {
   const holding = quorate("lock y -- sh -c", "trap '' TERM; echo yes > $DIR/deaf; sleep 200");
   await written("deaf");

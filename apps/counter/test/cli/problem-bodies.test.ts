@@ -1,7 +1,7 @@
 // What the commands that send their own requests make of an answer that is not the one they hoped for.
 
 import { expect, test } from "vitest";
-import { run } from "./run.ts";
+import { oneNode, run } from "./run.ts";
 
 const endpoint = "http://127.0.0.1:8101";
 const problem = {
@@ -50,4 +50,31 @@ test.each([
   })),
 ])("snapshot take tells $what; taking one again does no harm", async ({ body, stderr }) => {
   expect(await answered(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
+});
+
+const brokenBody = () => new ReadableStream({ pull: (stream) => stream.error(new Error("terminated")) });
+
+test.each([
+  { what: "a proxy has no node behind it", first: () => new Response("<html>", { status: 502 }) },
+  { what: "the response breaks off", first: () => new Response(brokenBody()) },
+])("a read and a write with a key continue at the next endpoint if $what", async ({ first }) => {
+  const { service } = oneNode();
+  const fetch = async (url: string, init: RequestInit) =>
+    url.includes("//first") ? first() : service.handle(new Request(url, init));
+  for (const verb of ["add", "get"]) {
+    const shown = await run(["counter", verb, "hits", "--endpoints", `first:1,${endpoint}`], {}, { fetch });
+    expect(shown).toEqual({ exitCode: 0, stdout: "1\n", stderr: "" });
+  }
+});
+
+test.each(["<html>", '{"message":"no route"}'])("a read that gets %s has no unknown outcome", async (body) => {
+  expect(await answered(["counter", "get", "hits", "--timeout-ms", "1"], body)).toMatchObject({ exitCode: 1 });
+});
+
+test.each([
+  ["counter add hits --idempotency-key 订单", "visible ASCII"],
+  ["members remove n2 --timeout-ms 3000000000", "milliseconds"],
+])("%s is a mistake of the caller", async (words, rule) => {
+  const shown = await run(["--timeout-ms", "500", ...words.split(" ")], oneNode().nodes);
+  expect(shown).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(rule) });
 });
