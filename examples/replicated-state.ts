@@ -36,7 +36,8 @@ for (const node of nodes) {
 const leader = nodes.find((node) => node.raft.currentStatus().role === "leader");
 await leader?.close();
 const [survivor] = nodes.filter((node) => node !== leader);
-console.log(`without the leader: ${await survivor?.call.counters.add({ name: "hits", by: 1 })}`);
+const last = await survivor?.call.counters.add({ name: "hits", by: 1 });
+console.log(`without the leader: ${last}, and read: ${await survivor?.read.counters.get("hits")}`);
 
 await Promise.all(nodes.map((node) => node.close()));
 await rm(directory, { recursive: true });

@@ -20,7 +20,7 @@ async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
 }
 
 const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
-  "replicated-state.ts": ["a made it 1", "b made it 2", "c made it 3", "without the leader: 4"],
+  "replicated-state.ts": ["a made it 1", "b made it 2", "c made it 3", "without the leader: 4, and read: 4"],
   "service.ts": [
     /^a route of the shop: {"name":"hits","value":1,"index":\d+,"term":\d+}$/,
     /^any command: {"answer":2,"index":\d+,"term":\d+}$/,
@@ -69,6 +69,7 @@ test("no example is forgotten here", () => {
     "counter.ts",
     "free-addresses.ts",
     "leader.ts",
+    "map.ts",
     "serve-shop.ts",
     "shop.ts",
   ];

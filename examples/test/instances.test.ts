@@ -1,4 +1,4 @@
-// Applications of three real processes: the ten lines in the README of @quorate/locks, and a deploy of container.ts.
+// Applications of three real processes: map.ts, the ten lines in the README of @quorate/locks, and a deploy of container.ts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -20,9 +20,9 @@ function processes() {
   const lines: string[] = [];
   const stoppers = new Map<string, (signal: NodeJS.Signals) => Promise<unknown>>();
   const stop = (id: string, signal: NodeJS.Signals) => stoppers.get(id)?.(signal);
-  const start = (id: string, args: readonly string[], env: object = {}) => {
+  const start = (id: string, args: readonly string[], env: object = {}, cwd = folder) => {
     const child = spawn(process.execPath, ["--conditions=quorate-source", ...args], {
-      cwd: folder,
+      cwd,
       env: { ...process.env, ...env },
     });
     const closed = once(child, "close");
@@ -42,6 +42,16 @@ function processes() {
     }, 120_000);
   return { directory, start, stop, line };
 }
+
+test("map.ts has at most 25 lines, and each of its three processes sees the keys of all", async () => {
+  const { directory, start, line } = processes();
+  const [program, addresses] = [join(folder, "map.ts"), await freeAddresses(3)];
+  expect(readFileSync(program, "utf8").split("\n").length).toBeLessThanOrEqual(25);
+  for (const id of ids) start(id, [program, id, ...addresses], {}, directory);
+  const seen = await Promise.all(ids.map((id) => line(([own, , json]) => own === id && json?.split(",").length === 3)));
+  const all = { a: "started", b: "started", c: "started" };
+  expect(seen.map(([, , json = ""]) => JSON.parse(json))).toEqual([all, all, all]);
+});
 
 test("the ten lines of the README let another instance work, under a higher token, when the working one is killed", async () => {
   const { directory, start, stop, line } = processes();

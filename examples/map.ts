@@ -1,0 +1,20 @@
+// A map that three processes replicate, with files and TCP. Start it three times: with the argument a, b and c.
+
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { startNode } from "@quorate/node";
+import { defineState, table } from "@quorate/state";
+import { files } from "@quorate/storage-file";
+import { tcp } from "@quorate/transport-tcp";
+
+const map = defineState({
+  tables: { values: table<string>("values") },
+  commands: { set: ({ values }, { key, value }: { key: string; value: string }) => values.set(key, value) },
+  queries: { all: ({ values }) => Object.fromEntries(values.entries()) },
+});
+
+const [id = "a", a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = process.argv.slice(2);
+const place = { id, members: { a, b, c }, ...files(`data/${id}`), transport: tcp({ codec: msgpackCodec() }) };
+const node = await startNode({ cluster: "map", state: { map }, ...place });
+await node.ready();
+await node.call.map.set({ key: id, value: "started" });
+for await (const all of node.watch.map.all()) console.log(id, "has", JSON.stringify(all));
