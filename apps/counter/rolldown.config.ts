@@ -1,7 +1,7 @@
 // Replaces dist/bin.js by a bundle: a node starts much faster from a few files than from hundreds of modules.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { defineConfig, type Plugin } from "rolldown";
+import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
 
 /** The licences of the bundled libraries require their texts beside the copies. */
 const licences: Plugin = {
@@ -19,7 +19,7 @@ const licences: Plugin = {
 };
 
 /** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
-const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-link\.js)$/;
+const relocatable = /(counter.src.manifest\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
 const files: Plugin = {
   name: "files",
@@ -32,15 +32,38 @@ const files: Plugin = {
   },
 };
 
-export default defineConfig({
-  input: {
-    bin: "src/bin.ts",
-    worker: fileURLToPath(new URL("worker.js", import.meta.resolve("@quorate/storage-sqlite"))),
+const common: RolldownOptions = { platform: "node", transform: { target: "node22" } };
+const chunkName = "bin-[name].cjs";
+
+export default defineConfig([
+  {
+    ...common,
+    input: { process: "src/cli/process.ts" },
+    // Large, and only `quorate tls` loads it.
+    external: ["node-forge"],
+    plugins: [files, licences],
+    // Node loads CommonJS faster, and then loads only those parts of its own modules that are used.
+    output: {
+      dir: "dist",
+      format: "cjs",
+      strict: true,
+      entryFileNames: chunkName,
+      chunkFileNames: chunkName,
+      comments: false,
+    },
   },
-  platform: "node",
-  // Large, and only `quorate tls` loads it.
-  external: ["node-forge"],
-  transform: { target: "node22" },
-  plugins: [files, licences],
-  output: { dir: "dist", chunkFileNames: "bin-[name].js", comments: false },
-});
+  {
+    ...common,
+    input: {
+      bin: "src/bin.ts",
+      worker: fileURLToPath(new URL("worker.js", import.meta.resolve("@quorate/storage-sqlite"))),
+    },
+    plugins: [
+      {
+        name: "bundle",
+        resolveId: (id) => (id === "./cli/process.ts" ? { id: "./bin-process.cjs", external: true } : undefined),
+      },
+    ],
+    output: { dir: "dist", comments: false },
+  },
+]);

@@ -3,7 +3,6 @@
 
 import modules from "node:module";
 import { isAbsolute, join } from "node:path";
-import { runProcess } from "./cli/process.ts";
 
 // Keeps the compiled code of the server for the next start. Not in Node's default folder, which all users of the machine share.
 const caches = process.env["XDG_CACHE_HOME"] ?? join(process.env["HOME"] ?? "", ".cache");
@@ -11,4 +10,6 @@ if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache
   modules.enableCompileCache(join(caches, "quorate"));
 }
 
+// Static imports would be compiled before the cache is enabled.
+const { runProcess } = await import("./cli/process.ts");
 await runProcess((transport) => transport);
