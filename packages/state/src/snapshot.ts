@@ -92,9 +92,9 @@ function read(reader: DataReader, contents: Contents): Contents {
   if (rules !== undefined) contents.enforce(rules);
   const hash = readHash(reader);
   contents.hashes.kept = reader.list(() => ({ index: reader.wholeNumber(1), hash: reader.text() }));
-  reader.list(() => readTable(reader, contents));
-  reader.list(() => contents.answers.loadSession(readSession(reader)));
-  reader.list(() => contents.answers.addKey(readKey(reader)));
+  for (let tables = reader.wholeNumber(0); tables > 0; tables -= 1) readTable(reader, contents);
+  for (const session of reader.list(() => readSession(reader))) contents.answers.loadSession(session);
+  for (const key of reader.list(() => readKey(reader))) contents.answers.addKey(key);
   reader.end();
   contents.journal.hash.parts = hash;
   return contents;

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { answerOf, checked, defineState, encodeCall, encodeOpenSession, ReplicatedState, table } from "../src/index.ts";
+import type { WritableTable } from "../src/index.ts";
 import { Log } from "./log.ts";
 import { service } from "./service-state.ts";
 
@@ -91,6 +92,16 @@ test("a snapshot of a later version is refused, and the state stays as it was", 
     expect.objectContaining({ code: "QUORATE_SNAPSHOT_CORRUPT" }),
   );
   expect(log.read("notes.read")).toBe("a");
+});
+
+test("a snapshot that has a key twice is refused", () => {
+  const commands = { add: (tables: { notes: WritableTable<string> }, key: string) => tables.notes.set(key, "") };
+  const log = new Log({ notes: defineState({ tables: { notes }, commands, queries: {} }) });
+  log.call("notes.add", "first");
+  log.call("notes.add", "other");
+  const snapshot = Buffer.concat([...log.machine.snapshot()]);
+  snapshot.write("first", snapshot.indexOf("other"));
+  expect(() => log.machine.restore(snapshot)).toThrow(/a key of table "notes" is there twice/);
 });
 
 test("the limits of the leader apply to every server", () => {
