@@ -8,7 +8,7 @@ import { etcd } from "../systems/etcd.ts";
 import { type BatchStore, builtCommand, overHttp, quorate } from "../systems/quorate.ts";
 import { redis } from "../systems/redis.ts";
 import { type Deployment, on, type ReadableStore, smallValue, type Store, type System } from "../systems/system.ts";
-import { coldStart, failover, idle, latencyFloor, starved } from "./situations.ts";
+import { coldStart, failover, idle, latencyFloor, separately, starved } from "./situations.ts";
 
 interface Workload<S> {
   readonly operation: (store: S, caller: number) => Promise<unknown>;
@@ -19,7 +19,8 @@ interface Workload<S> {
   readonly callsEach?: number;
   /** Of a sample, as a multiple of `--sample-ms`. */
   readonly length?: number;
-  readonly fill?: (store: S) => Promise<unknown>;
+  /** Runs before the warm-up. */
+  readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
 }
 
 const KEYS = 1000;
@@ -33,7 +34,12 @@ const keysFrom = (first: number) => Array.from({ length: KEYS }, (_, at) => `key
 const put = (store: Store, caller: number) => store.put(caller, anyKey(), smallValue);
 
 const writes = loaded({ inFlight: 256, operation: put });
-const single = loaded({ inFlight: 1, operation: put });
+const single = loaded({
+  inFlight: 1,
+  operation: put,
+  // One write at a time would need half a minute until V8 has compiled its path.
+  fill: (store, sampleMs) => closedLoop((caller) => put(store, caller), 64, 2 * WARM_UP_LENGTH * sampleMs),
+});
 const steady = loaded({ inFlight: 4, perSecond: 2000, operation: put });
 const large = loaded({ inFlight: 8, operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue) });
 const batches = loaded<BatchStore>({
@@ -55,6 +61,8 @@ const reads = loaded<ReadableStore>({
   operation: (store, caller) => store.get(caller, anyKey()),
   fill: (store) => Promise.all(keysFrom(0).map((key) => store.put(0, key, smallValue))),
 });
+const killed = (cluster: Deployment) => failover(cluster, "SIGKILL");
+const paused = (cluster: Deployment) => failover(cluster, "SIGSTOP");
 
 /** `program` returns the command `quorate`. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
@@ -77,8 +85,8 @@ export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] 
     ...beside("steady", unit, (system) => on(system, steady)),
     ...beside("read", "reads/s", (system) => on(system, reads)),
     ...beside("idle", "% of a core", (system) => on(system, idle)),
-    { group: "killed", name: "service-killed", unit: "ms", open: on(ours, (cluster) => failover(cluster, "SIGKILL")) },
-    { group: "paused", name: "service-paused", unit: "ms", open: on(ours, (cluster) => failover(cluster, "SIGSTOP")) },
+    { group: "killed", name: "service-killed", unit: "ms", open: on(ours, killed) },
+    { group: "paused", name: "service-paused", unit: "ms", open: () => separately(ours, paused) },
     { ...write, group: "5", name: "service-nodes-5", open: on(ours, writes, 5) },
     { ...write, group: "7", name: "service-nodes-7", open: on(ours, writes, 7) },
     { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
@@ -95,7 +103,7 @@ function loaded<S extends Store = Store>(workload: Workload<S>): (cluster: Deplo
   return (cluster) => async (sampleMs, isWarmUp) => {
     // New connections for each sample, because servers close idle ones.
     using store = await cluster.connect(inFlight);
-    if (isWarmUp) await fill?.(store);
+    if (isWarmUp) await fill?.(store, sampleMs);
     await cluster.retry(() => workload.operation(store, 0));
     let failed = 0;
     // An election on a busy machine fails some operations. They do not count as work.

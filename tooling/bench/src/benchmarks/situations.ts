@@ -58,6 +58,14 @@ export function failover(cluster: Deployment, signal: "SIGKILL" | "SIGSTOP"): Sa
   };
 }
 
+/** Takes each sample on new servers. They extend their timeouts after a stall of the machine, which would change later samples too. */
+export function separately(system: System, open: (cluster: Deployment) => Sampler): Sampler {
+  return async (sampleMs, isWarmUp) => {
+    await using cluster = await Deployment.start(system);
+    return await open(cluster)(sampleMs, isWarmUp);
+  };
+}
+
 /** Writes with 64 callers while other programs take most of every core. Five samples of the default length are one minute. */
 export function starved(cluster: Deployment): Sampler {
   return async (sampleMs, isWarmUp) => {
