@@ -6,7 +6,7 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, crc32 as portableCrc32, shape } from "@quorate/contracts/adapter-kit";
+import { BytePool, checkArgument, crc32 as portableCrc32, shape } from "@quorate/contracts/adapter-kit";
 
 /** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
 export type FrameType = (typeof frameTypes)[number];
@@ -21,6 +21,7 @@ export const headerBytes = 20;
 
 const magic = 0x51_52_46_54;
 const empty = new Uint8Array(0);
+const pool = new BytePool();
 
 /** Node's own checksum is many times faster than the portable one, which browsers need. */
 const crc32: (bytes: Uint8Array) => number = globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
@@ -29,7 +30,7 @@ const crc32: (bytes: Uint8Array) => number = globalThis.process?.getBuiltinModul
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
   checkArgument(shape.text, "type", type);
   checkArgument(shape.bytes, "payload", payload);
-  const header = new Uint8Array(headerBytes);
+  const header = pool.allocate(headerBytes);
   fillHeader(header, type, payload);
   return header;
 }
@@ -94,8 +95,9 @@ function fillHeader(header: Uint8Array, type: FrameType, payload: Uint8Array): v
 }
 
 function uint32(bytes: Uint8Array, at: number): number {
-  const [a = 0, b = 0, c = 0, d = 0] = [bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]];
-  return ((a << 24) | (b << 16) | (c << 8) | d) >>> 0;
+  let value = 0;
+  for (let place = at; place < at + 4; place += 1) value = (value << 8) | (bytes[place] ?? 0);
+  return value >>> 0;
 }
 
 function setUint32(bytes: Uint8Array, at: number, value: number): void {

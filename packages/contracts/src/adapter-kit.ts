@@ -44,6 +44,7 @@ export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
 export { checkWholeNumber, wholeNumbersOf, type WholeNumberOption } from "./whole-number.ts";
 
-// Pending requests and leases
+// Pending requests, their bytes, and leases
+export { BytePool } from "./byte-pool.ts";
 export { RecentMap } from "./recent-map.ts";
 export { LeaseClock } from "./lease-clock.ts";

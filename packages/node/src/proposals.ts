@@ -2,7 +2,7 @@
 // why unknown outcomes cannot be avoided.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { BytePool, RecentMap } from "@quorate/contracts/adapter-kit";
 import type { Entry, Raft } from "@quorate/core";
 import type { Proposed } from "./api.ts";
 import { busy, notLeader, outcomeUnknown, transferring } from "./errors.ts";
@@ -140,10 +140,7 @@ function dropped({ index, term: committedTerm }: Entry, term: number): QuorateEr
   return new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message, details: { index, term, committedTerm } });
 }
 
-/** Copies of small commands share buffers of this size: a new buffer costs ten times as much as the copy. */
-const POOL_BYTES = 8192;
-let pool = new ArrayBuffer(POOL_BYTES);
-let pooledBytes = 0;
+const pool = new BytePool();
 
 /**
  * The command as a plain array that does not change, as it arrives at the other servers. A `Buffer` would have other methods
@@ -152,11 +149,5 @@ let pooledBytes = 0;
 export function ownBytes(data: Uint8Array): Uint8Array {
   const { buffer, byteLength } = data;
   const isWhole = buffer instanceof ArrayBuffer && buffer.byteLength === byteLength;
-  if (isWhole && Object.getPrototypeOf(data) === Uint8Array.prototype) return data;
-  if (byteLength > POOL_BYTES / 8) return new Uint8Array(data);
-  if (pooledBytes + byteLength > pool.byteLength) [pool, pooledBytes] = [new ArrayBuffer(POOL_BYTES), 0];
-  const copy = new Uint8Array(pool, pooledBytes, byteLength);
-  pooledBytes += byteLength;
-  copy.set(data);
-  return copy;
+  return isWhole && Object.getPrototypeOf(data) === Uint8Array.prototype ? data : pool.copy(data);
 }

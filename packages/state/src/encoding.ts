@@ -2,7 +2,7 @@
 // own because the log depends on it: the bound on depth, the treatment of text and the order of members are part of it.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { BytePool, checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Data, maxDataDepth, setMember } from "./data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 
@@ -11,7 +11,7 @@ const scratch = new DataView(new ArrayBuffer(8));
 /** Short ASCII text is converted byte by byte, which costs less than a call of the platform. */
 const SHORT_TEXT = 32;
 const INITIAL_BYTES = 1024;
-const POOL_BYTES = 8192;
+const pool = new BytePool();
 /** A list for each length of short text. */
 const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) => Array.from({ length }, () => 0));
 const RECENT_NAMES = 256;
@@ -43,8 +43,6 @@ export class DataWriter {
   #bytes: Uint8Array<ArrayBuffer> = new Uint8Array(INITIAL_BYTES);
   #view: DataView = new DataView(this.#bytes.buffer);
   #length = 0;
-  #pool = new ArrayBuffer(0);
-  #pooledBytes = 0;
 
   /** The number of bytes written since the last `take`. */
   get length(): number {
@@ -79,16 +77,9 @@ export class DataWriter {
 
   /** Like `take`, for bytes that are discarded soon. They share a buffer with others: a new one costs more than encoding a call. */
   takePooled(): Uint8Array {
-    const length = this.#length;
     // V8 keeps up to 64 bytes on its heap, without a buffer.
-    if (length <= 64 || length > POOL_BYTES / 4) return this.take();
-    if (this.#pooledBytes + length > this.#pool.byteLength) {
-      this.#pool = new ArrayBuffer(POOL_BYTES);
-      this.#pooledBytes = 0;
-    }
-    const taken = new Uint8Array(this.#pool, this.#pooledBytes, length);
-    taken.set(this.#bytes.subarray(0, length));
-    this.#pooledBytes += length;
+    if (this.#length <= 64) return this.take();
+    const taken = pool.copy(this.#bytes.subarray(0, this.#length));
     this.#length = 0;
     return taken;
   }

@@ -1,6 +1,6 @@
 // The file operations that the store needs, as a port. Tests implement it with faults and crashes.
 
-import { constants, fdatasync, fsync } from "node:fs";
+import { constants, fdatasync, fsync, write } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
@@ -23,7 +23,8 @@ export type OpenFile = {
 /**
  * `create` creates the file, and empties an existing one. `writeThrough` is for a file that is synced after every write.
  * Opening it makes its existing contents durable, which a previous process may have written without a sync. After that,
- * `datasync` covers only writes of this handle. If the system can write and sync in one call, it does.
+ * `datasync` covers only writes of this handle. If the system can write and sync in one call, it does. Close it
+ * only when its writes have ended.
  */
 export type OpenMode = "read" | "write" | "writeThrough" | "create";
 
@@ -205,8 +206,9 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
     async write(bytes, position) {
       let done = 0;
       while (done < bytes.length) {
-        const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
-        done += bytesWritten;
+        const rest = done === 0 ? bytes : bytes.subarray(done);
+        if (mode === "writeThrough") done += await writeDirectly(handle, rest, position + done);
+        else done += (await handle.write(rest, 0, rest.length, position + done)).bytesWritten;
       }
     },
     datasync: async () => {
@@ -216,6 +218,15 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
     sizeBytes: async () => (await handle.stat()).size,
     close: async () => handle.close(),
   };
+}
+
+/** Returns the number of written bytes. Costs less than `FileHandle.write`, but `close` does not wait for it. */
+function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number): Promise<number> {
+  return new Promise((resolve, reject) => {
+    write(fd, bytes, 0, bytes.length, position, (error, written) =>
+      error === null ? resolve(written) : reject(error),
+    );
+  });
 }
 
 async function makeDirectory(path: string): Promise<void> {

@@ -5,7 +5,7 @@
 
 import { handshakeFrame, headerBytes, protocolVersion, readHandshake, writeHeader } from "@quorate/connection";
 import type { FrameType } from "@quorate/connection";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { BytePool, shape } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */
@@ -31,6 +31,7 @@ const startBytes = 9;
 /** The largest content of a message. */
 export const maxContentBytes: number = maxFrameBytes - fullBytes - lengthBytes - startBytes;
 const initialBytes = 4096;
+const pool = new BytePool();
 
 /** Returns the frame with which a client begins. */
 export function helloFrame(token?: string): Uint8Array {
@@ -97,7 +98,8 @@ export class MessageWriter {
   take(): Uint8Array {
     // Each connection has a writer, and none must keep a large buffer: such a one is handed over instead of copied.
     const isLarge = this.#bytes.length > 4 * fullBytes;
-    const frame = isLarge ? this.#bytes.subarray(0, this.#length) : this.#bytes.slice(0, this.#length);
+    const filled = this.#bytes.subarray(0, this.#length);
+    const frame = isLarge ? filled : pool.copy(filled);
     writeHeader(frame, this.#type);
     this.#length = headerBytes;
     if (isLarge) this.#allocate(initialBytes);
