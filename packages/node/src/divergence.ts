@@ -1,11 +1,12 @@
 // The leader compares the states of the voters by their hashes, and stops members whose state is wrong. Members that applied the
 // same entries differ if a command used chance, a clock or a variable outside of the tables, or if a memory or a disk is faulty.
 // It asks for hashes only when there is an index that was not compared, so an idle cluster sends nothing.
+// Before a member stops, it compares the hashes of single entries with the others, to name the entry whose effects differed.
 
 import { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { StateHash } from "@quorate/state";
+import type { EntryHash, StateHash } from "@quorate/state";
 import { decodeJson, encodeJson } from "./json.ts";
 import { callTypes } from "./peer-calls.ts";
 import type { Member } from "./state-node.ts";
@@ -14,7 +15,7 @@ import { respondingVoters } from "./status.ts";
 const INTERVAL_MS = 1000;
 const TIMEOUT_MS = 1000;
 
-const { listOf, object, optional, text, wholeNumber } = shape;
+const { listOf, number, object, optional, text, wholeNumber } = shape;
 const logIndex = wholeNumber({ from: 1 });
 const hashesShape = listOf(object<StateHash>({ index: logIndex, hash: text }));
 const divergenceShape = object<Divergence>({
@@ -42,16 +43,19 @@ export class StateComparison {
     this.#schedule();
   }
 
-  /** Answers a message of the leader. Returns undefined for the messages of others. */
+  /** Answers a message about hashes. Returns undefined for other messages. */
   answer(data: Uint8Array): Uint8Array | undefined {
-    const { machine, raft } = this.#parts;
+    const { machine } = this.#parts;
     if (data[0] === callTypes.hashes) return encodeJson(machine.hashes);
+    if (data[0] === callTypes.entryHashes) {
+      const index = Number(decodeJson(data.subarray(1), logIndex) ?? 0);
+      // At most 13 kB, which every transport carries.
+      return encodeJson(machine.entryHashes(index).map(({ hash }) => hash));
+    }
     if (data[0] !== callTypes.diverged) return undefined;
     // The shape was checked.
     const divergence = decodeJson(data.subarray(1), divergenceShape) as Divergence | undefined;
-    // The state may have been replaced by a snapshot since.
-    const isCurrent = machine.hashes.some((one) => one.index === divergence?.index && one.hash === divergence.hash);
-    if (divergence !== undefined && isCurrent) raft.fail(stateDiverged(divergence));
+    if (divergence !== undefined) void this.#stopFollower(divergence);
     return new Uint8Array(0);
   }
 
@@ -109,9 +113,33 @@ export class StateComparison {
     }
     const own = members.find(({ nodeId }) => nodeId === id);
     if (own === undefined) return;
+    const entry = this.#findEntry(own);
     // If no member with a correct state takes over in time, the others elect a leader.
     await raft.transferLeadership(own.others[0]).catch(() => {});
-    raft.fail(stateDiverged(own));
+    raft.fail(stateDiverged(own, await entry));
+  }
+
+  async #stopFollower(divergence: Divergence): Promise<void> {
+    const { machine, raft } = this.#parts;
+    const entry = await this.#findEntry(divergence);
+    // The state may have been replaced by a snapshot since.
+    if (hashAt(machine, divergence.index) === divergence.hash) raft.fail(stateDiverged(divergence, entry));
+  }
+
+  /** Returns the first entry whose effects differed here, unless this member or all correct ones lack the hash before it. */
+  async #findEntry({ firstIndex, others }: Divergence): Promise<EntryHash | undefined> {
+    const { machine, peers } = this.#parts;
+    const own = machine.entryHashes(firstIndex);
+    const question = {
+      type: callTypes.entryHashes,
+      about: firstIndex,
+      expected: listOf(number),
+      timeoutMs: TIMEOUT_MS,
+    };
+    // The shape was checked.
+    const answers = (await Promise.all(others.map((id) => peers.ask(id, question)))) as (number[] | undefined)[];
+    // All lists end at the same index.
+    return own.findLast(({ hash }, at) => answers.some((hashes) => hashes?.at(at - own.length) === hash));
   }
 }
 
@@ -186,17 +214,18 @@ function differenceOf(member: Compared, correct: Compared): Omit<Divergence, "in
   return { nodeId, hash, expectedHash: correct.hash, firstIndex, ...(equalIndex !== undefined && { equalIndex }) };
 }
 
-function hashAt({ hashes }: StateReport, wanted: number): string | undefined {
+function hashAt({ hashes }: Pick<StateReport, "hashes">, wanted: number): string | undefined {
   return hashes.find(({ index }) => index === wanted)?.hash;
 }
 
 /** This node's state is not that of the other members. */
-function stateDiverged(divergence: Divergence): QuorateError {
+function stateDiverged(divergence: Divergence, entry: EntryHash | undefined): QuorateError {
   const { nodeId, index, hash, expectedHash, others, firstIndex, equalIndex } = divergence;
-  const cause = equalIndex === undefined ? `up to index ${firstIndex}` : `of index ${equalIndex + 1} to ${firstIndex}`;
+  const range = equalIndex === undefined ? `up to index ${firstIndex}` : `of index ${equalIndex + 1} to ${firstIndex}`;
+  const cause = entry === undefined ? `an entry ${range}` : `the entry of index ${entry.index} (${entry.command})`;
   return new QuorateError({
     code: "QUORATE_STATE_DIVERGED",
-    message: `the state of ${nodeId} is wrong: its hash at index ${index} is ${hash}, but that of ${others.join(", ")} is ${expectedHash}; the difference began with an entry ${cause}`,
-    details: divergence,
+    message: `the state of ${nodeId} is wrong: its hash at index ${index} is ${hash}, but that of ${others.join(", ")} is ${expectedHash}; the difference began with ${cause}`,
+    details: { ...divergence, ...(entry && { entry: { index: entry.index, command: entry.command } }) },
   });
 }

@@ -6,7 +6,7 @@ import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
 import { busy, outcomeUnknown, stopped } from "./errors.ts";
-import { decodeJson } from "./json.ts";
+import { decodeJson, encodeJson } from "./json.ts";
 import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
@@ -17,10 +17,15 @@ type PeerCallsParts = {
   readonly onCall: (data: Uint8Array) => Promise<Uint8Array>;
 };
 
-type Question = { readonly type: number; readonly expected: shape.Shape; readonly timeoutMs: number };
+type Question = {
+  readonly type: number;
+  readonly about?: unknown;
+  readonly expected: shape.Shape;
+  readonly timeoutMs: number;
+};
 
 /** The first byte of each call that is no entry of the log. No entry begins with one of them. */
-export const callTypes = { hashes: 0x01, diverged: 0x02, leaderReport: 0x03 } as const;
+export const callTypes = { hashes: 0x01, diverged: 0x02, leaderReport: 0x03, entryHashes: 0x04 } as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
@@ -60,9 +65,10 @@ export class PeerCalls implements Transport {
     });
   }
 
-  /** Sends a question of one byte. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
-  async ask(to: NodeId, { type, expected, timeoutMs }: Question): Promise<unknown> {
-    const answer = await this.call(to, Uint8Array.of(type), { timeoutMs }).catch(() => undefined);
+  /** Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
+  async ask(to: NodeId, { type, about, expected, timeoutMs }: Question): Promise<unknown> {
+    const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
+    const answer = await this.call(to, question, { timeoutMs }).catch(() => undefined);
     return answer && decodeJson(answer, expected);
   }
 

@@ -1,5 +1,5 @@
 // Members whose states differ although they applied the same entries: those with a wrong state stop, and no others.
-import { memorySnapshotStore } from "@quorate/memory";
+import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { defineState, encodeCall } from "@quorate/state";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { compareStates } from "../src/divergence.ts";
@@ -47,23 +47,52 @@ async function restart(id: string): Promise<void> {
   await start([id]);
 }
 
+function lastIndex(): number {
+  return cluster.node(cluster.leader).raft.currentStatus().commitIndex;
+}
+
 function followers(): readonly string[] {
   return members.filter((id) => id !== cluster.leader);
 }
 
-test("a follower with a wrong state stops, and names the entries among which the difference began", async () => {
+test("a follower with a wrong state stops, and names the entry with which the difference began", async () => {
   await start();
   const { leader } = cluster;
   const [wrong = "", right = ""] = followers();
   await write(1200);
   outside[wrong] = 1;
   await write(1);
+  const entry = { index: lastIndex(), command: "counters.add" };
+  await cluster.clock.run(100);
   outside[wrong] = 0;
   await write(2000);
   await cluster.clock.run(3000);
-  const details = { nodeId: wrong, index: 3072, firstIndex: 2048, equalIndex: 1024, others: [leader, right] };
-  expect(cluster.problems).toMatchObject([{ id: wrong, event: { type: "failed", code, details }, leader }]);
+  const details = { nodeId: wrong, index: 3072, firstIndex: 2048, equalIndex: 1024, others: [leader, right], entry };
+  const detail = expect.stringContaining(`began with the entry of index ${entry.index} (counters.add)`);
+  expect(cluster.problems).toMatchObject([{ id: wrong, event: { type: "failed", code, detail, details }, leader }]);
+  expect(cluster.node(wrong).signal.reason).toMatchObject({ code, message: detail, details });
   expect(await cluster.settle(cluster.node(right).call.counters.add(hit))).toBe(3202);
+});
+
+test("a member that has restored its wrong state from a snapshot names a range, not the first entry that it applied", async () => {
+  await start();
+  const [wrong = ""] = followers();
+  const disk = memoryDisk();
+  const restore = async () => {
+    await cluster.node(wrong).close();
+    await start([wrong], { snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 } });
+  };
+  await restore();
+  outside[wrong] = 1;
+  await write(500);
+  await cluster.clock.run(500);
+  await cluster.settle(cluster.node(wrong).takeSnapshot());
+  await restore();
+  await write(600);
+  await cluster.clock.run(3000);
+  const detail = expect.stringContaining("began with an entry up to index 1024");
+  expect(cluster.problems).toMatchObject([{ id: wrong, event: { code, detail } }]);
+  expect(cluster.problems[0]?.event).not.toHaveProperty("details.entry");
 });
 
 test("a member that returns with a wrong state stops again, and one with an empty disk stays up", async () => {
@@ -90,9 +119,11 @@ test("a leader with a wrong state hands over to a member with the correct one, a
   const { leader: wrong } = cluster;
   const others = followers();
   outside[wrong] = 1;
-  await write(1100);
+  await write(1);
+  const details = { entry: { index: lastIndex(), command: "counters.add" } };
+  await write(1099);
   await cluster.clock.run(3000);
-  expect(cluster.problems).toMatchObject([{ id: wrong, event: { type: "failed", code } }]);
+  expect(cluster.problems).toMatchObject([{ id: wrong, event: { type: "failed", code, details } }]);
   expect(others).toContain(cluster.problems[0]?.leader);
   expect(await cluster.settle(cluster.node(others[0] ?? "").call.counters.add(hit))).toBe(1101);
 });
@@ -147,14 +178,26 @@ test("members with equal states stay up, also one that was restored from a snaps
   expect(returned.machine.hashes.map(({ index }) => index)).toEqual([1024, 2048, 3072]);
 });
 
+test("a member with a wrong state also stops if the others do not send the hashes of their entries", async () => {
+  await start();
+  await write(1100);
+  cluster.losesAnswers = true;
+  const node = cluster.node("a");
+  const facts = { ...node.machine.hashes[0], nodeId: "a", expectedHash: "0", others: ["b", "c"], firstIndex: 1024 };
+  await node.answer(Uint8Array.of(0x02, ...new TextEncoder().encode(JSON.stringify(facts))));
+  await cluster.clock.run(1100);
+  expect(cluster.problems).toMatchObject([{ event: { code, detail: expect.stringContaining("up to index 1024") } }]);
+});
+
 test("a member ignores a late message about a state that it no longer has", async () => {
   await start();
   await write(1100);
   const node = cluster.node("a");
   const [current] = node.machine.hashes;
-  const send = (hash: string | undefined) => {
+  const send = async (hash: string | undefined) => {
     const facts = { nodeId: "a", index: 1024, hash, expectedHash: "0", others: ["b", "c"], firstIndex: 1024 };
-    return node.answer(Uint8Array.of(0x02, ...new TextEncoder().encode(JSON.stringify(facts))));
+    await node.answer(Uint8Array.of(0x02, ...new TextEncoder().encode(JSON.stringify(facts))));
+    await cluster.clock.run(100);
   };
   await send("another hash");
   await send(undefined);

@@ -35,11 +35,11 @@ export function applyEntry(
   observer: ApplyObserver,
 ): CallResult {
   const { answers, now, hashes, journal } = contents;
-  hashes.beforeEntry(index, journal.hash);
+  const entry = decode(data);
+  hashes.beforeEntry(index, journal.hash, entry && commandOf(entry));
   contents.index = index;
   if (term !== contents.term) contents.termMs = 0;
   contents.term = term;
-  const entry = decode(data);
   switch (entry?.type) {
     case "call":
     case "batch":
@@ -81,6 +81,13 @@ function decode(data: Uint8Array): Entry | undefined {
     if (codeOf(error) === "QUORATE_BYTES_MALFORMED") return undefined;
     throw error;
   }
+}
+
+/** Returns the path of the entry's command. For an entry with none, or with different ones, it returns the kind. */
+function commandOf(entry: Entry): string {
+  if (entry.type !== "batch") return entry.type === "call" ? entry.path : entry.type;
+  const path = entry.calls[0]?.path ?? entry.type;
+  return entry.calls.every((call) => call.path === path) ? path : entry.type;
 }
 
 function applyCall(contents: Contents, entry: CallEntry, observer: ApplyObserver): CallResult {

@@ -47,6 +47,11 @@ export class DataHash {
     this.#low = low;
   }
 
+  /** Half of the hash. Reading it allocates nothing. */
+  get low(): number {
+    return this.#low | 0;
+  }
+
   /** Remembers the present hash. */
   mark(): void {
     this.#markedHigh = this.#high;
@@ -197,14 +202,32 @@ export function isSameHash(one: HashParts, other: HashParts | undefined): boolea
 /** The hash of a state after all entries up to an index, in 16 hexadecimal digits. */
 export type StateHash = { readonly index: number; readonly hash: string };
 
+/** An index of the log, with 32 bits of the state's hash before its entry. */
+export type EntryHash = {
+  readonly index: number;
+  readonly hash: number;
+  /** The path of its command, or its kind, such as `batch` for different commands. Undefined if the state did not apply it. */
+  readonly command: string | undefined;
+};
+
 /** Equal on all servers, or they have no index in common. */
 const INTERVAL = 1024;
 const MAX_KEPT = 64;
+const MAX_ENTRIES = MAX_KEPT * INTERVAL;
 
-/** The hashes of a state at fixed indexes, which servers compare because their states change all the time. Part of snapshots. */
+/**
+ * The hashes of a state at fixed indexes, which servers compare because their states change all the time. They are part of
+ * snapshots. The hashes of the latest single entries show where a difference began; they are only in memory.
+ */
 export class HashHistory {
   #kept: readonly StateHash[] = [];
   #nextIndex = INTERVAL;
+  /** Two rings with a slot for each index. They grow to `MAX_ENTRIES`, so that a short log needs little memory. */
+  readonly #entryHashes: number[] = [];
+  readonly #commands: (string | undefined)[] = [];
+  /** The number of slots that were written, and the index of the last one. */
+  #written = 0;
+  #lastIndex = 0;
 
   get kept(): readonly StateHash[] {
     return this.#kept;
@@ -216,9 +239,26 @@ export class HashHistory {
   }
 
   /** Called before the entry at `index` is applied. Entries without a command are not applied, so indexes may be missing. */
-  beforeEntry(index: number, hash: DataHash): void {
+  beforeEntry(index: number, hash: DataHash, command: string | undefined): void {
+    const missing = this.#written === 0 ? 0 : Math.min(index - this.#lastIndex - 1, MAX_ENTRIES);
+    for (let left = missing; left >= 0; left -= 1) {
+      const slot = this.#written++ % MAX_ENTRIES;
+      this.#entryHashes[slot] = hash.low;
+      this.#commands[slot] = left === 0 ? command : undefined;
+    }
+    this.#lastIndex = index;
     if (index <= this.#nextIndex) return;
     const passedIndex = index - 1 - ((index - 1) % INTERVAL);
     this.kept = [...this.#kept.slice(1 - MAX_KEPT), { index: passedIndex, hash: hash.toString() }];
+  }
+
+  /** See `ReplicatedState.entryHashes`. */
+  entriesUpTo(index: number): readonly EntryHash[] {
+    if (index >= this.#lastIndex) return [];
+    const from = Math.max(index - INTERVAL, this.#lastIndex - this.#entryHashes.length) + 1;
+    return Array.from({ length: index + 2 - from }, (_, at) => {
+      const slot = (this.#written - 1 - (this.#lastIndex - from - at)) % MAX_ENTRIES;
+      return { index: from + at, hash: this.#entryHashes[slot] ?? 0, command: this.#commands[slot] };
+    });
   }
 }

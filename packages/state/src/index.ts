@@ -30,7 +30,7 @@ export {
   encodeRestore,
 } from "./entry.ts";
 export type { Call, CallName } from "./entry.ts";
-export type { StateHash } from "./data-hash.ts";
+export type { EntryHash, StateHash } from "./data-hash.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
 export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
 export { emptyQuery, ReplicatedState, TIME_STEP_MS } from "./replicated-state.ts";

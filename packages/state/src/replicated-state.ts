@@ -6,7 +6,7 @@ import { type ApplyObserver, applyEntry, type CommandFailure } from "./apply.ts"
 import { checkInput, hasSchema } from "./checked.ts";
 import { checkState, Contents } from "./contents.ts";
 import { plainData } from "./data.ts";
-import { DataHash, haveSameHash, type StateHash } from "./data-hash.ts";
+import { DataHash, type EntryHash, haveSameHash, type StateHash } from "./data-hash.ts";
 import type { Context, State } from "./definition.ts";
 import { type Call, decodeCalls, decodeEntry, encodeCall, encodeConditions, type LoggedCall } from "./entry.ts";
 import type { ReadObserver } from "./journal.ts";
@@ -217,6 +217,15 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
    */
   get hashes(): readonly StateHash[] {
     return this.#contents.hashes.kept;
+  }
+
+  /**
+   * Returns the hashes before the 1,024 entries up to `index` and before the next one, which is always the last in the list. The last
+   * entry whose hash is equal on two servers is the one whose effects differed. Only the latest 65,536 entries are known, and
+   * none of a restored snapshot.
+   */
+  entryHashes(index: number): readonly EntryHash[] {
+    return this.#contents.hashes.entriesUpTo(index);
   }
 
   /** How much the state holds, for metrics. */

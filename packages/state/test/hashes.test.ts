@@ -57,6 +57,39 @@ test("the number of hashes is limited: the oldest ones are discarded", () => {
   expect(machine.hashes[0]?.index).toBe(3 * 1024);
 });
 
+test("a state has the hash before each entry of an interval, and the command of the entry", () => {
+  const machine = new ReplicatedState(service);
+  const add = { path: "counters.add", input: { name: "hits", by: 1 } };
+  const batches = [
+    [add, add],
+    [add, { path: "registers.remove", input: { key: "k" } }],
+  ];
+  hit(machine, { from: 1, to: 2044 });
+  machine.apply(batches.map((calls, at) => ({ index: 2045 + at, term: 1, data: encodeCall(calls) })));
+  const hash = Number.parseInt(machine.stateHash().slice(8), 16) | 0;
+  expect(machine.entryHashes(2048), "the interval is incomplete").toEqual([]);
+  hit(machine, { from: 2048, to: 2049 });
+  expect(machine.entryHashes(2048)).toHaveLength(1025);
+  expect(machine.entryHashes(2048).slice(-5, -1)).toMatchObject([
+    { index: 2045, command: "counters.add" },
+    { index: 2046, command: "batch" },
+    { index: 2047, command: undefined, hash },
+    { index: 2048, command: "counters.add", hash },
+  ]);
+});
+
+test("the hashes of entries are limited to the latest 65,536, and to those after a restored snapshot", () => {
+  const machine = new ReplicatedState(service);
+  hit(machine, { from: 1, to: 1500 });
+  const copy = copyOf(machine);
+  for (const each of [machine, copy]) hit(each, { from: 1501, to: 2049 });
+  const entries = machine.entryHashes(2048);
+  expect(copy.entryHashes(2048)).toEqual(entries.filter(({ index }) => index > 1500));
+  hit(machine, { from: 2050, to: 65_536 + 2000 });
+  expect(machine.entryHashes(1024)).toEqual([]);
+  expect(machine.entryHashes(2048)).toEqual(entries.filter(({ index }) => index > 2000));
+});
+
 test.each([0, 1, 62, 63, 64, 65, 66, 16_382, 16_383, 16_384])(
   "text and bytes that differ only behind %d equal units have different hashes",
   (length) => {
