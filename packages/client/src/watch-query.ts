@@ -19,7 +19,7 @@ export class QueryWatch implements Receiver {
   readonly #call: Call;
   /** `timeoutMs`: how long all nodes may fail until the watch does. */
   readonly #bounds: CallBounds;
-  #query: Uint8Array = new Uint8Array();
+  readonly #query: Uint8Array;
   /** The index of the latest answer. */
   #index: number;
   #latest: { readonly answer: unknown } | undefined;
@@ -35,6 +35,7 @@ export class QueryWatch implements Receiver {
   constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
     this.#calls = calls;
     this.#call = call;
+    this.#query = encodeCall(call);
     this.#bounds = bounds;
     this.#index = calls.lastIndex;
   }
@@ -43,7 +44,6 @@ export class QueryWatch implements Receiver {
   async *answers(): AsyncGenerator {
     const { signal } = this.#bounds;
     const { watches, clock, isClosed } = this.#calls;
-    this.#query = encodeCall(this.#call);
     if (isClosed || signal?.aborted === true) return;
     watches.add(this.#stop);
     signal?.addEventListener("abort", this.#stop);

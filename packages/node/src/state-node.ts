@@ -13,6 +13,7 @@ import {
   type Calls,
   commandCallers,
   commandPlanners,
+  copyCall,
   decodeCallOrBatch,
   decodeResult,
   encodeCall,
@@ -125,7 +126,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const watch = queryWatcher({ machine: parts.machine, clock: parts.clock, closing: parts.ending.signal });
     this.watch = queryWatchers(state, (call, options = {}) => {
       checkArgument(watchOptions, "options", options);
-      return watch(call, options.signal);
+      return watch(copyCall(call), options.signal);
     });
   }
 
@@ -245,8 +246,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.#repeat(options, (attempt) => this.#deliver(data, attempt));
   }
 
-  async #read(call: Call, options: QueryOptions): Promise<unknown> {
+  async #read(given: Call, options: QueryOptions): Promise<unknown> {
     checkArgument(readOptions, "options", options);
+    const call = copyCall(given);
     const query = async (attempt: CallOptions) =>
       (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
     return this.#repeat(options, query);

@@ -197,6 +197,15 @@ describe("a node for replicated state", () => {
     expect(await calls).toEqual([1, [{ status: "fulfilled", value: 1 }]]);
   });
 
+  test("a read and a watch have the input of their beginning", async () => {
+    const echo = defineState({ tables: {}, commands: {}, queries: { get: (_, input: { n: number }) => input.n } });
+    await using node = await startNode({ ...correct(), members: { a: "a" }, state: { echo } });
+    const input = { n: 1 };
+    const [read, watch] = [node.read.echo.get(input), node.watch.echo.get(input)];
+    input.n = 2;
+    expect([await read, (await watch.next()).value]).toEqual([1, 1]);
+  });
+
   test.each([{ timeoutMs: "500" }, { timeoutMs: Number.NaN }, { signal: {} }])(
     "rejects the options %j at once",
     async (wrong) => {

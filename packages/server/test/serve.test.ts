@@ -4,7 +4,9 @@ import { once } from "node:events";
 import { get } from "node:http";
 import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
-import type { StateNode } from "@quorate/node";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { startNode, type StateNode } from "@quorate/node";
+import { defineState } from "@quorate/state";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { createToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
@@ -131,6 +133,19 @@ test("a client's watch over HTTP does not delay the end of the service", async (
   const startMs = performance.now();
   await service.close();
   expect(performance.now() - startMs).toBeLessThan(2500);
+});
+
+test("a client's watch has the input of its beginning", async () => {
+  const echo = defineState({ tables: {}, commands: {}, queries: { get: (_, input: { n: number }) => input.n } });
+  const place = { storage: memoryLogStorage(), transport: memoryNetwork().transport("a") };
+  const echoing = await startNode({ cluster: "c", id: "a", members: { a: "a" }, state: { echo }, ...place });
+  await using service = await serve(echoing, { client: 0 });
+  await echoing.ready();
+  await using client = connect<{ echo: typeof echo }>({ endpoints: [service.clientUrl ?? ""] });
+  const input = { n: 1 };
+  const watch = client.watch.echo.get(input);
+  input.n = 2;
+  expect((await watch.next()).value).toBe(1);
 });
 
 test("a node that drains begins no further watch", async () => {

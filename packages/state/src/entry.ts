@@ -110,6 +110,12 @@ export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
   return entry?.type === "batch" ? entry.calls : decodeCall(bytes);
 }
 
+/** Returns a call that later changes of the given input do not affect. Throws `QUORATE_DATA_INVALID`. */
+export function copyCall(call: Call): Call {
+  checkArgument(callShape, "call", call);
+  return typeof call.input === "object" ? { path: call.path, input: transientData(call.input) } : call;
+}
+
 /** Returns the bytes that open a session. The answer is its number. */
 export function encodeOpenSession(): Uint8Array {
   return Uint8Array.of(kind.open);

@@ -20,6 +20,7 @@ export type {
   WatchOptions,
 } from "./definition.ts";
 export {
+  copyCall,
   decodeCall,
   decodeCallOrBatch,
   decodeCalls,
