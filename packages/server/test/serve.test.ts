@@ -148,6 +148,17 @@ test("a client's watch has the input of its beginning", async () => {
   expect((await watch.next()).value).toBe(1);
 });
 
+test("instanceof accepts the same requests and responses as before a port was opened", async () => {
+  const { url } = await start({ http: 0 });
+  const fetched = await fetch(`${url}/livez`);
+  class Special extends Response {}
+  expect(fetched).toBeInstanceOf(Response);
+  expect(new Request("http://a.test").clone()).toBeInstanceOf(Request);
+  expect(Response.json(1)).toBeInstanceOf(Response);
+  expect([new Special(), fetched, {}].map((each) => each instanceof Special)).toEqual([true, false, false]);
+  expect(new Response("copy", fetched).status, "a proxy passes a response as options").toBe(200);
+});
+
 test("a node that drains begins no further watch", async () => {
   const service = await start({});
   await service.drain();

@@ -12,6 +12,7 @@ import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
 import { Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "./early-problems.ts";
+import { restoreInstanceOf } from "./global-classes.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
 /** A host and a port; port 0 lets the system choose. */
@@ -69,6 +70,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     });
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);
+  restoreInstanceOf();
   const connections = new Connections(limits, (incoming, outgoing) => void onRequest(incoming, outgoing));
   server.on("request", (incoming, outgoing) => connections.onRequest(incoming, outgoing));
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => connections.add(socket));
