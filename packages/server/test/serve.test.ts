@@ -189,3 +189,10 @@ test("over HTTP, a call that is too large and a host that is not allowed are rep
   const refused = { code: "QUORATE_HOST_REFUSED", hint: expect.stringContaining("http.hosts") };
   await expect(proxied.read.counters.all()).rejects.toMatchObject(refused);
 });
+
+test("a rejection with an unknown code and without a hint has an empty hint", async () => {
+  const headers = { "content-type": "application/problem+json" };
+  const fetch = async () => new Response('{"code":"QUORATE_LATER","detail":"no"}', { status: 400, headers });
+  await using client = connect<Shop>({ endpoints: ["http://a.test"], fetch });
+  await expect(client.read.counters.all()).rejects.toMatchObject({ code: "QUORATE_LATER", hint: "" });
+});

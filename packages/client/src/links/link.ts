@@ -21,7 +21,7 @@ export function isClientPort(endpoint: string): boolean {
 export function denied(endpoint: string, reason: { code: string; detail: unknown; hint?: unknown }): QuorateError {
   const { code, detail } = reason;
   // Where both exist, the hint of the node is for users of plain HTTP.
-  const hint = errorCatalogue[code]?.hint ?? String(reason.hint);
+  const hint = errorCatalogue[code]?.hint ?? (typeof reason.hint === "string" ? reason.hint : "");
   return new QuorateError({ code, message: `${endpoint}: ${String(detail)}`, hint, details: { endpoint } });
 }
 
