@@ -104,6 +104,19 @@ test("a given connection is used, and left as it was: open, and without a subscr
   expect(received).toHaveLength(1);
 });
 
+test("a given connection whose broker carries less than a control message ends the start, and stays open", async () => {
+  await using stage = await Stage.open("max_payload: 8192");
+  const connection = await connect({ servers: stage.broker.url });
+  onTestFinished(() => connection.close());
+  const identity = { clusterId: "c-1", nodeId: "n1", incarnation: "i" };
+  const transport = natsTransport({ connection, codec: plainCodec() });
+  await expect(transport.start({ identity, onMessage: () => {}, onEvent: () => {} })).rejects.toMatchObject({
+    code: "QUORATE_NATS_PAYLOAD_LIMIT",
+    message: expect.stringContaining("at most 8192 bytes (max_payload), this server sends up to 16384"),
+  });
+  expect(connection.isClosed()).toBe(false);
+});
+
 test("a given connection that refuses to publish, because its owner drains it, does no harm to whoever sends", async () => {
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
