@@ -21,21 +21,13 @@ import {
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./entry-index.ts";
-import {
-  type FileSystem,
-  loadLocked,
-  type LockedPlace,
-  nodeFileSystem,
-  numbersIn,
-  overwrite,
-  persistAgain,
-} from "./file-system.ts";
+import { type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, numbersIn, overwrite } from "./file-system.ts";
 import { hexOf, LOG_ID_BYTES } from "./format.ts";
-import { hardStateFileName, HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
+import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
-import { NotesFile, notesFileName } from "./notes-file.ts";
+import { NotesFile } from "./notes-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
 import { type LogPlace, removeSegment, segmentName, unfinishedSegmentName } from "./segment-files.ts";
@@ -179,6 +171,7 @@ class FileLogStorage implements LogStorage {
     const writer = new LogWriter(parts, hardState, log);
     const notes = new NotesFile(place, writer.supply);
     const noted = await notes.read(names);
+    await slots.persistAgain();
     try {
       await writer.seal();
       await slots.record(hardState, hardStateSequence);
@@ -198,18 +191,15 @@ class FileLogStorage implements LogStorage {
 
   /**
    * Removes the remains of a crash, and persists everything that the recovered state depends on. Readable data need not be
-   * durable: a process may have ended between a write and its sync, or the sync may have failed.
+   * durable: a process may have ended between a write and its sync, or the sync may have failed. Linux then never writes the
+   * data, and may drop it from its cache at any time. The bytes that recovery has verified are therefore written again.
    */
   async #repair(place: LockedPlace, names: readonly string[], log: RecoveredLog | undefined): Promise<void> {
     const { fileSystem, directory } = place;
     for (const name of names) if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
-    // These files have two copies. One must be durable before the other is written.
-    for (const name of [hardStateFileName, notesFileName]) {
-      if (names.includes(name)) await persistAgain(fileSystem, { path: join(directory, name) });
-    }
     await fileSystem.syncDirectory(directory);
     if (log === undefined) return;
-    if (log.lastGroup !== undefined) await persistAgain(fileSystem, log.lastGroup);
+    if (log.lastGroup !== undefined) await overwrite(fileSystem, log.lastGroup);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {
       // After this, no part of the torn write can be mistaken for a later batch.

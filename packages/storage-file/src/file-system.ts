@@ -50,8 +50,8 @@ export type FileSystem = {
 export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 export type LockedPlace = Place & { readonly lock: DirectoryLock };
 
-/** A part of a file. */
-export type FileSpan = { readonly path: string; readonly position: number; readonly length: number };
+/** Bytes and their position in a file. */
+export type FilePart = { readonly path: string; readonly position: number; readonly bytes: Uint8Array };
 
 /** A file, and the mode to open it in. */
 type Opening = { readonly path: string; readonly mode: OpenMode };
@@ -128,7 +128,10 @@ export function readFile(fileSystem: FileSystem, path: string, maxBytes: number 
 }
 
 /** Returns `length` bytes, or fewer at the end of the file. */
-export async function readBytes(file: OpenFile, span: Omit<FileSpan, "path">): Promise<Uint8Array> {
+export async function readBytes(
+  file: OpenFile,
+  span: { readonly position: number; readonly length: number },
+): Promise<Uint8Array> {
   const bytes = new Uint8Array(span.length);
   return bytes.subarray(0, await file.read(bytes, span.position));
 }
@@ -155,24 +158,9 @@ export async function createFile(fileSystem: FileSystem, path: string, parts: It
 }
 
 /** Replaces bytes inside a file durably. This changes no metadata and needs no space. */
-export function overwrite(
-  fileSystem: FileSystem,
-  { path, position, bytes }: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
-): Promise<void> {
+export function overwrite(fileSystem: FileSystem, { path, position, bytes }: FilePart): Promise<void> {
   return withFile(fileSystem, { path, mode: "write" }, async (file) => {
     await file.write(bytes, position);
-    await file.datasync();
-  });
-}
-
-/**
- * Makes a readable file, or a part of it, durable. A sync is not enough: after a failed one, Linux keeps the data readable and never writes it.
- * A crash cannot tear this write, because it changes nothing.
- */
-export function persistAgain(fileSystem: FileSystem, span: FileSpan | { readonly path: string }): Promise<void> {
-  return withFile(fileSystem, { path: span.path, mode: "write" }, async (file) => {
-    const part = "position" in span ? span : { position: 0, length: await file.sizeBytes() };
-    await file.write(await readBytes(file, part), part.position);
     await file.datasync();
   });
 }
@@ -233,9 +221,10 @@ async function makeDirectory(path: string): Promise<void> {
   const firstMade = (await mkdir(path, { recursive: true, mode: privateDirectory })) ?? path;
   // A new directory is durable after a sync of its parent. Also sync the parents of existing directories: the process that
   // created them may have ended before its sync.
-  for (let made = path; made.length >= firstMade.length; made = dirname(made)) {
+  for (let made = path; made.length >= firstMade.length && made !== dirname(made); made = dirname(made)) {
     await syncDirectory(dirname(made)).catch((error: unknown) => {
-      if (codeOf(error) !== "EACCES") throw error;
+      // The parent need not be readable, nor on a file system that can be synced.
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) throw error;
     });
   }
 }

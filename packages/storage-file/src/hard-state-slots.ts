@@ -42,6 +42,8 @@ export class HardStateSlots {
   readonly #place: Place;
   readonly #logId: Uint8Array;
   #newest: HardStateSlot | undefined;
+  /** The index up to which both slots are known to record a compaction. */
+  #recordedIndex = 0;
 
   /** `newest` is the result of `readHardStateSlots`. */
   constructor(place: Place, logId: Uint8Array, newest: HardStateSlot | undefined) {
@@ -60,24 +62,41 @@ export class HardStateSlots {
     await this.#write({ hardState, sequence, base: newest?.base ?? { index: 0, term: 0 } });
   }
 
-  /** Persists a compaction to a durable entry of the log. The segments before that entry may be deleted afterwards. */
+  /**
+   * Persists a compaction to a durable entry of the log. The segments before that entry may be deleted afterwards. The log has
+   * no copy of this base, so both slots get one.
+   */
   async recordBase(base: EntryId): Promise<void> {
     const newest = this.#newest;
-    if (newest !== undefined && base.index > newest.base.index) await this.#write({ ...newest, base });
+    if (newest === undefined || base.index <= this.#recordedIndex) return;
+    const content = base.index > newest.base.index ? { ...newest, base } : newest;
+    await this.#write(content);
+    await this.#write(content);
+    this.#recordedIndex = content.base.index;
   }
 
-  async #write(content: Pick<HardStateSlot, "hardState" | "sequence" | "base">): Promise<void> {
+  /** Writes the newest slot again. It may be readable but not durable, and must be durable before the other one is written. */
+  async persistAgain(): Promise<void> {
+    if (this.#newest !== undefined) await this.#store(this.#newest);
+  }
+
+  #write(content: Pick<HardStateSlot, "hardState" | "sequence" | "base">): Promise<void> {
     const newest = this.#newest;
     const position = newest === undefined ? 0 : 1 - newest.position;
     const generation = (newest?.generation ?? 0) + 1;
-    const slot = { ...content, logId: this.#logId, generation, position };
-    const path = join(this.#place.directory, hardStateFileName);
-    const { fileSystem } = this.#place;
+    return this.#store({ ...content, logId: this.#logId, generation, position });
+  }
+
+  async #store(slot: HardStateSlot): Promise<void> {
+    const { fileSystem, directory } = this.#place;
+    const path = join(directory, hardStateFileName);
     const bytes = encodeSlot(slot);
-    const failed = failedTo({ action: "write term and vote to", path });
     // The file has its full size from the start, so that a vote needs no space.
-    if (newest === undefined) await createFile(fileSystem, path, [Buffer.concat([bytes], 2 * pageBytes)]).catch(failed);
-    else await overwrite(fileSystem, { path, position: position * pageBytes, bytes }).catch(failed);
+    const storing =
+      this.#newest === undefined
+        ? createFile(fileSystem, path, [Buffer.concat([bytes], 2 * pageBytes)])
+        : overwrite(fileSystem, { path, position: slot.position * pageBytes, bytes });
+    await storing.catch(failedTo({ action: "write term and vote to", path }));
     this.#newest = slot;
   }
 }

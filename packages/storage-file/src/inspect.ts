@@ -191,6 +191,8 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
     refuseForgottenVote(place, slot, log);
   });
   const { index, hardState, configurations } = recovery.replay;
+  // The log may lack the record of an early compaction.
+  if (slot !== undefined && betweenFiles === undefined && index.has(slot.base)) index.compactTo(slot.base);
   const unread = { sizeBytes: 0, usedBytes: 0, state: "unread" } as const;
   const isTorn = log !== undefined && log.tornBytes > 0;
   const report: LogReport = {
@@ -199,7 +201,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
     hardState,
     base: index.baseOfPlaces,
     last: { index: index.lastIndex, term: index.lastTerm },
-    configurations,
+    configurations: configurations.filter((entry) => index.has(entry)),
     segments: recovery.segmentIds.map((id) => ({
       file: segmentPath(place, id),
       ...(recovery.segments.get(id) ?? unread),

@@ -31,7 +31,7 @@ export class NotesFile {
     this.#path = join(directory, notesFileName);
   }
 
-  /** Returns the latest notes; undefined without any. Repairs a copy that a crash damaged. */
+  /** Returns the latest notes; undefined without any. Writes them again: a copy may be damaged, or not durable. */
   async read(names: readonly string[]): Promise<string | undefined> {
     if (!names.includes(notesFileName)) return undefined;
     this.#exists = true;
@@ -42,7 +42,7 @@ export class NotesFile {
       const expected = "notes with their checksum";
       throw logCorrupt({ file: this.#path, offset: 0, expected, found: "two damaged copies" });
     }
-    if (first !== second) await this.write(notes);
+    await this.write(notes);
     return notes;
   }
 

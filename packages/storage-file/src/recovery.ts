@@ -2,7 +2,7 @@
 // rejected.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
-import { type FileSpan, numbersIn, type Place, readFile } from "./file-system.ts";
+import { type FilePart, numbersIn, type Place, readFile } from "./file-system.ts";
 import {
   batchKinds,
   decodeSegmentHeader,
@@ -23,7 +23,7 @@ export type RecoveredLog = {
   readonly replay: LogReplay;
   readonly end: SegmentScan;
   /** The last group that was written, if any. It need not be durable; all earlier ones are. */
-  readonly lastGroup: FileSpan | undefined;
+  readonly lastGroup: FilePart | undefined;
   /** The next segment, if its file exists. */
   readonly spare: Segment | undefined;
   /** Number of bytes that a torn write left after the end of the log. */
@@ -52,7 +52,7 @@ export class Recovery {
     const [firstSegmentId = 1] = segmentIds;
     let logId: Uint8Array | undefined;
     let end: SegmentScan | undefined;
-    let lastGroup: FileSpan | undefined;
+    let lastGroup: FilePart | undefined;
     let spare: Segment | undefined;
     let tornBytes = 0;
     for (const [position, segmentId] of segmentIds.entries()) {
@@ -77,7 +77,7 @@ export class Recovery {
       );
       this.segments.set(segmentId, { sizeBytes, usedBytes: end.offset, state: "used" });
       const { groupOffset: at, offset } = end;
-      if (at !== undefined) lastGroup = { path: segment.path, position: at, length: offset - at };
+      if (at !== undefined) lastGroup = { path: segment.path, position: at, bytes: bytes.subarray(at, offset) };
       if (end.lastKind !== batchKinds.end) tornBytes = measureTornWrite(bytes, end);
       if (replay.adopts !== undefined) throw checkpointMissing(segment, end.problem ?? "none");
     }

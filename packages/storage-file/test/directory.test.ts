@@ -1,8 +1,9 @@
 // The store in a real directory: what it makes there, what it leaves alone, and what it says when it cannot work there.
 
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { nodeFileSystem } from "../src/file-system.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection, command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
@@ -68,6 +69,13 @@ test("a path that is a file is refused with a remedy", async () => {
     .load()
     .catch((reason: unknown) => reason);
   expect(error).toMatchObject({ code: "QUORATE_STORAGE_FAILED", hint: expect.stringContaining("another directory") });
+});
+
+test.runIf(process.platform === "linux")("the parent of a directory need not support syncs", async () => {
+  const descriptor = openSync(temporaryDirectory(), "r");
+  const code = await codeOfRejection(nodeFileSystem.makeDirectory(`/proc/self/fd/${descriptor}`));
+  closeSync(descriptor);
+  expect(code).toBeUndefined();
 });
 
 test("a log that spans real segments is found again", async () => {

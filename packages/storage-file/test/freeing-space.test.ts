@@ -2,6 +2,7 @@
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test, vi } from "vitest";
+import { inspectLogOn } from "../src/inspect.ts";
 import { codeOfRejection, command, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -56,6 +57,17 @@ test("a compaction does not wait for a later write of the same turn", async () =
 
 test("a log that has deleted segments ahead of its compaction is opened on a full disk", async () => {
   expect(await findOn(await compactedEarly())).toMatchObject({ base: { index: 3, term: 1 }, entries: [] });
+});
+
+test("an inspection of such a log reports the base that a start finds", async () => {
+  const { report } = await inspectLogOn("/disk", (await compactedEarly()).fileSystem);
+  expect(report).toMatchObject({ base: { index: 3, term: 1 }, last: { index: 3, term: 1 }, damage: undefined });
+});
+
+test.each([0, 4096])("damage to the slot at offset %i of such a log is harmless", async (offset) => {
+  const disk = await compactedEarly();
+  disk.bytesOf("hard-state.bin").fill(0, offset, offset + 512);
+  expect(await findOn(disk)).toMatchObject({ base: { index: 3, term: 1 }, entries: [] });
 });
 
 test("a missing segment after the base of such a log is damage", async () => {

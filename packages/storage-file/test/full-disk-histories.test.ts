@@ -104,7 +104,11 @@ class History {
   async open(): Promise<void> {
     while (this.#steps > 0 && this.#random() < 0.4) await this.#openWithFault();
     this.#mayReject = this.#isClosed = this.#wasToldOfShortage = false;
+    const { report } = await inspectLogOn("/disk", this.#disk.clone().fileSystem);
     const { hardState, log, notes } = await completed(this.#stores.log.load());
+    const inspected = [report.hardState, report.base, report.last.index, report.damage];
+    const isAgreed = isDeepStrictEqual(inspected, [hardState, log.base, log.lastIndex, undefined]);
+    if (!isAgreed) this.problems.push("the inspection differs from the loaded log");
     const range = { firstIndex: log.base.index + 1, lastIndex: log.lastIndex, maxBytes: Number.MAX_SAFE_INTEGER };
     const entries = log.lastIndex === log.base.index ? [] : await completed(this.#stores.log.read(range));
     const snapshot = await completed(this.#stores.snapshots.load());
@@ -184,9 +188,12 @@ class History {
   /** After a while, no segment is left before one with a compacted entry, even if writes wait. */
   async #checkFreedSpace(): Promise<void> {
     await vi.advanceTimersByTimeAsync(5000);
-    const inspection = await inspectLogOn("/disk", this.#disk.clone().fileSystem);
-    const { damage, segments } = inspection.report;
+    const copy = this.#disk.clone();
+    const { damage, segments } = (await inspectLogOn("/disk", copy.fileSystem)).report;
     if (damage !== undefined) this.problems.push(`damage was reported: ${damage.found}`);
+    // Without the slots, the inspection also yields the entries that were compacted early.
+    copy.replace("hard-state.bin", undefined);
+    const inspection = await inspectLogOn("/disk", copy.fileSystem);
     for await (const { file, offset: _, ...entry } of inspection.entries({ firstIndex: 1, lastIndex: Infinity })) {
       const isCompacted = this.#compacted.some((other) => isDeepStrictEqual(other, entry));
       if (isCompacted && file !== segments[0]?.file) this.problems.push(`the segments before ${file} were not deleted`);

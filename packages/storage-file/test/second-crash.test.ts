@@ -3,6 +3,8 @@
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test } from "vitest";
+import { openFileLogStorage } from "../src/file-log-storage.ts";
+import type { FileSystem } from "../src/file-system.ts";
 import { mulberry } from "./histories.ts";
 import { codeOfRejection, command, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
@@ -52,7 +54,10 @@ test("a segment is deleted only when the checkpoint of the next one is durable, 
   expect(await findOn(disk)).toEqual(found);
 });
 
-test("entries whose sync failed are durable once the next process has reported them", async () => {
+test.each([
+  { title: "keeps", evicts: false },
+  { title: "evicts", evicts: true },
+])("entries whose sync failed are durable once they are reported, if the cache $title them", async ({ evicts }) => {
   const disk = new TestDisk();
   const first = storageOn(disk);
   await first.load();
@@ -62,12 +67,38 @@ test("entries whose sync failed are durable once the next process has reported t
   };
   await codeOfRejection(first.write({ entries: [command(2, 1, 5000)] }));
   await first.close();
-  disk.onOperation = () => {};
+  // The directory is synced after the segments were read.
+  disk.onOperation = (operation) => {
+    if (evicts && operation === "syncDirectory") disk.evictCache();
+  };
   const second = storageOn(disk);
   expect((await findIn(second)).entries).toHaveLength(2);
   await second.close();
   disk.restart({ losesPower: true });
   expect((await findOn(disk)).entries).toHaveLength(2);
+});
+
+test.each(["hard-state.bin", "notes.bin"])("a start writes one copy in %s at a time", async (file) => {
+  const disk = new TestDisk();
+  const first = storageOn(disk);
+  await first.load();
+  await Promise.all([writeVote(first, 1), writeNotes(first, 1)]);
+  await first.close();
+  // The power fails during the first write, and leaves all of its bytes invalid.
+  const open: FileSystem["open"] = async (path, mode) => {
+    const opened = await disk.fileSystem.open(path, mode);
+    const write = async (bytes: Uint8Array, position: number): Promise<void> => {
+      disk.bytesOf(file).fill(0xff, position, position + bytes.length);
+      disk.crashAfter(0);
+    };
+    return path.endsWith(file) ? { ...opened, write } : opened;
+  };
+  const second = openFileLogStorage({ directory: "/disk" }, { ...disk.fileSystem, open });
+  expect(await codeOfRejection(second.load())).toBe("QUORATE_STORAGE_FAILED");
+  disk.restart({ losesPower: true });
+  const third = storageOn(disk);
+  expect(await third.load()).toMatchObject({ hardState: { term: 1, votedFor: "n1" }, notes: "1".repeat(2000) });
+  await third.close();
 });
 
 /** Lets this many syncs of the file succeed, and crashes before the next. */

@@ -74,6 +74,11 @@ export class TestDisk {
     this.#crashAt = this.#operations + operations;
   }
 
+  /** The system evicts the data of failed syncs from its cache, as it may at any time. */
+  evictCache(): void {
+    for (const inode of this.#current().values()) inode.current = withoutDropped(inode);
+  }
+
   /** The process is gone and a new one begins; with the power, everything that was not synced goes too, more or less. */
   restart({ losesPower }: { readonly losesPower: boolean }): void {
     this.#crashAt = Number.POSITIVE_INFINITY;
