@@ -16,6 +16,8 @@ const MAX_CHUNK_BYTES = 256 * 1024;
 const RESEND_MS = 500;
 /** Chunks that wait while one is being written; a leader has one under way, so more are repetitions. */
 const MAX_WAITING = 4;
+/** An unfinished snapshot is deleted after this time without a chunk: the leader may have changed, or sent entries instead. */
+const ABANDON_MS = 60_000;
 
 type Transfer = {
   readonly reader: SnapshotReader;
@@ -136,6 +138,7 @@ export class SnapshotReceiver {
   #current: { readonly name: string; readonly writer: SnapshotWriter } | undefined;
   #waiting: SnapshotRequest[] = [];
   #isBusy = false;
+  #abandonAtMs = Number.POSITIVE_INFINITY;
 
   constructor(loop: Loop, store: SnapshotStore, onError: (error: unknown) => void) {
     this.#loop = loop;
@@ -150,6 +153,16 @@ export class SnapshotReceiver {
     if (!this.#isBusy) void this.#drain();
   }
 
+  /** Frees the disk space of a snapshot whose transfer has stopped. Returns when it must be called again. */
+  tick(nowMs: number): number {
+    if (this.#isBusy || this.#current === undefined) return Number.POSITIVE_INFINITY;
+    if (nowMs < this.#abandonAtMs) return this.#abandonAtMs;
+    this.#current.writer.abort().catch(this.#onError);
+    this.#current = undefined;
+    this.latest = undefined;
+    return Number.POSITIVE_INFINITY;
+  }
+
   async #drain(): Promise<void> {
     this.#isBusy = true;
     try {
@@ -159,6 +172,7 @@ export class SnapshotReceiver {
       await this.#discard(error).catch(this.#onError);
     } finally {
       this.#isBusy = false;
+      this.#abandonAtMs = this.#loop.clock.now() + ABANDON_MS;
     }
   }
 

@@ -63,7 +63,7 @@ export class SnapshotWork {
     }
     if (!this.#parts.raft.isLeader) this.#sender.close();
     else if (nowMs >= this.#sender.nextDeadline()) this.#sender.tick(nowMs);
-    return Math.min(this.#sender.nextDeadline(), this.#retryAtMs);
+    return Math.min(this.#sender.nextDeadline(), this.#receiver.tick(nowMs), this.#retryAtMs);
   }
 
   /** Takes a snapshot if the log has grown enough. */

@@ -13,17 +13,16 @@ function start(id: string, options: TestOptions = {}): Promise<TestNode> {
 }
 
 /** Stops the first leader and returns its id. The next leader has compacted entries that the first one lacks. */
-async function leftBehind(): Promise<string> {
+async function leftBehind(text = "a"): Promise<string> {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await start(id);
   const behind = await cluster.elect();
   await cluster.node(behind).close();
   const leader = cluster.node(await cluster.elect());
-  const written = leader.propose(word("a"));
+  const written = leader.propose(word(text));
   await cluster.clock.run(50);
   await written;
-  await leader.takeSnapshot();
-  await cluster.clock.run(200);
+  await Promise.all([leader.takeSnapshot(), cluster.clock.run(200)]);
   return behind;
 }
 
@@ -68,4 +67,35 @@ test("a node whose disk damages a received snapshot stops instead of rejecting i
   const node = await start(id, { snapshots: { store } });
   await cluster.clock.run(2_000);
   expect(node.currentStatus().state).toBe("failed");
+});
+
+test("a node deletes a snapshot whose transfer has stopped for a minute, and can receive it again", async () => {
+  const text = "a".repeat(600_000);
+  const id = await leftBehind(text);
+  const inner = memorySnapshotStore(cluster.disks.get(id));
+  const calls: string[] = [];
+  const store: SnapshotStore = {
+    load: () => inner.load(),
+    openLatest: () => inner.openLatest(),
+    close: () => inner.close(),
+    async create(position) {
+      if (calls.push("create") === 1) cluster.isolate(id);
+      const writer = await inner.create(position);
+      const abort = writer.abort.bind(writer);
+      writer.abort = () => {
+        calls.push("abort");
+        return abort();
+      };
+      return writer;
+    },
+  };
+  const node = await start(id, { snapshots: { store } });
+  await cluster.clock.run(55_000);
+  expect(calls).toEqual(["create"]);
+  await cluster.clock.run(10_000);
+  expect(calls).toEqual(["create", "abort"]);
+  expect(node.currentStatus().incomingSnapshot).toBeUndefined();
+  cluster.network.heal();
+  await cluster.clock.run(3_000);
+  expect((await node.query("all", { consistency: "stale" })).answer).toEqual([text]);
 });
