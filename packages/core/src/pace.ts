@@ -70,9 +70,10 @@ export class Pace {
     this.hasResumed = false;
   }
 
-  /** Records a commit of the leader. Within a stream of commits, the next entries carry the commit index at no cost. */
+  /** Records a commit of the leader. Within a stream, the next entries carry the commit index at no cost; also with fixed timing. */
   onCommit(now: number): void {
-    if (!this.options.adaptive) return;
+    // Commits of one moment count as one.
+    if (now === this.#committedAt) return;
     const gapMs = STREAM_SHARE * this.options.heartbeatMs;
     this.announceAt = now - this.#committedAt < gapMs ? now + gapMs : now;
     this.#committedAt = now;

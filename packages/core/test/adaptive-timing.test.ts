@@ -166,8 +166,8 @@ test("a leader that is paused repeatedly stays the leader and requests a grace, 
   expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([1, undefined]);
 });
 
-test("a leader announces a single commit at once, and a stream of commits when it pauses", () => {
-  const server = idleLeader();
+test.each([true, false])("a leader announces a single commit at once, a stream at its end: adaptive %s", (adaptive) => {
+  const server = idleLeader({ timing: { adaptive } });
   const commit = () => {
     server.raft.propose(bytes("x"));
     server.wait(1);
