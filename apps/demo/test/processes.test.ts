@@ -106,6 +106,12 @@ test("only a log entry whose message is `ready` is the ready line", () => {
   expect(isReadyLine("null")).toBe(false);
 });
 
+test("a port is not returned again while its server may be starting", async () => {
+  const ports: number[] = [];
+  for (let call = 0; call < 10; call += 1) ports.push(...(await findFreePorts(80)));
+  expect(new Set(ports).size).toBe(800);
+});
+
 test("free ports are distinct and can be listened on", async () => {
   const ports = await findFreePorts(9);
   expect(new Set(ports).size).toBe(9);
