@@ -58,15 +58,16 @@ function foreign(): Codec {
 
 const seeds = process.env["CI"] === "true" ? 20 : 6;
 
-async function firstFailure(later: Codec): Promise<SimulationFailure | undefined> {
+/** With `property`, other failures are passed over: one mistake may violate several properties, and the seed decides which first. */
+async function firstFailure(later: Codec, property?: string): Promise<SimulationFailure | undefined> {
   const builds: readonly Build[] = [presentBuild, { ...presentBuild, name: "later", codec: later }];
   for (let seed = 1; seed <= seeds; seed++) {
     try {
       const faults = { upgrade: 40, crash: 20, isolate: 10 };
       await simulate({ seed, builds, faults, thinkMs: 50, shrinkRuns: 0, ...registers() });
     } catch (error) {
-      if (error instanceof SimulationFailure) return error;
-      throw error;
+      if (!(error instanceof SimulationFailure)) throw error;
+      if (property === undefined || error.property === property) return error;
     }
   }
   return undefined;
@@ -84,6 +85,6 @@ test.each([
   },
   { what: "writes a format of its own", later: foreign(), property: "liveness" },
 ])("a later version that $what is found", async ({ later, property }) => {
-  const failure = await firstFailure(later);
+  const failure = await firstFailure(later, property);
   expect(failure?.property).toBe(property);
 });
