@@ -33,17 +33,23 @@ export function mayLose(cluster: Cluster, id: NodeId): boolean {
 
 /**
  * True if a server may come back on this older copy of its disk. Every other server must know a later generation of its store,
- * and it must not be able to decide alone: otherwise no peer would detect the copy in time.
+ * and it must not be able to decide alone: otherwise no peer would detect the copy in time. For the same reason, the copy must
+ * know a later generation of every store that is an older copy already.
  */
 export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
   const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
   const decidesAlone = configuration === undefined || isQuorum(configuration, (voter) => voter === id);
-  const isKnownTo = ({ durable }: Machine): boolean => {
-    const { peers = [] } = readNotes(durable.notes);
-    const known = peers.find((peer) => peer.nodeId === id && peer.incarnation === copy.identity?.incarnation);
-    return (known?.generation ?? 0) > generationIn(copy.notes);
-  };
-  return !decidesAlone && mayLose(cluster, id) && cluster.machines.every((each) => each.id === id || isKnownTo(each));
+  const others = cluster.machines.filter((each) => each.id !== id);
+  const isDetected = ({ id: other, durable, disk }: Machine): boolean =>
+    knowsLater(durable, id, copy) && (!disk.isOutdated || knowsLater(copy, other, durable));
+  return !decidesAlone && mayLose(cluster, id) && others.every(isDetected);
+}
+
+/** True if the notes of `witness` have a later generation of this store of the server `id`. */
+function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
+  const { peers = [] } = readNotes(witness.notes);
+  const known = peers.find((peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation);
+  return (known?.generation ?? 0) > generationIn(store.notes);
 }
 
 function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
