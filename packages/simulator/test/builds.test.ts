@@ -11,14 +11,15 @@ function secondWith(habits: Habits): Build {
   return { ...presentBuild, name: "second", codec: jsonCodec(habits) };
 }
 
-async function failureOf(second: Build): Promise<SimulationFailure> {
+/** With `property`, other failures are passed over: one mistake may violate several properties, and the seed decides which first. */
+async function failureOf(second: Build, property?: string): Promise<SimulationFailure> {
   for (let seed = 1; seed <= 40; seed++) {
     try {
       const faults = { upgrade: 40, crash: 20, isolate: 10 };
       await simulate({ seed, builds: [first, second], faults, thinkMs: 50, shrinkRuns: 0, ...registers() });
     } catch (error) {
-      if (error instanceof SimulationFailure) return error;
-      throw error;
+      if (!(error instanceof SimulationFailure)) throw error;
+      if (property === undefined || error.property === property) return error;
     }
   }
   throw new Error("no run failed");
@@ -80,6 +81,7 @@ describe("a build that does not understand another one is found", () => {
           isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) + 1 } : fields,
         onRead: (fields) => (isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) - 1 } : fields),
       }),
+      "true progress",
     );
     expect(failure.property).toBe("true progress");
   });
