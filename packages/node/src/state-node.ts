@@ -178,18 +178,15 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * Rejects like `RaftNode.propose`, on other members than the leader with `QUORATE_NOT_LEADER`, and with the errors of
    * `ReplicatedState.admit`. `answerOf` reads the result.
    */
-  async propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
-    const { machine, clock, wallClock, leadership } = this.#parts;
-    const admitted = this.#admit(data);
-    const termMs = leadership.sinceMs === undefined ? 0 : clock.now() - leadership.sinceMs;
-    const due = machine.due(wallClock(), this.#isUpgraded, termMs);
-    if (due !== undefined) {
-      // The calls behind it depend on its time, so it must not expire before them. If it is rejected, so are they.
-      this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
-      this.#isUpgraded = false;
-      if (machine.isUpgradeDue) void this.#comparePrograms();
+  propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
+    // Not `async`: its frame would stay in memory until the entry is committed.
+    try {
+      const admitted = this.#admit(data);
+      this.#proposeConditions();
+      return this.raft.propose(admitted, options);
+    } catch (error) {
+      return Promise.reject(error);
     }
-    return await this.raft.propose(admitted, options);
   }
 
   /**
@@ -289,6 +286,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
     // Without another leader, and after its end, this node reports the reason.
     if (leader === this.id || this.signal.aborted) return (await this.propose(data, options)).result;
     return decodeResult(await this.#parts.peers.call(leader, data, options));
+  }
+
+  /** Proposes the time and the rules, if they are due. */
+  #proposeConditions(): void {
+    const { machine, clock, wallClock, leadership } = this.#parts;
+    const termMs = leadership.sinceMs === undefined ? 0 : clock.now() - leadership.sinceMs;
+    const due = machine.due(wallClock(), this.#isUpgraded, termMs);
+    if (due === undefined) return;
+    // The calls behind it depend on its time, so it must not expire before them. If it is rejected, so are they.
+    this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
+    this.#isUpgraded = false;
+    if (machine.isUpgradeDue) void this.#comparePrograms();
   }
 
   /** Only the leader decides what may enter the log. Elsewhere the proposal is refused anyway, with the name of the leader. */

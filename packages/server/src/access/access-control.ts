@@ -55,6 +55,8 @@ type Account = {
   readonly limits: AccessLimits;
   readonly usage: Usage;
 };
+/** The hashes of a token, if the client has sent one, and its connection. */
+type Credentials = { readonly hashes: readonly string[] | undefined; readonly remote: Remote };
 type AccessParts = AccessOptions & {
   readonly ports?: readonly ExposedPort[];
   readonly state?: State;
@@ -150,12 +152,13 @@ export class AccessControl {
     const parts =
       token?.startsWith(memberPrefix) === true ? token.slice(memberPrefix.length).split(".", maxProofs) : undefined;
     const hashes = token === undefined ? undefined : (parts ?? [token]).map(hashToken);
-    const lookUp = (): Account | ClientRefusal => this.#lookUp(hashes, remote);
-    const account = lookUp();
-    return "code" in account ? account : new Caller(this, { account, lookUp, remote });
+    const credentials = { hashes, remote };
+    const account = this.lookUp(credentials);
+    return "code" in account ? account : new Caller(this, credentials, account);
   }
 
-  #lookUp(hashes: readonly string[] | undefined, remote: Remote): Account | ClientRefusal {
+  /** Returns the account that the current rules give to these credentials. */
+  lookUp({ hashes, remote }: Credentials): Account | ClientRefusal {
     if (this.isOpen) return this.#anonymous;
     if (hashes !== undefined) {
       const account = hashes.map((hash) => this.#tokens.get(hash)).find((found) => found !== undefined);
@@ -169,22 +172,16 @@ export class AccessControl {
   }
 }
 
-type CallerParts = {
-  readonly account: Account;
-  readonly lookUp: () => Account | ClientRefusal;
-  readonly remote: Remote;
-};
-
 /** An identified client, for one HTTP request or one connection to the client port. */
 export class Caller {
   readonly control: AccessControl;
-  readonly #parts: CallerParts;
+  readonly #credentials: Credentials;
   #account: Account;
 
-  constructor(control: AccessControl, parts: CallerParts) {
+  constructor(control: AccessControl, credentials: Credentials, account: Account) {
     this.control = control;
-    this.#parts = parts;
-    this.#account = parts.account;
+    this.#credentials = credentials;
+    this.#account = account;
   }
 
   get hasByteLimit(): boolean {
@@ -193,7 +190,7 @@ export class Caller {
 
   /** Applies the current rules. Returns a refusal if the token or certificate is no longer accepted. */
   refresh(): ClientRefusal | undefined {
-    const account = this.#parts.lookUp();
+    const account = this.control.lookUp(this.#credentials);
     if ("code" in account) return account;
     this.#account = account;
     return undefined;
@@ -256,7 +253,12 @@ export class Caller {
     // The leader records the request when it arrives there.
     if (result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER") return;
     const request = { action: action.slice(0, 1024), input: input.slice(0, 1024) };
-    this.control.onAudit?.({ client: this.#account.name, address: this.#parts.remote.address, ...request, result });
+    this.control.onAudit?.({
+      client: this.#account.name,
+      address: this.#credentials.remote.address,
+      ...request,
+      result,
+    });
   }
 
   #currentUsage(): Usage {

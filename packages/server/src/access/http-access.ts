@@ -2,13 +2,14 @@
 
 import { codeOf } from "@quorate/contracts";
 import { earlyProblem } from "../http/early-problems.ts";
-import { Exchange, type RouteContext } from "../http/exchange.ts";
+import { type Arrival, Exchange, type RouteContext } from "../http/exchange.ts";
 import { healthCheckAt } from "../http/probes.ts";
 import { pathOf } from "../http/problem.ts";
 import type { Answer } from "../http/routes.ts";
 import type { Caller, ClientRefusal } from "./access-control.ts";
 
-type ServedRoute = RouteContext & { readonly answer: Answer };
+/** A route with the function that answers it. */
+export type ServedRoute = RouteContext & { readonly method: string; readonly answer: Answer };
 
 const auditedBytes = 1024;
 
@@ -21,45 +22,53 @@ export function tokenOf({ headers }: Request): string | undefined {
 export async function answerUnidentified(
   request: Request,
   { code, detail }: ClientRefusal,
-  respond: () => Response | Promise<Response>,
+  respond: (request: Request) => Response | Promise<Response>,
 ): Promise<Response> {
   const [path = ""] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
   const check = healthCheckAt(path);
   if (check !== undefined) {
-    const response = await respond();
+    const response = await respond(request);
     if (check === "livez" && response.ok) return response;
     return new Response(null, { status: response.status, headers: { "cache-control": "no-store" } });
   }
   // For a browser, the body of the 401 is the cluster page: the same bytes on every node, which ask for a token.
   const page =
-    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond() : undefined;
+    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond(request) : undefined;
   const { body, headers } = page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
   return new Response(body, { status: 401, headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']] });
 }
 
 /** Answers the request of an identified client. */
-export async function answerCaller(caller: Caller, request: Request, route: ServedRoute): Promise<Response> {
-  const { role, answer } = route;
-  const isAudited = role === "admin" && caller.control.onAudit !== undefined;
+export function answerCaller(route: ServedRoute, arrival: Arrival): Promise<Response> {
+  const { caller } = arrival;
+  const isAudited = route.role === "admin" && caller.control.onAudit !== undefined;
+  return isAudited || caller.hasByteLimit ? answerObserved(route, arrival, isAudited) : answer(route, arrival);
+}
+
+async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
+  const exchange = new Exchange(route, arrival);
+  const { caller } = arrival;
+  try {
+    caller.require(route.role);
+    const response = await route.answer(exchange);
+    if (response?.status === undefined)
+      throw new Error(`the route ${route.method} ${route.path} has returned no Response`);
+    const isWatch =
+      !caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true;
+    return isWatch ? asWatch(caller, response) : response;
+  } catch (error) {
+    return exchange.failure(error);
+  }
+}
+
+/** Counts the bytes of both bodies, and records an administrative request. */
+async function answerObserved(route: ServedRoute, { caller, request }: Arrival, isAudited: boolean): Promise<Response> {
   let input = "";
   const onBytes = (bytes: Uint8Array): void => {
     caller.countBytes(bytes.length);
     if (isAudited && input.length < auditedBytes) input += Buffer.from(bytes.subarray(0, auditedBytes)).toString();
   };
-  const isObserved = isAudited || caller.hasByteLimit;
-  const exchange = new Exchange(route, isObserved ? observedRequest(request, onBytes) : request, caller);
-  let response: Response;
-  try {
-    caller.require(role);
-    response = await answer(exchange);
-    // The router discards the body of this response, which would leave a stream open.
-    if (request.method === "HEAD") response = await withoutBody(response);
-    else if (!caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true) {
-      response = asWatch(caller, response);
-    }
-  } catch (error) {
-    response = exchange.failure(error);
-  }
+  const response = await answer(route, { caller, request: observedRequest(request, onBytes) });
   if (isAudited)
     caller.audit({ action: `${request.method} ${pathOf(request.url)}`, input, result: await resultOf(response) });
   if (!caller.hasByteLimit) return response;
@@ -74,11 +83,6 @@ export function asWatch(caller: Caller, response: Response): Response {
     void response.body?.cancel();
     throw error;
   }
-}
-
-async function withoutBody({ body, status, headers }: Response): Promise<Response> {
-  await body?.cancel();
-  return new Response(null, { status, headers });
 }
 
 async function resultOf(response: Response): Promise<string> {

@@ -1,12 +1,12 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
 import { pageResponse } from "@quorate/dashboard";
-import { Hono } from "hono";
 import * as v from "valibot";
 import { AccessControl, anonymousCaller } from "../access/access-control.ts";
-import type { Caller, Remote, RequiredRole } from "../access/access-control.ts";
-import { answerCaller, answerUnidentified, tokenOf } from "../access/http-access.ts";
+import type { Remote, RequiredRole } from "../access/access-control.ts";
+import { answerCaller, answerUnidentified, type ServedRoute, tokenOf } from "../access/http-access.ts";
 import type { Service } from "../service-node.ts";
+import type { Arrival } from "./exchange.ts";
 import { transferLeadership } from "./leadership.ts";
 import { addMember, changeMember, changeMembers, getMembers, readmitMember, removeMember } from "./members.ts";
 import { corsHeaders, type HostRules, refuseOtherSites } from "./guard.ts";
@@ -14,14 +14,15 @@ import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
 import { optional } from "./operation.ts";
 import * as responses from "./responses.ts";
-import { pathOf, problemResponse, requestError } from "./problem.ts";
+import { pathOf, problemResponse } from "./problem.ts";
 import { healthCheckAt, livenessResponse, ReadinessRoute } from "./probes.ts";
+import { Router } from "./router.ts";
 import { builtIn, type BuiltInAnswer, type Route } from "./routes.ts";
 import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
 import { statusResponse } from "./status.ts";
 
-/** Answers one request. Never rejects. */
-export type HttpHandler = (request: Request, remote?: Remote) => Response | Promise<Response>;
+/** Answers one request. Never rejects. `body` saves reading the request's body, if all of it has arrived. */
+export type HttpHandler = (request: Request, remote?: Remote, body?: Uint8Array) => Response | Promise<Response>;
 
 /** A route of the application or of every service. The role `member` admits other nodes and all clients. */
 export type ListedRoute = Omit<Route, "role"> & { readonly role: RequiredRole };
@@ -44,28 +45,35 @@ export type HttpOptions = {
 export function createHttpHandler(service: Service, options: HttpOptions = {}): HttpInterface {
   const { hostRules = { hosts: [], refusesOtherHosts: false }, access = new AccessControl() } = options;
   const routes = routeTable(service, options);
-  const app = createApp(service, routes);
+  const served = routes.map((route) => ({ ...route, service, parameters: parametersOf(route.path) }));
+  const router = new Router(served);
   // Routes of the application never receive a request without credentials, whatever their paths are.
-  const [common, anonymous] = [createApp(service, routes.slice(options.routes?.length)), anonymousCaller()];
+  const [common, anonymous] = [new Router(served.slice(options.routes?.length)), anonymousCaller()];
   const corsRules = { rules: hostRules, isOpen: access.isOpen };
-  const answer: HttpHandler = (request, remote) => {
+  const dispatch = (among: Router<ServedRoute>, arrival: Arrival): Response | Promise<Response> => {
+    const route = among.find(arrival.request);
+    return route === undefined ? among.refuse(service, arrival.request) : answerCaller(route, arrival);
+  };
+  const answerAnonymous: HttpHandler = (request) => dispatch(common, { request, caller: anonymous });
+  const answer: HttpHandler = (request, remote, body) => {
     const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
-    if ("code" in caller) return answerUnidentified(request, caller, () => common.fetch(request, anonymous));
+    if ("code" in caller) return answerUnidentified(request, caller, answerAnonymous);
     caller.countRequest();
     // Load balancers choose any host for their health checks.
     if (healthCheckAt(pathOf(request.url)) === undefined) refuseOtherSites(service, request, hostRules);
-    return app.fetch(request, caller);
+    return dispatch(router, { request, caller, body });
   };
-  const handle: HttpHandler = async (request, remote) => {
+  const handle: HttpHandler = async (request, remote, body) => {
     const cors = corsHeaders(service, request, corsRules);
     // A browser sends its preflight without credentials.
     if (cors !== undefined && request.method === "OPTIONS") return new Response(null, { status: 204, headers: cors });
     let response: Response;
     try {
-      response = await answer(request, remote);
+      response = await answer(request, remote, body);
     } catch (error) {
       response = problemResponse(service, request.url, error);
     }
+    if (request.method === "HEAD") response = withoutBody(response);
     // A connection that is kept alive would hold up the shutdown until it is cut.
     if (service.isDraining()) response.headers.set("connection", "close");
     if (cors !== undefined) for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
@@ -121,27 +129,8 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
   return table;
 }
 
-function createApp(service: Service, routes: readonly ListedRoute[]): Hono<{ Bindings: Caller }> {
-  const app = new Hono<{ Bindings: Caller }>();
-  const methods = new Map<string, string[]>();
-  for (const { method, path, role, answer } of routes) {
-    methods.set(path, [...(methods.get(path) ?? []), method]);
-    const route = { service, path, role, answer, parameters: parametersOf(path) };
-    app.on(method, path, ({ env: caller, req }) => answerCaller(caller, req.raw, route));
-  }
-  // A router of its own: Hono is faster if only one handler matches a request.
-  const others = new Hono();
-  for (const [path, known] of methods) {
-    const allow = [...known, ...(known.includes("GET") ? ["HEAD"] : [])].toSorted().join(", ");
-    others.all(path, ({ req: { method, url } }) => {
-      const error = requestError("QUORATE_METHOD_NOT_ALLOWED", `${method} is not allowed here; allowed: ${allow}.`);
-      return problemResponse(service, url, error, { headers: { allow } });
-    });
-  }
-  others.notFound(({ req }) =>
-    problemResponse(service, req.url, requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route.")),
-  );
-  app.notFound(({ req }) => others.fetch(req.raw));
-  app.onError((error, { req }) => problemResponse(service, req.url, error));
-  return app;
+/** Also ends a stream, which would otherwise stay open. */
+function withoutBody({ body, status, headers }: Response): Response {
+  body?.cancel().catch(() => {}); // nobody waits for this body
+  return new Response(null, { status, headers });
 }

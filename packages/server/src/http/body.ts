@@ -24,7 +24,10 @@ const jsonType = /^application\/json[ \t]*(?:;[ \t]*charset="?utf-8"?[ \t]*)?;?$
  *
  * Throws `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`, `QUORATE_REQUEST_INVALID`.
  */
-export async function readValue(request: Request, emptyAllowed: boolean): Promise<JsonValue | undefined> {
+export async function readValue(
+  { request, body }: { readonly request: Request; readonly body?: Uint8Array | undefined },
+  emptyAllowed: boolean,
+): Promise<JsonValue | undefined> {
   const { headers } = request;
   const contentType = headers.get("content-type");
   const length = headers.get("content-length");
@@ -38,7 +41,7 @@ export async function readValue(request: Request, emptyAllowed: boolean): Promis
   }
   let bytes: Uint8Array | ArrayBuffer;
   try {
-    bytes = await (length === null ? readStream(request) : request.arrayBuffer());
+    bytes = body ?? (await (length === null ? readStream(request) : request.arrayBuffer()));
   } catch (error) {
     if (codeOf(error) === "QUORATE_TOO_LARGE") throw error;
     // The client is slow or gone: no defect of this node.

@@ -187,6 +187,11 @@ export class Connections {
   }
 }
 
+/** Returns the body of a request, if all of it had arrived when the request was passed on. */
+export function arrivedBody(incoming: object): Uint8Array | undefined {
+  return "rawBody" in incoming && incoming.rawBody instanceof Uint8Array ? incoming.rawBody : undefined;
+}
+
 function isBusy({ responses }: Connection): boolean {
   return responses.length > 0;
 }

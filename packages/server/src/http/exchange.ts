@@ -18,6 +18,9 @@ export type RouteContext = {
   readonly parameters: ReadonlyMap<string, number>;
 };
 
+/** The request of an identified client. `body` has the bytes of its body, if they have all arrived. */
+export type Arrival = { readonly request: Request; readonly caller: Caller; readonly body?: Uint8Array | undefined };
+
 /** A request and the way to its answer. Everything here throws errors that become problems. */
 export class Exchange {
   readonly request: Request;
@@ -26,12 +29,14 @@ export class Exchange {
   /** Headers of the answer, also if it is a problem. */
   readonly headers: Record<string, string> = {};
   readonly #route: RouteContext;
+  readonly #arrival: Arrival;
   #facts: AnswerFacts | undefined;
 
-  constructor(route: RouteContext, request: Request, caller: Caller) {
+  constructor(route: RouteContext, arrival: Arrival) {
     this.#route = route;
-    this.request = request;
-    this.caller = caller;
+    this.#arrival = arrival;
+    this.request = arrival.request;
+    this.caller = arrival.caller;
   }
 
   /** Returns a parameter of the path, such as `name` of `/v1/counters/:name`, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
@@ -43,12 +48,12 @@ export class Exchange {
 
   /** Reads the body: a JSON object with some of these members. Throws the errors of `readValue`. */
   async body(members: readonly string[], options: { readonly mayBeEmpty?: boolean } = {}): Promise<JsonObject> {
-    return checkMembers(await readValue(this.request, options.mayBeEmpty ?? false), members);
+    return checkMembers(await readValue(this.#arrival, options.mayBeEmpty ?? false), members);
   }
 
   /** Reads the body: any JSON value, or undefined if it is empty. Throws the errors of `readValue`. */
   async value(): Promise<JsonValue | undefined> {
-    const value = await readValue(this.request, true);
+    const value = await readValue(this.#arrival, true);
     return value === undefined ? undefined : storable(value, "The body");
   }
 

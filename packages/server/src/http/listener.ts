@@ -10,7 +10,7 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../access/port-tls.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
-import { Connections } from "./connections.ts";
+import { arrivedBody, Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "./early-problems.ts";
 import { restoreInstanceOf } from "./global-classes.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
@@ -100,10 +100,13 @@ function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
-  const answer: Parameters<typeof getRequestListener>[0] = (request, { incoming: { headers, httpVersion, socket } }) =>
-    headers.host === undefined && httpVersion !== "1.0"
-      ? earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.")
-      : handler(request, tls?.remoteOf(socket) ?? { address: addressOf(socket) });
+  const answer: Parameters<typeof getRequestListener>[0] = (request, { incoming }) => {
+    const { headers, httpVersion, socket } = incoming;
+    if (headers.host === undefined && httpVersion !== "1.0") {
+      return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
+    }
+    return handler(request, tls?.remoteOf(socket) ?? { address: addressOf(socket) }, arrivedBody(incoming));
+  };
   return getRequestListener(answer, {
     // HTTP/1.0 has no Host header, and health checks of load balancers use it.
     hostname: "localhost",

@@ -4,7 +4,7 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 import * as v from "valibot";
 import type { Role } from "../access/rules.ts";
-import { checkMembers, readValue } from "./body.ts";
+import type { JsonObject } from "./body.ts";
 import { requestError } from "./problem.ts";
 
 /** Synchronous schemas by name, of valibot or another Standard Schema library. A field is optional if its schema accepts undefined. */
@@ -33,25 +33,19 @@ type ValuesOf<F> = F extends Fields
 /** The checked query parameters, headers and body members of a request, in one object. */
 export type InputOf<O extends Operation> = ValuesOf<O["query"]> & ValuesOf<O["headers"]> & ValuesOf<O["body"]>;
 
-/** Returns the function that reads and checks a request. It rejects with the errors of `readValue`. */
-export function inputReader<O extends Operation>(operation: O): (request: Request) => Promise<InputOf<O>> {
-  const { kind, query, headers, body } = operation;
+/** Returns the function that checks the query and the headers of a request. It throws `QUORATE_REQUEST_INVALID`. */
+export function headReader({ kind, query, headers }: Operation): (request: Request) => object {
   const conditions = kind === "write" ? ["If-Match", "If-None-Match"] : [];
   const refused = conditions.filter((name) => headers?.[name] === undefined).map((name) => name.toLowerCase());
-  let mayBeEmpty: boolean | undefined;
-  return async (request) => {
+  return (request) => {
     refuseHeaders(request.headers, refused);
-    const input = {};
-    if (query !== undefined) Object.assign(input, checkQuery(query, request.url));
-    if (headers !== undefined) Object.assign(input, checkHeaders(headers, request.headers));
-    if (typeof body === "object") {
-      mayBeEmpty ??= Object.values(body).every(isOptional);
-      const members = checkMembers(await readValue(request, mayBeEmpty), Object.keys(body));
-      const memberOf = (name: string): unknown => (Object.hasOwn(members, name) ? members[name] : undefined);
-      Object.assign(input, checkFields(body, "member", memberOf));
-    }
-    return input as InputOf<O>; // the outputs of these three groups of schemas
+    const input = query === undefined ? {} : checkQuery(query, request.url);
+    return headers === undefined ? input : Object.assign(input, checkHeaders(headers, request.headers));
   };
+}
+
+export function checkBody<F extends Fields>(fields: F, members: JsonObject): ValuesOf<F> {
+  return checkFields(fields, "member", (name) => (Object.hasOwn(members, name) ? members[name] : undefined));
 }
 
 export function checkQuery<F extends Fields>(fields: F, url: string): ValuesOf<F> {

@@ -6,7 +6,7 @@ import { type Calls, commandCallers, queryCallers, type Reads, type State } from
 import type { Role } from "../access/rules.ts";
 import type { Service } from "../service-node.ts";
 import type { Exchange } from "./exchange.ts";
-import { type InputOf, inputReader, type Operation } from "./operation.ts";
+import { checkBody, headReader, type InputOf, isOptional, type Operation } from "./operation.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
 export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & { readonly operation?: Operation };
@@ -91,8 +91,19 @@ export function builtIn<const O extends Operation>(
 }
 
 function checked<O extends Operation>(operation: O, answer: CheckedAnswer<O>): Answer {
-  const readInput = inputReader(operation);
-  const respond: Answer = (exchange) => readInput(exchange.request).then((input) => answer(exchange, input));
+  const { body } = operation;
+  const readHead = headReader(operation);
+  const members = typeof body === "object" ? Object.keys(body) : [];
+  let options: { readonly mayBeEmpty: boolean } | undefined;
+  const respond: Answer = (exchange) => {
+    // The outputs of the schemas of query and headers; those of the body are added below.
+    const input = readHead(exchange.request) as InputOf<O> & object;
+    if (typeof body !== "object") return answer(exchange, input);
+    options ??= { mayBeEmpty: Object.values(body).every(isOptional) };
+    return exchange
+      .body(members, options)
+      .then((sent) => answer(exchange, Object.assign(input, checkBody(body, sent))));
+  };
   return Object.assign(respond, { operation });
 }
 
