@@ -4,6 +4,7 @@ import { isQuorateError } from "@quorate/contracts";
 import {
   answerOf,
   CallerSession,
+  copyCallOrBatch,
   decodeCallOrBatch,
   encodeCall,
   encodeCloseSession,
@@ -43,8 +44,8 @@ export class NumberedCalls {
 
   /** Resolves with the result of a command, which takes effect once. Throws `QUORATE_DATA_INVALID`, or rejects as `PendingCall`. */
   submit(kind: CallKind, given: Command, bounds: CallBounds, lostSessions = 0): Promise<CallResult> {
-    // The caller may change its input after this function has returned.
-    const command = this.#session === undefined ? decodeCallOrBatch(encodeCall(given)) : given;
+    // The caller may change its input after this function has returned. A repetition comes from the bytes that were sent.
+    const command = this.#session === undefined && lostSessions === 0 ? copyCallOrBatch(given) : given;
     const pending = new PendingCall(this.#calls, kind, bounds);
     const send = (): void => {
       if (pending.isOver) return;

@@ -14,7 +14,7 @@ import {
   commandCallers,
   commandPlanners,
   copyCall,
-  decodeCallOrBatch,
+  copyCallOrBatch,
   decodeResult,
   encodeCall,
   encodeFailure,
@@ -225,7 +225,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     const opened = this.#openedSession();
     // The caller may change its input while the session is opened.
-    const command = opened === undefined ? decodeCallOrBatch(encodeCall(call)) : call;
+    const command = opened === undefined ? copyCallOrBatch(call) : call;
     const session = opened ?? (await this.#openSession(options));
     const name = session.next();
     if (name === undefined) throw busy("calls of this member");

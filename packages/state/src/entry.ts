@@ -70,7 +70,7 @@ export function encodeCall(call: Call | readonly Call[], name?: CallName): Uint8
   checkArgument(callShape, "call", call);
   checkArgument(nameShape, "name", name);
   const batch = "path" in call ? 0 : BATCH;
-  const calls = ("path" in call ? [call] : call).map(({ path, input }) => ({ path, input: transientData(input) }));
+  const calls = ("path" in call ? [call] : call).map(loggedCall);
   return bytesOf((writer) => {
     if (name === undefined) writer.byte(kind.call + batch);
     else if ("key" in name) {
@@ -114,6 +114,16 @@ export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
 export function copyCall(call: Call): Call {
   checkArgument(callShape, "call", call);
   return typeof call.input === "object" ? { path: call.path, input: transientData(call.input) } : call;
+}
+
+/** Like `copyCall`, for a call or a batch, and also checks inputs that need no copy. Throws `QUORATE_DATA_INVALID`. */
+export function copyCallOrBatch(call: Call | readonly Call[]): Call | readonly Call[] {
+  checkArgument(callShape, "call", call);
+  return "path" in call ? loggedCall(call) : call.map(loggedCall);
+}
+
+function loggedCall({ path, input }: Call): LoggedCall {
+  return { path, input: transientData(input) };
 }
 
 /** Returns the bytes that open a session. The answer is its number. */

@@ -21,6 +21,7 @@ export type {
 } from "./definition.ts";
 export {
   copyCall,
+  copyCallOrBatch,
   decodeCall,
   decodeCallOrBatch,
   decodeCalls,
