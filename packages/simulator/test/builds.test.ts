@@ -1,7 +1,8 @@
 // Clusters whose nodes run different builds and roll from one to another under faults; and builds that do not understand each
 // other, which must be found.
 import { describe, expect, test } from "vitest";
-import { type Build, presentBuild, registers, simulate, SimulationFailure } from "../src/index.ts";
+import { type Build, presentBuild, registers, simulate, type SimulationFailure } from "../src/index.ts";
+import { firstFailure } from "./support/first-failure.ts";
 import { type Habits, jsonCodec } from "./support/json-codec.ts";
 import { sumOf } from "./support/sums.ts";
 
@@ -11,18 +12,8 @@ function secondWith(habits: Habits): Build {
   return { ...presentBuild, name: "second", codec: jsonCodec(habits) };
 }
 
-/** With `property`, other failures are passed over: one mistake may violate several properties, and the seed decides which first. */
-async function failureOf(second: Build, property?: string): Promise<SimulationFailure> {
-  for (let seed = 1; seed <= 40; seed++) {
-    try {
-      const faults = { upgrade: 40, crash: 20, isolate: 10 };
-      await simulate({ seed, builds: [first, second], faults, thinkMs: 50, shrinkRuns: 0, ...registers() });
-    } catch (error) {
-      if (!(error instanceof SimulationFailure)) throw error;
-      if (property === undefined || error.property === property) return error;
-    }
-  }
-  throw new Error("no run failed");
+function failureOf(second: Build, passedOver?: readonly string[]): Promise<SimulationFailure | undefined> {
+  return firstFailure([first, second], { seeds: 40, passedOver });
 }
 
 describe("a cluster of two builds", () => {
@@ -81,9 +72,10 @@ describe("a build that does not understand another one is found", () => {
           isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) + 1 } : fields,
         onRead: (fields) => (isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) - 1 } : fields),
       }),
-      "true progress",
+      // The leader may commit the entry that it counted too early.
+      ["durable commitment"],
     );
-    expect(failure.property).toBe("true progress");
+    expect(failure?.property).toBe("true progress");
   });
 
   test("when it calls a field by another name", async () => {
@@ -93,14 +85,14 @@ describe("a build that does not understand another one is found", () => {
         onRead: ({ commands, ...fields }) => (commands === undefined ? fields : { ...fields, entries: commands }),
       }),
     );
-    expect(failure.property).toBe("liveness");
+    expect(failure?.property).toBe("liveness");
   });
 
   test("and the failure names the builds, and no playground", async () => {
     const broken = secondWith({ onRead: (fields) => ({ ...fields, term: 1 + Number(fields["term"]) }) });
     const failure = await failureOf(broken);
-    expect(failure.message).toContain("  builds, // first, second");
-    expect(failure.message).not.toContain("playground");
+    expect(failure?.message).toContain("  builds, // first, second");
+    expect(failure?.message).not.toContain("playground");
   });
 });
 

@@ -1,7 +1,8 @@
 // What a later version may add without anybody noticing, and what must not change meaning: a version that does is found.
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Envelope, Message } from "@quorate/contracts";
-import { type Build, registers, simulate, SimulationFailure } from "@quorate/simulator";
+import type { SimulationFailure } from "@quorate/simulator";
+import { firstFailure } from "@quorate/simulator/test/support/first-failure.ts";
 import { Packr } from "msgpackr";
 import { expect, test } from "vitest";
 import { presentBuild } from "../src/builds.ts";
@@ -58,23 +59,12 @@ function foreign(): Codec {
 
 const seeds = process.env["CI"] === "true" ? 20 : 6;
 
-/** With `property`, other failures are passed over: one mistake may violate several properties, and the seed decides which first. */
-async function firstFailure(later: Codec, property?: string): Promise<SimulationFailure | undefined> {
-  const builds: readonly Build[] = [presentBuild, { ...presentBuild, name: "later", codec: later }];
-  for (let seed = 1; seed <= seeds; seed++) {
-    try {
-      const faults = { upgrade: 40, crash: 20, isolate: 10 };
-      await simulate({ seed, builds, faults, thinkMs: 50, shrinkRuns: 0, ...registers() });
-    } catch (error) {
-      if (!(error instanceof SimulationFailure)) throw error;
-      if (property === undefined || error.property === property) return error;
-    }
-  }
-  return undefined;
+function failureOf(later: Codec, passedOver?: readonly string[]): Promise<SimulationFailure | undefined> {
+  return firstFailure([presentBuild, { ...presentBuild, name: "later", codec: later }], { seeds, passedOver });
 }
 
 test("a later version may add elements to messages: this one skips them", async () => {
-  expect((await firstFailure(talkative()))?.message).toBeUndefined();
+  expect((await failureOf(talkative()))?.message).toBeUndefined();
 });
 
 test.each([
@@ -82,9 +72,11 @@ test.each([
     what: "counts an acknowledgement from the next index",
     later: estranged({ written: shiftMatch(1), read: shiftMatch(-1) }),
     property: "true progress",
+    // The leader may commit the entry that it counted too early.
+    passedOver: ["durable commitment"],
   },
   { what: "writes a format of its own", later: foreign(), property: "liveness" },
-])("a later version that $what is found", async ({ later, property }) => {
-  const failure = await firstFailure(later, property);
+])("a later version that $what is found", async ({ later, property, passedOver }) => {
+  const failure = await failureOf(later, passedOver);
   expect(failure?.property).toBe(property);
 });
