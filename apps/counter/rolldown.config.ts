@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
 
 /** The licences of the bundled libraries require their texts beside the copies. */
-const licences: Plugin = {
+const licences = (fileName: string): Plugin => ({
   name: "licences",
   generateBundle() {
     const folders = [...this.getModuleIds()].flatMap(
@@ -14,34 +14,36 @@ const licences: Plugin = {
       const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name)) ?? "package.json";
       return `## ${folder.split("node_modules/").at(-1)}\n\n${readFileSync(`${folder}/${file}`, "utf8")}`;
     });
-    this.emitFile({ type: "asset", fileName: "bin-licences.txt", source: texts.join("\n") });
+    if (texts.length > 0) this.emitFile({ type: "asset", fileName, source: texts.join("\n") });
   },
-};
+});
 
 /** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
-const relocatable = /(counter.src.manifest\.ts|storage-sqlite.dist.worker-link\.js)$/;
+const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
 const files: Plugin = {
   name: "files",
-  buildStart() {
-    for (const name of readdirSync("dist")) if (name.startsWith("bin-")) rmSync(`dist/${name}`);
-  },
   transform(code, id) {
     if (!code.includes("import.meta") || /node_modules|rolldown/.test(id) || relocatable.test(id)) return;
     this.error(`${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`);
   },
 };
 
-const common: RolldownOptions = { platform: "node", transform: { target: "node22" } };
+const cleanUp: Plugin = {
+  name: "clean-up",
+  buildStart() {
+    for (const name of readdirSync("dist")) if (name.startsWith("bin-")) rmSync(`dist/${name}`);
+  },
+};
+
 const chunkName = "bin-[name].cjs";
 
-export default defineConfig([
+const bundles: readonly RolldownOptions[] = [
   {
-    ...common,
     input: { process: "src/cli/process.ts" },
     // Large, and only `quorate tls` loads it.
     external: ["node-forge"],
-    plugins: [files, licences],
+    plugins: [cleanUp],
     // Node loads CommonJS faster, and then loads only those parts of its own modules that are used.
     output: {
       dir: "dist",
@@ -53,7 +55,6 @@ export default defineConfig([
     },
   },
   {
-    ...common,
     input: {
       bin: "src/bin.ts",
       worker: fileURLToPath(new URL("worker.js", import.meta.resolve("@quorate/storage-sqlite"))),
@@ -66,4 +67,13 @@ export default defineConfig([
     ],
     output: { dir: "dist", comments: false },
   },
-]);
+];
+
+export default defineConfig(
+  bundles.map<RolldownOptions>((bundle, at) => ({
+    ...bundle,
+    platform: "node",
+    transform: { target: "node22" },
+    plugins: [bundle.plugins, files, licences(`bin-licences-${at + 1}.txt`)],
+  })),
+);
