@@ -161,7 +161,9 @@ export class ClientConnection {
       case "hello":
         return this.#onHello(payload);
       case "ping":
-        return void this.#channel.write(frameOf("alive"));
+        // Bounds the memory for a client that sends but never reads. The bytes that wait are a sign of life too.
+        if (this.unreadBytes() === 0) this.#channel.write(frameOf("alive"));
+        return undefined;
       case "requests":
         if (this.#state !== "open") return undefined;
         this.usedAtMs = this.#parts.clock.now();
@@ -298,7 +300,7 @@ export class ClientConnection {
 
   #flush(): void {
     if (this.#state === "ended" || this.#frames.isEmpty) return;
-    if (this.#channel.write(this.#frames.take())) return;
+    if (this.#channel.write(this.#frames.take(this.unreadBytes() > 0))) return;
     this.#isFull = true;
     this.#updateReading();
     // Requests that were taken before are still answered, but not without bound.

@@ -100,6 +100,29 @@ test("a client that reads nothing for too long is cut off", async () => {
   expect(client.isClosed).toBe(true);
 });
 
+test("small answers that a client does not read keep no buffer in memory that the limits do not count", async () => {
+  cluster = await Cluster.start();
+  const client = await RawClient.open(cluster);
+  const write = vi.spyOn(client.far.channel, "write");
+  client.far.isStalled = true;
+  for (const request of many(5)) {
+    client.send(request);
+    await cluster.clock.run(10);
+  }
+  const uncountedBytes = write.mock.calls.map(([frame]) => frame.buffer.byteLength - frame.length);
+  // The first one was written before the node could see that the client does not read.
+  expect(uncountedBytes.slice(1)).toEqual([0, 0, 0, 0]);
+});
+
+test("a client that sends pings and does not read gets no more than one answer", async () => {
+  cluster = await Cluster.start();
+  const client = await RawClient.open(cluster);
+  client.far.isStalled = true;
+  for (let count = 0; count < 100; count += 1) client.near.channel.write(frameOf("ping"));
+  await cluster.clock.run(10);
+  expect(client.far.channel.bufferedBytes()).toBe(frameOf("alive").length);
+});
+
 test("a request that is too large is refused, and the connection goes on", async () => {
   cluster = await Cluster.start({ maxRequestBytes: 100 });
   const client = await RawClient.open(cluster);

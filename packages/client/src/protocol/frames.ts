@@ -94,12 +94,16 @@ export class MessageWriter {
     this.#bytes.set(content, start + lengthBytes + startBytes);
   }
 
-  /** Returns the frame with all messages, and begins the next one. */
-  take(): Uint8Array {
+  /**
+   * Returns the frame with all messages, and begins the next one.
+   *
+   * @param mayWait The frame may be kept for long. It then shares no buffer with others, all of which it would keep in memory.
+   */
+  take(mayWait = false): Uint8Array {
     // Each connection has a writer, and none must keep a large buffer: such a one is handed over instead of copied.
     const isLarge = this.#bytes.length > 4 * fullBytes;
     const filled = this.#bytes.subarray(0, this.#length);
-    const frame = isLarge ? filled : pool.copy(filled);
+    const frame = isLarge ? filled : mayWait ? filled.slice() : pool.copy(filled);
     writeHeader(frame, this.#type);
     this.#length = headerBytes;
     if (isLarge) this.#allocate(initialBytes);
