@@ -2,7 +2,7 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { QueryOptions } from "@quorate/node";
-import { type Call, decodeCall, encodeResult, type ReplicatedState } from "@quorate/state";
+import { type Call, decodeCall, emptyQuery, encodeResult, type ReplicatedState } from "@quorate/state";
 import { answered, type NodeAnswers, type ServedNode } from "./node-answers.ts";
 import type { ServiceNode } from "./service-node.ts";
 
@@ -86,7 +86,8 @@ export class OpenWatches {
     const begin = async (): Promise<void> => {
       if (this.#isClosed) throw ended(CLOSING);
       this.#checkLater();
-      await node.query(call, { consistency: "stale", ...conditions });
+      // Only waits: the watch runs the query itself.
+      await node.query(emptyQuery, { consistency: "stale", ...conditions });
       if (!watch.isOver) stop = machine.watch(call, { clock, onAnswer, onError });
     };
     this.#open.add(onError);

@@ -56,6 +56,14 @@ describe.each(wires)("over %s", (wire) => {
     expect(cluster.clock.now() - startMs).toBeLessThan(2200);
   });
 
+  test("a watch runs its query once when it opens", async () => {
+    cluster = await Cluster.start();
+    const query = vi.spyOn(cluster.member("a").node.machine, "query");
+    await cluster.settle(cluster.connect(wire, ["a"]).watch.counters.get("hits").next());
+    // The run that gives the answer is that of `machine.watch`.
+    expect(query).not.toHaveBeenCalledWith(expect.objectContaining({ path: "counters.get" }));
+  });
+
   test("a slow reader misses answers, but not the latest one", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
