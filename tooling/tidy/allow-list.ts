@@ -4,6 +4,12 @@ import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
   {
+    rule: "lint-exceptions",
+    path: "packages/state/src/key-table.ts",
+    subject: "unicorn/no-new-array",
+    reason: "The argument is a length, and `Array.from` takes 30 times as long.",
+  },
+  {
     rule: "used-dependencies",
     path: "tooling/release-check/package.json",
     subject: "@arethetypeswrong/cli",

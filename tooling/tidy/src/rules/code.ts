@@ -8,6 +8,7 @@ export const codeRules = {
   "opening-comment": openingComment,
   "function-size": functionSize,
   syntax,
+  "lint-exceptions": lintExceptions,
   documented,
   "error-codes": errorCodes,
   "named-tests": namedTests,
@@ -100,6 +101,20 @@ export function* syntax({ sources }: Repository): Findings {
         yield found("private", "write `#name`: it is private at run time too");
       if ("key" in node && "definite" in node && node.definite)
         yield found("!", "give the field a value, do not promise one with `!`");
+    }
+  }
+}
+
+/** A comment or a second configuration could switch off any rule of oxlint, also those that keep the core pure and packages portable. */
+export function* lintExceptions({ files, sources }: Repository): Findings {
+  const message = "this switches rules of oxlint off: follow them, or give the reason in tooling/tidy/allow-list.ts";
+  for (const path of files.keys())
+    if (/\/\.oxlintrc|(^|\/)(\.eslintignore|oxlint\.config)/.test(path)) yield { path, message };
+  for (const { path, text, comments } of sources) {
+    for (const { value, start } of comments) {
+      // The subject has all rules that the comment names, so that an exception covers no other one.
+      const subject = /^\W*(?:ox|es)lint-disable\S*([^]*?)(?:\s--\s|$)/.exec(value)?.[1]?.trim();
+      if (subject !== undefined) yield { path, line: lineAt(text, start), message, subject };
     }
   }
 }
