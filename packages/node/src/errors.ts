@@ -79,6 +79,12 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
   });
 }
 
+/** A peer has recognised the store of this node as an older copy. */
+export function storeOutdated(details: { readonly nodeId: NodeId; readonly peer: NodeId }): QuorateError {
+  const message = `the store of ${details.nodeId} is an older copy of itself: ${details.peer} has stored a later state of it`;
+  return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
+}
+
 /** The code and hint of a failure whose error has none of its own, by its origin. */
 const failures = {
   storage: { code: "QUORATE_STORAGE_FAILED", hint: "find out why the disk refuses, then restart the node" },

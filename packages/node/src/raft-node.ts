@@ -100,7 +100,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * others as `suppressed`. Options of a wrong type are refused before anything is opened.
    *
    * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_MEMBERS_MISMATCH`, `QUORATE_LOG_CORRUPT`,
-   * `QUORATE_TIMEOUTS_UNSAFE`, `QUORATE_OPTIONS_INVALID`, or what the storage or transport rejects with.
+   * `QUORATE_STORE_OUTDATED`, `QUORATE_TIMEOUTS_UNSAFE`, `QUORATE_OPTIONS_INVALID`, or what the storage or transport rejects with.
    */
   static async start<Query, Answer, Result>(
     options: RaftNodeOptions<Query, Answer, Result>,

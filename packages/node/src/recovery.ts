@@ -16,6 +16,7 @@ import {
   type RestoredState,
 } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
+import { storeOutdated } from "./errors.ts";
 import { readSnapshot } from "./snapshot-bytes.ts";
 import { type StoreNotes, withNewRun } from "./store-history.ts";
 
@@ -42,7 +43,9 @@ export async function recover(options: Options): Promise<Recovered> {
   const snapshot = await snapshots?.store.load();
   const identity = await claimIdentity(stored, snapshot, options);
   // The storage vouches that the notes are those that a node wrote.
-  const notes = withNewRun(stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes), random);
+  const previous = stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes);
+  if (previous?.refusedBy !== undefined) throw storeOutdated({ nodeId: identity.nodeId, peer: previous.refusedBy });
+  const notes = withNewRun(previous, random);
   // The new run is durable before peers learn of it, so that they can distinguish it from a start on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
   if (snapshot === undefined || snapshots === undefined) {

@@ -1,10 +1,13 @@
 // Before this node exchanges anything else with a peer, the peer confirms that this store is not an older copy of itself; see
 // store-history.ts. Until then messages of Raft to and from that peer wait, or are dropped: to Raft that is a slow network.
-// So a node never votes for, follows or acknowledges to a peer that knows more about its store than the store does.
+// So a node never votes for, follows or acknowledges to a peer that has stored a later generation of its store. Any other peer
+// confirms an older copy, and acknowledged writes can then be lost. To prevent that, a restart would have to wait for more
+// than a majority. "Restored backups of a data directory" in apps/counter/MEMBERSHIP.md lists these cases.
 
-import { type Message, QuorateError, type StoreCheckRequest, type StoreCheckResponse } from "@quorate/contracts";
+import type { Message, StoreCheckRequest, StoreCheckResponse } from "@quorate/contracts";
 import { isRaftMessage } from "@quorate/contracts/adapter-kit";
 import type { Message as RaftMessage, NodeId } from "@quorate/core";
+import { storeOutdated } from "./errors.ts";
 import { encodeJson } from "./json.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerBook } from "./peer-book.ts";
@@ -183,9 +186,9 @@ export class StoreCheck {
     // A response to an earlier run of this node does not apply to the present state of the store.
     if (run !== currentRun(this.#history)) return;
     if (!isContinued) {
-      const message = `the store of ${this.#nodeId} is an older copy of itself: ${from} has stored a later state of it`;
-      const details = { nodeId: this.#nodeId, peer: from, generation };
-      throw new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
+      // A supervisor restarts this node, and no peer may recognise the copy then. Closing the storage waits for this write.
+      this.#store({ ...this.#notes, refusedBy: from }, this.#history);
+      throw storeOutdated({ nodeId: this.#nodeId, peer: from });
     }
     this.#confirmed.set(from, Math.max(generation, this.#confirmed.get(from) ?? 0));
     for (const proceed of this.#waiting.get(from) ?? []) proceed();

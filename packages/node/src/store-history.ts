@@ -28,9 +28,14 @@ export type KnownStore = {
   readonly run: number;
 };
 
-export type StoreNotes = { readonly history: StoreHistory; readonly peers: readonly KnownStore[] };
+export type StoreNotes = {
+  readonly history: StoreHistory;
+  readonly peers: readonly KnownStore[];
+  /** The peer that recognised this store as an older copy. No node starts from such a store again. */
+  readonly refusedBy?: NodeId;
+};
 
-/** A peer that was away during more starts than this cannot recognise an older copy. */
+/** A peer that had no contact with a store during so many starts may no longer recognise it as an older copy. */
 const MAX_RUNS = 64;
 const MAX_KNOWN_STORES = 64;
 

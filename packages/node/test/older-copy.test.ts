@@ -1,7 +1,8 @@
 // A store that was replaced by an older copy of itself: a restored backup, or a virtual machine that was set back. It is sound, but it
 // has forgotten what its node promised since.
-import { afterEach, expect, test } from "vitest";
-import { TestCluster, WordList, word } from "./support/cluster.ts";
+import { memoryDisk } from "@quorate/memory";
+import { afterEach, describe, expect, test } from "vitest";
+import { rejectionOf, TestCluster, WordList, word } from "./support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -60,7 +61,7 @@ test("a copy of a running node is recognised when the node ran on for more than 
   expect(machine.words).toEqual(["first", "acknowledged", "later"]);
 });
 
-test("an older copy is recognised however often it was started without its peers", async () => {
+test("an older copy is recognised after several starts without its peers", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   const copy = copyOf("n2");
@@ -94,4 +95,193 @@ test("restarts on the same store are no older copies, whether peers heard of eac
     "running",
     "running",
   ]);
+});
+
+/** Stops a node; its next start uses this copy, or without one an empty disk. */
+async function replaceDisk(id: string, copy = memoryDisk()): Promise<void> {
+  await cluster.node(id).close();
+  cluster.disks.set(id, copy);
+}
+
+/** Returns a copy of a store, whose next generation reaches all peers that run and are connected. */
+async function olderCopyOf(id: string) {
+  const copy = copyOf(id);
+  await restart(id);
+  await cluster.clock.run(1_000);
+  return copy;
+}
+
+function cut(one: string, other: string): void {
+  cluster.network.cut({ from: one, to: other });
+  cluster.network.cut({ from: other, to: one });
+}
+
+async function stop(...ids: readonly string[]): Promise<void> {
+  for (const id of ids) await cluster.node(id).close();
+}
+
+function statusOf(id: string) {
+  return cluster.node(id).currentStatus();
+}
+
+/** The words of the leader, once there is one. */
+async function wordsOfLeader(): Promise<readonly string[]> {
+  const words = cluster.node(await cluster.elect()).query("all");
+  await cluster.clock.run(50);
+  return (await words).answer;
+}
+
+describe("a recognised copy", () => {
+  test("stays stopped under a supervisor that starts it more often than a store keeps runs", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    await restart("n2", await olderCopyOf("n2"));
+    for (let start = 0; start < 70; start += 1) {
+      await cluster.clock.run(100);
+      await restart("n2").catch(() => undefined);
+    }
+    await cluster.clock.run(100);
+    expect(statusOf("n2").state).not.toBe("running");
+    expect(await rejectionOf(restart("n2"))).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+  });
+
+  test("stays stopped when the only peer that recognised it is down", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    await stop("n3");
+    const copy = await olderCopyOf("n2");
+    await write("acknowledged");
+    await restart("n2", copy);
+    await cluster.clock.run(100);
+    await stop("n1");
+    await restart("n3");
+    await restart("n2").catch(() => undefined);
+    await cluster.clock.run(5_000);
+    await restart("n1");
+    expect(await wordsOfLeader()).toEqual(["first", "acknowledged"]);
+  });
+});
+
+describe("peers without the later generation do no harm:", () => {
+  test("a peer with an empty disk does not elect an older copy, and is not readmitted by it", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    const copy = await olderCopyOf("n2");
+    await write("acknowledged");
+    await stop("n1");
+    await replaceDisk("n3");
+    await restart("n2", copy);
+    await restart("n3");
+    await cluster.clock.run(5_000);
+    expect(statusOf("n2")).toMatchObject({ state: "running", leaderId: undefined });
+    expect(statusOf("n3")).toMatchObject({ state: "running", lastIndex: 0 });
+  });
+
+  test("a readmitted peer learns the generation at its first contact, and recognises an older copy", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    const copy = await olderCopyOf("n2");
+    await replaceDisk("n3");
+    await restart("n3");
+    await cluster.clock.run(5_000);
+    const machine = await loseWriteUnless(copy);
+    expect(machine.words).toEqual(["first", "acknowledged", "later"]);
+  });
+
+  test("two older copies of five confirm each other, but elect no leader", async () => {
+    cluster = await TestCluster.started(5);
+    await write("first");
+    const [first, second] = [copyOf("n1"), await olderCopyOf("n2")];
+    await olderCopyOf("n1");
+    await write("acknowledged");
+    await stop(...cluster.ids);
+    await restart("n1", first);
+    await restart("n2", second);
+    await cluster.clock.run(5_000);
+    for (const id of ["n1", "n2"]) expect(statusOf(id)).toMatchObject({ state: "running", leaderId: undefined });
+    for (const id of ["n3", "n4", "n5"]) await restart(id);
+    expect(await wordsOfLeader()).toEqual(["first", "acknowledged"]);
+    expect(["n1", "n2"].map((id) => statusOf(id).state)).toEqual(["failed", "failed"]);
+  });
+});
+
+// The limits that apps/counter/MEMBERSHIP.md states.
+describe("an older copy is not recognised, and an acknowledged write is lost,", () => {
+  test("with a peer that was away since the copy was taken: one term has two leaders", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    await stop(...cluster.ids);
+    const copy = copyOf("n2");
+    for (const id of ["n1", "n2"]) await restart(id);
+    await write("acknowledged");
+    const { term } = statusOf("n1");
+    await stop("n1");
+    await restart("n2", copy);
+    await restart("n3");
+    expect(await wordsOfLeader()).toEqual(["first"]);
+    expect(statusOf("n3").term).toBe(term);
+  });
+
+  test("with a peer that was readmitted without contact with the copied node", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    const copy = await olderCopyOf("n2");
+    await replaceDisk("n3");
+    cut("n2", "n3");
+    await restart("n3");
+    await cluster.clock.run(5_000);
+    await stop("n3");
+    await write("acknowledged");
+    await stop("n1");
+    await restart("n2", copy);
+    cluster.network.heal();
+    await restart("n3");
+    expect(await wordsOfLeader()).toEqual(["first"]);
+  });
+
+  test("if the candidate lacks the later generation, although another of its voters has it", async () => {
+    cluster = await TestCluster.started(5);
+    await write("first");
+    await stop("n5");
+    const copy = await olderCopyOf("n2");
+    await stop("n4");
+    await write("acknowledged");
+    await stop("n1", "n3");
+    cut("n2", "n4");
+    await restart("n2", copy);
+    for (const id of ["n4", "n5"]) await restart(id);
+    expect(await wordsOfLeader()).toEqual(["first"]);
+  });
+
+  test("if the copy was started 65 times without its peers", async () => {
+    cluster = await TestCluster.started(3);
+    await write("first");
+    const copy = await olderCopyOf("n2");
+    await stop("n3");
+    await write("acknowledged");
+    await stop("n1");
+    await replaceDisk("n2", copy);
+    for (let start = 0; start < 65; start += 1) await restart("n2");
+    await restart("n3");
+    expect(await wordsOfLeader()).toEqual(["first"]);
+  });
+
+  test("if two older copies of five were a majority when they were taken", async () => {
+    cluster = new TestCluster(5);
+    const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
+    for (const id of cluster.ids) await cluster.start(id, { configuration });
+    await write("first");
+    const copies = ["n1", "n2"].map((id) => [id, copyOf(id)] as const);
+    const leader = cluster.node(await cluster.elect());
+    for (const type of ["addLearner", "promote"] as const) {
+      const changed = leader.changeMembership(["n4", "n5"].map((id) => ({ type, id })));
+      await cluster.clock.run(61_000);
+      await changed;
+    }
+    await write("acknowledged");
+    await stop(...cluster.ids);
+    for (const [id, copy] of copies) await replaceDisk(id, copy);
+    for (const [id] of copies) await cluster.start(id, { configuration });
+    expect(await wordsOfLeader()).toEqual(["first"]);
+  });
 });

@@ -250,6 +250,7 @@ export class Machine implements ObservedNode {
     const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
     if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
     else if (boot.clusterId !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH") world.reached.identityRefused += 1;
+    else if (this.disk.isOutdated && code === "QUORATE_STORE_OUTDATED") world.reached.oldCopiesRefused += 1;
     else if (this.disk.failure === undefined) report("unexpected stop", `${this.id} did not start: ${String(error)}`);
   }
 

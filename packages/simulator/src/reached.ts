@@ -64,7 +64,7 @@ const situations = {
   leaseReads: 0,
   /** A node refused to start on a damaged disk. */
   damageRefused: 0,
-  /** A node stopped because a peer recognised its store as an older copy. */
+  /** A node stopped, or did not start, because a peer recognised its store as an older copy. */
   oldCopiesRefused: 0,
   /** A node refused to start with the id of another cluster. */
   identityRefused: 0,

@@ -1,7 +1,7 @@
 // A node whose files are damaged or have lost what it had acknowledged stops, is rebuilt from the others when it is told to,
 // and nothing is lost.
 
-import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
@@ -109,16 +109,26 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
     await cluster.kill("n3");
     for (let count = 1; count <= 20; count += 1) await client.call.counters.add({ name: "hits", by: 1 });
     await Promise.all([cluster.kill("n1"), cluster.kill("n2")]);
-    rmSync(data, { recursive: true });
-    renameSync(`${data}-copy`, data);
+    const putBack = (): void => {
+      rmSync(data, { recursive: true });
+      cpSync(`${data}-copy`, data, { recursive: true });
+    };
+    putBack();
     const third = cluster.launch("n3");
     const outdated = cluster.launch("n2");
     await expect(outdated.exited).resolves.toEqual({ code: 1, signal: null });
     expect(outdated.output).toContain("QUORATE_STORE_OUTDATED");
     expect(outdated.output).toContain("older copy of itself");
 
+    // The directory has stored the refusal: the next start ends before it contacts a peer.
+    const again = cluster.launch("n2");
+    await expect(again.exited).resolves.toEqual({ code: 1, signal: null });
+    expect(again.output).toContain("older copy of itself");
+    expect(again.output).toContain("The node did not start");
+
     await cluster.start("n1");
     await third.ready;
+    putBack();
     changeStorage(configFile, { onCorruption: "rebuild" });
     const told = cluster.launch("n2");
     await expect(told.exited).resolves.toEqual({ code: 1, signal: null });
