@@ -22,6 +22,15 @@ describe("an older copy of a disk", () => {
     expect(await copiesOf(3, [isolated, restarted, oldCopy])).toEqual([0, 0]);
   });
 
+  test.each([
+    ["is not forgotten by a wiped peer before it is refused", 3_050, 0],
+    ["may be forgotten by a wiped peer after it was refused", 3_200, 1],
+  ])("%s", async (_title, atMs, wipes) => {
+    const script = [oldCopy, { fault: "wipe", node: "n2", downMs: 100, atMs }] as const;
+    const { faults } = await simulate({ seed: 1, nodes: 5, faults: "none", script, ...registers() });
+    expect(faults).toMatchObject({ oldCopy: 1, wipe: wipes });
+  });
+
   test("is not put in place where the other disks are too few to go on", async () => {
     expect(await copiesOf(1, [oldCopy])).toEqual([0, 0]);
     expect(await copiesOf(2, [oldCopy])).toEqual([0, 0]);

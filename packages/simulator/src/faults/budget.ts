@@ -31,18 +31,24 @@ export function mayLose(cluster: Cluster, id: NodeId): boolean {
   });
 }
 
-/**
- * True if a server may come back on this older copy of its disk. Every other server must know a later generation of its store,
- * and it must not be able to decide alone: otherwise no peer would detect the copy in time. For the same reason, the copy must
- * know a later generation of every store that is an older copy already.
- */
+/** True if a server may come back on this older copy of its disk. It must not be able to decide before a peer detects it. */
 export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
   const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
   const decidesAlone = configuration === undefined || isQuorum(configuration, (voter) => voter === id);
-  const others = cluster.machines.filter((each) => each.id !== id);
-  const isDetected = ({ id: other, durable, disk }: Machine): boolean =>
-    knowsLater(durable, id, copy) && (!disk.isOutdated || knowsLater(copy, other, durable));
-  return !decidesAlone && mayLose(cluster, id) && others.every(isDetected);
+  return !decidesAlone && mayLose(cluster, id) && mayForget(cluster, id, copy);
+}
+
+/**
+ * True if a disk may be replaced by this older copy, or without one by an empty disk. Until an older copy has stored its refusal,
+ * every other server must have a later generation of it. That includes servers that are not members: they may be added.
+ */
+export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
+  return machines.every(({ id: other, durable, disk }) => {
+    if (other === id) return true;
+    const needsWitness = disk.isOutdated && readNotes(durable.notes).refusedBy === undefined;
+    if (copy === undefined) return !needsWitness;
+    return knowsLater(durable, id, copy) && (!needsWitness || knowsLater(copy, other, durable));
+  });
 }
 
 /** True if the notes of `witness` have a later generation of this store of the server `id`. */

@@ -8,7 +8,7 @@ import type { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Action, ActionOf, LinkName, TimedAction } from "./action.ts";
 import { draws } from "./action-draw.ts";
-import { mayPutBack } from "./budget.ts";
+import { mayForget, mayPutBack } from "./budget.ts";
 import { noFaults } from "./fault-options.ts";
 
 const MINUTE_MS = 60_000;
@@ -68,7 +68,8 @@ export class Nemesis {
           machine.crash();
         }
         // An operator who sees a node refuse its disk gives it an empty one, after a while.
-        if ((machine.disk.isRotten || machine.disk.isOutdated) && this.#supervisor.chance(0.2)) machine.replaceDisk();
+        const isDue = (machine.disk.isRotten || machine.disk.isOutdated) && this.#supervisor.chance(0.2);
+        if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
       }
       this.#supervise();
@@ -119,9 +120,10 @@ export class Nemesis {
     }
   }
 
-  /** An upgrade needs its build. An older copy needs peers that recognise it, and enough other disks. */
+  /** An upgrade needs its build. An older copy needs enough other disks, and peers that recognise it and are not wiped. */
   #isPossible({ id, disk }: Machine, action: Action): boolean {
     if (action.fault === "upgrade") return this.#cluster.rollout.names.includes(action.build);
+    if (action.fault === "wipe") return mayForget(this.#cluster, id);
     if (action.fault !== "oldCopy") return true;
     const copy = disk.copies.at(-action.generations);
     return copy !== undefined && mayPutBack(this.#cluster, id, copy);

@@ -26,6 +26,8 @@ export type DiskOperation =
 type StoreNotes = {
   readonly history?: { readonly generation: number };
   readonly peers?: readonly { readonly nodeId: string; readonly incarnation: string; readonly generation: number }[];
+  /** The peer that recognised the store as an older copy. */
+  readonly refusedBy?: string;
 };
 
 export class LogImage implements LogContent {
