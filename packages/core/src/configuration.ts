@@ -1,7 +1,7 @@
 // Configurations: their members, the facts about each member, their encoding as entries, and their history in the log. A server
 // uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
 
-import { assert, RaftOptionsError, required } from "./errors.ts";
+import { assert, invalid, required } from "./errors.ts";
 import { isId, maxNameLength } from "./message-fields.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
@@ -22,7 +22,9 @@ export function votersOf({ voters, outgoing = [] }: Configuration): readonly Nod
 
 /** Encodes a configuration as the data of an entry: JSON in ASCII. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
-  if (!Array.isArray(configuration?.voters)) throw invalid("a configuration", '{ voters: ["n1"], learners: [] }');
+  if (!Array.isArray(configuration?.voters)) {
+    throw invalid("the argument is not a configuration", 'pass { voters: ["n1"], learners: [] }');
+  }
   const ascii = JSON.stringify(configuration).replaceAll(
     /[^\x20-\x7e]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
@@ -32,17 +34,13 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 
 /** Decodes the configuration in an entry. Returns undefined if the data is not a valid configuration. */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
-  if (!ArrayBuffer.isView(entry?.data)) throw invalid("an entry", "{ data: Uint8Array }");
+  if (!ArrayBuffer.isView(entry?.data)) throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
   try {
     const parsed: unknown = JSON.parse(textOf(entry.data));
     return isConfiguration(parsed) ? parsed : undefined;
   } catch {
     return undefined;
   }
-}
-
-function invalid(expected: string, example: string): RaftOptionsError {
-  return new RaftOptionsError("QUORATE_OPTIONS_INVALID", `the argument is not ${expected}`, `pass ${example}`);
 }
 
 /** Bytes converted per call: the number of arguments of a call is limited. */
@@ -120,10 +118,10 @@ export function withRecord(configuration: Configuration, { id, ...facts }: Facts
   return records.length === 0 ? rest : { ...rest, records };
 }
 
-/** Returns the configuration with only the records of servers in `ids`. */
-export function onlyRecordsOf(configuration: Configuration, ids: readonly NodeId[]): Configuration {
-  const { records = [], ...rest } = configuration;
-  const kept = records.filter(({ id }) => ids.includes(id));
+/** Returns the configuration without the records of servers that are no longer members. */
+export function withoutStaleRecords({ records = [], ...rest }: Configuration): Configuration {
+  const members = membersOf(rest);
+  const kept = records.filter(({ id }) => members.includes(id));
   return kept.length === 0 ? rest : { ...rest, records: kept };
 }
 

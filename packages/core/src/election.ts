@@ -7,7 +7,6 @@ import type { PreVoteRequest, PreVoteResponse, VoteRefusal, VoteRequest, VoteRes
 import { tally, type Tally, tallyOfAll } from "./quorum.ts";
 import type { IgnoredReason } from "./ready.ts";
 import type { Candidate, Server } from "./server.ts";
-import type { EntryId } from "./types.ts";
 
 /** Handles an election timer that fired `lateMs` late. If this process was paused, its leader may have been too: it waits once more. */
 export function onElectionTimer(server: Server, lateMs: number): void {
@@ -56,17 +55,8 @@ function startPreVote(server: Server): void {
   announceElection(server, true);
   server.becomeRole({ name: "preCandidate", votes: new Map([[server.id, true]]) });
   server.restartElectionTimer();
-  for (const to of votersOf(server.configuration)) {
-    if (to === server.id) continue;
-    server.send({
-      type: "preVoteRequest",
-      from: server.id,
-      to,
-      term: server.term,
-      campaignTerm: server.term + 1,
-      lastLogIndex: server.log.lastIndex,
-      lastLogTerm: server.log.lastTerm,
-    });
+  for (const request of candidacies(server)) {
+    server.send({ type: "preVoteRequest", ...request, campaignTerm: server.term + 1 });
   }
   countPreVotes(server);
 }
@@ -79,20 +69,16 @@ export function startElection(server: Server, { isTransfer }: { readonly isTrans
   const voteSequence = server.durability.sequenceOfNow(server.log);
   server.becomeRole({ name: "candidate", votes: new Map(), incarnations: new Map(), voteSequence, hasYielded: false });
   server.restartElectionTimer();
-  for (const to of votersOf(server.configuration)) {
-    if (to === server.id) continue;
-    // The log position in the request must survive a crash. Otherwise votes could count for a log that is shorter than the
-    // one that the voters compared with theirs.
-    server.sendWhenDurable({
-      type: "voteRequest",
-      from: server.id,
-      to,
-      term: server.term,
-      lastLogIndex: server.log.lastIndex,
-      lastLogTerm: server.log.lastTerm,
-      isTransfer,
-    });
-  }
+  // The log position in the request must survive a crash. Otherwise votes could count for a log that is shorter than the
+  // one that the voters compared with theirs.
+  for (const request of candidacies(server)) server.sendWhenDurable({ type: "voteRequest", ...request, isTransfer });
+}
+
+/** Returns, for each other voter, the fields that requests for pre-votes and votes share. */
+function candidacies(server: Server): readonly Omit<VoteRequest, "type" | "isTransfer">[] {
+  const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = server.log;
+  const others = votersOf(server.configuration).filter((voter) => voter !== server.id);
+  return others.map((to) => ({ ...server.headerTo(to), lastLogIndex, lastLogTerm }));
 }
 
 /** Counts a candidate's vote for itself once it is durable. Called after each completed write. */
@@ -109,16 +95,9 @@ export function onCandidateDurable(server: Server): void {
 export function onPreVoteRequest(server: Server, message: PreVoteRequest): IgnoredReason | undefined {
   if (server.role.name === "leader" && server.role.peers.has(message.from)) wake(server, server.role);
   const reason = preVoteRefusal(server, message);
-  reportVote(server, message.from, message.campaignTerm, true, reason);
-  server.send({
-    type: "preVoteResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    campaignTerm: message.campaignTerm,
-    granted: reason === undefined,
-    ...(reason && { reason }),
-  });
+  const { from, campaignTerm } = message;
+  reportVote(server, from, campaignTerm, true, reason);
+  server.send({ type: "preVoteResponse", ...server.headerTo(from), campaignTerm, ...verdict(reason) });
   return undefined;
 }
 
@@ -127,7 +106,7 @@ function preVoteRefusal(server: Server, message: PreVoteRequest): VoteRefusal | 
   if (hasActiveLeader(server)) return "hearsLeader";
   const votedForOther = server.votedFor !== undefined && server.votedFor !== message.from;
   if (message.campaignTerm === server.term && votedForOther) return "alreadyVoted";
-  return logRefusal(server, { index: message.lastLogIndex, term: message.lastLogTerm });
+  return logRefusal(server, message);
 }
 
 /** Grants or refuses a vote. Thesis 3.4 and figure 3.1 (RequestVote RPC). */
@@ -136,13 +115,13 @@ export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReas
   // leader. Thesis 4.2.3. A transfer is exempt: the leader of the preceding term has given up its lease, and all earlier
   // leases had expired when it was elected.
   if (server.options.protection.leaderLease && !message.isTransfer && hasActiveLeader(server)) {
-    refuseVote(server, message, "hearsLeader");
+    answerVote(server, message, "hearsLeader");
     return message.term > server.term ? "hearsLeader" : undefined;
   }
   if (message.term > server.term) moveToTerm(server, message.term);
   const reason = voteRefusal(server, message);
   if (reason !== undefined) {
-    refuseVote(server, message, reason);
+    answerVote(server, message, reason);
     return reason === "olderTerm" ? "olderTerm" : undefined;
   }
   if (server.votedFor === undefined) {
@@ -151,14 +130,7 @@ export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReas
   }
   // Only a granted vote restarts the timer. Refusing a candidate that cannot win must not delay one that can.
   server.restartElectionTimer();
-  reportVote(server, message.from, message.term, false, undefined);
-  server.sendWhenDurable({
-    type: "voteResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    granted: true,
-  });
+  answerVote(server, message, undefined);
   return undefined;
 }
 
@@ -169,27 +141,26 @@ function voteRefusal(server: Server, message: VoteRequest): VoteRefusal | undefi
   // win the same term again, because it would write a different first entry. So the voter compares the incarnations itself.
   const isOtherIncarnation = server.votedFor !== undefined && server.votedForIncarnation !== message.incarnation;
   if (server.isForming && isOtherIncarnation) return "alreadyVoted";
-  return logRefusal(server, { index: message.lastLogIndex, term: message.lastLogTerm });
+  return logRefusal(server, message);
 }
 
-function refuseVote(server: Server, message: VoteRequest, reason: VoteRefusal): void {
-  reportVote(server, message.from, message.term, false, reason);
-  server.sendWhenDurable({
-    type: "voteResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    granted: false,
-    reason,
-  });
+/** Responds as soon as term and vote are durable. Without a `reason` to refuse, the vote is granted. */
+function answerVote(server: Server, { from, term }: VoteRequest, reason: VoteRefusal | undefined): void {
+  reportVote(server, from, term, false, reason);
+  server.sendWhenDurable({ type: "voteResponse", ...server.headerTo(from), ...verdict(reason) });
+}
+
+function verdict(reason: VoteRefusal | undefined): Pick<VoteResponse, "granted" | "reason"> {
+  return reason === undefined ? { granted: true } : { granted: false, reason };
 }
 
 /**
  * Refuses a candidate whose log is less up-to-date than this server's. Thesis 3.6.1. Refuses every candidate if a cluster exists
  * already: that cluster would not count the vote of an empty server, so only a new cluster could be the result.
  */
-function logRefusal(server: Server, candidateLog: EntryId): VoteRefusal | undefined {
+function logRefusal(server: Server, message: PreVoteRequest | VoteRequest): VoteRefusal | undefined {
   if (server.isPreventedFromForming) return "logBehind";
+  const candidateLog = { index: message.lastLogIndex, term: message.lastLogTerm };
   return server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind";
 }
 
@@ -237,8 +208,7 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
 function yieldToBetterLogs(server: Server, candidate: Candidate): void {
   if (candidate.hasYielded || server.electionDeadline === undefined) return;
   candidate.hasYielded = true;
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  server.electionDeadline += maxTimeout;
+  server.electionDeadline += server.maxTimeoutMs;
 }
 
 function countPreVotes(server: Server): void {
@@ -283,17 +253,15 @@ export function moveToTerm(server: Server, term: number): void {
 function hasActiveLeader(server: Server): boolean {
   const extensionMs = server.leaderId === undefined ? 0 : server.extensionMs;
   if (server.role.name !== "leader") return server.now < promiseEnd(server) + extensionMs;
-  const [minTimeout] = server.options.timing.electionTimeoutMs;
-  return server.now - quorumSilentSince(server, server.role) < minTimeout + extensionMs;
+  return server.now - quorumSilentSince(server, server.role) < server.minTimeoutMs + extensionMs;
 }
 
 /**
  * Returns the time until which this server refuses to vote, also for itself. Lease reads depend on it, so neither a later term
  * nor another role ends it earlier. An election timeout never ends before it.
  */
-function promiseEnd({ leaderContactAt = Number.NEGATIVE_INFINITY, options }: Server): number {
-  const [minTimeout] = options.timing.electionTimeoutMs;
-  return leaderContactAt + minTimeout;
+function promiseEnd({ leaderContactAt = Number.NEGATIVE_INFINITY, minTimeoutMs }: Server): number {
+  return leaderContactAt + minTimeoutMs;
 }
 
 function announceElection(server: Server, preVote: boolean): void {
@@ -303,10 +271,7 @@ function announceElection(server: Server, preVote: boolean): void {
 }
 
 function reportVote(server: Server, to: string, term: number, preVote: boolean, reason: VoteRefusal | undefined): void {
-  if (reason === undefined) {
-    server.emit({ type: "voteGranted", to, term, preVote });
-    return;
-  }
+  if (reason === undefined) return server.emit({ type: "voteGranted", to, term, preVote });
   const { role, leaderId, leaderContactAt, now } = server;
   const heardMsAgo = role.name === "leader" || leaderContactAt === undefined ? undefined : now - leaderContactAt;
   const heard = reason === "hearsLeader" ? { leaderId, heardMsAgo } : {};

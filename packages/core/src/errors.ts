@@ -15,6 +15,11 @@ export class RaftOptionsError extends Error {
   }
 }
 
+/** Returns the error for an invalid option or argument. */
+export function invalid(message: string, hint: string): RaftOptionsError {
+  return new RaftOptionsError("QUORATE_OPTIONS_INVALID", message, hint);
+}
+
 /** An invariant of Raft is violated on this server. The node must stop, because continuing could lose committed data. */
 export class InvariantViolation extends Error {
   readonly code = "QUORATE_INVARIANT_VIOLATED";

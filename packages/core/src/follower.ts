@@ -106,16 +106,8 @@ export function accept(server: Server, message: { readonly from: NodeId }, match
 }
 
 /** Refuses with the last position that may match. Thesis 3.5, last paragraph. */
-function reject(server: Server, message: AppendRequest): void {
-  const hint = server.log.lastPositionAtMost({ index: message.prevLogIndex, term: message.prevLogTerm });
-  server.sendWhenDurable({
-    type: "appendResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    accepted: false,
-    prevLogIndex: message.prevLogIndex,
-    hintIndex: hint.index,
-    hintTerm: hint.term,
-  });
+function reject(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
+  const hint = server.log.lastPositionAtMost({ index: prevLogIndex, term: prevLogTerm });
+  const refusal = { accepted: false, prevLogIndex, hintIndex: hint.index, hintTerm: hint.term } as const;
+  server.sendWhenDurable({ type: "appendResponse", ...server.headerTo(from), ...refusal });
 }

@@ -20,7 +20,7 @@ export function progressFor(server: Server, leader: Leader, message: FollowerRes
   const progress = leader.peers.get(peer);
   if (progress === undefined) return "unknownSender";
   if (!isCurrentIncarnation(server.configuration, peer, incarnation)) {
-    if (incarnation !== undefined) recordMismatch(server, { peer, incarnation, progress });
+    recordMismatch(server, progress, message);
     return "incarnationMismatch";
   }
   if (message.type === "heartbeatResponse" && message.round <= progress.sinceRound) return "staleResponse";
@@ -53,10 +53,8 @@ function progressOfNewIncarnation(
  * Records a response with another incarnation than expected. It comes from the peer's new incarnation or is a delayed one from an
  * earlier incarnation, so the progress of the expected incarnation is kept until the new one is readmitted.
  */
-function recordMismatch(
-  server: Server,
-  { peer, incarnation, progress }: { readonly peer: NodeId; readonly incarnation: string; readonly progress: Progress },
-): void {
+function recordMismatch(server: Server, progress: Progress, { from: peer, incarnation }: FollowerResponse): void {
+  if (incarnation === undefined) return;
   progress.mismatchSeenAt = server.now;
   if (progress.mismatchedIncarnation === incarnation) return;
   progress.mismatchedIncarnation = incarnation;

@@ -5,32 +5,19 @@ import { storedByMajority } from "./commit.ts";
 import { assert } from "./errors.ts";
 import type { RaftLog } from "./log.ts";
 import type { Leader, Server } from "./server.ts";
-import type { NodeId, Role } from "./types.ts";
+import type { Role } from "./types.ts";
 
 /** The part of a server's state that is compared before and after an input. */
-type Observation = {
-  readonly term: number;
-  readonly votedFor: NodeId | undefined;
+type Observation = Pick<Server, "term" | "votedFor" | "leaderId" | "commitIndex" | "lastApplied"> & {
   readonly role: Role;
-  readonly leaderId: NodeId | undefined;
-  readonly commitIndex: number;
   readonly commitTerm: number | undefined;
-  readonly lastApplied: number;
   readonly lastIndex: number;
 };
 
 /** Returns the current observation. */
-export function observe(server: Server): Observation {
-  return {
-    term: server.term,
-    votedFor: server.votedFor,
-    role: server.role.name,
-    leaderId: server.leaderId,
-    commitIndex: server.commitIndex,
-    commitTerm: server.log.termAt(server.commitIndex),
-    lastApplied: server.lastApplied,
-    lastIndex: server.log.lastIndex,
-  };
+export function observe({ term, votedFor, leaderId, commitIndex, lastApplied, role, log }: Server): Observation {
+  const ofLog = { commitTerm: log.termAt(commitIndex), lastIndex: log.lastIndex };
+  return { term, votedFor, leaderId, commitIndex, lastApplied, role: role.name, ...ofLog };
 }
 
 /** Checks the invariants of the current state. */
@@ -79,20 +66,15 @@ function checkRole({ id, role, votedFor, log }: Server): void {
 
 /** Checks the invariants of a transition. */
 export function checkStep(before: Observation, after: Observation, log: RaftLog): void {
-  assert(before.term <= after.term, () => `term fell from ${before.term} to ${after.term}`);
-  if (before.term === after.term && before.votedFor !== undefined) {
-    assert(before.votedFor === after.votedFor, () => `vote of term ${after.term} moved to ${after.votedFor}`);
+  const { term, votedFor, leaderId, commitIndex } = after;
+  assert(before.term <= term, () => `term fell from ${before.term} to ${term}`);
+  if (before.term === term && before.votedFor !== undefined) {
+    assert(before.votedFor === votedFor, () => `vote of term ${term} moved to ${votedFor}`);
   }
-  if (before.term === after.term && before.leaderId !== undefined && after.leaderId !== undefined) {
-    assert(
-      before.leaderId === after.leaderId,
-      () => `${before.leaderId} and ${after.leaderId} lead term ${after.term}`,
-    );
+  if (before.term === term && before.leaderId !== undefined && leaderId !== undefined) {
+    assert(before.leaderId === leaderId, () => `${before.leaderId} and ${leaderId} lead term ${term}`);
   }
-  assert(
-    before.commitIndex <= after.commitIndex,
-    () => `commit index fell from ${before.commitIndex} to ${after.commitIndex}`,
-  );
+  assert(before.commitIndex <= commitIndex, () => `commit index fell from ${before.commitIndex} to ${commitIndex}`);
   assert(before.lastApplied <= after.lastApplied, () => `applied index fell to ${after.lastApplied}`);
   // A committed entry never changes. State Machine Safety depends on it.
   if (before.commitIndex >= log.base.index) {
@@ -100,7 +82,7 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
     assert(now === before.commitTerm, () => `committed entry ${before.commitIndex} changed its term to ${now}`);
   }
   // Leader Append-Only. Thesis figure 3.2.
-  if (before.role === "leader" && after.role === "leader" && before.term === after.term) {
+  if (before.role === "leader" && after.role === "leader" && before.term === term) {
     assert(before.lastIndex <= after.lastIndex, () => `leader removed entries from ${after.lastIndex + 1}`);
   }
 }

@@ -1,6 +1,5 @@
 // The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
 
-import { advanceCommit } from "./commit.ts";
 import { formedConfiguration } from "./incarnation.ts";
 import type { HeartbeatResponse } from "./message.ts";
 import { Progress } from "./progress.ts";
@@ -26,14 +25,13 @@ type WonElection = {
 export function becomeLeader(server: Server, { voters, incarnations }: WonElection): void {
   const isForming = server.isForming;
   const nextIndex = server.log.lastIndex + 1;
-  const [minTimeout] = server.options.timing.electionTimeoutMs;
   const leader: Leader = {
     name: "leader",
     peers: new Map(server.peers.map((peer) => [peer, new Progress({ nextIndex, now: server.now, sinceRound: 0 })])),
     leaving: new Map(),
     firstOwnIndex: nextIndex,
     reads: new ReadQueue(),
-    lease: new ReadLease(minTimeout * (1 - server.options.reads.maxClockDrift)),
+    lease: new ReadLease(server.minTimeoutMs * (1 - server.options.reads.maxClockDrift)),
     heartbeatDue: server.now,
     activeAt: server.now,
     idleAt: Number.NEGATIVE_INFINITY,
@@ -123,9 +121,8 @@ export function quorumSilentSince(server: Server, leader: Leader): number {
 function quorumDeadline(server: Server, leader: Leader): number {
   if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
   const contact = quorumSilentSince(server, leader);
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   // This server's own contact is always now, so a single voter never loses its majority.
-  return contact === server.now ? Number.POSITIVE_INFINITY : contact + maxTimeout + server.extensionMs;
+  return contact === server.now ? Number.POSITIVE_INFINITY : contact + server.maxTimeoutMs + server.extensionMs;
 }
 
 /** Sends a heartbeat with the commit index to every peer. Peers echo the number of the round. */
@@ -169,9 +166,4 @@ export function onHeartbeatResponse(
 /** Starts a heartbeat round for all reads that have arrived since the last one; called once per turn. */
 export function serveWaitingReads(server: Server, leader: Leader): void {
   if (leader.reads.needsRound && readIndex(server, leader) !== undefined) sendHeartbeats(server, leader);
-}
-
-/** Advances the commit index after a completed write: the leader's own entries count only once they are durable. */
-export function onLeaderDurable(server: Server): void {
-  if (server.role.name === "leader") advanceCommit(server, server.role);
 }

@@ -39,17 +39,10 @@ export function isReadingForApply(server: Server): boolean {
   return [...server.logReadPurposes.values()].some((purpose) => purpose.for === "apply");
 }
 
-/** Returns the purpose of a finished read and its entries; no entries if they have gaps or are no longer in the log. */
-export function finishLogRead(
-  server: Server,
-  logReadId: number,
-  entries: readonly Entry[],
-): { readonly purpose: LogReadPurpose | undefined; readonly current: readonly Entry[] } {
-  const purpose = server.logReadPurposes.get(logReadId);
-  server.logReadPurposes.delete(logReadId);
-  // Entries with a gap must reach neither a peer nor the state machine, even if the storage is faulty.
-  const areCurrent = entries.every(
-    (entry, place) => entry.index - place === entries[0]?.index && server.log.contains(entry),
-  );
-  return { purpose, current: areCurrent ? entries : [] };
+/**
+ * True if entries from storage are consecutive and still in the log. Entries with a gap must reach neither a peer nor the state
+ * machine, even if the storage is faulty.
+ */
+export function areInLog(server: Server, entries: readonly Entry[]): boolean {
+  return entries.every((entry, place) => entry.index - place === entries[0]?.index && server.log.contains(entry));
 }

@@ -11,9 +11,8 @@ import {
   isPriority,
   isRecord,
   MAX_ADDRESS_LENGTH,
-  membersOf,
-  onlyRecordsOf,
   recordOf,
+  withoutStaleRecords,
   withRecord,
 } from "./configuration.ts";
 import { Progress } from "./progress.ts";
@@ -97,13 +96,8 @@ function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
 }
 
 function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
-  const live = voters.filter((voter) => {
-    if (voter === server.id) return true;
-    const progress = leader.peers.get(voter);
-    if (progress === undefined || progress.replacedForMs > 0 || progress.isDisconnected) return false;
-    return server.isResponsive(progress);
-  });
-  return live.length >= majorityOf(voters);
+  const isConnected = (peer: NodeId) => isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
+  return voters.filter((voter) => voter === server.id || isConnected(voter)).length >= majorityOf(voters);
 }
 
 /** Appends a configuration and uses it at once. Thesis 4.1. */
@@ -150,7 +144,7 @@ export function concludeChange(server: Server, leader: Leader): void {
   dismissLeaving(server, leader);
   if (configuration.voters.includes(server.id)) return;
   const successor = mostUpToDateVoter(server, leader);
-  if (successor !== undefined) server.send({ type: "timeoutNow", from: server.id, to: successor, term: server.term });
+  if (successor !== undefined) server.send({ type: "timeoutNow", ...server.headerTo(successor) });
   server.stepDown(leader, "removed", `${server.id} is not a voter of the configuration at index ${index}`);
 }
 
@@ -164,12 +158,11 @@ export function maintainMembership(server: Server, leader: Leader): void {
 
 function dueReadmission(server: Server, leader: Leader): MembershipChange | undefined {
   if (server.options.membership.readmission === "manual") return undefined;
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
   for (const [id, progress] of leader.peers) {
     const { mismatchedIncarnation: incarnation, replacedForMs } = progress;
     // Wait until the old incarnation has been silent for a while. If it still responds, two servers use the same id. If not, a
     // single delayed message from an earlier incarnation must not replace it.
-    if (incarnation === undefined || replacedForMs < maxTimeout) continue;
+    if (incarnation === undefined || replacedForMs < server.maxTimeoutMs) continue;
     if (!server.isResponsive(progress)) return { type: "readmit", id, incarnation };
   }
   return undefined;
@@ -178,15 +171,15 @@ function dueReadmission(server: Server, leader: Leader): MembershipChange | unde
 function duePromotion(server: Server, leader: Leader): MembershipChange | undefined {
   const { records = [], learners } = server.configuration;
   const promised = records.filter(({ id, promotes }) => promotes === true && learners.includes(id));
-  const live = promised.find(({ id }) => isLive(server, leader, id));
+  // `proposeChange` checks the lag.
+  const live = promised.find(({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id));
   return live && { type: "promote", id: live.id };
 }
 
-/** True if the peer receives the log and responded within the maximum election timeout. `proposeChange` checks its lag. */
-function isLive(server: Server, leader: Leader, id: string): boolean {
+/** True if the peer has responded with its current incarnation within the maximum election timeout. */
+function isLive(server: Server, leader: Leader, id: NodeId): boolean {
   const progress = leader.peers.get(id);
-  if (progress === undefined || progress.mode !== "replicate" || progress.replacedForMs > 0) return false;
-  return server.isResponsive(progress);
+  return progress !== undefined && progress.replacedForMs === 0 && server.isResponsive(progress);
 }
 
 type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };
@@ -223,9 +216,9 @@ export function changed(
   let result = configuration;
   for (const change of sorted) {
     const incarnation = incarnationOf(result, change.id) ?? lastIncarnation(change.id);
-    const invalid = whyInvalid(change, result, incarnation);
-    if (invalid !== undefined) return { invalid, id: change.id };
-    result = applied(result, change, incarnation);
+    const next = whyUnreadable(change) ?? applied(result, change, incarnation);
+    if (typeof next === "string") return { invalid: next, id: change.id };
+    result = next;
   }
   const last = sorted.at(-1);
   return result.voters.length === 0 && last !== undefined ? { invalid: "noVotersLeft", id: last.id } : result;
@@ -235,34 +228,49 @@ function contradicts(one: MembershipChange, other: MembershipChange): boolean {
   return one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact));
 }
 
-/** Returns the configuration after a valid change. `incarnation` is the one that is known for its server so far. */
+/** Returns why no server could read a configuration with the values of this change. */
+function whyUnreadable(change: MembershipChange): InvalidChangeReason | undefined {
+  const address = "address" in change ? change.address : undefined;
+  if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
+  if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
+  return isRecord(change) ? undefined : "malformed";
+}
+
+/** Returns the configuration after a change, or why it is invalid. `incarnation` is the one that is known for its server so far. */
 function applied(
   configuration: Configuration,
   change: MembershipChange,
   incarnation: string | undefined,
-): Configuration {
+): Configuration | InvalidChangeReason {
   const { id } = change;
+  const isVoter = configuration.voters.includes(id);
+  const isLearner = configuration.learners.includes(id);
+  const isMember = isVoter || isLearner;
   switch (change.type) {
     case "addLearner": {
+      if (isMember) return "alreadyMember";
       const promotes = change.promotes === true || undefined;
       return withRecord(moved(configuration, id, "learners"), { id, address: change.address, promotes });
     }
     case "promote":
+      if (!isLearner) return "notALearner";
+      // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
+      if (isFormed(configuration) && incarnation === undefined) return "noContactYet";
       return withRecord(moved(configuration, id, "voters"), { id, incarnation, promotes: undefined });
     case "demote":
-      return moved(configuration, id, "learners");
-    case "remove": {
-      const rest = moved(configuration, id, undefined);
-      return onlyRecordsOf(rest, membersOf(rest));
-    }
+      return isVoter ? moved(configuration, id, "learners") : "notAVoter";
+    case "remove":
+      return isMember ? withoutStaleRecords(moved(configuration, id, undefined)) : "unknownServer";
     case "readmit": {
-      const wasVoter = configuration.voters.includes(id);
-      const promotes = wasVoter || recordOf(configuration, id)?.promotes;
+      if (!isMember) return "unknownServer";
+      if (incarnationOf(configuration, id) === change.incarnation) return "alreadyMember";
+      const promotes = isVoter || recordOf(configuration, id)?.promotes;
       return withRecord(moved(configuration, id, "learners"), { id, incarnation: change.incarnation, promotes });
     }
     case "move":
-      return withRecord(configuration, { id, address: change.address });
+      return isMember ? withRecord(configuration, { id, address: change.address }) : "unknownServer";
     case "prioritize":
+      if (!isMember) return "unknownServer";
       return withRecord(configuration, { id, priority: change.priority === 0 ? undefined : change.priority });
   }
 }
@@ -274,39 +282,6 @@ function moved(configuration: Configuration, id: NodeId, to: "voters" | "learner
   if (to === "voters") voters.push(id);
   if (to === "learners") learners.push(id);
   return { ...configuration, voters, learners };
-}
-
-function whyInvalid(
-  change: MembershipChange,
-  configuration: Configuration,
-  incarnation: string | undefined,
-): InvalidChangeReason | undefined {
-  const { id } = change;
-  const isVoter = configuration.voters.includes(id);
-  const isLearner = configuration.learners.includes(id);
-  const isMember = isVoter || isLearner;
-  const address = "address" in change ? change.address : undefined;
-  if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
-  if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
-  // No server could read the entry.
-  if (!isRecord(change)) return "malformed";
-  switch (change.type) {
-    case "addLearner":
-      return isMember ? "alreadyMember" : undefined;
-    case "promote":
-      if (!isLearner) return "notALearner";
-      // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
-      return isFormed(configuration) && incarnation === undefined ? "noContactYet" : undefined;
-    case "demote":
-      return isVoter ? undefined : "notAVoter";
-    case "remove":
-    case "move":
-    case "prioritize":
-      return isMember ? undefined : "unknownServer";
-    case "readmit":
-      if (!isMember) return "unknownServer";
-      return incarnationOf(configuration, id) === change.incarnation ? "alreadyMember" : undefined;
-  }
 }
 
 /**
@@ -334,5 +309,5 @@ function countedTwice(from: Configuration, step: Configuration): NodeId | undefi
 
 /** Returns the configuration that follows a joint one. Thesis 4.3. */
 export function withoutOutgoing({ outgoing: _left, ...configuration }: Configuration): Configuration {
-  return onlyRecordsOf(configuration, membersOf(configuration));
+  return withoutStaleRecords(configuration);
 }

@@ -1,7 +1,7 @@
 // All options of the core with units, defaults and bounds, and their validation.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
-import { RaftOptionsError } from "./errors.ts";
+import { invalid, RaftOptionsError } from "./errors.ts";
 import { isId } from "./message-fields.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
@@ -105,11 +105,8 @@ export type RaftOptions = {
 };
 
 /** The options with every default filled in. */
-export type CompleteOptions = {
-  readonly id: NodeId;
+export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random"> & {
   readonly incarnation: string | undefined;
-  readonly configuration: Configuration;
-  readonly random: () => number;
   readonly timing: TimingOptions;
   readonly protection: ProtectionOptions;
   readonly reads: ReadOptions;
@@ -117,19 +114,6 @@ export type CompleteOptions = {
   readonly limits: LimitOptions;
   readonly checkInvariants: boolean;
 };
-
-const defaultTiming: TimingOptions = {
-  electionTimeoutMs: [150, 300],
-  heartbeatMs: 50,
-  diskStallMs: 1_000,
-  adaptive: false,
-};
-
-const defaultProtection: ProtectionOptions = { preVote: true, leaderLease: true, checkQuorum: true };
-
-const defaultReads: ReadOptions = { lease: false, maxClockDrift: 0.1 };
-
-const defaultMembership: MembershipOptions = { readmission: "automatic" };
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -150,34 +134,34 @@ export const defaultLimits: LimitOptions = {
 /** Fills in defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
 export function completeOptions(options: RaftOptions): CompleteOptions {
   checkRequired(options);
-  const timing = { ...defaultTiming, ...options.timing };
-  const limits = { ...defaultLimits, ...options.limits };
-  const protection = { ...defaultProtection, ...options.protection };
-  const reads = { ...defaultReads, ...options.reads };
+  const { id, incarnation, configuration, random, checkInvariants = false } = options;
+  const timing = withDefaults(options.timing, {
+    electionTimeoutMs: [150, 300],
+    heartbeatMs: 50,
+    diskStallMs: 1_000,
+    adaptive: false,
+  });
+  const protection = withDefaults(options.protection, { preVote: true, leaderLease: true, checkQuorum: true });
+  const reads = withDefaults(options.reads, { lease: false, maxClockDrift: 0.1 });
+  const membership = withDefaults(options.membership, { readmission: "automatic" });
+  const limits = withDefaults(options.limits, defaultLimits);
   checkTiming(timing);
   checkReads(reads, protection);
   checkLimits(limits);
-  checkConfiguration(options.configuration);
-  return {
-    id: options.id,
-    incarnation: options.incarnation,
-    configuration: options.configuration,
-    random: options.random,
-    timing,
-    protection,
-    reads,
-    membership: { ...defaultMembership, ...options.membership },
-    limits,
-    checkInvariants: options.checkInvariants ?? false,
-  };
+  checkConfiguration(configuration);
+  return { id, incarnation, configuration, random, timing, protection, reads, membership, limits, checkInvariants };
+}
+
+/** Returns each option of a group with its given value, or its default if that is undefined. Ignores other properties. */
+function withDefaults<Group extends object>(given: Partial<Group> | undefined, defaults: NoInfer<Group>): Group {
+  const group = { ...defaults };
+  for (const name in group) if (given?.[name] !== undefined) group[name] = given[name];
+  return group;
 }
 
 function checkTiming({ electionTimeoutMs, heartbeatMs, diskStallMs }: TimingOptions): void {
   if (!Array.isArray(electionTimeoutMs)) {
-    throw invalid(
-      `electionTimeoutMs is ${String(electionTimeoutMs)}`,
-      "use [minimum, maximum], for example [150, 300]",
-    );
+    throw invalid(`electionTimeoutMs is ${String(electionTimeoutMs)}`, "use [minimum, maximum], such as [150, 300]");
   }
   const [min, max] = electionTimeoutMs;
   if (!(diskStallMs > 0)) throw invalid(`diskStallMs is ${diskStallMs}`, "use a positive number of milliseconds");
@@ -201,10 +185,7 @@ function checkTiming({ electionTimeoutMs, heartbeatMs, diskStallMs }: TimingOpti
 
 function checkReads({ lease, maxClockDrift }: ReadOptions, { leaderLease }: ProtectionOptions): void {
   if (!(maxClockDrift >= 0 && maxClockDrift < 1)) {
-    throw invalid(
-      `maxClockDrift is ${maxClockDrift}`,
-      "use a share of elapsed time from 0 to below 1, for example 0.1",
-    );
+    throw invalid(`maxClockDrift is ${maxClockDrift}`, "use a share of elapsed time from 0 to below 1, such as 0.1");
   }
   if (lease && !leaderLease) {
     throw invalid(
@@ -246,8 +227,4 @@ function checkConfiguration({ voters, learners, outgoing, records = [] }: Config
     `the configuration has an invalid id or record, or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
     "use ids of at most 256 characters, and at most one record for each member",
   );
-}
-
-function invalid(message: string, hint: string): RaftOptionsError {
-  return new RaftOptionsError("QUORATE_OPTIONS_INVALID", message, hint);
 }

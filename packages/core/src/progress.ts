@@ -124,13 +124,10 @@ export class Progress {
   }
 
   #freeUpTo(index: number): void {
-    let count = 0;
-    for (const message of this.#inflight) {
-      if (message.lastIndex > index) break;
-      this.#inflightBytes -= message.bytes;
-      count += 1;
+    while (this.#inflight[0] !== undefined && this.#inflight[0].lastIndex <= index) {
+      this.#inflightBytes -= this.#inflight[0].bytes;
+      this.#inflight.shift();
     }
-    if (count > 0) this.#inflight.splice(0, count);
   }
 }
 

@@ -40,12 +40,10 @@ export function tally({ voters, outgoing }: Configuration, votes: ReadonlyMap<No
 
 /** Counts the votes for forming a cluster, which requires all voters. */
 export function tallyOfAll({ voters }: Configuration, votes: ReadonlyMap<NodeId, boolean>): Tally {
-  if (voters.some((voter) => votes.get(voter) === false)) return "lost";
-  return voters.every((voter) => votes.get(voter) === true) ? "won" : "open";
+  return tallyOf(voters, votes, voters.length);
 }
 
-function tallyOf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): Tally {
-  const needed = majorityOf(voters);
+function tallyOf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>, needed = majorityOf(voters)): Tally {
   const granted = voters.filter((voter) => votes.get(voter) === true).length;
   const refused = voters.filter((voter) => votes.get(voter) === false).length;
   if (granted >= needed) return "won";

@@ -1,22 +1,15 @@
 // The interface of the core: every input is a method, and `ready()` returns all outputs. This file only dispatches. The rules
 // of Raft are in the files named after them: election, follower, leader, replication, commit, membership, snapshot …
 
-import { onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
+import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
 import type { PlacedConfiguration } from "./configuration.ts";
 import { dispatch } from "./dispatch.ts";
 import { campaignEarly, onCandidateDurable, onElectionTimer, onLeaderDisconnected } from "./election.ts";
-import { RaftOptionsError } from "./errors.ts";
+import { invalid } from "./errors.ts";
 import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import {
-  leaderDeadline,
-  onLeaderDurable,
-  onLeaderTick,
-  onPeerDisconnected,
-  serveWaitingReads,
-  wake,
-} from "./leader.ts";
-import { finishLogRead, forgetEntries } from "./log-reads.ts";
+import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads, wake } from "./leader.ts";
+import { areInLog, forgetEntries } from "./log-reads.ts";
 import { type ChangeRequest, concludeChange, maintainMembership, proposeChange } from "./membership.ts";
 import type { Message } from "./message.ts";
 import { completeOptions, type CompleteOptions, type RaftOptions } from "./options.ts";
@@ -88,9 +81,7 @@ export class Raft {
 
   /** Appends a command to the log if this server leads. It is committed when `Ready.committed` contains it. */
   propose(data: Uint8Array): ProposeResult {
-    if (!ArrayBuffer.isView(data)) {
-      throw new RaftOptionsError("QUORATE_OPTIONS_INVALID", `a command is ${typeof data}`, "encode it as a Uint8Array");
-    }
+    if (!ArrayBuffer.isView(data)) throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
     return this.#input(undefined, (server) => proposeCommand(server, data));
   }
 
@@ -176,7 +167,8 @@ export class Raft {
       server.durability.completed(sequence);
       for (const message of server.durability.takeReleased()) server.send(message);
       onCandidateDurable(server);
-      onLeaderDurable(server);
+      // The leader's own entries count only once they are durable.
+      if (server.role.name === "leader") advanceCommit(server, server.role);
     });
   }
 
@@ -218,7 +210,9 @@ export class Raft {
   /** Passes in the entries that a `LogRead` requested: consecutive from its first index, at least one. */
   logRead(logReadId: number, entries: readonly Entry[]): void {
     this.#input(undefined, (server) => {
-      const { purpose, current } = finishLogRead(server, logReadId, entries);
+      const purpose = server.logReadPurposes.get(logReadId);
+      server.logReadPurposes.delete(logReadId);
+      const current = areInLog(server, entries) ? entries : [];
       if (purpose?.for === "peer") onEntriesForPeer(server, purpose.peer, purpose.term, current);
       if (purpose?.for === "apply") onEntriesForApply(server, current);
     });
@@ -275,9 +269,7 @@ export class Raft {
     const server = this.#server;
     if (now === undefined) return;
     // No deadline would ever expire after such a time.
-    if (!Number.isFinite(now)) {
-      throw new RaftOptionsError("QUORATE_OPTIONS_INVALID", `now is ${String(now)}`, "give monotonic milliseconds");
-    }
+    if (!Number.isFinite(now)) throw invalid(`now is ${String(now)}`, "give monotonic milliseconds");
     server.now = Math.max(server.now, now);
     if (server.options.reads.lease) server.leaderContactAt ??= server.now;
   }

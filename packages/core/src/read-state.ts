@@ -13,7 +13,7 @@ export class ReadQueue {
   /** Reads that no heartbeat round covers yet. */
   #waiting: QueuedRead[] = [];
   /** Reads that a pending round will confirm; ascending by round. */
-  #asked: (IndexedRead & { readonly round: number })[] = [];
+  readonly #asked: (IndexedRead & { readonly round: number })[] = [];
   #lastRound = 0;
 
   get size(): number {
@@ -55,10 +55,7 @@ export class ReadQueue {
 
   /** Removes and returns all reads. */
   takeAll(): readonly QueuedRead[] {
-    const all = [...this.#asked, ...this.#waiting];
-    this.#asked = [];
-    this.#waiting = [];
-    return all;
+    return [...this.#asked.splice(0), ...this.#waiting.splice(0)];
   }
 }
 
@@ -72,58 +69,23 @@ type PendingRequest = {
 
 /** The reads of one follower that wait for its leader. One request at a time covers all reads that have arrived. */
 export class ForwardedReads {
-  #leaderId: NodeId | undefined;
-  #waiting: number[] = [];
-  #request: PendingRequest | undefined;
+  /** The leader that the reads wait for. */
+  leaderId: NodeId | undefined;
+  /** Reads that no request covers yet. */
+  readonly waiting: number[] = [];
+  request: PendingRequest | undefined;
   /** Starts at a random number, so that responses to requests from before a restart do not match. */
-  #lastRequestId: number | undefined;
+  lastRequestId: number | undefined;
 
   get size(): number {
-    return this.#waiting.length + (this.#request?.readIds.length ?? 0);
+    return this.waiting.length + (this.request?.readIds.length ?? 0);
   }
 
-  /** The leader that the reads wait for. */
-  get leaderId(): NodeId | undefined {
-    return this.#leaderId;
-  }
-
-  get request(): PendingRequest | undefined {
-    return this.#request;
-  }
-
-  /** True if reads wait and no request is pending. */
-  get needsRequest(): boolean {
-    return this.#waiting.length > 0 && this.#request === undefined;
-  }
-
-  add(readId: number, leaderId: NodeId): void {
-    this.#leaderId = leaderId;
-    this.#waiting.push(readId);
-  }
-
-  /** Starts a request for all waiting reads. Returns its id. */
-  ask(now: number, random: () => number): number {
-    this.#lastRequestId = (this.#lastRequestId ?? Math.floor(random() * 2 ** 48)) + 1;
-    const requestId = this.#lastRequestId;
-    this.#request = { requestId, readIds: this.#waiting, askedAt: now, sentAt: now };
-    this.#waiting = [];
-    return requestId;
-  }
-
-  /** Closes the request with this id and returns its reads; none if it is not pending. */
-  answered(requestId: number): readonly number[] {
-    if (this.#request?.requestId !== requestId) return [];
-    const { readIds } = this.#request;
-    this.#request = undefined;
+  /** Closes the pending request, if there is one, and returns its reads. */
+  closeRequest(): readonly number[] {
+    const readIds = this.request?.readIds ?? [];
+    this.request = undefined;
     return readIds;
-  }
-
-  /** Removes and returns all reads. */
-  takeAll(): readonly number[] {
-    const all = [...(this.#request?.readIds ?? []), ...this.#waiting];
-    this.#request = undefined;
-    this.#waiting = [];
-    return all;
   }
 }
 

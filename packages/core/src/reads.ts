@@ -26,7 +26,8 @@ export function requestRead(
   const { leaderId, forwardedReads } = server;
   if (!forward || leaderId === undefined) return { accepted: false, reason: "notLeader", leaderId };
   if (forwardedReads.size >= maxPendingReads) return { accepted: false, reason: "busy", leaderId };
-  forwardedReads.add(readId, leaderId);
+  forwardedReads.leaderId = leaderId;
+  forwardedReads.waiting.push(readId);
   return { accepted: true, readId };
 }
 
@@ -61,20 +62,19 @@ export function confirmReads(server: Server, leader: Leader): void {
 
 /** Requests a read index for new reads, and rejects reads after a timeout or a change of leader; called once per turn. */
 export function forwardReads(server: Server): void {
-  const { forwardedReads: reads } = server;
+  const { forwardedReads: reads, leaderId, now } = server;
   if (reads.size === 0) return;
-  if (server.role.name === "leader" || server.leaderId !== reads.leaderId) {
-    reject(server, reads.takeAll(), "leaderChanged");
-    return;
+  if (leaderId === undefined || leaderId !== reads.leaderId) {
+    return reject(server, [...reads.closeRequest(), ...reads.waiting.splice(0)], "leaderChanged");
   }
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  const { request } = reads;
-  if (request !== undefined && server.now - request.askedAt >= 2 * maxTimeout + server.extensionMs) {
-    reject(server, reads.answered(request.requestId), "unanswered");
+  if (reads.request !== undefined) {
+    if (now - reads.request.askedAt < 2 * server.maxTimeoutMs + server.extensionMs) return;
+    reject(server, reads.closeRequest(), "unanswered");
   }
-  if (reads.needsRequest && reads.leaderId !== undefined) {
-    send(server, reads.leaderId, reads.ask(server.now, server.options.random));
-  }
+  if (reads.waiting.length === 0) return;
+  reads.lastRequestId = (reads.lastRequestId ?? Math.floor(server.options.random() * 2 ** 48)) + 1;
+  reads.request = { requestId: reads.lastRequestId, readIds: reads.waiting.splice(0), askedAt: now, sentAt: now };
+  send(server, leaderId, reads.lastRequestId);
 }
 
 /** Repeats the pending request after a heartbeat from the leader, in case the request or its response was lost. */
@@ -105,8 +105,8 @@ export function onReadIndexRequest(server: Server, message: ReadIndexRequest): I
  */
 export function onReadIndexResponse(server: Server, message: ReadIndexResponse): IgnoredReason | undefined {
   const { requestId, index } = message;
-  const readIds = server.forwardedReads.answered(requestId);
-  if (readIds.length === 0) return "staleResponse";
+  if (server.forwardedReads.request?.requestId !== requestId) return "staleResponse";
+  const readIds = server.forwardedReads.closeRequest();
   if (index === undefined) reject(server, readIds, "unanswered");
   else for (const readId of readIds) server.output.confirmedReads.push({ readId, index });
   return undefined;

@@ -2,16 +2,16 @@
 // this state, in the files named after them.
 
 import { ConfigurationHistory, isCurrentIncarnation, isFormed, membersOf, votersOf } from "./configuration.ts";
-import { Durability, type LogWrite } from "./durability.ts";
+import { Durability } from "./durability.ts";
 import { required } from "./errors.ts";
 import { RaftLog } from "./log.ts";
-import type { Message, SnapshotRequest, SnapshotResponse } from "./message.ts";
+import type { Message } from "./message.ts";
 import type { CompleteOptions } from "./options.ts";
 import { Pace } from "./pace.ts";
 import type { Progress } from "./progress.ts";
 import { ForwardedReads, type ReadLease, type ReadQueue } from "./read-state.ts";
-import type { ConfirmedRead, LogRead, RaftEvent, RejectedRead, StepDownReason } from "./ready.ts";
-import type { Configuration, Entry, EntryId, HardState, LogSummary, NodeId } from "./types.ts";
+import type { RaftEvent, Ready, StepDownReason } from "./ready.ts";
+import type { Configuration, Entry, HardState, LogSummary, NodeId } from "./types.ts";
 
 /** The persistent state of a server at startup; {@link emptyState} for a new server. */
 export type RestoredState = {
@@ -100,25 +100,17 @@ export type LogReadPurpose =
   | { readonly for: "apply" }
   | { readonly for: "peer"; readonly peer: NodeId; readonly term: number };
 
-/** The outputs since the last call of `ready()`. */
-type Output = {
-  write: LogWrite | undefined;
-  messages: Message[];
-  committed: readonly Entry[];
-  confirmedReads: ConfirmedRead[];
-  rejectedReads: RejectedRead[];
-  logReads: LogRead[];
-  compactTo: EntryId | undefined;
-  snapshotNeeded: NodeId[];
-  snapshotChunks: SnapshotRequest[];
-  snapshotAnswers: SnapshotResponse[];
-  events: RaftEvent[];
-};
+/** The outputs since the last call of `ready()`: a {@link Ready} to which the rules add. */
+type Output = { -readonly [Part in keyof Ready]: Part extends "committed" ? Ready[Part] : Growing<Ready[Part]> };
+type Growing<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 
 /** The state of one server. */
 export class Server {
   readonly id: NodeId;
   readonly options: CompleteOptions;
+  /** The bounds of the election timeout, which are also the unit of most other waits. */
+  readonly minTimeoutMs: number;
+  readonly maxTimeoutMs: number;
   readonly log: RaftLog;
   readonly durability: Durability;
   readonly pace: Pace;
@@ -166,6 +158,7 @@ export class Server {
   constructor(options: CompleteOptions, restored: RestoredState) {
     this.id = options.id;
     this.options = options;
+    [this.minTimeoutMs, this.maxTimeoutMs] = options.timing.electionTimeoutMs;
     this.pace = new Pace(options.timing);
     this.term = restored.hardState.term;
     this.votedFor = restored.hardState.votedFor;
@@ -266,7 +259,12 @@ export class Server {
 
   /** True if a peer has been silent for less than the maximum election timeout. */
   isResponsive(progress: Progress): boolean {
-    return this.now - this.silentSince(progress) < this.options.timing.electionTimeoutMs[1] + this.extensionMs;
+    return this.now - this.silentSince(progress) < this.maxTimeoutMs + this.extensionMs;
+  }
+
+  /** Returns the header of a message to `to`. Frequent messages list these fields themselves, which is faster than a spread. */
+  headerTo(to: NodeId): Pick<Message, "from" | "to" | "term"> {
+    return { from: this.id, to, term: this.term };
   }
 
   /** Sends a message that does not depend on pending writes. */

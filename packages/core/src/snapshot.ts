@@ -14,14 +14,9 @@ export type SnapshotPosition = EntryId & { readonly configuration: Configuration
 /** Handles a snapshot chunk: follows the leader, and passes a useful chunk on to the driver. */
 export function onSnapshotRequest(server: Server, message: SnapshotRequest): IgnoredReason | undefined {
   const refusal = recognizeLeader(server, message);
+  const { from, lastIncludedIndex } = message;
   if (refusal === "olderTerm") {
-    const header = { from: server.id, to: message.from, term: server.term };
-    server.send({
-      type: "snapshotResponse",
-      ...header,
-      lastIncludedIndex: message.lastIncludedIndex,
-      receivedBytes: 0,
-    });
+    server.send({ type: "snapshotResponse", ...server.headerTo(from), lastIncludedIndex, receivedBytes: 0 });
   }
   if (refusal !== undefined) return refusal;
   if (message.lastIncludedIndex <= server.commitIndex) {

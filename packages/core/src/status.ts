@@ -78,22 +78,17 @@ export function statusOf(server: Server): RaftStatus {
     firstIndex: log.firstIndex,
     durableIndex: server.durability.durableIndex,
     leaderHeardMsAgo: leaderHeardMsAgo(server),
-    stateAgeMs: stateAgeOf(server),
+    stateAgeMs: role.name === "leader" ? server.now - quorumContact(server, role) : leaderHeardMsAgo(server),
     contactTimeoutMs: contactTimeoutOf(server),
     transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
     peers: role.name === "leader" ? peersOf(server, role) : [],
   };
 }
 
-function contactTimeoutOf({ role, pace, now, options, extensionMs }: Server): number {
-  const timeoutMs = Math.ceil(options.timing.electionTimeoutMs[1] + extensionMs);
+function contactTimeoutOf({ role, pace, now, maxTimeoutMs, extensionMs }: Server): number {
+  const timeoutMs = Math.ceil(maxTimeoutMs + extensionMs);
   const wasIdle = role.name === "leader" && now < role.idleAt + pace.idleMs + timeoutMs;
   return wasIdle ? timeoutMs + pace.idleMs : timeoutMs;
-}
-
-function stateAgeOf(server: Server): number | undefined {
-  const { role, now } = server;
-  return role.name === "leader" ? now - quorumContact(server, role) : leaderHeardMsAgo(server);
 }
 
 function leaderHeardMsAgo({ role, now, leaderContactAt = now }: Server): number | undefined {
@@ -167,19 +162,17 @@ function explainFollower(server: Server): string {
 }
 
 function explainCandidate(server: Server, role: "preCandidate" | "candidate", votes: Map<string, boolean>): string {
-  const { id, term, configuration } = server;
-  const wanted = role === "candidate" ? term : term + 1;
-  const what = role === "candidate" ? "requests votes" : "requests pre-votes";
-  const granted = configuration.voters.filter((voter) => votes.get(voter) === true);
-  const refused = configuration.voters.filter((voter) => votes.get(voter) === false);
-  const silent = configuration.voters.filter((voter) => !votes.has(voter) && voter !== id);
-  const verdict = electionTally(server, votes) === "lost" ? "It can no longer win." : "";
-  return [
-    server.isForming
-      ? `${id} ${what} for term ${wanted}: forming a cluster requires all ${configuration.voters.length} voters.`
-      : `${id} ${what} for term ${wanted}: needs ${majorityOf(configuration.voters)} of ${configuration.voters.length} votes.`,
-    `Granted: ${list(granted)}. Refused: ${list(refused)}. No answer: ${list(silent)}. ${verdict}`.trimEnd(),
-  ].join("\n");
+  const { id, term } = server;
+  const { voters } = server.configuration;
+  const request = role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
+  const needed = server.isForming
+    ? `forming a cluster requires all ${voters.length} voters`
+    : `needs ${majorityOf(voters)} of ${voters.length} votes`;
+  const granted = list(voters.filter((voter) => votes.get(voter) === true));
+  const refused = list(voters.filter((voter) => votes.get(voter) === false));
+  const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
+  const verdict = electionTally(server, votes) === "lost" ? " It can no longer win." : "";
+  return `${id} requests ${request}: ${needed}.\nGranted: ${granted}. Refused: ${refused}. No answer: ${silent}.${verdict}`;
 }
 
 function list(ids: readonly string[]): string {

@@ -19,8 +19,8 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
   if (target === undefined) return { ...refused, reason: "noOtherVoter" };
   if (target === server.id) return { ...refused, reason: "alreadyLeader" };
   if (!server.configuration.voters.includes(target)) return { ...refused, reason: "notAVoter" };
-  const [, maxTimeout] = server.options.timing.electionTimeoutMs;
-  leader.transfer = { to: target, deadline: server.now + maxTimeout + server.extensionMs, isTargetTold: false };
+  const deadline = server.now + server.maxTimeoutMs + server.extensionMs;
+  leader.transfer = { to: target, deadline, isTargetTold: false };
   server.emit({ type: "transferStarted", to: target, term: server.term });
   return { accepted: true, to: target };
 }
@@ -39,7 +39,7 @@ export function continueTransfer(server: Server, leader: Leader): void {
   if (leader.peers.get(transfer.to)?.matchIndex !== server.log.lastIndex) return;
   transfer.isTargetTold = true;
   leader.lease.forfeit();
-  server.send({ type: "timeoutNow", from: server.id, to: transfer.to, term: server.term });
+  server.send({ type: "timeoutNow", ...server.headerTo(transfer.to) });
 }
 
 /** Aborts the transfer after one election timeout, so that a failed target does not block writes. Thesis 3.10. */
@@ -69,17 +69,13 @@ const MAX_DOUBLINGS = 6;
 
 /** Starts a transfer to the voter of highest priority if that is another server; called once per turn. */
 export function offerLeadership(server: Server, leader: Leader): void {
-  const isTooEarly = server.now < leader.offeredAt + intervalOf(server);
+  const isTooEarly = server.now < leader.offeredAt + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs;
   if (isTooEarly || (server.configuration.records ?? []).length === 0) return;
   const better = betterLeader(server, leader);
   if (better === undefined) return;
   leader.offeredAt = server.now;
   expectFailure(server, better);
   beginTransfer(server, better);
-}
-
-function intervalOf({ options }: Server): number {
-  return TIMEOUTS_BETWEEN_OFFERS * options.timing.electionTimeoutMs[1];
 }
 
 /**
@@ -89,7 +85,7 @@ function expectFailure(server: Server, to: NodeId): void {
   const configurationIndex = server.configurations.current.index;
   const before = server.failedOffers.get(to);
   const count = before?.configurationIndex === configurationIndex ? before.count + 1 : 1;
-  const retryAt = server.now + intervalOf(server) * 2 ** Math.min(count, MAX_DOUBLINGS);
+  const retryAt = server.now + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs * 2 ** Math.min(count, MAX_DOUBLINGS);
   server.failedOffers.set(to, { count, retryAt, configurationIndex });
 }
 
@@ -106,12 +102,11 @@ function betterLeader(server: Server, leader: Leader): NodeId | undefined {
 function isReady(server: Server, leader: Leader, voter: NodeId): boolean {
   const progress = leader.peers.get(voter);
   if (progress === undefined) return false;
-  const [minTimeout, maxTimeout] = server.options.timing.electionTimeoutMs;
   const silentMs = server.now - server.silentSince(progress);
   // After an outage, the cause of the earlier failures may be gone.
-  if (silentMs >= maxTimeout) server.failedOffers.delete(voter);
+  if (silentMs >= server.maxTimeoutMs) server.failedOffers.delete(voter);
   const isUpToDate = progress.mode === "replicate" && progress.matchIndex >= server.commitIndex;
-  return isUpToDate && silentMs < minTimeout && !isBackingOff(server, voter);
+  return isUpToDate && silentMs < server.minTimeoutMs && !isBackingOff(server, voter);
 }
 
 function isBackingOff({ failedOffers, configurations, now }: Server, voter: NodeId): boolean {

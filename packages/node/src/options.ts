@@ -154,33 +154,24 @@ const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
 
 /** The options for the core of a node. */
 export function coreOptions(options: api.RaftNodeOptions<never, unknown, unknown>, incarnation: string): RaftOptions {
-  const { preVote, leaderLease, checkQuorum, leaseReads, maxClockDrift, readmission, ...timing } = options.raft ?? {};
-  const { electionTimeoutMs, heartbeatMs, diskStallMs, adaptive, ...unplaced } = timing;
-  const hasDefaultTimeouts = electionTimeoutMs === undefined && heartbeatMs === undefined;
-  // The compiler reports an option that is in none of the groups below.
-  unplaced satisfies Record<string, never>;
-  const { maxCommandBytes = defaultLimits.maxCommandBytes, ...otherLimits } = options.limits ?? {};
+  // The core takes the options of each group from these.
+  const tuning = options.raft ?? {};
+  const hasDefaultTimeouts = tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
+  const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
   const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {
     id: options.nodeId,
     incarnation,
     configuration: options.configuration,
     random: options.random ?? Math.random,
-    timing: defined({ electionTimeoutMs, heartbeatMs, diskStallMs, adaptive: adaptive ?? hasDefaultTimeouts }),
-    protection: defined({ preVote, leaderLease, checkQuorum }),
-    reads: defined({ lease: leaseReads, maxClockDrift }),
-    membership: defined({ readmission }),
+    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
+    protection: tuning,
+    reads: { ...tuning, lease: tuning.leaseReads ?? false },
+    membership: tuning,
     limits: {
-      ...defined(otherLimits),
+      ...options.limits,
       maxCommandBytes: Math.min(maxCommandBytes, room),
       maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, room),
     },
   };
-}
-
-/** Without the keys whose value is undefined, so that they do not hide defaults. */
-function defined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
-  const entries = Object.entries(values).filter(([, value]) => value !== undefined);
-  // Object.fromEntries forgets the key type; the keys are those of `values`.
-  return Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], undefined> };
 }

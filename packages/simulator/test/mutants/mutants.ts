@@ -81,18 +81,8 @@ const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "election.ts",
-        find: `server.sendWhenDurable({
-    type: "voteResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    granted: true,`,
-        replace: `server.send({
-    type: "voteResponse",
-    from: server.id,
-    to: message.from,
-    term: server.term,
-    granted: true,`,
+        find: 'server.sendWhenDurable({ type: "voteResponse",',
+        replace: 'server[reason === undefined ? "send" : "sendWhenDurable"]({ type: "voteResponse",',
       },
     ],
   },
