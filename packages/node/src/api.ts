@@ -140,38 +140,28 @@ export type CallOptions = {
   readonly signal?: AbortSignal;
 };
 
-/**
- * The log was cut behind a snapshot that some peer is still being sent: keeping more of it had become too much. That peer
- * will be sent a newer snapshot as well. If this repeats, transfers take longer than the log is kept.
- */
-export type SnapshotOutrun = {
-  readonly type: "snapshotOutrun";
-  /** The last entry of the snapshot that is being sent. */
-  readonly sendingIndex: number;
-  readonly firstIndex: number;
-  /** The limit that was reached; `SnapshotOptions.pinnedBytes`. */
-  readonly pinnedBytes: number;
-};
-
-/** The disk of this node's log has hardly any space left, or enough again. While it has not, this node takes no commands. */
-export type SpaceChanged = { readonly type: "spaceChanged"; readonly isShort: boolean };
-
-/** A snapshot did not fit on the disk, one of this node's own or one that it is being sent. It is tried again later. */
-export type SnapshotPostponed = {
-  readonly type: "snapshotPostponed";
-  readonly detail: string;
-  readonly retryInMs: number;
-};
-
 /** The events of a node: its own, and those of the core and the transport. */
 export type NodeEvent =
   | RaftEvent
   | TransportEvent
   | { readonly type: "started"; readonly term: number; readonly lastIndex: number; readonly incarnation: string }
   | { readonly type: "loopStalled"; readonly stalledMs: number }
-  | SnapshotOutrun
-  | SnapshotPostponed
-  | SpaceChanged
+  /**
+   * The log was cut behind a snapshot that some peer is still being sent: keeping more of it had become too much. That peer
+   * will be sent a newer snapshot as well. If this repeats, transfers take longer than the log is kept.
+   */
+  | {
+      readonly type: "snapshotOutrun";
+      /** The last entry of the snapshot that is being sent. */
+      readonly sendingIndex: number;
+      readonly firstIndex: number;
+      /** The limit that was reached; `SnapshotOptions.pinnedBytes`. */
+      readonly pinnedBytes: number;
+    }
+  /** A snapshot did not fit on the disk, one of this node's own or one that it is being sent. It is tried again later. */
+  | { readonly type: "snapshotPostponed"; readonly detail: string; readonly retryInMs: number }
+  /** The disk of this node's log has hardly any space left, or enough again. While it has not, this node takes no commands. */
+  | { readonly type: "spaceChanged"; readonly isShort: boolean }
   | NodeWarning
   | NodeFailed;
 

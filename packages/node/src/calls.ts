@@ -117,13 +117,9 @@ const transferRefusals: Readonly<Record<Refusal<TransferResult>, string>> = {
 };
 
 function transferRefused(reason: Refusal<TransferResult>, to: NodeId | undefined): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_TRANSFER_REFUSED",
-    message: `leadership cannot be handed to ${to ?? "another server"}: ${transferRefusals[reason]}`,
-    hint: "choose another voter of the cluster, or wait for the transfer that is under way",
-    retryable: reason === "inProgress",
-    details: { to, reason },
-  });
+  const message = `leadership cannot be handed to ${to ?? "another server"}: ${transferRefusals[reason]}`;
+  const retryable = reason === "inProgress";
+  return new QuorateError({ code: "QUORATE_TRANSFER_REFUSED", message, retryable, details: { to, reason } });
 }
 
 const changeRefusals: Readonly<Record<Refusal<ChangeResult>, [problem: string, hint?: string, code?: string]>> = {

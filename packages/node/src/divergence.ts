@@ -18,6 +18,8 @@ const TIMEOUT_MS = 1000;
 const { listOf, number, object, optional, text, wholeNumber } = shape;
 const logIndex = wholeNumber({ from: 1 });
 const hashesShape = listOf(object<StateHash>({ index: logIndex, hash: text }));
+const hashesQuestion = { type: callTypes.hashes, expected: hashesShape, timeoutMs: TIMEOUT_MS };
+const entryHashesQuestion = { type: callTypes.entryHashes, expected: listOf(number), timeoutMs: TIMEOUT_MS };
 const divergenceShape = object<Divergence>({
   nodeId: text,
   index: logIndex,
@@ -98,10 +100,7 @@ export class StateComparison {
 
   /** Asks a voter for its hashes. Without an answer there are none to compare. */
   async #reportOf(id: NodeId): Promise<StateReport> {
-    const question = { type: callTypes.hashes, expected: hashesShape, timeoutMs: TIMEOUT_MS };
-    // The shape was checked.
-    const hashes = (await this.#parts.peers.ask(id, question)) as readonly StateHash[] | undefined;
-    return { id, hashes: hashes ?? [] };
+    return { id, hashes: (await this.#parts.peers.ask<StateHash[]>(id, hashesQuestion)) ?? [] };
   }
 
   async #stop(members: readonly Divergence[]): Promise<void> {
@@ -130,14 +129,8 @@ export class StateComparison {
   async #findEntry({ firstIndex, others }: Divergence): Promise<EntryHash | undefined> {
     const { machine, peers } = this.#parts;
     const own = machine.entryHashes(firstIndex);
-    const question = {
-      type: callTypes.entryHashes,
-      about: firstIndex,
-      expected: listOf(number),
-      timeoutMs: TIMEOUT_MS,
-    };
-    // The shape was checked.
-    const answers = (await Promise.all(others.map((id) => peers.ask(id, question)))) as (number[] | undefined)[];
+    const question = { ...entryHashesQuestion, about: firstIndex };
+    const answers = await Promise.all(others.map((id) => peers.ask<number[]>(id, question)));
     // All lists end at the same index.
     return own.findLast(({ hash }, at) => answers.some((hashes) => hashes?.at(at - own.length) === hash));
   }

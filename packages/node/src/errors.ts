@@ -1,16 +1,15 @@
 // The errors that several parts of a node report, and the clean-up after a failure. An error without a hint has that of the
 // catalogue in `@quorate/contracts`.
 
-import { codeOf, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
+import { codeOf, errorCatalogue, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { NodeId, RaftStatus } from "@quorate/core";
 
 /** This server does not lead; the leader is known or not. */
 export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
   if (leaderId === undefined) {
     const message = `${id} knows no leader in term ${term}`;
-    const hint =
-      "an election is probably running: retry with backoff; if it lasts, check that a majority of the servers is up and connected";
-    return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });
+    return new QuorateError({ code: "QUORATE_NO_LEADER", message, details: { term } });
   }
   const message = `${id} is not the leader of term ${term}; ${leaderId} is`;
   const hint = `send the request to ${leaderId}`;
@@ -51,13 +50,8 @@ export function aborted(reason: unknown, outcome: Outcome): QuorateError {
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {
   if (cause === undefined) {
     const hint = "send the request to another server";
-    return new QuorateError({
-      code: "QUORATE_CLOSED",
-      message: `${nodeId} was closed`,
-      hint,
-      retryable: true,
-      outcome,
-    });
+    const message = `${nodeId} was closed`;
+    return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }
   const { code, message, hint } = cause;
   return new QuorateError({ code, message: `${nodeId} has stopped: ${message}`, hint, outcome, cause });
@@ -85,22 +79,13 @@ export function storeOutdated(details: { readonly nodeId: NodeId; readonly peer:
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
 
-/** The code and hint of a failure whose error has none of its own, by its origin. */
-const failures = {
-  storage: { code: "QUORATE_STORAGE_FAILED", hint: "find out why the disk refuses, then restart the node" },
-  defect: {
-    code: "QUORATE_INVARIANT_VIOLATED",
-    hint: "an invariant of Raft does not hold here: keep the data directory as it is, and report it",
-  },
-};
-
-/** Why a node stops. */
-export function failureOf(error: unknown, origin: "storage" | "defect"): QuorateError {
+/** Why a node stops. An error without a code or a hint of its own gets that of the code `fallback`. */
+export function failureOf(error: unknown, fallback: string): QuorateError {
   if (error instanceof QuorateError) return error;
-  const message = error instanceof Error ? error.message : String(error);
   // An error of another copy of the contracts has a hint; an invariant of the core has a code alone.
-  const hint = isQuorateError(error) && typeof error.hint === "string" ? error.hint : failures[origin].hint;
-  return new QuorateError({ code: codeOf(error) ?? failures[origin].code, message, hint, cause: error });
+  const hasHint = isQuorateError(error) && typeof error.hint === "string";
+  const hint = hasHint ? error.hint : (errorCatalogue[fallback]?.hint ?? "");
+  return new QuorateError({ code: codeOf(error) ?? fallback, message: messageOf(error), hint, cause: error });
 }
 
 type Closable = { close(): Promise<void> } | undefined;

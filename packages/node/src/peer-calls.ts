@@ -66,10 +66,11 @@ export class PeerCalls implements Transport {
   }
 
   /** Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
-  async ask(to: NodeId, { type, about, expected, timeoutMs }: Question): Promise<unknown> {
+  async ask<Answer>(to: NodeId, { type, about, expected, timeoutMs }: Question): Promise<Answer | undefined> {
     const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
     const answer = await this.call(to, question, { timeoutMs }).catch(() => undefined);
-    return answer && decodeJson(answer, expected);
+    // The shape was checked.
+    return answer && (decodeJson(answer, expected) as Answer | undefined);
   }
 
   start(receiver: TransportReceiver): Promise<void> {

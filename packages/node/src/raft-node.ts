@@ -311,7 +311,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "transportEvent":
         return this.#peers.onTransportEvent(input.event);
       case "storageFailed":
-        return this.fail(failureOf(input.error, "storage"));
+        return this.fail(failureOf(input.error, "QUORATE_STORAGE_FAILED"));
     }
   }
 
@@ -363,7 +363,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#apply();
       if (this.#state === "running") work?.();
     } catch (error) {
-      this.fail(failureOf(error, "defect"));
+      this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED"));
     }
   }
 

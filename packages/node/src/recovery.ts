@@ -85,24 +85,16 @@ export function termAt({ base, lastIndex, termRuns }: LogSummary, index: number)
 function refuseForgottenTerm({ hardState, log }: StoredState): void {
   const lastTerm = log.termRuns.at(-1)?.term ?? log.base.term;
   if (lastTerm <= hardState.term) return;
-  throw new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
-    message: `the log ends with an entry of term ${lastTerm}, but the store knows no later term than ${hardState.term}`,
-    hint: "its term and vote were lost: do not start from it; remove the data directory and let the other servers bring this one up to date",
-    details: { lastTerm, term: hardState.term },
-  });
+  const message = `the log ends with an entry of term ${lastTerm}, but the store knows no later term than ${hardState.term}`;
+  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message, details: { lastTerm, term: hardState.term } });
 }
 
 /** Throws if the log begins behind what the snapshot contains. */
 export function refuseGap(baseIndex: number, snapshotIndex: number): void {
   if (baseIndex <= snapshotIndex) return;
   const found = snapshotIndex === 0 ? "there is none" : `the latest ends at index ${snapshotIndex}`;
-  throw new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
-    message: `the log begins after index ${baseIndex}, so a snapshot up to there is needed, but ${found}`,
-    hint: "do not start from it: remove the data directory and let the other servers bring this one up to date",
-    details: { baseIndex, snapshotIndex },
-  });
+  const message = `the log begins after index ${baseIndex}, so a snapshot up to there is needed, but ${found}`;
+  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message, details: { baseIndex, snapshotIndex } });
 }
 
 /** Returns the identity of a loaded store. Initialises a new store, and rejects the store of another server or cluster. */
@@ -167,9 +159,6 @@ function members({ voters, learners }: Configuration): string {
 /** Throws unless a store without identity is empty: the origin of its entries would be unknown. */
 function checkFresh({ log, hardState }: StoredState, snapshot: StoredSnapshot | undefined): void {
   if (log.lastIndex === 0 && hardState.term === 0 && snapshot === undefined) return;
-  throw new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
-    message: `the store has ${snapshot ? "a snapshot" : `a log up to index ${log.lastIndex}`} but no identity`,
-    hint: "its identity was lost: do not start from it; remove the directory and let the other servers bring this one up to date",
-  });
+  const message = `the store has ${snapshot ? "a snapshot" : `a log up to index ${log.lastIndex}`} but no identity`;
+  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
 }

@@ -27,16 +27,20 @@ type Parts = Loop & { readonly options: SnapshotOptions; readonly replica: Repli
 export class SnapshotWork {
   readonly #parts: Parts;
   readonly #volume = new LogVolume();
-  readonly #taker: SnapshotTaker;
   readonly #sender: SnapshotSender;
   readonly #receiver: SnapshotReceiver;
+  /** The latest snapshot, taken here or received, and the volume of the log up to it. */
+  #latest: Mark & { readonly sizeBytes: number };
+  /** Snapshots that are being taken or wait for `#previous`, because only one is taken at a time. */
+  #pending = 0;
+  #previous: Promise<unknown> = Promise.resolve();
   /** No snapshot is taken or received before: the disk was full. Infinity if nothing is postponed. */
   #retryAtMs = Number.POSITIVE_INFINITY;
 
   /** `sizeBytes` is the size of the snapshot that the node started from; 0 without one. */
   constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
-    this.#taker = new SnapshotTaker(parts, this.#volume, sizeBytes);
+    this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
     this.#sender = new SnapshotSender(parts, parts.options.store);
     this.#receiver = new SnapshotReceiver(parts, parts.options.store, (error) => this.#onFailed(error));
   }
@@ -72,10 +76,14 @@ export class SnapshotWork {
     this.#takeIfDue();
   }
 
-  /** Takes a snapshot of this moment's state and lets the log forget what it contains, but for a tail. */
+  /** Takes a snapshot now, or after the one under way, and lets the log forget what it contains, but for a tail. */
   async take(): Promise<StoredSnapshot | undefined> {
+    this.#pending += 1;
+    const taken = this.#pending === 1 ? this.#store() : this.#previous.then(() => this.#store());
+    const onSettled = () => (this.#pending -= 1);
+    this.#previous = taken.then(onSettled, onSettled);
     try {
-      const stored = await this.#taker.take();
+      const stored = await taken;
       this.#parts.input({ type: "snapshotStored", index: stored.index });
       return stored;
     } catch (error) {
@@ -104,7 +112,7 @@ export class SnapshotWork {
   onReceived(snapshot: StoredSnapshot, content: Uint8Array): void {
     const { raft, replica } = this.#parts;
     const { index, term, configuration } = snapshot;
-    this.#taker.noteLatest(snapshot, this.#volume.totalBytes);
+    this.#noteLatest(snapshot, this.#volume.totalBytes);
     if (raft.snapshotInstalled({ index, term, configuration })) replica.restore(content, { index, term });
   }
 
@@ -118,57 +126,16 @@ export class SnapshotWork {
   }
 
   #takeIfDue(): void {
-    if (!this.#isPostponed && this.#taker.isDue) this.take().catch((error: unknown) => this.#onFailed(error));
-  }
-
-  /** Without space for a snapshot a node goes on as it is; whatever else is wrong with the store ends it. */
-  #onFailed(error: unknown): void {
-    const { clock, onStorageFailed, publish } = this.#parts;
-    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) return onStorageFailed(error);
-    this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
-    publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
-  }
-}
-
-/** Takes snapshots of the state machine, one at a time. Between two slices of one, the node continues to work. Thesis 5.1. */
-class SnapshotTaker {
-  readonly #parts: Parts;
-  readonly #volume: LogVolume;
-  /** The latest snapshot, and the volume of the log up to it. */
-  #latest: Mark & { readonly sizeBytes: number };
-  #pending = 0;
-  #previous: Promise<unknown> = Promise.resolve();
-
-  constructor(parts: Parts, volume: LogVolume, sizeBytes: number) {
-    this.#parts = parts;
-    this.#volume = volume;
-    this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
-  }
-
-  /** True if the log has grown enough for a snapshot, and none is under way. */
-  get isDue(): boolean {
     const { everyEntries = Number.POSITIVE_INFINITY } = this.#parts.options;
     const entries = this.#parts.replica.last.index - this.#latest.index;
-    if (this.#pending > 0 || entries <= 0) return false;
+    if (this.#isPostponed || this.#pending > 0 || entries <= 0) return;
     const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
-    return entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
+    const isDue = entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
+    if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
   }
 
-  /** Records a snapshot that was taken here or received, with the volume of the log up to it. */
-  noteLatest({ index, sizeBytes }: StoredSnapshot, totalBytes: number): void {
-    if (index > this.#latest.index) this.#latest = { index, sizeBytes, totalBytes };
-  }
-
-  /** Stores the state of this moment, or of the moment when the snapshot under way is finished; resolves when durable. */
-  take(): Promise<StoredSnapshot> {
-    this.#pending += 1;
-    const taken = this.#pending === 1 ? this.#take() : this.#previous.then(() => this.#take());
-    const onSettled = () => (this.#pending -= 1);
-    this.#previous = taken.then(onSettled, onSettled);
-    return taken;
-  }
-
-  async #take(): Promise<StoredSnapshot> {
+  /** Stores the state of this moment. Between two slices of it, the node continues to work. Thesis 5.1. */
+  async #store(): Promise<StoredSnapshot> {
     const { raft, replica, options, clock } = this.#parts;
     const { index, term } = replica.last;
     const { totalBytes } = this.#volume;
@@ -187,12 +154,24 @@ class SnapshotTaker {
         if (slice.byteLength === SLICE_BYTES) await new Promise<void>((resolve) => clock.defer(resolve));
       }
       const stored = await writer.commit();
-      this.noteLatest(stored, totalBytes);
+      this.#noteLatest(stored, totalBytes);
       return stored;
     } catch (error) {
       await writer.abort();
       throw error;
     }
+  }
+
+  #noteLatest({ index, sizeBytes }: StoredSnapshot, totalBytes: number): void {
+    if (index > this.#latest.index) this.#latest = { index, sizeBytes, totalBytes };
+  }
+
+  /** Without space for a snapshot a node goes on as it is; whatever else is wrong with the store ends it. */
+  #onFailed(error: unknown): void {
+    const { clock, onStorageFailed, publish } = this.#parts;
+    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) return onStorageFailed(error);
+    this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
+    publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
   }
 }
 

@@ -275,8 +275,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       if (!isQuorateError(error) || error.outcome !== "unknown") throw error;
       // Without a session nothing was called, whatever became of the attempts to open one.
       const message = `no leader answered in time: ${error.message}`;
-      const hint = "retry with backoff; if it lasts, check that a majority of the members is up and connected";
-      throw new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, cause: error });
+      throw new QuorateError({ code: "QUORATE_NO_LEADER", message, cause: error });
     }
   }
 

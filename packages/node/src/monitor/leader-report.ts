@@ -62,8 +62,7 @@ export class LeaderReports {
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
     const question = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
-    // The shape was checked.
-    const report = (await peers.ask(leaderId, question)) as Report | undefined;
+    const report = await peers.ask<Report>(leaderId, question);
     if (report?.election !== undefined) monitor.record(report.election);
     return report;
   }

@@ -59,9 +59,9 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "node",
         file: "snapshots.ts",
-        find: "const stored = await this.#taker.take();",
+        find: "const stored = await taken;",
         replace:
-          "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await this.#taker.take();",
+          "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await taken;",
       },
     ],
   },
@@ -119,7 +119,7 @@ export const stateMutants: readonly Mutant[] = [
         file: "replica.ts",
         find: '    const commands = entries.filter(({ kind }) => kind === "command");',
         replace:
-          '    const commands = entries.filter(({ kind }) => kind === "command");\n    this.#last = entries.at(-1) ?? this.#last;',
+          '    const commands = entries.filter(({ kind }) => kind === "command");\n    this.last = entries.at(-1) ?? this.last;',
       },
     ],
   },
