@@ -1,12 +1,12 @@
 // Makes a log storage from two functions: one that loads the content and one that stores changes. The log is kept in memory
 // too, which suits logs that snapshots keep short.
 
-import { isQuorateError, messageOf, QuorateError } from "./errors.ts";
 import { changeLog, emptyLog, type LogChange, type LogContent, readLog, storedStateOf } from "./log-content.ts";
 import type { LogStorage, LogStorageSupports } from "./log-storage.ts";
 import * as shape from "./shape.ts";
+import { StoreLifecycle } from "./store-lifecycle.ts";
 
-/** The disk behind a log storage. Errors without a `QUORATE_…` code are reported as `QUORATE_STORAGE_FAILED`. */
+/** The disk behind a log storage. Errors of `store`, and those of `load` without a `QUORATE_…` code, become `QUORATE_STORAGE_FAILED`. */
 export type LogDisk = {
   /** Returns everything that was stored; undefined for a new store. Rejects with `QUORATE_LOG_CORRUPT` if it is damaged. */
   load(): Promise<LogContent | undefined>;
@@ -16,7 +16,7 @@ export type LogDisk = {
    * has rejected.
    */
   store(changes: readonly LogChange[], content: LogContent): Promise<void>;
-  /** Releases everything. */
+  /** Releases everything, also after `load` has failed. */
   close?(): Promise<void>;
 };
 
@@ -24,57 +24,39 @@ export type LogDisk = {
 export function createLogStorage(disk: LogDisk, supports: LogStorageSupports = { durable: true }): LogStorage {
   shape.checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
   shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
-  let content = emptyLog();
+  const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
   const waiting: LogChange[] = [];
   /** Stores the waiting changes. Undefined if there are none. */
   let nextStore: Promise<void> | undefined;
   /** Stays rejected after a failure, so that nothing is stored after it. */
   let lastStore = Promise.resolve();
-  let failure: QuorateError | undefined;
   let closing: Promise<void> | undefined;
 
-  const checkUsable = (): void => {
-    if (closing !== undefined)
-      throw new QuorateError({ code: "QUORATE_CLOSED", message: "The log storage is closed." });
-    if (failure !== undefined) throw failure;
-  };
-  const orFail = async <Result>(action: () => Promise<Result>): Promise<Result> => {
-    try {
-      return await action();
-    } catch (cause) {
-      const message = `The log storage failed: ${messageOf(cause)}.`;
-      failure = isQuorateError(cause) ? cause : new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
-      throw failure;
-    }
-  };
-  const storeWaiting = (): Promise<void> => {
+  const storeWaiting = async (content: LogContent): Promise<void> => {
     nextStore = undefined;
-    return orFail(() => disk.store(waiting.splice(0), content));
+    try {
+      await disk.store(waiting.splice(0), content);
+    } catch (error) {
+      throw lifecycle.fail(error);
+    }
   };
   // The content changes before the first `await`, so calls take effect in call order.
   const change = async (one: LogChange): Promise<void> => {
-    checkUsable();
+    const content = lifecycle.use();
     changeLog(content, one);
     waiting.push(one);
-    nextStore ??= lastStore = lastStore.then(storeWaiting);
+    nextStore ??= lastStore = lastStore.then(() => storeWaiting(content));
     return nextStore;
   };
 
   return {
     supports,
-    async load() {
-      checkUsable();
-      content = (await orFail(() => disk.load())) ?? emptyLog();
-      return storedStateOf(content);
-    },
+    load: () => lifecycle.load(async () => (await disk.load()) ?? emptyLog()).then(storedStateOf),
     initialise: (identity) => change({ initialise: identity }),
     write: (write) => change({ write }),
     writeNotes: (notes) => change({ writeNotes: notes }),
     compact: (base) => change({ compact: base }),
-    async read(range) {
-      checkUsable();
-      return readLog(content, range);
-    },
-    close: () => (closing ??= lastStore.catch(() => undefined).then(() => disk.close?.())),
+    read: async (range) => readLog(lifecycle.use(), range),
+    close: () => (closing ??= lifecycle.close(() => lastStore.catch(() => undefined)).then(() => disk.close?.())),
   };
 }

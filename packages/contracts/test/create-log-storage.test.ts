@@ -47,3 +47,29 @@ test("joins the writes that wait for the disk, and stores nothing after a failur
   expect(batches).toHaveLength(2);
   await storage.close();
 });
+
+test("rejects a write before load, which would replace the stored log with an empty one", async () => {
+  const stored: LogContent[] = [];
+  const storage = createLogStorage({
+    load: async () => undefined,
+    store: async (_changes, content) => void stored.push(content),
+  });
+  await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({ code: "QUORATE_NOT_LOADED" });
+  expect(stored).toEqual([]);
+});
+
+test.each(["succeeds", "fails"])("closes the disk only after a load that %s has ended", async (outcome) => {
+  const steps: string[] = [];
+  const storage = createLogStorage({
+    async load() {
+      await new Promise((resolve) => setImmediate(resolve));
+      steps.push("load has ended");
+      if (outcome === "fails") throw new Error("the disk is gone");
+      return undefined;
+    },
+    store: async () => undefined,
+    close: async () => void steps.push("closed"),
+  });
+  await Promise.allSettled([storage.load(), storage.close(), storage.close()]);
+  expect(steps).toEqual(["load has ended", "closed"]);
+});
