@@ -203,10 +203,12 @@ describe("the snapshot suite", () => {
         name: "array",
         newLocation: () => ({}),
         open: () => Promise.reject(new Error("not opened here")),
-        cannotReopen: "it keeps nothing",
+        cannotLock: "it has no files",
       }),
     );
-    expect(skipped).toContain("replaces the previous snapshot (skipped: it keeps nothing)");
+    expect(skipped).toContain(
+      "a second process cannot open the store until the first has closed it (skipped: it has no files)",
+    );
   });
 });
 

@@ -316,11 +316,13 @@ describe("the storage suite", () => {
         newLocation: () => ({}),
         open: () => Promise.reject(new Error("not opened here")),
         supports: { durable: false },
-        cannotReopen: "it keeps nothing",
+        cannotLock: "it has no files",
       },
     );
-    expect(skipped.length).toBeGreaterThan(10);
-    expect(skipped).toContain("entries of many writes make one log (skipped: it keeps nothing)");
+    expect(skipped).toHaveLength(7);
+    expect(skipped).toContain(
+      "a second process cannot open the store until the first has closed it (skipped: it has no files)",
+    );
   });
 
   test("fits the functions of node:test and of vitest", () => {

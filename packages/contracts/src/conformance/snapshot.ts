@@ -45,29 +45,27 @@ export function snapshotStoreConformance<Location>(
 const first = snapshotAt(10, 30_000);
 const second = snapshotAt(20, 170_000);
 
-function declareContentLaws({ law, lawUnless, options }: SnapshotSuite): void {
-  const reopenLaw = lawUnless(options.cannotReopen);
-
+function declareContentLaws({ law }: SnapshotSuite): void {
   law("a fresh store has none", async ({ store, loaded }) => {
     assertEqual(loaded, undefined, "the result of load");
     assertEqual(await store.openLatest(), undefined, "the latest snapshot");
   });
 
   for (const chunkBytes of [1000, 65_536, 200_000]) {
-    reopenLaw(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
+    law(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
       assertEqual(await writeSnapshot(session.store, second, chunkBytes), storedOf(second), "the result of commit");
       await assertKept(session, second);
     });
   }
 
   for (const sizeBytes of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
-    reopenLaw(`may have ${sizeBytes} bytes`, async (session) => {
+    law(`may have ${sizeBytes} bytes`, async (session) => {
       await writeSnapshot(session.store, snapshotAt(1, sizeBytes));
       await assertKept(session, snapshotAt(1, sizeBytes));
     });
   }
 
-  reopenLaw("may lie at a large index and term, with any configuration", async (session) => {
+  law("may lie at a large index and term, with any configuration", async (session) => {
     const position = { index: 2 ** 50, term: 2 ** 49 + 1, configuration: { voters: [], learners: ["only"] } };
     const snapshot = { ...snapshotAt(4, 10), position };
     await writeSnapshot(session.store, snapshot);
@@ -87,16 +85,14 @@ function declareContentLaws({ law, lawUnless, options }: SnapshotSuite): void {
   });
 }
 
-function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
-  const reopenLaw = lawUnless(options.cannotReopen);
-
-  reopenLaw("alone makes a snapshot the latest one", async (session) => {
+function declareCommitLaws({ law }: SnapshotSuite): void {
+  law("alone makes a snapshot the latest one", async (session) => {
     await writeSnapshot(session.store, first);
     await uncommitted(session.store, second);
     await assertKept(session, first);
   });
 
-  reopenLaw("replaces the previous snapshot", async (session) => {
+  law("replaces the previous snapshot", async (session) => {
     await writeSnapshot(session.store, first);
     await writeSnapshot(session.store, second);
     await assertKept(session, second);
@@ -114,7 +110,7 @@ function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
     "more bytes": { sizeBytes: 170_001, checksum: crc32(second.content) },
   };
   for (const [what, expected] of Object.entries(misfits)) {
-    reopenLaw(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
+    law(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
       await writeSnapshot(session.store, first);
       const writer = await uncommitted(session.store, second);
       await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", `commit with ${what}`);
@@ -142,7 +138,7 @@ function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
     await assertLatest(store, first);
   });
 
-  reopenLaw("a snapshot whose index is not higher than that of the latest one is rejected", async (session) => {
+  law("a snapshot whose index is not higher than that of the latest one is rejected", async (session) => {
     await writeSnapshot(session.store, first);
     await session.reopen();
     for (const index of [9, 10, 0]) {
@@ -152,16 +148,13 @@ function declareCommitLaws({ law, lawUnless, options }: SnapshotSuite): void {
     await assertLatest(session.store, first);
   });
 
-  reopenLaw(
-    "of two snapshots that are written concurrently, the one with the higher index is kept",
-    async (session) => {
-      const [lower, higher] = [await session.store.create(first.position), await session.store.create(second.position)];
-      await Promise.all([lower.write(first.content), higher.write(second.content)]);
-      await higher.commit();
-      await assertRejects(lower.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the one that is behind");
-      await assertKept(session, second);
-    },
-  );
+  law("of two snapshots that are written concurrently, the one with the higher index is kept", async (session) => {
+    const [lower, higher] = [await session.store.create(first.position), await session.store.create(second.position)];
+    await Promise.all([lower.write(first.content), higher.write(second.content)]);
+    await higher.commit();
+    await assertRejects(lower.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the one that is behind");
+    await assertKept(session, second);
+  });
 
   law("two snapshots at the same index are written independently", async ({ store }) => {
     const [one, other] = [await store.create(first.position), await store.create(first.position)];
@@ -225,7 +218,6 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 }
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
-  const reopenLaw = suite.lawUnless(suite.options.cannotReopen);
   declareCloseLaws(suite);
 
   suite.law("every call after close is rejected, also on writers and readers", async ({ store }) => {
@@ -241,7 +233,7 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
     await reader.close();
   });
 
-  reopenLaw("snapshot after snapshot is found again, and goes on", async (session) => {
+  suite.law("snapshot after snapshot is found again, and goes on", async (session) => {
     for (const index of range(1, 8)) {
       const snapshot = snapshotAt(index, index * 20_000);
       await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));

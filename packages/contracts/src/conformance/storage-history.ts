@@ -35,7 +35,6 @@ export function declareHistoryLaws(suite: LogSuite): void {
     return failure && { steps, trace, reason: failure.reason };
   };
 
-  if (options.cannotReopen !== undefined) return;
   suite.test("random histories leave the same log as an array", async () => {
     const { seed: firstSeed = 1, runs = 40 } = options;
     for (const seed of range(firstSeed, firstSeed + runs - 1)) {

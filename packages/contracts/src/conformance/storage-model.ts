@@ -111,9 +111,9 @@ export async function run(session: LogSession, ...steps: readonly Step[]): Promi
 }
 
 /** Declares a test for each title. It runs the steps, and then `restart`. */
-export function declareScripts(suite: LogSuite, scripts: Readonly<Record<string, readonly Step[]>>): void {
+export function declareScripts({ law }: LogSuite, scripts: Readonly<Record<string, readonly Step[]>>): void {
   for (const [title, steps] of Object.entries(scripts)) {
-    suite.lawUnless(suite.options.cannotReopen)(title, (session) => run(session, ...steps, restart));
+    law(title, (session) => run(session, ...steps, restart));
   }
 }
 

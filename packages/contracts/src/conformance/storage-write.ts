@@ -40,6 +40,11 @@ const writeScripts: Record<string, readonly Step[]> = {
     vote(2 ** 45 + 8, "ñ-节点", [{ index: 1, term: 2 ** 45 + 7, kind: "command", data: large }]),
   ],
   "a truncation deletes the entry at its index and all after it": [append(entries([1, 10], 1)), truncate(4)],
+  "a truncation right after the last entry deletes nothing": [
+    append(entries([1, 3], 1)),
+    truncate(4, entries([4, 4], 1)),
+    compare,
+  ],
   "a truncation may empty the log, which can then be filled again": [
     append(entries([1, 3], 1)),
     truncate(1),
@@ -77,18 +82,13 @@ const writeScripts: Record<string, readonly Step[]> = {
 
 export function declareWriteLaws(suite: LogSuite): void {
   const { law } = suite;
-  const reopenLaw = suite.lawUnless(suite.options.cannotReopen);
   const start = entries([1, 3], 2);
   declareScripts(suite, writeScripts);
 
-  reopenLaw("data that is a view into a larger buffer is stored as the view alone", async (session) => {
+  law("data that is a view into a larger buffer is stored as the view alone", async (session) => {
     const larger = Uint8Array.of(9, 9, 1, 2, 3, 9, 9);
     await run(session, append([{ index: 1, term: 1, kind: "command", data: larger.subarray(2, 5) }]), restart);
     assertEqual(larger, Uint8Array.of(9, 9, 1, 2, 3, 9, 9), "the buffer that was handed over");
-  });
-
-  law("a truncation right after the last entry deletes nothing", async (session) => {
-    await run(session, append(entries([1, 3], 1)), truncate(4, entries([4, 4], 1)), compare);
   });
 
   law("of several writes in flight each resolves after all before it", async (session) => {
@@ -113,7 +113,7 @@ export function declareWriteLaws(suite: LogSuite): void {
     "a truncation before the first entry": { truncateFrom: 0, entries: [] },
   };
   for (const [what, write] of Object.entries(refusals)) {
-    reopenLaw(`rejects the whole write, and stays usable: ${what}`, async (session) => {
+    law(`rejects the whole write, and stays usable: ${what}`, async (session) => {
       await run(session, vote(2, "n1", start));
       await assertRefused(session, { ...write, hardState: { term: 9, votedFor: "n9" } });
       await run(session, append([entry(4, 2, "next")]), restart);
@@ -175,7 +175,6 @@ const compactScripts: Record<string, readonly Step[]> = {
 
 export function declareCompactLaws(suite: LogSuite): void {
   const { law } = suite;
-  const reopenLaw = suite.lawUnless(suite.options.cannotReopen);
   declareScripts(suite, compactScripts);
 
   const resets = {
@@ -186,13 +185,13 @@ export function declareCompactLaws(suite: LogSuite): void {
     "with another term than the last entry": { index: 10, term: 6 },
   };
   for (const [what, { index, term }] of Object.entries(resets)) {
-    reopenLaw(`a compaction to a base ${what} replaces the log with an empty one after the base`, async (session) => {
+    law(`a compaction to a base ${what} replaces the log with an empty one after the base`, async (session) => {
       await run(session, append(log), compact(index, term), compare, restart);
       await run(session, append(entries([index + 1, index + 3], term + 1)), restart);
     });
   }
 
-  reopenLaw("a compacted log is read, truncated and written to as before", async (session) => {
+  law("a compacted log is read, truncated and written to as before", async (session) => {
     await run(session, append(log), compact(6, 3));
     assertEqual(await read(session.store, [8, 10], 0), log.slice(7, 8), "entries 8 to 10 within 0 bytes");
     await run(session, truncate(9, [entry(9, 8, "new"), entry(10, 8, "c", "configuration")]), restart);
@@ -222,7 +221,7 @@ export function declareCompactLaws(suite: LogSuite): void {
     "an entry whose term is lower than the base's": { truncateFrom: 7, entries: [entry(7, 2)] },
   };
   for (const [what, write] of Object.entries(refusals)) {
-    reopenLaw(`rejects the whole write, and stays usable: ${what}`, async (session) => {
+    law(`rejects the whole write, and stays usable: ${what}`, async (session) => {
       await run(session, append(log), compact(6, 3), () => assertRefused(session, write), restart);
     });
   }
@@ -238,7 +237,7 @@ export function declareCompactLaws(suite: LogSuite): void {
     assertEqual(found, log, "entries 1 to 10");
   });
 
-  reopenLaw("close waits for a compaction that was called before it", async (session) => {
+  law("close waits for a compaction that was called before it", async (session) => {
     await run(session, append(log));
     let isDurable = false;
     const compaction = begin(session, compact(9, 5)).then(() => (isDurable = true));

@@ -51,7 +51,6 @@ export function storageConformance<Location>(framework: TestFramework, options: 
 
 function declareLifetimeLaws(suite: LogSuite): void {
   const { law, options } = suite;
-  const reopenLaw = suite.lawUnless(options.cannotReopen);
   const emptyLog = { base: { index: 0, term: 0 }, lastIndex: 0, termRuns: [] };
   const emptyState = { hardState: { term: 0, votedFor: undefined }, log: emptyLog, configurations: [] };
 
@@ -61,11 +60,11 @@ function declareLifetimeLaws(suite: LogSuite): void {
     assertEqual(loaded, emptyState, "state of a fresh store");
   });
 
-  reopenLaw("a store that was opened but never written to is still fresh", async (session) => {
+  law("a store that was opened but never written to is still fresh", async (session) => {
     assertEqual(await session.reopen(), emptyState, "state of a fresh store");
   });
 
-  reopenLaw("an identity is found again, with everything else still empty", async (session) => {
+  law("an identity is found again, with everything else still empty", async (session) => {
     await run(session, initialise);
     assertEqual(await session.reopen(), { ...emptyState, identity: someIdentity }, "state after initialise");
   });
@@ -76,18 +75,18 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "a second initialise");
   });
 
-  reopenLaw("a second identity is refused after a restart too, and the first one stays", async (session) => {
+  law("a second identity is refused after a restart too, and the first one stays", async (session) => {
     await run(session, initialise, restart);
     const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
     await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "initialise after a restart");
     await restart(session);
   });
 
-  reopenLaw("an identity may come after the first write", async (session) => {
+  law("an identity may come after the first write", async (session) => {
     await run(session, append([entry(1, 1)]), initialise, restart);
   });
 
-  reopenLaw("notes are found again, the latest alone, and leave log, term and vote as they are", async (session) => {
+  law("notes are found again, the latest alone, and leave log, term and vote as they are", async (session) => {
     await run(session, vote(3, "n2", [entry(1, 3)]));
     await session.store.writeNotes("an older note");
     await Promise.all([session.store.writeNotes("a long note".repeat(300)), session.store.writeNotes("schön: 中")]);
@@ -110,7 +109,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
   });
 
-  reopenLaw("close waits for the writes that were called before it", async (session) => {
+  law("close waits for the writes that were called before it", async (session) => {
     let settled = 0;
     const writes = entries([1, 20], 1).map((one) => begin(session, append([one])).then(() => (settled += 1)));
     const closed = session.store.close().then(() => settled);
@@ -120,10 +119,10 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 }
 
-function declareReadLaws({ law, lawUnless, options }: LogSuite): void {
+function declareReadLaws({ law }: LogSuite): void {
   const log = entries([1, 12], 1);
 
-  lawUnless(options.cannotReopen)("every range of the log can be read, both ends inclusive", async (session) => {
+  law("every range of the log can be read, both ends inclusive", async (session) => {
     await run(session, append(log));
     await session.reopen();
     for (const first of range(1, 12)) {

@@ -34,8 +34,6 @@ export type StoreHazards<Location, Store> = {
   newLocation(): Location | Promise<Location>;
   /** Creates a store at the location, without loading it. Called again for the same location after `close`. */
   open(location: Location): Store | Promise<Store>;
-  /** Set, with the reason, if stored data cannot be opened again. The tests that reopen a store are then skipped. */
-  readonly cannotReopen?: string;
   /** Number of bits that are flipped in each file, one at a time. Default 100. */
   readonly flipsPerFile?: number;
   /** For tests with flipped bits, truncated files and unrelated files. */
@@ -206,7 +204,7 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
     await assertLoadFails(await readOnlyLocation(), "QUORATE_STORAGE_FAILED", "load from a read-only location");
   });
 
-  const lockLaw = lawUnless(options.cannotLock ?? options.cannotReopen ?? use.needsNoLock);
+  const lockLaw = lawUnless(options.cannotLock ?? use.needsNoLock);
   lockLaw("a second process cannot open the store until the first has closed it", async (session) => {
     await use.before(session);
     await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load by a second process");
