@@ -28,7 +28,7 @@ test(`${runs} hostile inputs (seed ${seed}) are refused or understood at once, a
   const codec = jsonCodec();
   fuzzCodec({ codec, runs: 2000, seed });
   const before = keptBytes();
-  const report = fuzzCodec({ codec, runs, seed }, () => performance.now());
+  const report = fuzzCodec({ codec, runs, seed });
   // Compiled code and the like; a few bytes kept of each input would be far more.
   expect(keptBytes() - before).toBeLessThan(4 * megabyte);
   expect(report.refused).toBeGreaterThan(report.understood);

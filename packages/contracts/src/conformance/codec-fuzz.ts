@@ -2,6 +2,7 @@
 // does not run these cases: a million of them need a separate test with a memory limit.
 
 import { hex } from "../apply-batch.ts";
+import { systemClock } from "../clock.ts";
 import type { Codec } from "../codec.ts";
 import { messageOf } from "../errors.ts";
 import { type Envelope, findMalformed } from "../message.ts";
@@ -32,12 +33,10 @@ const edges: readonly number[] = [0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc
 /**
  * Decodes invalid inputs: messages with changed, missing, repeated, inserted and extreme bytes, and random bytes.
  *
- * `nowMs` returns the current time, for example `() => performance.now()`. By default nothing is timed.
- *
  * @throws Error with the seed and the bytes of the first input that is neither rejected with `QUORATE_DECODE_FAILED` nor
  * decoded to a well-formed message.
  */
-export function fuzzCodec(options: CodecFuzz, nowMs: () => number = () => 0): CodecFuzzReport {
+export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
   checkArgument(object({ codec: port("a codec", "encode", "decode"), runs: number, seed: number }), "options", options);
   const { codec, runs, seed } = options;
   const valid = sampleEnvelopes().map((envelope) => codec.encode(envelope));
@@ -45,9 +44,9 @@ export function fuzzCodec(options: CodecFuzz, nowMs: () => number = () => 0): Co
   let slowestMs = 0;
   for (let run = seed; run < seed + runs; run += 1) {
     const bytes = hostileInput(new SeededRandom(run), valid);
-    const beganMs = nowMs();
+    const beganMs = systemClock.now();
     if (isUnderstood(codec, bytes, run)) understood += 1;
-    slowestMs = Math.max(slowestMs, nowMs() - beganMs);
+    slowestMs = Math.max(slowestMs, systemClock.now() - beganMs);
   }
   return { refused: runs - understood, understood, slowestMs };
 }
@@ -82,7 +81,8 @@ export function assertRoundTrip(codec: Codec, envelope: Envelope): void {
   assertEqual(codec.decode(codec.encode(envelope)), envelope, envelope.message.type);
 }
 
-function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
+/** Returns one of the valid inputs after a random kind of damage. */
+export function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
   const original = random.pick(valid);
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {

@@ -2,10 +2,10 @@
 
 import type { Codec } from "../codec.ts";
 import { type Envelope, findMalformed } from "../message.ts";
-import { assertRoundTrip, decodeOrRefuse } from "./codec-fuzz.ts";
+import { assertRoundTrip, decodeOrRefuse, hostileInput } from "./codec-fuzz.ts";
 import { appendRequest, randomEnvelope, sampleEnvelopes } from "./envelopes.ts";
 import { assertEqual, assertThat, assertThrows, declareSuite, forEachSeed, range, withFlippedBit } from "./harness.ts";
-import type { Check, SeededRandom, Suite, TestFramework } from "./harness.ts";
+import type { Check, Suite, TestFramework } from "./harness.ts";
 
 export type CodecConformance = {
   /** Shown in the titles of the tests. */
@@ -129,7 +129,7 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
   law("rejects random bytes, or decodes them to a well-formed message", async (codec) => {
     await forEachSeed(seeds, (random) => {
       decodeOrRefuse(codec, random.bytes(random.integer(0, 200)), "random bytes");
-      decodeOrRefuse(codec, mutate(random, codec.encode(randomEnvelope(random))), "a mutated message");
+      decodeOrRefuse(codec, hostileInput(random, [codec.encode(randomEnvelope(random))]), "a mutated message");
     });
   });
 
@@ -154,14 +154,6 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
 
 function assertRefused(codec: Codec, bytes: Uint8Array, what: string): void {
   assertThrows(() => codec.decode(bytes), "QUORATE_DECODE_FAILED", what);
-}
-
-function mutate(random: SeededRandom, bytes: Uint8Array): Uint8Array {
-  const mutated = bytes.slice(0, random.chance(0.3) ? random.integer(0, bytes.length) : bytes.length);
-  for (let count = random.integer(1, 8); count > 0; count -= 1) {
-    mutated[random.integer(0, mutated.length)] = random.integer(0, 255);
-  }
-  return mutated;
 }
 
 function withData(dataBytes: number): Envelope {
