@@ -42,7 +42,7 @@ export { joined, snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 export { messageOf } from "./errors.ts";
 export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
-export { checkWholeNumber, wholeNumbersOf, type WholeNumberOption } from "./whole-number.ts";
+export { wholeNumbersOf } from "./whole-number.ts";
 
 // Pending requests, their bytes, and leases
 export { BytePool } from "./byte-pool.ts";

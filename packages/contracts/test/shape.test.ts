@@ -1,7 +1,7 @@
 // Shapes reject invalid arguments of callers without a type checker, and name the invalid part.
 
 import { expect, test } from "vitest";
-import { check, checkWholeNumber, shape } from "../src/adapter-kit.ts";
+import { check, shape } from "../src/adapter-kit.ts";
 
 const hint = "Correct this option of aTransport.";
 
@@ -65,7 +65,7 @@ test("options are named without the object that they are in", () => {
 });
 
 test("a single whole number is checked by its bounds", () => {
-  const checkWait = (value: number) => checkWholeNumber({ option: "waitMs", value, from: 1, to: 10, hint });
+  const checkWait = (value: number) => check(shape.wholeNumber({ from: 1, to: 10 }), { name: "waitMs", value, hint });
   expect(() => checkWait(10)).not.toThrow();
   expect(() => checkWait(11)).toThrow("waitMs must be a whole number from 1 to 10, not 11.");
 });

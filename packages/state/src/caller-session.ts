@@ -1,6 +1,6 @@
 // The caller's half of "each call takes effect once": numbers the calls of a session, and acknowledges answers. Thesis 6.3.
 
-import { checkWholeNumber } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/adapter-kit";
 import { type CallName, encodeKeepSession } from "./entry.ts";
 import { defaultStateLimits } from "./rules.ts";
 
@@ -27,7 +27,7 @@ export class CallerSession {
   /** `maxInFlight`: at most the limit of the same name on the servers. Default 10 000. */
   constructor(session: number, maxInFlight: number = defaultStateLimits.maxInFlight) {
     const hint = "give the limit of the servers, or less";
-    checkWholeNumber({ option: "maxInFlight", value: maxInFlight, from: 1, hint });
+    check(shape.wholeNumber({ from: 1 }), { name: "maxInFlight", value: maxInFlight, hint });
     this.#session = session;
     this.#maxInFlight = maxInFlight;
     this.#isWaiting = Array.from({ length: maxInFlight }, () => false);

@@ -1,7 +1,7 @@
 // A part of a replicated state: tables, commands that change them and queries that read them, all plain functions. The types
 // here carry what callers need: names, inputs and answers.
 
-import { check, checkWholeNumber, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
 import type { Call } from "./entry.ts";
 import type { Refusal } from "./refusal.ts";
@@ -92,7 +92,8 @@ export function defineState<const T extends Tables, C extends CommandsOf<T>, Q e
 }): Definition<T, C, Q> {
   check(definitionShape, { name: "", value: definition, hint: "pass { tables, commands, queries } to defineState" });
   const { tables, commands, queries, version = 1, adminCommands = [], onRestore = () => {} } = definition;
-  checkWholeNumber({ option: "version", value: version, from: 1, hint: "raise the version of a definition by one" });
+  const hint = "raise the version of a definition by one";
+  check(shape.wholeNumber({ from: 1 }), { name: "version", value: version, hint });
   const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
   check(commandNames, { name: "adminCommands", value: adminCommands, hint: "name commands of this definition" });
   return Object.freeze({ tables, commands, queries, version, adminCommands, onRestore });

@@ -1,7 +1,7 @@
 // The rules that are in force: limits, versions and known commands. They are part of the replicated state, put there by an entry of
 // the leader, because servers that applied the same entry under different rules would differ.
 
-import { checkWholeNumber } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { State } from "./definition.ts";
 
 /** Limits of a replicated state. Those of the leader apply to all servers. */
@@ -43,7 +43,7 @@ export function rulesOf(state: State, given: Partial<StateLimits> = {}): Rules {
   const limits = { ...defaultStateLimits, ...given };
   const hint = "correct the limits of the replicated state";
   for (const [name, value] of Object.entries(limits)) {
-    checkWholeNumber({ option: `limits.${name}`, value, from: 1, hint });
+    check(shape.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
   }
   const definitions = Object.entries(state).map(([name, { version, commands }]) => [
     name,

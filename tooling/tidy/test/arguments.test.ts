@@ -35,9 +35,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   },
   {
     reason: "They are the checks of all others, and run for each call.",
-    names: ["check", "checkArgument", "checkWholeNumber", "wholeNumbersOf"].map(
-      (name) => `contracts/adapter-kit ${name}`,
-    ),
+    names: ["check", "checkArgument", "wholeNumbersOf"].map((name) => `contracts/adapter-kit ${name}`),
   },
   {
     reason: "They create the error for another failure. An error about their arguments would hide that failure.",
