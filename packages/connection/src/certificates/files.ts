@@ -2,12 +2,14 @@
 // and warns before a certificate of the chain expires.
 
 import { readFile } from "node:fs/promises";
+import { isDeepStrictEqual } from "node:util";
 import { type Clock, codeOf, systemClock } from "@quorate/contracts";
 import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { unusable } from "../pem.ts";
 import { type CertificateSet, type CertificateUse, type Credentials, makeCredentials } from "./credentials.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
+const bothUses: readonly CertificateUse[] = ["serverAuth", "clientAuth"];
 
 export type CertificateFilesOptions = {
   readonly files: CertificateSet;
@@ -57,17 +59,10 @@ export class CertificateFiles {
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
     checkArgument(shape.object({ files: shape.object({ cert: shape.string, key: shape.string }) }), "options", options);
     checkArgument(shape.port("an object", "onLoaded", "onWarning"), "events", events);
-    this.#options = {
-      name: "tls",
-      uses: ["serverAuth", "clientAuth"],
-      reloadMs: 5000,
-      expiryWarningDays: 14,
-      wallClock: Date.now,
-      clock: systemClock,
-      ...options,
-    };
+    const { files, name = "tls", uses = bothUses, reloadMs = 5000, expiryWarningDays = 14 } = options;
+    const { wallClock = Date.now, clock = systemClock } = options;
+    this.#options = { files, name, uses, reloadMs, expiryWarningDays, wallClock, clock };
     this.#events = events;
-    const { files, name } = this.#options;
     this.#sources = {
       ...(files.ca !== undefined && { ca: `${name}.ca (${files.ca})` }),
       cert: `${name}.cert (${files.cert})`,
@@ -98,7 +93,7 @@ export class CertificateFiles {
     try {
       const texts = await this.#read();
       if (this.#isClosed) return;
-      if (!isSame(texts, this.#inUse?.texts)) this.#use(texts);
+      if (!isDeepStrictEqual(texts, this.#inUse?.texts)) this.#use(texts);
       this.#suspected = undefined;
     } catch (error) {
       if (this.#isClosed) return;
@@ -158,8 +153,4 @@ async function read(path: string, source: string): Promise<string> {
   } catch (error) {
     throw unusable(source, `it cannot be read: ${codeOf(error) ?? String(error)}`, error);
   }
-}
-
-function isSame(left: CertificateSet, right: CertificateSet | undefined): boolean {
-  return left.ca === right?.ca && left.cert === right?.cert && left.key === right.key;
 }
