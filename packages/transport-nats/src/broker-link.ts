@@ -12,7 +12,7 @@ import {
   type Subscription,
 } from "@nats-io/transport-node";
 import type { TransportEvent } from "@quorate/contracts";
-import { codes, describeBrokerError, type Failure, startError } from "./failure.ts";
+import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { OwnReach, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 
@@ -71,7 +71,7 @@ export class BrokerLink {
     const { reach, timeouts, limits } = this.#owner.settings;
     this.#running = "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
-    if (obstacle === undefined || obstacle.failure.code === codes.unavailable) return;
+    if (obstacle === undefined || obstacle.failure.code === "QUORATE_NATS_UNAVAILABLE") return;
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 
@@ -209,7 +209,7 @@ export class BrokerLink {
     }
     // A refused login while reconnecting; everything else is followed by a disconnect.
     const failure = this.#describe(error);
-    if (failure.code === codes.refused && !this.#isUp) this.#fail({ failure, cause: error });
+    if (failure.code === "QUORATE_NATS_REFUSED" && !this.#isUp) this.#fail({ failure, cause: error });
   }
 
   #succeed(): void {
@@ -230,7 +230,7 @@ export class BrokerLink {
   #lose(reason: string): void {
     this.epoch += 1;
     const detail = `lost ${this.#broker} for ${this.#owner.inbox}: ${reason}`;
-    if (this.#isUp) this.#drop({ code: codes.unavailable, detail });
+    if (this.#isUp) this.#drop({ code: "QUORATE_NATS_UNAVAILABLE", detail });
   }
 
   #drop(failure: Failure): void {
@@ -249,11 +249,11 @@ export class BrokerLink {
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
     const detail = `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), this server sends up to ${neededBytes}`;
-    return { failure: { code: codes.payloadLimit, detail } };
+    return { failure: { code: "QUORATE_NATS_PAYLOAD_LIMIT", detail } };
   }
 
   #notPermitted(action: string): Failure {
-    return { code: codes.refused, detail: `${this.#broker} does not permit this user to ${action}` };
+    return { code: "QUORATE_NATS_REFUSED", detail: `${this.#broker} does not permit this user to ${action}` };
   }
 
   #describe(error: unknown): Failure {

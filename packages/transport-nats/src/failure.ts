@@ -6,33 +6,18 @@ import { printable } from "@quorate/contracts/adapter-kit";
 /** One reason, ready for an event. */
 export type Failure = { readonly code: string; readonly detail: string };
 
-/** The error codes of this transport. */
-export const codes = {
-  unavailable: "QUORATE_NATS_UNAVAILABLE",
-  refused: "QUORATE_NATS_REFUSED",
-  payloadLimit: "QUORATE_NATS_PAYLOAD_LIMIT",
-  clusterMismatch: "QUORATE_CLUSTER_MISMATCH",
-  unknownPeer: "QUORATE_PEER_UNKNOWN",
-  senderForged: "QUORATE_SENDER_FORGED",
-  duplicateId: "QUORATE_DUPLICATE_ID",
-  garbage: "QUORATE_DECODE_FAILED",
-} as const;
-
 /** Describes why an attempt to connect to `broker` failed, or a connection was lost. */
-export function describeBrokerError(
-  error: unknown,
-  where: { readonly broker: string; readonly inbox: string },
-): Failure {
-  const { broker, inbox } = where;
+export function describeBrokerError(error: unknown, { broker, inbox }: { broker: string; inbox: string }): Failure {
   const isRefusal = error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
-  if (isRefusal) return { code: codes.refused, detail: `${broker} refused the login for ${inbox}: ${reasonOf(error)}` };
-  return { code: codes.unavailable, detail: `cannot reach ${broker} for ${inbox}: ${reasonOf(error)}` };
+  const problem = `for ${inbox}: ${reasonOf(error)}`;
+  if (isRefusal) return { code: "QUORATE_NATS_REFUSED", detail: `${broker} refused the login ${problem}` };
+  return { code: "QUORATE_NATS_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
 }
 
 /** A refusal or a payload limit that ends `start`, with the remedy. */
 export function startError({ code, detail }: Failure, neededBytes: number, cause: unknown): Error {
   const hint =
-    code === codes.payloadLimit
+    code === "QUORATE_NATS_PAYLOAD_LIMIT"
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, or limits.maxMessageBytes to at most what the broker carries, on every server.`
       : "Check user, password and permissions in the broker's configuration; the README lists what is needed.";
   return new QuorateError({ code, message: `${detail}.`, hint, cause });

@@ -3,7 +3,7 @@
 
 import { type Codec, codeOf, type Envelope, type TransportIdentity } from "@quorate/contracts";
 import { messageOf, printable } from "@quorate/contracts/adapter-kit";
-import { codes, type Failure } from "./failure.ts";
+import type { Failure } from "./failure.ts";
 import { tokenOf } from "./subjects.ts";
 
 /** Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never throws. */
@@ -17,16 +17,17 @@ export function readArrival(
     // A plain view of the library's Buffer.
     envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
   } catch (error) {
-    return garbage(codeOf(error) ?? codes.garbage, messageOf(error));
+    return garbage(codeOf(error) ?? "QUORATE_DECODE_FAILED", messageOf(error));
   }
   const { from, to } = envelope.message;
   if (envelope.clusterId !== clusterId) {
-    return garbage(codes.clusterMismatch, `a message of cluster ${envelope.clusterId}, this is cluster ${clusterId}`);
+    const detail = `a message of cluster ${envelope.clusterId}, this is cluster ${clusterId}`;
+    return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
   if (tokenOf(from) !== sender || from === nodeId) {
-    return garbage(codes.senderForged, `a message from ${from}, published as ${sender}`);
+    return garbage("QUORATE_SENDER_FORGED", `a message from ${from}, published as ${sender}`);
   }
-  return to === nodeId ? envelope : garbage(codes.senderForged, `a message for ${to}, published for ${nodeId}`);
+  return to === nodeId ? envelope : garbage("QUORATE_SENDER_FORGED", `a message for ${to}, published for ${nodeId}`);
 }
 
 function garbage(code: string, detail: string): Failure {

@@ -13,7 +13,7 @@ import {
 } from "@quorate/contracts";
 import { laneOf, notStartable, printable, Reports } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
-import { codes, type Failure } from "./failure.ts";
+import type { Failure } from "./failure.ts";
 import { Incarnations, readArrival } from "./inbox.ts";
 import { maxControlBytes, type NatsTransportOptions, readOptions, type Settings } from "./options.ts";
 import { Outflow } from "./outflow.ts";
@@ -175,7 +175,7 @@ class RunningTransport implements NatsTransport {
   #refuseUnknown({ link, subjects }: Parts, { from: peer, term }: Message, from: string): void {
     this.#reports.add(`unknown ${peer}`, (count) => {
       const detail = `${count} messages of ${printable(peer)}, which is not among the peers`;
-      this.#emit({ type: "peerRefused", peer: printable(peer), from, code: codes.unknownPeer, detail, term });
+      this.#emit({ type: "peerRefused", peer: printable(peer), from, code: "QUORATE_PEER_UNKNOWN", detail, term });
       const subject = subjects.outbox(peer);
       if (subject === undefined || this.#configurationIndex === undefined || !link.isUp) return;
       link.publishRefusal(subject, this.#configurationIndex);
@@ -187,13 +187,13 @@ class RunningTransport implements NatsTransport {
     if (peer === undefined || this.#refusals.get(peer) === configurationIndex) return;
     this.#refusals.set(peer, configurationIndex);
     const detail = `${peer} refuses this server: it is not a member as of index ${configurationIndex}`;
-    this.#emit({ type: "peerUnreachable", peer, code: codes.unknownPeer, detail, configurationIndex });
+    this.#emit({ type: "peerUnreachable", peer, code: "QUORATE_PEER_UNKNOWN", detail, configurationIndex });
   }
 
   #reportDuplicate(peer: string, from: string): void {
     this.#reports.add(`duplicate ${peer}`, (count) => {
       const detail = `${count} messages of another ${peer}, on another store than the one that was active last`;
-      this.#emit({ type: "peerRefused", peer, from, code: codes.duplicateId, detail });
+      this.#emit({ type: "peerRefused", peer, from, code: "QUORATE_DUPLICATE_ID", detail });
     });
   }
 

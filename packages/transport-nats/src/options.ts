@@ -91,15 +91,6 @@ export type Settings = {
   readonly reconnect: Required<NatsReconnect>;
 };
 
-/** The parts of the option `servers`. */
-type Servers = {
-  /** `host:port`, without anything secret. */
-  readonly addresses: readonly string[];
-  readonly login: { readonly user?: string; readonly pass?: string; readonly token?: string };
-  /** True if a URL begins with `tls://`: the connection must be encrypted. */
-  readonly isTls: boolean;
-};
-
 const defaultPort = 4222;
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -109,7 +100,7 @@ export const maxControlBytes: number = 16 * KiB;
 
 const { object, optional, port } = shape;
 
-/** Types alone: bounds are checked where their defaults are known, and how the broker is reached by `readServers`. */
+/** Types alone: bounds are checked where their defaults are known, and how the broker is reached by `readOwnConnection`. */
 const transportOptions = object<CommonOptions>({
   codec: port("a codec", "encode", "decode"),
   subjectPrefix: optional(shape.text),
@@ -131,16 +122,6 @@ export function readOptions(options: NatsTransportOptions): Settings {
     limits: readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB)),
     timeouts: readTimeouts(options.timeouts),
     reconnect: readReconnect(options.reconnect),
-  };
-}
-
-function readOwnConnection({ servers, authenticator, tls }: OwnConnection): OwnReach {
-  const { addresses, login, isTls } = readServers(servers);
-  return {
-    servers: addresses,
-    ...login,
-    ...(authenticator !== undefined && { authenticator }),
-    ...((tls !== undefined || isTls) && { tls: tls ?? {} }),
   };
 }
 
@@ -174,8 +155,12 @@ function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
   return { minMs, maxMs: read("maxMs", 300, { from: minMs }) };
 }
 
-/** Reads the option `servers`. @throws QuorateError `QUORATE_OPTIONS_INVALID` naming the URL without its password. */
-export function readServers(servers: string | readonly string[]): Servers {
+/**
+ * Splits the URLs of `servers` into addresses, which contain nothing secret, and the login.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` naming the URL without its password.
+ */
+export function readOwnConnection({ servers, authenticator, tls }: OwnConnection): OwnReach {
   const texts = typeof servers === "string" ? [servers] : servers;
   if (texts.length === 0) throw invalid("servers is empty.");
   const urls = texts.map(readUrl);
@@ -184,10 +169,12 @@ export function readServers(servers: string | readonly string[]): Servers {
   if (logins.some((other) => JSON.stringify(other) !== JSON.stringify(login))) {
     throw invalid("servers has different users or tokens: all brokers are given the same login.");
   }
+  const isTls = tls !== undefined || urls.some((url) => url.protocol === "tls:");
   return {
-    addresses: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
-    login,
-    isTls: urls.some((url) => url.protocol === "tls:"),
+    servers: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
+    ...login,
+    ...(authenticator !== undefined && { authenticator }),
+    ...(isTls && { tls: tls ?? {} }),
   };
 }
 
@@ -199,7 +186,7 @@ function readUrl(text: string, position: number): URL {
   throw invalid(`servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`);
 }
 
-function loginOf(url: URL): Servers["login"] {
+function loginOf(url: URL): Pick<OwnReach, "user" | "pass" | "token"> {
   if (url.username === "") return {};
   const user = decodeURIComponent(url.username);
   return url.password === "" ? { token: user } : { user, pass: decodeURIComponent(url.password) };

@@ -3,7 +3,7 @@
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
 import { natsTransport, tokenOf } from "../src/index.ts";
-import { readServers } from "../src/options.ts";
+import { readOwnConnection } from "../src/options.ts";
 import { Subjects } from "../src/subjects.ts";
 
 test.each([
@@ -47,13 +47,17 @@ test.each([
 });
 
 test("reads addresses and logins, and keeps the login out of the address", () => {
-  expect(readServers("broker")).toEqual({ addresses: ["broker:4222"], login: {}, isTls: false });
-  expect(readServers(["nats://u%40x:p@a:1", "nats://u%40x:p@[::1]:2"])).toEqual({
-    addresses: ["a:1", "[::1]:2"],
-    login: { user: "u@x", pass: "p" },
-    isTls: false,
+  expect(readOwnConnection({ servers: "broker" })).toStrictEqual({ servers: ["broker:4222"] });
+  expect(readOwnConnection({ servers: ["nats://u%40x:p@a:1", "nats://u%40x:p@[::1]:2"] })).toStrictEqual({
+    servers: ["a:1", "[::1]:2"],
+    user: "u@x",
+    pass: "p",
   });
-  expect(readServers("tls://secret@a")).toEqual({ addresses: ["a:4222"], login: { token: "secret" }, isTls: true });
+  expect(readOwnConnection({ servers: "tls://secret@a" })).toStrictEqual({
+    servers: ["a:4222"],
+    token: "secret",
+    tls: {},
+  });
 });
 
 test.each([
