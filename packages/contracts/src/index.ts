@@ -32,6 +32,7 @@ export type {
   DropReason,
   Lane,
   PeerDirectory,
+  PeerFailure,
   LoadedCertificate,
   Transport,
   TransportEvent,

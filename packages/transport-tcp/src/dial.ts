@@ -45,8 +45,9 @@ export class DialledConnection {
   readonly #context: Context;
   readonly #route: Route;
   readonly #events: DialEvents;
-  /** The peer's address, for messages. */
-  readonly #at: string;
+  /** The two ways in which descriptions of failures begin. */
+  readonly #name: string;
+  readonly #attempt: string;
   readonly #socket: Socket;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
@@ -63,7 +64,8 @@ export class DialledConnection {
     this.#context = context;
     this.#route = route;
     this.#events = events;
-    this.#at = describeAddress(route.address);
+    this.#name = `${route.peer} at ${describeAddress(route.address)}`;
+    this.#attempt = `dialled ${describeAddress(route.address)} expecting ${route.peer}`;
     this.#reader = new FrameReader({ welcome: maxHandshakeBytes, refusal: maxHandshakeBytes }, (type, payload) => {
       if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
       if (type === "welcome") this.#onWelcome(readWelcome(payload));
@@ -201,14 +203,6 @@ export class DialledConnection {
     // A socket that is still full has something to carry already.
     if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(frameOf("ping"));
     this.#hasWritten = false;
-  }
-
-  get #name(): string {
-    return `${this.#route.peer} at ${this.#at}`;
-  }
-
-  get #attempt(): string {
-    return `dialled ${this.#at} expecting ${this.#route.peer}`;
   }
 
   #lose(problem: string): void {

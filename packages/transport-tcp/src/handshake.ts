@@ -1,7 +1,7 @@
 // The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
 
 import { readHandshake } from "@quorate/connection";
-import { codeOf, type Lane, type TransportIdentity } from "@quorate/contracts";
+import { codeOf, type Lane, type PeerFailure, type TransportIdentity } from "@quorate/contracts";
 import { lanes, messageOf, printable, shape } from "@quorate/contracts/adapter-kit";
 
 /** The dialler's first frame. */
@@ -19,14 +19,8 @@ export type Hello = TransportIdentity & {
 /** The answer that accepts a hello. `version` is one of the hello's. */
 export type Welcome = TransportIdentity & { readonly version: number };
 
-/** The cause of a closed connection. */
-export type Failure = {
-  readonly code: string;
-  /** Names the peer and the address; without ports or times that change with every attempt. */
-  readonly detail: string;
-  /** If one server refuses the other one as a non-member: the log index of the configuration that it used. */
-  readonly configurationIndex?: number;
-};
+/** The cause of a closed connection. `detail` names the peer and the address, but nothing that changes with every attempt. */
+export type Failure = Omit<PeerFailure, "peer">;
 
 /** The error codes of this transport. */
 export const codes = {

@@ -1,19 +1,14 @@
 // The options, with units, defaults and bounds. They are checked before any socket is opened.
 
 import { isIP } from "node:net";
-import { describeAddress } from "@quorate/connection";
+import { type Address, describeAddress } from "@quorate/connection";
 import { type Clock, type Codec, type Lane, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { codes } from "./handshake.ts";
 
-/** Where a server listens or is dialled. */
-export type TcpAddress = {
-  /** A name or an IP address. */
-  readonly host: string;
-  /** 1 to 65535; 0 in `listen` lets the system choose, see `TcpTransport.address`. */
-  readonly port: number;
-};
+/** Where a server listens or is dialled. Ports are 1 to 65535; 0 in `listen` lets the system choose, see `TcpTransport.address`. */
+export type TcpAddress = Address;
 
 /**
  * The addresses of the other servers: a record, or a function that is called before every attempt to connect. Servers without an
