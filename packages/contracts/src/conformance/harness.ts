@@ -4,19 +4,13 @@
 import { codeOf, messageOf } from "../errors.ts";
 import { checkArgument, object, port, text } from "../shape.ts";
 
-/** The body of a test. The test fails if it throws or rejects. */
-export type TestBody = () => Promise<void> | void;
-
-/** `test` of vitest, node:test or jest. */
-export type TestFunction = {
-  (title: string, body: TestBody): unknown;
-  readonly skip: (title: string, body: TestBody) => unknown;
-};
+/** Declares a test, which fails if its body throws or rejects. */
+type TestFunction = (title: string, body: () => Promise<void> | void) => unknown;
 
 /** The functions that declare a suite. Pass `{ describe, test }` of vitest, node:test or jest. */
 export type TestFramework = {
   readonly describe: (title: string, body: () => void) => unknown;
-  readonly test: TestFunction;
+  readonly test: TestFunction & { readonly skip: TestFunction };
 };
 
 /** The body of a test that receives what it needs, such as an open store. A promise that it returns is awaited. */

@@ -17,20 +17,15 @@ import {
   append,
   callStorage,
   compact,
-  compareLoaded,
   describeCall,
   entries,
   entry,
   initialise,
-  LogModel,
-  read,
-  restart,
-  run,
   scriptedWrites,
   vote,
-  withLog,
-} from "./storage-model.ts";
-import type { LogSuite, Opener, StorageCall } from "./storage-model.ts";
+} from "./storage-calls.ts";
+import type { StorageCall } from "./storage-calls.ts";
+import { compareLoaded, LogModel, read, restart, run, withLog, type LogSuite, type Opener } from "./storage-model.ts";
 import { assertRemedy, declareAccessLaws, declareFileLaws, noCrashes, noSmallDisk } from "./stores.ts";
 import type { StorageCrash } from "./stores.ts";
 

@@ -4,18 +4,9 @@
 import type { Entry } from "@quorate/core";
 import { messageOf } from "../errors.ts";
 import { assertEqual, failureOf, range, SeededRandom } from "./harness.ts";
-import {
-  append,
-  begin,
-  compact,
-  declareScripts,
-  describeCall,
-  read,
-  restart,
-  scriptedWrites,
-  withLog,
-} from "./storage-model.ts";
-import type { LogModel, LogSession, LogSuite, StorageCall } from "./storage-model.ts";
+import { append, compact, describeCall, scriptedWrites, type StorageCall } from "./storage-calls.ts";
+import { begin, declareScripts, read, restart, withLog } from "./storage-model.ts";
+import type { LogModel, LogSession, LogSuite } from "./storage-model.ts";
 
 /** Maximum number of runs that shrink a history, so that this ends soon with slow adapters. */
 const maxShrinkRuns = 150;

@@ -1,10 +1,9 @@
-// The vocabulary of the log storage suite: entries, calls, and the model. A test makes each call on the store and on the
-// model, an array, and then compares the two.
+// The model of the log storage suite, an array. A test makes each call on the store and on the model, and then compares the two.
 
-import type { Entry, EntryId, EntryKind, HardState } from "@quorate/core";
-import type { LogStorage, LogStorageSupports, LogWrite, StoreIdentity } from "../log-storage.ts";
-import { checkArgument, object, port, text } from "../shape.ts";
-import { assertEqual, assertRejects, type Check, inFlight, range, type Suite } from "./harness.ts";
+import type { Entry, EntryId, HardState } from "@quorate/core";
+import type { LogStorage, LogStorageSupports, StoreIdentity } from "../log-storage.ts";
+import { assertEqual, assertRejects, type Check, inFlight, type Suite } from "./harness.ts";
+import { callStorage, type Span, type StorageCall } from "./storage-calls.ts";
 import { type StorageCrash, type StoreHazards, type StoreSession, withStore } from "./stores.ts";
 
 /** The setup for the log storage suite. */
@@ -30,34 +29,6 @@ export type Opener = Pick<StorageConformance<unknown>, "open">;
 /** Runs the check with the store at this location and an empty model. */
 export function withLog(setup: Opener, location: unknown, check: Check<LogSession>): Promise<void> {
   return withStore(setup, location, (session) => check(Object.assign(session, { model: new LogModel() })));
-}
-
-/** A call that changes the stored data. */
-export type StorageCall =
-  | { readonly type: "write"; readonly write: LogWrite }
-  | { readonly type: "compact"; readonly base: EntryId }
-  | { readonly type: "initialise"; readonly identity: StoreIdentity };
-
-/** Makes the call. */
-export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
-  checkArgument(port("a log storage", "write"), "store", store);
-  checkArgument(object({ type: text }), "call", call);
-  if (call.type === "write") return store.write(call.write);
-  return call.type === "compact" ? store.compact(call.base) : store.initialise(call.identity);
-}
-
-/** Describes the call briefly, for failure messages. */
-export function describeCall(call: StorageCall): string {
-  if (call.type === "initialise") return "initialise";
-  if (call.type === "compact") return `compact to index ${call.base.index} of term ${call.base.term}`;
-  const { hardState, truncateFrom, entries: appended } = call.write;
-  const first = appended[0];
-  const parts = [
-    hardState && `term ${hardState.term} with ${hardState.votedFor === undefined ? "no vote" : "a vote"}`,
-    truncateFrom === undefined ? undefined : `truncation from ${truncateFrom}`,
-    first && `entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`,
-  ].filter((part) => part !== undefined);
-  return `write ${parts.join(", ") || "nothing"}`;
 }
 
 /** The expected content of a store. It shares no code with the adapter kit, because the suite tests that too. */
@@ -147,9 +118,6 @@ export async function restart(session: LogSession): Promise<void> {
 
 const unlimited = Number.MAX_SAFE_INTEGER;
 
-/** The first and the last index, both inclusive. */
-export type Span = readonly [number, number];
-
 export function read(store: LogStorage, span: Span, maxBytes: number = unlimited): Promise<readonly Entry[]> {
   return inFlight(store.read({ firstIndex: span[0], lastIndex: span[1], maxBytes }));
 }
@@ -157,55 +125,3 @@ export function read(store: LogStorage, span: Span, maxBytes: number = unlimited
 export function assertOutOfRange(store: LogStorage, span: Span): Promise<unknown> {
   return assertRejects(read(store, span), "QUORATE_OUT_OF_RANGE", `a read of entries ${span.join(" to ")}`);
 }
-
-/** Creates an entry whose data is this text; without text, an entry of kind `empty`. */
-export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
-  return { index, term, kind: kind ?? (content === "" ? "empty" : "command"), data: new TextEncoder().encode(content) };
-}
-
-/** Creates entries of one term, with distinct data. */
-export function entries(span: Span, term: number): readonly Entry[] {
-  return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
-}
-
-/** A write that appends these entries, with the other parts of a write if they are given. */
-export function append(appended: readonly Entry[], parts: Omit<LogWrite, "entries"> = {}): StorageCall {
-  return { type: "write", write: { ...parts, entries: appended } };
-}
-
-/** A write that truncates the log, and appends entries if they are given. */
-export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
-  return append(appended, { truncateFrom });
-}
-
-/** A write of term and vote that appends entries if they are given. */
-export function vote(term: number, votedFor: string | undefined, appended: readonly Entry[] = []): StorageCall {
-  return append(appended, { hardState: { term, votedFor } });
-}
-
-export function compact(index: number, term: number): StorageCall {
-  return { type: "compact", base: { index, term } };
-}
-
-export const someIdentity: StoreIdentity = {
-  clusterId: "cluster-1",
-  nodeId: "n1",
-  incarnation: "incarnation-1",
-  configuration: { voters: ["n1", "n2", "n3"], learners: ["n4"] },
-};
-
-export const initialise: StorageCall = { type: "initialise", identity: someIdentity };
-
-/** Writes of every kind. */
-export const scriptedWrites: readonly StorageCall[] = [
-  vote(1, "n1"),
-  append([entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")]),
-  vote(2, undefined, [entry(3, 2, "three")]),
-  append(entries([4, 9], 2)),
-  truncate(7),
-  append([entry(6, 4, "six")], { hardState: { term: 4, votedFor: "n3" }, truncateFrom: 6 }),
-  truncate(2, [entry(2, 4, "n1", "configuration"), entry(3, 4, "three")]),
-  append([]),
-  truncate(1),
-  append([entry(1, 6, "one")]),
-];

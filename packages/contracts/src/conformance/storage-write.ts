@@ -3,24 +3,10 @@
 
 import type { LogWrite } from "../log-storage.ts";
 import { assertEqual, assertRejects, range } from "./harness.ts";
-import {
-  append,
-  assertOutOfRange,
-  begin,
-  compact,
-  compare,
-  declareScripts,
-  describeCall,
-  entries,
-  entry,
-  initialise,
-  read,
-  restart,
-  run,
-  truncate,
-  vote,
-} from "./storage-model.ts";
-import type { LogSession, LogSuite, Span, Step, StorageCall } from "./storage-model.ts";
+import { append, compact, describeCall, entries, entry, initialise, truncate, vote } from "./storage-calls.ts";
+import type { Span, StorageCall } from "./storage-calls.ts";
+import { assertOutOfRange, begin, compare, declareScripts, read, restart, run } from "./storage-model.ts";
+import type { LogSession, LogSuite, Step } from "./storage-model.ts";
 
 const large = Uint8Array.from({ length: 300_000 }, (_, position) => (position * 31) % 251);
 

@@ -1,26 +1,12 @@
 // The conformance suite for log storages: the guarantees that Raft's safety depends on. This file has the tests of the
-// lifetime and of reads; `storage-model.ts` defines the words that all tests use.
+// lifetime and of reads; `storage-calls.ts` and `storage-model.ts` define the words that all tests use.
 
 import { assertEqual, assertRejects, type Check, declareSuite, range, type TestFramework } from "./harness.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
-import {
-  append,
-  assertOutOfRange,
-  begin,
-  compare,
-  entries,
-  entry,
-  initialise,
-  read,
-  restart,
-  run,
-  someIdentity,
-  truncate,
-  vote,
-  withLog,
-} from "./storage-model.ts";
-import type { LogSession, LogSuite, Span, StorageConformance } from "./storage-model.ts";
+import { append, entries, entry, initialise, someIdentity, truncate, vote, type Span } from "./storage-calls.ts";
+import { assertOutOfRange, begin, compare, read, restart, run, withLog } from "./storage-model.ts";
+import type { LogSession, LogSuite, StorageConformance } from "./storage-model.ts";
 import { declareCompactLaws, declareWriteLaws } from "./storage-write.ts";
 import { declareCloseLaws, inTime } from "./stores.ts";
 
