@@ -10,15 +10,8 @@ const members = { a: "a", b: "b", c: "c" };
 const network = memoryNetwork();
 
 const ports = Object.keys(members).map(async (id) => {
-  const storage = memoryLogStorage();
-  const node = await startNode({
-    cluster: "shop",
-    id,
-    members,
-    state: shop,
-    storage,
-    transport: network.transport(id),
-  });
+  const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
+  const node = await startNode({ cluster: "shop", state: shop, ...place });
   const { address } = await serveClients(node, { listen: { host: "127.0.0.1", port: 0 } });
   return `tcp://127.0.0.1:${address.port}`;
 });
