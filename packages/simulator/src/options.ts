@@ -4,7 +4,7 @@ import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
-import { expandFaults, type FaultChoice, faultKinds, type FaultOptions } from "./faults/fault-options.ts";
+import { expandFaults, type FaultChoice, faultKinds, type FaultOptions, isRate } from "./faults/fault-options.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
 import type { SimulationStep } from "./step.ts";
 import type { Workload } from "./workload/operation.ts";
@@ -104,7 +104,7 @@ export function expandOptions(options: Omit<AnyOptions, "stateMachine" | "worklo
 function checkScript(script: unknown): void {
   if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
-    const isAction = faultKinds.some((kind) => kind === action?.fault) && Number(action?.atMs) >= 0;
+    const isAction = faultKinds.some((kind) => kind === action?.fault && isRate(kind)) && Number(action?.atMs) >= 0;
     if (!isAction) throw invalidOption(`script has ${JSON.stringify(action)}: give actions with a fault and atMs`);
   }
 }

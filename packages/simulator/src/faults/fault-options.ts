@@ -1,6 +1,6 @@
 // The kinds of faults with their strengths, and how a seed chooses them.
 
-import { checkOption } from "../invalid-option.ts";
+import { checkOption, invalidOption } from "../invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**
@@ -104,6 +104,9 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
   if (choice === "none") return noFaults;
   if (choice === "all") return allFaults;
   if (choice === "swarm") return drawSwarm(random);
+  if (typeof choice !== "object" || Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))) {
+    throw invalidOption(`faults is ${JSON.stringify(choice)}: give swarm, all, none, or strengths of \`faultKinds\``);
+  }
   for (const kind of faultKinds) checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
   return { ...noFaults, ...choice };
 }
