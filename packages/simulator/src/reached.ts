@@ -4,8 +4,8 @@ import type { Configuration, NodeId } from "@quorate/contracts";
 import { isElected, type Observer, type Surroundings } from "./checkers/checker.ts";
 import { isMember } from "./checkers/configurations.ts";
 
-/** Every rare situation. */
-const situations = {
+/** Every rare situation, with a count of 0. */
+export const nothingReached = {
   /** Elections won. */
   leaderships: 0,
   /** Terms without a leader. */
@@ -103,10 +103,7 @@ const situations = {
 };
 
 /** How often each rare situation occurred. */
-export type ReachedCounters = { -readonly [Situation in keyof typeof situations]: number };
-
-/** All counters at 0. */
-export const nothingReached: Readonly<ReachedCounters> = situations;
+export type ReachedCounters = typeof nothingReached;
 
 /** Returns the counters that prove faults of the network and the disks. The recovery must not add to them. */
 export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {

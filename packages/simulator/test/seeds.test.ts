@@ -3,7 +3,6 @@
 import { checkHistory, register } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
 import {
-  countsOf,
   describeClasses,
   faultClasses,
   faultKinds,
@@ -20,6 +19,8 @@ const share = process.env["CI"] === "true" ? 1 : 0.3;
 
 /** All runs of this file. */
 const everything: SimulationResult[] = [];
+
+const countsOf = ({ faults, reached }: SimulationResult): Record<string, number> => ({ ...faults, ...reached });
 
 const seedsOf = (first: number, count: number): readonly number[] =>
   Array.from({ length: count }, (_, position) => first + position);

@@ -20,7 +20,7 @@ export class Inspector {
   lastCommitted = 0;
   readonly #observers: readonly Observer[];
   /** The functions of each hook, collected at its first call. */
-  readonly #hooks = new Map<keyof Hooks, readonly unknown[]>();
+  readonly #hooks: Partial<Record<keyof Hooks, readonly unknown[]>> = {};
   readonly #committed = new Map<number, CommittedEntry>();
   /** Up to where each node's current process has been looked at. */
   readonly #commitSeen = new Map<NodeId, number>();
@@ -39,15 +39,9 @@ export class Inspector {
 
   /** Calls a hook of all observers that have it. */
   readonly notify = <Name extends keyof Hooks>(name: Name, ...facts: Parameters<Hooks[Name]>): void => {
-    const hooks = this.#hooks.get(name) ?? this.#collect(name);
+    const hooks = (this.#hooks[name] ??= this.#observers.flatMap((observer) => observer[name] ?? []));
     for (const hook of hooks as NonNullable<Observer[Name]>[]) hook(...facts);
   };
-
-  #collect(name: keyof Hooks): readonly unknown[] {
-    const hooks = this.#observers.flatMap((observer) => observer[name] ?? []);
-    this.#hooks.set(name, hooks);
-    return hooks;
-  }
 
   #followCommitIndex(node: ObservedNode, status: NodeStatus): void {
     const seen = this.#commitSeen.get(node.id) ?? 0;

@@ -2,7 +2,6 @@
 // every counter is above 0.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { SimulationResult } from "../run.ts";
 import type { ReachedCounters } from "../reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 
@@ -82,14 +81,8 @@ export const faultClasses: readonly FaultClass[] = [
   }),
 ];
 
-/** The sums of several runs by counter. */
+/** The `faults` and `reached` of one or more runs, by counter. */
 export type Counts = Readonly<Partial<Record<string, number>>>;
-
-/** Returns the counters of a run. */
-export function countsOf(result: Pick<SimulationResult, "faults" | "reached">): Counts {
-  checkArgument(shape.object({ faults: shape.anyObject, reached: shape.anyObject }), "result", result);
-  return { ...result.faults, ...result.reached };
-}
 
 /** Returns a line for each class: its counters and its name. */
 export function describeClasses(counts: Counts): readonly string[] {

@@ -234,13 +234,8 @@ export class Clients {
   #record(call: Pick<Call, "client" | "operation">, type: HistoryEvent["type"], value: Json | undefined): HistoryEvent {
     const { f, key } = call.operation;
     const facts = { ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
-    const event = {
-      process: call.client.process,
-      type,
-      f,
-      ...facts,
-      time: Math.round(this.#cluster.world.nowMs * 1e6),
-    };
+    const time = Math.round(this.#cluster.world.nowMs * 1e6);
+    const event = { process: call.client.process, type, f, ...facts, time };
     this.history.add(event);
     return event;
   }

@@ -15,9 +15,8 @@ export class Trace {
   onNote: ((note: Note) => void) | undefined;
   readonly #time: { readonly nowMs: number };
   readonly #codes = new Map<string, number>();
-  /** A ring: `#next` is the place of the next note, and of the oldest one. */
+  /** Oldest first. */
   readonly #latest: Note[] = [];
-  #next = 0;
   #low = 0x811c9dc5 | 0;
   #high = 0x2545f491 | 0;
 
@@ -32,8 +31,7 @@ export class Trace {
     this.#fold(getOrInsert(this.#codes, kind, this.#codes.size + 1));
     this.#fold(getOrInsert(this.#codes, subject, this.#codes.size + 1));
     this.#fold(number | 0);
-    this.#latest[this.#next] = note;
-    this.#next = (this.#next + 1) % KEPT_EVENTS;
+    if (this.#latest.push(note) > KEPT_EVENTS) this.#latest.shift();
     this.onNote?.(note);
   }
 
@@ -44,8 +42,7 @@ export class Trace {
 
   /** The latest events, oldest first, one a line. */
   describeLatest(): readonly string[] {
-    const ordered = [...this.#latest.slice(this.#next), ...this.#latest.slice(0, this.#next)];
-    return ordered.map((note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`);
+    return this.#latest.map((note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`);
   }
 
   #fold(value: number): void {
