@@ -29,7 +29,6 @@ export function counter(initial = 0): Model<number> {
     problemWithCall,
     problemWithResult,
     describeAction,
-    describeState: String,
     hints,
   };
 }

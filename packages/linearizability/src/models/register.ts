@@ -15,7 +15,6 @@ export function register(initial: Json = null): Model<Json> {
     step,
     ignores: ({ f, outcome }) => (f === "read" && outcome.kind !== "ok") || (f === "write" && outcome.kind === "fail"),
     isReadOnly,
-    identify: canonicalText,
     problemWithCall,
     problemWithResult,
     describeAction,
@@ -76,14 +75,10 @@ function problemWithResult(f: string, input: Json | undefined, result: Json | un
 
 function describeAction({ f, input, outcome }: Action): string {
   if (f === "read") return outcome.kind === "ok" ? `read -> ${canonicalText(outcome.value)}` : "read";
-  const what = f === "write" ? `write ${canonicalText(input)}` : describeComparison(input);
+  const values = f === "cas" && isList(input) ? input : [input];
+  const what = `${f} ${values.map(canonicalText).join(" to ")}`;
   if (outcome.kind === "unknown") return `${what} -> unknown`;
   return outcome.kind === "fail" ? `${what} -> differs` : what;
-}
-
-function describeComparison(input: Json | undefined): string {
-  const { expected, next } = comparison(input);
-  return `cas ${canonicalText(expected)} to ${canonicalText(next)}`;
 }
 
 function comparison(input: Json | undefined): { readonly expected: Json; readonly next: Json } {

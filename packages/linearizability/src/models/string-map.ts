@@ -19,7 +19,6 @@ export function stringMap(): Model<string> {
     problemWithCall,
     problemWithResult,
     describeAction,
-    describeState: (state) => JSON.stringify(state),
     hints: (operations) => ({ ...hints, standIn: standInFor(operations) }),
   };
 }
