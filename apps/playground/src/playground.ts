@@ -1,6 +1,6 @@
 // The state of the page: which run it shows and where in it the reader is. Views read its signals and call its methods.
 
-import { computed, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { playgroundLink, readPlaygroundLink } from "@quorate/simulator";
 import { isLandmark, isRoutine } from "./run/narrate.ts";
 import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "./run/report.ts";
@@ -27,10 +27,13 @@ export class Playground {
   readonly step = computed(() => this.run.value?.steps[this.position.value]);
   readonly #startWorker: () => Worker;
   #worker: Worker | undefined;
-  #timer: ReturnType<typeof setInterval> | undefined;
 
   constructor(startWorker: () => Worker) {
     this.#startWorker = startWorker;
+    effect(() => {
+      const timer = this.isPlaying.value ? setInterval(() => this.#playStep(), PLAY_MS) : undefined;
+      return () => clearInterval(timer);
+    });
   }
 
   /** Runs the scenario in the fragment of a link; an empty fragment changes nothing. */
@@ -90,21 +93,16 @@ export class Playground {
 
   /** Begins to walk by itself, or stops. */
   togglePlay(): void {
-    if (this.isPlaying.value) return this.#pause();
-    this.isPlaying.value = true;
-    this.#timer = setInterval(() => {
-      this.walk(1);
-      if (this.position.value >= this.#steps.length - 1) this.#pause();
-    }, PLAY_MS);
+    this.isPlaying.value = !this.isPlaying.value;
   }
 
   get #steps(): readonly ShownStep[] {
     return this.run.value?.steps ?? [];
   }
 
-  #pause(): void {
-    clearInterval(this.#timer);
-    this.isPlaying.value = false;
+  #playStep(): void {
+    this.walk(1);
+    if (this.position.value >= this.#steps.length - 1) this.isPlaying.value = false;
   }
 
   #walk(direction: 1 | -1, isStop: (step: ShownStep) => boolean): void {
@@ -122,7 +120,7 @@ export class Playground {
   }
 
   #end(phase: Phase): void {
-    this.#pause();
+    this.isPlaying.value = false;
     this.#worker?.terminate();
     this.#worker = undefined;
     this.position.value = 0;

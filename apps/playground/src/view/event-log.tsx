@@ -44,17 +44,9 @@ export function EventLog({ playground, run }: RunProps): JSX.Element {
   const position = playground.position.value;
   const showsRoutine = playground.showsRoutine.value;
   const isListed = (step: ShownStep, place: number) => place === position || showsRoutine || !isRoutine(step);
-  /** Returns up to `count` listed steps, from a place on in one direction. */
-  const take = (from: number, { direction, count }: { direction: 1 | -1; count: number }) => {
-    const found: { step: ShownStep; place: number }[] = [];
-    for (let place = from, step = run.steps[place]; step && found.length < count; step = run.steps[place]) {
-      if (isListed(step, place)) found.push({ step, place });
-      place += direction;
-    }
-    return found;
-  };
-  const earlier = take(position - 1, { direction: -1, count: AROUND }).toReversed();
-  const listed = [...earlier, ...take(position, { direction: 1, count: AROUND + 1 })];
+  const all = run.steps.map((step, place) => ({ step, place })).filter(({ step, place }) => isListed(step, place));
+  const middle = all.findIndex(({ place }) => place === position);
+  const listed = all.slice(Math.max(0, middle - AROUND), middle + AROUND + 1);
   useEffect(() => {
     const current = list.current?.querySelector<HTMLElement>("[aria-current]");
     if (list.current && current) list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;

@@ -84,8 +84,9 @@ function entryAt({ log, status }: NodeView, index: number): JSX.Element | undefi
   const isApplied = index <= (status?.lastApplied ?? 0);
   const state = `${isCommitted ? "committed" : "not known to be committed"}${isApplied ? ", applied" : ""}`;
   const kind = `entry${isCommitted ? " committed" : ""}${isApplied ? " applied" : ""}`;
-  // Neighbouring terms get distant hues; the stylesheet sets the lightness.
-  const colour = `oklch(var(--term-light) var(--term-chroma) ${(200 + term * 137.5) % 360})`;
+  // Neighbouring terms get distant hues.
+  const hue = (200 + term * 137.5) % 360;
+  const colour = `light-dark(oklch(0.82 0.09 ${hue}), oklch(0.45 0.08 ${hue}))`;
   return (
     <span class={kind} style={{ "--term": colour }} title={`entry ${index} of term ${term}: ${state}`}>
       {term}
