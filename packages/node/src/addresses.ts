@@ -13,14 +13,24 @@ export type MemberAddress = {
   readonly client?: string;
 };
 
-const place = shape.optional(shape.text);
-export const addressShape: shape.Shape = shape.object<MemberAddress>({ peer: place, http: place, client: place });
+const matching = (expected: string, form: RegExp): shape.Shape =>
+  shape.optional(shape.is(expected, (value) => typeof value === "string" && form.test(value)));
+
+/** Clients receive `http` and `client` as they are, and could not find the leader with another form. */
+export const addressShape: shape.Shape = shape.object<MemberAddress>({
+  peer: shape.optional(shape.text),
+  http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
+  client: matching("HOST:PORT", /^[^\s/]+:\d+$/),
+});
 
 /** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
   const hint = 'pass { peer: "HOST:PORT" }';
   check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
-  const { peer, http, client } = address;
+  return textOf(address);
+}
+
+function textOf({ peer, http, client }: MemberAddress): string {
   return JSON.stringify({ peer, http, client });
 }
 
@@ -66,7 +76,7 @@ export class AddressBook {
   differenceOf(id: NodeId): { readonly given: MemberAddress; readonly inLog: MemberAddress } | undefined {
     const given = this.#known.members.get(id);
     const inLog = this.#inLog(id);
-    if (given === undefined || inLog === undefined || encodeAddress(given) === encodeAddress(inLog)) return undefined;
+    if (given === undefined || inLog === undefined || textOf(given) === textOf(inLog)) return undefined;
     return { given, inLog };
   }
 
