@@ -32,21 +32,14 @@ export const storeFiles = {
     names.includes(filesOfStorage.sqlite.identity) ? "sqlite" : "file",
 };
 
-type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
+type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
 /** Makes log and snapshots in a directory; nothing is opened yet. `onEvent` gets the events of the storage that are not errors. */
-export function composeStores(type: StorageType, directory: string, onEvent = (_event: FileLogEvent) => {}): Stores {
-  switch (type) {
-    case "file":
-      return { storage: fileLogStorage({ directory, onEvent }), snapshots: fileSnapshotStore({ directory }) };
-    case "sqlite":
-      return { storage: sqliteLogStorage({ directory }), snapshots: sqliteSnapshotStore({ directory }) };
-  }
-}
-
-/** Like `composeStores`, for a program that closes them itself. */
-export function storesIn(type: StorageType, directory: string): Stores & AsyncDisposable {
-  const { storage, snapshots } = composeStores(type, directory);
+export function storesIn(type: StorageType, directory: string, onEvent = (_event: FileLogEvent) => {}): Stores {
+  const { storage, snapshots } = {
+    file: () => ({ storage: fileLogStorage({ directory, onEvent }), snapshots: fileSnapshotStore({ directory }) }),
+    sqlite: () => ({ storage: sqliteLogStorage({ directory }), snapshots: sqliteSnapshotStore({ directory }) }),
+  }[type]();
   const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
   return { storage, snapshots, [Symbol.asyncDispose]: close };
 }

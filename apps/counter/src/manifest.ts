@@ -2,13 +2,12 @@
 
 import { createRequire } from "node:module";
 
+type Manifest = { readonly version: string; readonly engines: { readonly node: string } };
+
 /** The version of this package, and the versions of Node that it runs on. */
 export function manifest(): { readonly version: string; readonly node: string } {
   // The package is published together with its manifest, and a test reads it.
-  const { version, engines } = createRequire(import.meta.url)("../package.json") as {
-    readonly version: string;
-    readonly engines: { readonly node: string };
-  };
+  const { version, engines }: Manifest = createRequire(import.meta.url)("../package.json");
   return { version, node: engines.node };
 }
 

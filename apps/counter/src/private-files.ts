@@ -3,7 +3,6 @@
 
 import { chmod, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOf } from "@quorate/contracts";
 import { storeFiles } from "./compose.ts";
 
 const othersMask = 0o077;
@@ -13,11 +12,8 @@ const othersMask = 0o077;
  * The directory keeps its permissions, since it may hold more than a store, and so do files of other users.
  */
 export async function makeStoreFilesPrivate(directory: string): Promise<readonly string[]> {
-  const names = await readdir(directory).catch((error: unknown) => {
-    // The store makes it, or reports what is wrong with it.
-    if (codeOf(error) !== undefined) return [];
-    throw error;
-  });
+  // The store makes a missing directory, or reports what is wrong with it.
+  const names = await readdir(directory).catch(() => []);
   const changed: string[] = [];
   for (const name of names.filter(storeFiles.isOne)) {
     const path = join(directory, name);

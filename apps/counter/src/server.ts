@@ -1,11 +1,11 @@
 // A node as a process: configuration, log lines, and sockets until it is closed.
 
 import type { Transport } from "@quorate/contracts";
-import { type MemberAddress, type MetricTable, NodeMonitor } from "@quorate/node";
+import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/http";
 import type { DestinationStream } from "pino";
 import { AccessFiles } from "./access-files.ts";
-import { composeStores, composeTransport } from "./compose.ts";
+import { composeTransport, storesIn } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
@@ -14,19 +14,14 @@ import { startOrRebuild } from "./rebuild.ts";
 import { type RunningService, type ServiceOptions, startService } from "./service.ts";
 
 /** A node that answers requests. */
-export type RunningServer = AsyncDisposable & {
+export type RunningServer = Pick<RunningService, "clientUrl" | "close" | typeof Symbol.asyncDispose> & {
   /** Where the HTTP interface really listens. */
   readonly url: string;
-  /** Where the binary protocol is served, such as `tcp://127.0.0.1:8201`; undefined if it is not. */
-  readonly clientUrl: string | undefined;
   /** Resolves if the node stops by itself, with the reason; a closed node never does. */
   readonly failed: Promise<Failure>;
-  /** Takes no new requests, lets those in progress end, and stops the node. Idempotent. */
-  close(): Promise<void>;
 };
 
-/** Why a node stopped by itself. */
-type Failure = { readonly code: string; readonly detail: string; readonly hint: string };
+type Failure = Extract<NodeEvent, { type: "failed" }>;
 
 /**
  * Starts a node. Its log goes to `destination`, one JSON object per line; `ready` is logged once it answers requests.
@@ -51,7 +46,7 @@ export async function startServer(
   const start = async (): Promise<RunningService> => {
     await convertStorage(config, (conversion) => logger.info(conversion, "convertingStorage"));
     const { storage, data, listen, http, client } = config;
-    const stores = composeStores(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
+    const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
     const onDisconnected = (facts: object): void => logger.warn(facts, "clientDisconnected");
     return startService({
       ...nodeOptionsOf(config),
@@ -68,7 +63,7 @@ export async function startServer(
       metrics: destination.metrics ?? {},
       onDefect: (err) => logger.error({ err }, "defect"),
       onEvent: (event) => {
-        if (event.type === "failed") failed.resolve({ code: event.code, detail: event.detail, hint: event.hint });
+        if (event.type === "failed") failed.resolve(event);
       },
     });
   };

@@ -73,11 +73,7 @@ export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promi
   return repeatWhileLimited(async () => {
     const init = { method, signal: AbortSignal.timeout(timeoutMs) };
     const response = await cli.fetch(endpoint.replace(/\/$/, "") + path, init).catch((cause: unknown) => {
-      if (cause instanceof QuorateError) throw cause;
-      const message = `${endpoint} did not respond: ${cause instanceof Error ? cause.message : String(cause)}.`;
-      const hint =
-        "Check that the node is running and that this is its HTTP address. You can safely repeat the command.";
-      throw new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true, cause });
+      throw cause instanceof QuorateError ? cause : unreachable(endpoint, cause, { isHarmless: true });
     });
     if (response.status === 200 && (header === undefined || response.headers.has(header))) return response;
     const problem = problemIn(bodyIn(await response.text().catch(() => "")) ?? {}, endpoint, response.status);
@@ -121,7 +117,7 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
     text = await response.text();
   } catch (cause) {
     if (cause instanceof QuorateError) return cause;
-    const error = unreachable(attempt, cause);
+    const error = unreachable(endpoint, cause, { isHarmless: method === "GET" });
     if (error.outcome === "none" || isRepeatable(attempt)) return error;
     throw unanswered(attempt, error);
   }
@@ -194,7 +190,8 @@ function problemIn(body: Body, endpoint: string, status: number): ErrorFacts {
   };
 }
 
-function unreachable({ endpoint, method }: Attempt, cause: unknown): QuorateError {
+/** `isHarmless`: it does not matter whether the request has arrived. */
+function unreachable(endpoint: string, cause: unknown, { isHarmless }: { isHarmless: boolean }): QuorateError {
   const code = systemCodeOf(cause);
   // A port that expects TLS closes a plain connection without a response.
   const mayNeedTls = endpoint.startsWith("http:") && code === "UND_ERR_SOCKET";
@@ -203,7 +200,7 @@ function unreachable({ endpoint, method }: Attempt, cause: unknown): QuorateErro
     message: `${endpoint} did not respond (${code ?? String(cause)}).`,
     hint: `Check that the nodes are running and that the endpoints are correct.${mayNeedTls ? " With TLS, they begin with https://." : ""}`,
     retryable: true,
-    outcome: method === undefined || refusals.includes(code ?? "") ? "none" : "unknown",
+    outcome: isHarmless || refusals.includes(code ?? "") ? "none" : "unknown",
     cause,
   });
 }

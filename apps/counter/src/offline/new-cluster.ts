@@ -21,14 +21,16 @@ export type NewCluster = {
 /** Describes the data of a stopped node without changing it. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
 export async function lookAt(data: string): Promise<NewCluster["from"]> {
   await using scratch = await temporary(`${resolve(data)}.reading-`);
-  return await withCopy(data, scratch.path, factsOf);
+  await using copy = await openCopy(data, scratch.path);
+  return factsOf(await readBeginning(copy));
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */
 export function recoverInto(into: string, data: string, founder: Founder): Promise<NewCluster> {
-  return build(into, (scratch) =>
-    withCopy(data, scratch, (beginning, type) => write(scratch, beginning, { ...founder, type })),
-  );
+  return build(into, async (scratch) => {
+    await using copy = await openCopy(data, scratch);
+    return await write(scratch, await readBeginning(copy), { ...founder, type: copy.type });
+  });
 }
 
 /** Creates the directory `into` from a saved snapshot. */
@@ -66,19 +68,14 @@ async function temporary(prefix: string): Promise<AsyncDisposable & { readonly p
 }
 
 /** Opening a store may repair what a crash left, so a copy is opened. */
-async function withCopy<Result>(
-  data: string,
-  scratch: string,
-  work: (beginning: Beginning, type: StorageType) => Result | Promise<Result>,
-): Promise<Result> {
+async function openCopy(data: string, scratch: string) {
   const type = storeFiles.typeOf(await storeFilesIn(data));
   await refuseRunning(data, type);
   const names = await storeFilesIn(data);
   const copy = join(scratch, "old");
   await mkdir(copy);
   for (const name of names) await cp(join(data, name), join(copy, name));
-  await using stores = storesIn(type, copy);
-  return await work(await readBeginning(stores), type);
+  return { ...storesIn(type, copy), type };
 }
 
 async function storeFilesIn(data: string): Promise<readonly string[]> {

@@ -5,32 +5,25 @@ import { readFileSync } from "node:fs";
 import { certificatesIn } from "@quorate/connection";
 import { chainOf, firstToExpire, identitiesOf, oneLine } from "@quorate/connection/certificates";
 
-/** One certificate in words. */
-type CertificateFacts = {
-  /** The nodes that it names, or its subject if it names none: an authority. */
-  readonly name: string;
-  readonly signedBy: string;
-  /** ISO 8601. */
-  readonly validUntil: string;
-  /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
-  readonly usableUntil: string;
-  readonly fingerprint: string;
-};
+type CertificateFacts = ReturnType<typeof inspectCertificates>[number];
 
 /** Reads all certificates of a file. Throws `QUORATE_TLS_UNUSABLE` if there is none, or if a part of it cannot be read. */
 export function readCertificates(file: string): readonly X509Certificate[] {
   return certificatesIn(readFileSync(file, "utf8"), file).map((pem) => new X509Certificate(pem));
 }
 
-export function inspectCertificates(file: string): readonly CertificateFacts[] {
+/** Describes each certificate of a file. Times are in ISO 8601. */
+export function inspectCertificates(file: string) {
   const all = readCertificates(file);
   return all.map((certificate) => {
     const identities = identitiesOf(certificate);
     const others = all.filter((other) => other !== certificate);
     return {
+      /** The nodes that it names, or its subject if it names none: an authority. */
       name: identities.length === 0 ? oneLine(certificate.subject) : identities.join(", "),
       signedBy: oneLine(certificate.issuer),
       validUntil: new Date(certificate.validTo).toISOString(),
+      /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
       usableUntil: new Date(firstToExpire(chainOf(certificate, others, [])).validUntilMs).toISOString(),
       fingerprint: certificate.fingerprint256,
     };
