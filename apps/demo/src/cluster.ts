@@ -19,7 +19,7 @@ export type ClusterOptions = {
   /** More keys of the configuration file, such as `raft`. */
   readonly config?: Readonly<Record<string, unknown>>;
   /** Called when a process ends by itself. */
-  readonly onUnexpectedExit?: (id: string, detail: string) => void;
+  readonly onFailure?: (message: string) => void;
 };
 
 /** One member: where it is and which process it is at the moment. */
@@ -48,7 +48,7 @@ export class Cluster {
   readonly #directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
   readonly #options: ClusterOptions;
   /** All processes that were started, the latest last. */
-  readonly #processes: { readonly id: string; readonly node: NodeProcess }[] = [];
+  readonly #processes: NodeProcess[] = [];
   readonly #expectedExits = new WeakSet<NodeProcess>();
   #network: NetworkOrder | undefined;
   readonly #removeDirectory = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
@@ -103,7 +103,7 @@ export class Cluster {
 
   /** The latest process of a member; undefined before its first start. */
   process(id: string): NodeProcess | undefined {
-    return this.#processes.findLast((one) => one.id === id)?.node;
+    return this.#processes.findLast((node) => node.id === id);
   }
 
   isRunning(id: string): boolean {
@@ -145,16 +145,16 @@ export class Cluster {
   /** Starts a member without waiting for anything. */
   launch(id: string): NodeProcess {
     const node = new NodeProcess(id, this.#options.command, this.member(id).configFile);
-    this.#processes.push({ id, node });
-    void this.#watch(id, node);
+    this.#processes.push(node);
+    void this.#watch(node);
     if (this.#network !== undefined) void node.tell(this.#network);
     return node;
   }
 
-  async #watch(id: string, node: NodeProcess): Promise<void> {
+  async #watch(node: NodeProcess): Promise<void> {
     const status = await node.exited;
     if (this.#expectedExits.has(node)) return;
-    this.#options.onUnexpectedExit?.(id, `${describeExit(status)}\n${node.output}`);
+    this.#options.onFailure?.(`${node.id} ended by itself: ${describeExit(status)}\n${node.output}`);
   }
 
   /** Ends a member's process with SIGKILL, or as given, and resolves when it has ended. */
@@ -181,7 +181,7 @@ export class Cluster {
    */
   async setNetwork(order: NetworkOrder): Promise<void> {
     this.#network = order;
-    const running = this.#processes.map(({ node }) => node).filter((node) => node.running);
+    const running = this.#processes.filter((node) => node.running);
     // A paused node applies the order when it resumes.
     for (const node of running) if (node.paused) void node.tell(order);
     await Promise.all(running.filter((node) => !node.paused).map((node) => node.tell(order)));
@@ -189,7 +189,7 @@ export class Cluster {
 
   /** Returns how often a fault has happened in all processes, including ended ones. */
   countOf(fault: keyof FaultCounts): number {
-    return this.#processes.reduce((sum, { node }) => sum + (node.faultCounts?.[fault] ?? 0), 0);
+    return this.#processes.reduce((sum, node) => sum + (node.faultCounts?.[fault] ?? 0), 0);
   }
 
   /** Kills every process and removes the data. Idempotent. */

@@ -108,9 +108,6 @@ const faultsSchema = v.strictObject({ drop: chance, duplicate: chance, reorder: 
 const linkSchema = v.strictObject({ from: v.string(), to: v.string(), cut: v.boolean(), faults: faultsSchema });
 const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
-const countNames = ["dropped", "duplicated", "delayed", "reordered", "cut", "overflowed"] as const;
-const answerSchema = v.strictObject(v.entriesFromList(countNames, v.pipe(v.number(), v.integer())));
-
 /** In a node: applies an order to its network, and returns the answer. Throws if `message` is no order. */
 export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
   const { links } = v.parse(orderSchema, message);
@@ -120,9 +117,4 @@ export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
     if (cut) network.cut({ from, to });
   }
   return network.counts;
-}
-
-/** Parses a node's answer. Throws on anything else. */
-export function parseAnswer(message: unknown): FaultCounts {
-  return v.parse(answerSchema, message);
 }

@@ -61,13 +61,7 @@ export class Session {
   /** Starts the processes, and resolves when they have formed the cluster. */
   static async start(options: SessionOptions): Promise<Session> {
     const { demo, story, signal, onFailure } = options;
-    const cluster = await Cluster.create({
-      command: demoNodeCommand(),
-      nodes: demo.nodes,
-      transport: demo.transport,
-      storage: demo.storage,
-      onUnexpectedExit: (id, detail) => onFailure(`${id} ended by itself: ${detail}`),
-    });
+    const cluster = await Cluster.create({ ...demo, command: demoNodeCommand(), onFailure });
     if (cluster.broker !== undefined) story.tell(`broker  nats-server at ${cluster.broker.url}`);
     const session = new Session(options, cluster);
     try {
@@ -195,7 +189,7 @@ export class Session {
   /** Ends the load and every process, and removes the data. Idempotent. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#workload?.abandon();
+    await this.#workload?.stop(0);
     await this.cluster.close();
   }
 

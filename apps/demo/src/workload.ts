@@ -2,7 +2,7 @@
 // repeated with that key until the cluster has settled it.
 
 import { setTimeout as delay } from "node:timers/promises";
-import { connect, type StateClient } from "@quorate/client";
+import { type ClientCallOptions, connect, type StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
 import type { Ledger, LogPosition, OpenWrite } from "./ledger.ts";
@@ -22,19 +22,20 @@ const setEvery = 8;
 
 /** A load that runs until it is stopped. */
 export class Workload {
-  readonly #options: WorkloadOptions;
+  readonly #ledger: Ledger;
   readonly #client: StateClient<ServiceState>;
   readonly #giveUp = new AbortController();
   readonly #workers: readonly Promise<void>[];
   #stopping = false;
 
-  constructor(options: WorkloadOptions) {
-    this.#options = options;
-    this.#client = connect({ endpoints: options.endpoints, timeoutMs: 30_000 });
-    this.#workers = Array.from({ length: options.workers }, (_, each) => this.#work(each));
+  constructor({ endpoints, ledger, workers, writesPerSecond }: WorkloadOptions) {
+    this.#ledger = ledger;
+    this.#client = connect({ endpoints, timeoutMs: 30_000 });
+    const intervalMs = (1000 * workers) / writesPerSecond;
+    this.#workers = Array.from({ length: workers }, (_, worker) => this.#work({ worker, intervalMs }));
   }
 
-  /** Starts no more writes and resolves when all that were sent are settled, or after `withinMs`. */
+  /** Starts no more writes and resolves when all that were sent are settled. After `withinMs`, the others stay unsettled. */
   async stop(withinMs: number): Promise<void> {
     this.#stopping = true;
     const timer = setTimeout(() => this.#giveUp.abort(), withinMs);
@@ -43,14 +44,7 @@ export class Workload {
     await this.#client.close();
   }
 
-  /** Ends the load at once; pending writes stay unsettled. */
-  async abandon(): Promise<void> {
-    this.#giveUp.abort();
-    await this.stop(0);
-  }
-
-  async #work(worker: number): Promise<void> {
-    const intervalMs = (1000 * this.#options.workers) / this.#options.writesPerSecond;
+  async #work({ worker, intervalMs }: { worker: number; intervalMs: number }): Promise<void> {
     let nextMs = performance.now() + Math.random() * intervalMs;
     for (let sequence = 1; !this.#stopping; sequence += 1) {
       const aheadMs = nextMs - performance.now();
@@ -63,22 +57,20 @@ export class Workload {
   }
 
   async #add(counter: string): Promise<void> {
-    const { ledger } = this.#options;
     const write: OpenWrite = { kind: "addition", counter };
-    await this.#settle(write, async (idempotencyKey, signal) => {
-      const value = await this.#client.call.counters.add({ name: counter, by: 1 }, { idempotencyKey, signal });
-      ledger.added(write, { counter, value }, this.#position);
+    await this.#settle(write, async (options) => {
+      const value = await this.#client.call.counters.add({ name: counter, by: 1 }, options);
+      this.#ledger.added(write, { counter, value }, this.#position);
     });
   }
 
   async #set(worker: number, sequence: number): Promise<void> {
-    const { ledger } = this.#options;
     const key = `demo/worker-${worker}/${sequence}`;
     const value = { worker, sequence, nonce: crypto.randomUUID() };
     const write: OpenWrite = { kind: "set", key };
-    await this.#settle(write, async (idempotencyKey, signal) => {
-      const { revision } = await this.#client.call.registers.set({ key, value }, { idempotencyKey, signal });
-      ledger.wasSet(write, { key, value, revision }, this.#position);
+    await this.#settle(write, async (options) => {
+      const { revision } = await this.#client.call.registers.set({ key, value }, options);
+      this.#ledger.wasSet(write, { key, value, revision }, this.#position);
     });
   }
 
@@ -88,22 +80,18 @@ export class Workload {
   }
 
   /** Sends a write, with the same key as often as it takes, until its outcome is known. */
-  async #settle(write: OpenWrite, send: (idempotencyKey: string, signal: AbortSignal) => Promise<void>): Promise<void> {
-    const { ledger } = this.#options;
+  async #settle(write: OpenWrite, send: (options: ClientCallOptions) => Promise<void>): Promise<void> {
     const { signal } = this.#giveUp;
     const idempotencyKey = crypto.randomUUID();
-    ledger.sent(write);
+    this.#ledger.sent(write);
     while (!signal.aborted) {
       try {
-        await send(idempotencyKey, signal);
-        return;
+        return await send({ idempotencyKey, signal });
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof QuorateError)) throw error;
-        if (!error.retryable && error.outcome === "none") {
-          ledger.refused(write, `${error.code}: ${error.message}`);
-          return;
-        }
+        const isRefused = !error.retryable && error.outcome === "none";
+        if (isRefused) return this.#ledger.refused(write, `${error.code}: ${error.message}`);
       }
     }
   }

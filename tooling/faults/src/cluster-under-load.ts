@@ -53,7 +53,7 @@ export class ClusterUnderLoad {
 
   /** Ends everything. */
   async close(): Promise<void> {
-    await this.#workload?.abandon();
+    await this.#workload?.stop(0);
     await this.cluster.close();
   }
 }
