@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { batchMagic, SEGMENT_HEADER_BYTES } from "../src/format.ts";
 import { endOfContent } from "../src/segment-scan.ts";
-import { codeOfRejection, command, type Found, findIn, findOn, storageOn } from "./logs.ts";
+import { codeOfRejection, command, type Found, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const identity = {
@@ -52,7 +52,7 @@ function damaged(disk: TestDisk, damage: (copy: TestDisk) => void): TestDisk {
 
 describe("damage", () => {
   test("of any bit of a closed log is refused, or it is harmless", async () => {
-    const end = endOfContent(small.bytesOf(name(1)), SEGMENT_HEADER_BYTES);
+    const end = endOfBatches(small.bytesOf(name(1)));
     let refused = 0;
     for (let at = 0; at < end; at += at === 52 ? SEGMENT_HEADER_BYTES - 52 : 1) {
       const disk = damaged(small, (copy) => {
@@ -87,7 +87,7 @@ describe("damage", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     await storage.write({ entries: [command(2, 1)] });
-    const end = endOfContent(disk.bytesOf(name(1)), SEGMENT_HEADER_BYTES);
+    const end = endOfBatches(disk.bytesOf(name(1)));
     const rot = (copy: TestDisk): void => void copy.bytesOf(name(1)).fill(0xee, end - 10, end - 8);
     const unsealed = damaged(disk, rot);
     await storage.close();
@@ -102,13 +102,12 @@ describe("damage", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     await storage.close();
-    const start = endOfContent(past.bytesOf(name(1)), SEGMENT_HEADER_BYTES);
     const future = async (term: number): Promise<{ readonly disk: TestDisk; readonly second: number }> => {
       const disk = past.clone();
       const reopened = storageOn(disk);
       await reopened.load();
       await reopened.write({ entries: [command(2, term)] });
-      const second = endOfContent(disk.bytesOf(name(1)), start);
+      const second = endOfBatches(disk.bytesOf(name(1)));
       await reopened.write({ entries: [command(3, term)] });
       await reopened.close();
       return { disk, second };
@@ -126,7 +125,7 @@ describe("damage", () => {
     const storage = storageOn(disk, { sealAfterMs: 1 });
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
-    const end = endOfContent(disk.bytesOf(name(1)), SEGMENT_HEADER_BYTES);
+    const end = endOfBatches(disk.bytesOf(name(1)));
     const sealSynced = Promise.withResolvers<void>();
     disk.onOperation = (operation) => operation === "sync" && sealSynced.resolve();
     await sealSynced.promise;

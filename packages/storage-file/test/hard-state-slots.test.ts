@@ -5,8 +5,7 @@ import { describe, expect, test } from "vitest";
 import { SEGMENT_HEADER_BYTES } from "../src/format.ts";
 import { hardStateFileName as slots } from "../src/hard-state-slots.ts";
 import { inspectLogOn } from "../src/inspect.ts";
-import { endOfContent } from "../src/segment-scan.ts";
-import { codeOfRejection, command, findIn, findOn, storageOn } from "./logs.ts";
+import { codeOfRejection, command, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const segment = "segment-0000000001.log";
@@ -27,7 +26,7 @@ async function diskWithVote(): Promise<{ readonly disk: TestDisk; readonly start
 }
 
 function endOf(disk: TestDisk): number {
-  return endOfContent(disk.bytesOf(segment), SEGMENT_HEADER_BYTES);
+  return endOfBatches(disk.bytesOf(segment));
 }
 
 /** Counts the syncs of files from now on. */

@@ -2,6 +2,7 @@
 
 import type { Entry, EntryId, HardState, LogStorage, StoreIdentity } from "@quorate/contracts";
 import { openFileLogStorage } from "../src/file-log-storage.ts";
+import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES, viewOf } from "../src/format.ts";
 import type { FileLogEvent, FileLogStorageOptions } from "../src/options.ts";
 import type { TestDisk } from "./test-disk.ts";
 
@@ -16,6 +17,14 @@ export type Found = {
 export function storageOn(disk: TestDisk, options: Partial<FileLogStorageOptions> = {}): LogStorage {
   const settings = { directory: "/disk", segmentBytes: 64 * 1024, sealAfterMs: 60_000, ...options };
   return openFileLogStorage(settings, disk.fileSystem);
+}
+
+/** The end of the batches of an intact segment. They end with a random checksum, so their last bytes may be zeros. */
+export function endOfBatches(segment: Uint8Array): number {
+  const bodyBytesAt = 12;
+  let end = SEGMENT_HEADER_BYTES;
+  while (segment[end] !== 0) end += BATCH_HEADER_BYTES + viewOf(segment).getUint32(end + bodyBytesAt, true);
+  return end;
 }
 
 /** Opens the disk, reads everything and closes it. Rejects if the store refuses the disk. */
