@@ -69,11 +69,6 @@ export class EntryIndex {
     return { index, term: this.termAt(index) };
   }
 
-  /** Whether the log has entries whose location is not known. */
-  get hasEntriesWithoutPlace(): boolean {
-    return this.#runs[0]?.segmentId === nowhere;
-  }
-
   /** Whether the location of the last entry is not known. Its term is then at least `lastTerm`. */
   get isLastWithoutPlace(): boolean {
     return this.#runs.at(-1)?.segmentId === nowhere;

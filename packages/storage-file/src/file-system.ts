@@ -53,9 +53,6 @@ export type LockedPlace = Place & { readonly lock: DirectoryLock };
 /** Bytes and their position in a file. */
 export type FilePart = { readonly path: string; readonly position: number; readonly bytes: Uint8Array };
 
-/** A file, and the mode to open it in. */
-type Opening = { readonly path: string; readonly mode: OpenMode };
-
 // Two calls need two round trips to the thread pool, half the cost of a small write. On Linux, O_DSYNC is equivalent to
 // fdatasync. On other systems it may stop at the disk's cache, unlike Node's datasync.
 const writesThrough = process.platform === "linux";
@@ -68,8 +65,6 @@ const flags: Readonly<Record<OpenMode, string | number>> = {
 
 // Yarn's Plug'n'Play replaces Node's file handles with its own, which cannot sync.
 const isYarn = process.versions["pnp"] !== undefined;
-const syncAll = (handle: FileHandle) => (isYarn ? promisify(fsync)(handle.fd) : handle.sync());
-const syncData = (handle: FileHandle) => (isYarn ? promisify(fdatasync)(handle.fd) : handle.datasync());
 
 /** Other users of the machine must not read the data of a cluster. */
 const privateFile = 0o600;
@@ -109,7 +104,7 @@ export async function checkLock({ lock }: LockedPlace): Promise<void> {
 /** Keeps a file open while `work` runs. */
 export async function withFile<Result>(
   fileSystem: FileSystem,
-  { path, mode }: Opening,
+  { path, mode }: { readonly path: string; readonly mode: OpenMode },
   work: (file: OpenFile) => Promise<Result>,
 ): Promise<Result> {
   const file = await fileSystem.open(path, mode);
@@ -180,7 +175,8 @@ export function numbersIn(names: readonly string[], pattern: RegExp): readonly n
 
 async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   const handle = await open(path, flags[mode], privateFile);
-  if (mode === "writeThrough") await syncData(handle);
+  const syncData = () => (isYarn ? promisify(fdatasync)(handle.fd) : handle.datasync());
+  if (mode === "writeThrough") await syncData();
   return {
     async read(target, position) {
       let done = 0;
@@ -200,9 +196,9 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
       }
     },
     datasync: async () => {
-      if (mode !== "writeThrough" || !writesThrough) await syncData(handle);
+      if (mode !== "writeThrough" || !writesThrough) await syncData();
     },
-    sync: async () => syncAll(handle),
+    sync: async () => (isYarn ? promisify(fsync)(handle.fd) : handle.sync()),
     sizeBytes: async () => (await handle.stat()).size,
     close: async () => handle.close(),
   };
@@ -229,11 +225,6 @@ async function makeDirectory(path: string): Promise<void> {
   }
 }
 
-async function syncDirectory(path: string): Promise<void> {
-  const handle = await open(path, "r");
-  try {
-    await syncAll(handle);
-  } finally {
-    await handle.close();
-  }
+function syncDirectory(path: string): Promise<void> {
+  return withFile(nodeFileSystem, { path, mode: "read" }, (directory) => directory.sync());
 }

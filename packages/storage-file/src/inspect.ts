@@ -138,24 +138,18 @@ export async function inspectFileSnapshots(options: { readonly directory: string
 
 /** Like `inspectFileLog`, with any file system. */
 export function inspectLogOn(directory: string, fileSystem: FileSystem): Promise<LogInspection> {
-  const place = { fileSystem, directory };
-  return whileUnlocked(place, "lock", (names) => inspectLog(place, names));
+  return whileUnlocked({ fileSystem, directory }, "lock", inspectLog);
 }
 
 /** Like `inspectFileSnapshots`, with any file system. */
 export function inspectSnapshotsOn(directory: string, fileSystem: FileSystem): Promise<SnapshotsReport> {
-  const place = { fileSystem, directory };
-  return whileUnlocked(place, "snapshot-lock", async (names) => {
+  return whileUnlocked({ fileSystem, directory }, "snapshot-lock", async (place, names) => {
     const snapshots: SnapshotReport[] = [];
     for (const index of numbersIn(names, snapshotName)) {
+      const file = snapshotPath(place, index);
       const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
       const [, ofContent] = await orDamage(async () => snapshot && verifySnapshotFile(fileSystem, snapshot));
-      snapshots.push({
-        file: snapshotPath(place, index),
-        index,
-        stored: snapshot?.stored,
-        damage: ofHeader ?? ofContent,
-      });
+      snapshots.push({ file, index, stored: snapshot?.stored, damage: ofHeader ?? ofContent });
     }
     return { directory, snapshots, unfinished: names.filter((name) => unfinishedSnapshotName.test(name)) };
   });
@@ -165,7 +159,7 @@ export function inspectSnapshotsOn(directory: string, fileSystem: FileSystem): P
 async function whileUnlocked<Result>(
   { fileSystem, directory }: Place,
   lockName: LockName,
-  look: (names: readonly string[]) => Promise<Result>,
+  look: (place: Place, names: readonly string[]) => Promise<Result>,
 ): Promise<Result> {
   const refuse = async (): Promise<void> => {
     const holder = await fileSystem.holder(directory, lockName);
@@ -173,7 +167,7 @@ async function whileUnlocked<Result>(
   };
   try {
     await refuse();
-    const result = await look(await fileSystem.list(directory));
+    const result = await look({ fileSystem, directory }, await fileSystem.list(directory));
     await refuse();
     return result;
   } catch (cause) {
@@ -217,10 +211,8 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
 async function* entriesOf(place: Place, index: EntryIndex, range: IndexRange): AsyncIterable<ReportedEntry> {
   const lastIndex = Math.min(range.lastIndex, index.lastIndex);
   for (let next = Math.max(range.firstIndex, index.baseOfPlaces.index + 1); next <= lastIndex; ) {
-    for (const entry of await readEntries(
-      { place, index },
-      { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes },
-    )) {
+    const entries = await readEntries({ place, index }, { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes });
+    for (const entry of entries) {
       const { segmentId, offset } = index.placeAt(entry.index);
       yield { ...entry, file: segmentPath(place, segmentId), offset };
       next = entry.index + 1;

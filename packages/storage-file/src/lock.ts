@@ -29,6 +29,7 @@ const answerWithinMs = 150;
 /** The answer of a socket: its owner holds the lock, or is still looking for others. */
 type State = "announced" | "held";
 type Claim = DirectoryLock & { readonly name: string; state: State };
+type SocketPlace = { readonly directory: string; readonly descriptor: number; readonly name: string };
 /** The sockets of one lock. They end in `tmp` until they listen, and then in `sock`. */
 type Sockets = { readonly directory: string; readonly lockName: LockName; readonly ending: "sock" | "tmp" };
 
@@ -146,12 +147,8 @@ function removeSocket(path: string): Promise<void> {
 }
 
 /** Socket paths have a small maximum length. If a path is too long, Linux can name the directory by an open descriptor. */
-function socketPath(socket: {
-  readonly directory: string;
-  readonly descriptor: number;
-  readonly name: string;
-}): string {
-  const path = join(socket.directory, socket.name);
+function socketPath({ directory, descriptor, name }: SocketPlace): string {
+  const path = join(directory, name);
   const isUsable = Buffer.byteLength(path) <= maxSocketPathBytes || process.platform !== "linux";
-  return isUsable ? path : `/proc/self/fd/${socket.descriptor}/${socket.name}`;
+  return isUsable ? path : `/proc/self/fd/${descriptor}/${name}`;
 }

@@ -3,8 +3,10 @@
 
 import type { Entry, EntryKind, HardState } from "@quorate/contracts";
 import { EntryIndex } from "./entry-index.ts";
-import { entryKinds, recordKinds } from "./format.ts";
-import type { ScannedRecord } from "./segment-scan.ts";
+import { entryKinds, type LogRecord, recordKinds } from "./format.ts";
+
+/** A record of a complete batch, with its location and the number of its batch. */
+export type ScannedRecord = LogRecord & Readonly<Record<"segmentId" | "offset" | "sequence", number>>;
 
 export class LogReplay {
   readonly index: EntryIndex = new EntryIndex();

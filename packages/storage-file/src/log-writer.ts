@@ -187,12 +187,8 @@ export class LogWriter {
   }
 
   #addEntry(group: WriteGroup, { kind, index, term, data }: Entry): void {
-    this.#parts.index.append({
-      term,
-      segmentId: group.segment.segmentId,
-      offset: group.offset,
-      dataBytes: data.length,
-    });
+    const { segment, offset } = group;
+    this.#parts.index.append({ term, segmentId: segment.segmentId, offset, dataBytes: data.length });
     group.addRecord({ kind: recordKinds[kind], index, term, data });
   }
 

@@ -72,9 +72,7 @@ export class Recovery {
         continue;
       }
       const { crc, sequence } = end ?? this.#begin(opened);
-      end = scanSegment(bytes, { segment, offset: SEGMENT_HEADER_BYTES, crc, sequence }, (record) =>
-        replay.take(record),
-      );
+      end = scanSegment(bytes, { segment, offset: SEGMENT_HEADER_BYTES, crc, sequence }, replay);
       this.segments.set(segmentId, { sizeBytes, usedBytes: end.offset, state: "used" });
       const { groupOffset: at, offset } = end;
       if (at !== undefined) lastGroup = { path: segment.path, position: at, bytes: bytes.subarray(at, offset) };
@@ -84,11 +82,9 @@ export class Recovery {
     if (logId === undefined || end === undefined) return undefined;
     if (end.lastKind === batchKinds.end) throw this.#missing(end.segment.segmentId + 1, "the end of the log");
     // Compaction deletes a segment only if the base is at or after its last entry.
-    if (replay.index.hasEntriesWithoutPlace && replay.index.baseOfPlaces.index >= slotBaseIndex) {
-      throw this.#missing(
-        firstSegmentId - 1,
-        `a log that begins with entry ${replay.index.base.index + 1}, without it`,
-      );
+    const { base, baseOfPlaces } = replay.index;
+    if (baseOfPlaces.index > base.index && baseOfPlaces.index >= slotBaseIndex) {
+      throw this.#missing(firstSegmentId - 1, `a log that begins with entry ${base.index + 1}, without it`);
     }
     return { logId, firstSegmentId, replay, end, lastGroup, spare, tornBytes };
   }
@@ -134,10 +130,8 @@ function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
   if (end.isInconsistent === true) throw damageAt(end, `${end.problem}`);
   const proof = findProofOfDurability(bytes, end);
   if (proof === undefined) return endOfContent(bytes, end.offset) - end.offset;
-  throw damageAt(
-    end,
-    `${end.problem}, and batch ${proof.sequence} at offset ${proof.offset} proves that it was durable`,
-  );
+  const { sequence, offset } = proof;
+  throw damageAt(end, `${end.problem}, and batch ${sequence} at offset ${offset} proves that it was durable`);
 }
 
 function damageAt({ segment, offset, sequence }: LogEnd, found: string): Error {

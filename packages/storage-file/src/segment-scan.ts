@@ -9,20 +9,13 @@ import {
   CRC_BYTES,
   getBatchHeader,
   getRecord,
-  type LogRecord,
   RECORD_OVERHEAD_BYTES,
   viewOf,
 } from "./format.ts";
+import type { LogReplay, ScannedRecord } from "./log-replay.ts";
 import type { LogEnd } from "./write-group.ts";
 
 const zeros = new Uint8Array(4096);
-
-/** A record of a complete batch, with its location and the number of its batch. */
-export type ScannedRecord = LogRecord & {
-  readonly segmentId: number;
-  readonly offset: number;
-  readonly sequence: number;
-};
 
 /** The end of the valid batches of a segment. */
 export type SegmentScan = LogEnd & {
@@ -36,21 +29,14 @@ export type SegmentScan = LogEnd & {
   readonly isInconsistent?: boolean;
 };
 
-/**
- * Scans a segment's batches up to its end batch or to the first that is not valid. `onRecord` receives the records of
- * complete batches. If it returns a problem, the scan stops.
- */
-export function scanSegment(
-  bytes: Uint8Array,
-  start: LogEnd,
-  onRecord: (record: ScannedRecord) => string | undefined,
-): SegmentScan {
+/** Replays the complete batches of a segment, up to its end batch or to the first that is invalid or contradicts the log. */
+export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay): SegmentScan {
   let scan: SegmentScan = start;
   while (scan.lastKind !== batchKinds.end) {
     const batch = readBatch(bytes, scan);
     if ("problem" in batch) return { ...scan, problem: batch.problem };
     for (const record of batch.records) {
-      const problem = onRecord(record);
+      const problem = replay.take(record);
       if (problem !== undefined) return { ...scan, problem, isInconsistent: true };
     }
     scan = batch.after;

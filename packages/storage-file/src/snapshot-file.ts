@@ -149,12 +149,8 @@ export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFil
     const foundBytes = await file.sizeBytes();
     if (foundBytes !== fileBytes) {
       const offset = Math.min(foundBytes, fileBytes);
-      throw snapshotCorrupt({
-        file: path,
-        offset,
-        expected: `a file of ${fileBytes} bytes`,
-        found: `${foundBytes} bytes`,
-      });
+      const expected = `a file of ${fileBytes} bytes`;
+      throw snapshotCorrupt({ file: path, offset, expected, found: `${foundBytes} bytes` });
     }
     let checksum = 0;
     for (let offsetBytes = 0; offsetBytes < stored.sizeBytes; offsetBytes += verifiedAtOnceBytes) {
