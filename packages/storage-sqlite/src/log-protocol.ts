@@ -7,7 +7,7 @@ import type { Entry, EntryId, EntryKind, LogRange, LogWrite, StoreIdentity } fro
  * Entries in a message. `bytes` contains their data in sequence; `heads` has four numbers for each entry: index, term, kind,
  * bytes of data. Sending an object for each entry would cost more than writing it.
  */
-export type PackedEntries = { readonly heads: Float64Array; readonly bytes: Uint8Array };
+export type PackedEntries = { readonly heads: Float64Array; readonly bytes: Uint8Array<ArrayBuffer> };
 
 /** A call that was validated against the log after the preceding calls. */
 export type LogOperation =

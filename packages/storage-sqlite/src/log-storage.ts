@@ -78,17 +78,15 @@ type Call = {
 };
 
 type Link = WorkerLink<LogEngine>;
+/** The state after a successful `load`. */
+type LoadedLog = { readonly link: Link; readonly outline: LogOutline; readonly stored: StoredState };
 
 class SqliteLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: false };
   readonly #start: WorkerStart;
   readonly #maxQueuedBytes: number;
   readonly #sealAfterMs: number;
-  readonly #lifecycle: StoreLifecycle<{
-    readonly link: Link;
-    readonly outline: LogOutline;
-    readonly stored: StoredState;
-  }>;
+  readonly #lifecycle: StoreLifecycle<LoadedLog>;
   #identity: StoreIdentity | undefined;
   readonly #waiting: Call[] = [];
   #waitingBytes = 0;
@@ -117,7 +115,7 @@ class SqliteLogStorage implements LogStorage {
       this.#hasLeftovers = hasLeftovers;
       return { link: worker, stored: found, outline: new LogOutline(found.log) };
     });
-    if (this.#hasLeftovers && !this.#lifecycle.isClosed) this.#working ??= this.#work(link);
+    if (this.#hasLeftovers) this.#working ??= this.#work(link);
     return stored;
   }
 
@@ -164,7 +162,7 @@ class SqliteLogStorage implements LogStorage {
   close(): Promise<void> {
     clearTimeout(this.#sealTimer);
     return this.#lifecycle.close(async ({ link }) => {
-      while (this.#working !== undefined) await this.#working;
+      await this.#working;
       await link.close();
     });
   }
@@ -183,12 +181,13 @@ class SqliteLogStorage implements LogStorage {
   async #work(link: Link): Promise<void> {
     // Calls of the same turn join the first group.
     await Promise.resolve();
-    while (this.#lifecycle.failure === undefined && (this.#waiting.length > 0 || this.#hasLeftovers)) {
-      await this.#sendGroup(link, this.#takeGroup());
-      if (this.#lifecycle.isClosed && this.#waiting.length === 0) break;
-    }
+    const isOpen = () => this.#lifecycle.failure === undefined && !this.#lifecycle.isClosed;
+    while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen())) await this.#sendGroup(link, this.#takeGroup());
     this.#working = undefined;
-    if (this.#lifecycle.failure === undefined && !this.#isSealed && !this.#lifecycle.isClosed) this.#sealLater(link);
+    if (this.#isSealed || !isOpen()) return;
+    // A failed seal ends the store, so the next call reports it.
+    const seal = () => void this.#enqueue({ type: "seal" }).catch(() => undefined);
+    this.#sealTimer = setTimeout(seal, this.#sealAfterMs).unref();
   }
 
   /** Removes the calls of the next group from the queue. */
@@ -202,40 +201,22 @@ class SqliteLogStorage implements LogStorage {
   }
 
   async #sendGroup(link: Link, calls: readonly Call[]): Promise<void> {
-    const operations = calls.map(({ operation }) => operation);
+    const operations: LogOperation[] =
+      calls.length > 0 ? calls.map(({ operation }) => operation) : [{ type: "collect" }];
+    const buffers = operations.flatMap((each) => (each.type === "write" ? each.entries.bytes.buffer : []));
     try {
-      const reads = (await this.#run(link, calls.length === 0 ? [{ type: "collect" }] : operations)).values();
+      const { reads, hasLeftovers } = await link.call("run", [operations], buffers);
+      this.#hasLeftovers = hasLeftovers;
+      if (operations.some(({ type }) => type !== "read")) this.#isSealed = operations.at(-1)?.type === "seal";
+      const found = reads.values();
       for (const { operation, result } of calls)
-        result.resolve(operation.type === "read" ? reads.next().value : undefined);
+        result.resolve(operation.type === "read" ? found.next().value : undefined);
     } catch (error) {
       const failure = this.#lifecycle.fail(error);
-      // Reads reject with the damage that was found; other calls reject with the failure of the store.
+      // Reads of this group reject with the damage that was found; all other calls reject with the failure of the store.
       for (const { operation, result } of calls) result.reject(operation.type === "read" ? error : failure);
-      this.#fail(error);
+      for (const { result } of this.#waiting.splice(0)) result.reject(failure);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);
-  }
-
-  async #run(link: Link, operations: readonly LogOperation[]): Promise<readonly PackedEntries[]> {
-    const buffers = operations.flatMap((each) => (each.type === "write" ? each.entries.bytes.buffer : []));
-    // Packed bytes have buffers of their own.
-    const { reads, hasLeftovers } = await link.call("run", [operations], buffers as ArrayBuffer[]);
-    this.#hasLeftovers = hasLeftovers;
-    if (operations.some(({ type }) => type !== "read")) this.#isSealed = operations.at(-1)?.type === "seal";
-    return reads;
-  }
-
-  /** Ends the store, and rejects the queued calls. */
-  #fail(error: unknown): void {
-    const failure = this.#lifecycle.fail(error);
-    for (const { result } of this.#waiting.splice(0)) result.reject(failure);
-  }
-
-  #sealLater(link: Link): void {
-    const seal = async (): Promise<void> => {
-      await this.#run(link, [{ type: "seal" }]).catch((error: unknown) => this.#fail(error));
-      await this.#work(link);
-    };
-    this.#sealTimer = setTimeout(() => void (this.#working ??= seal()), this.#sealAfterMs).unref();
   }
 }

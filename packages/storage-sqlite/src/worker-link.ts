@@ -31,13 +31,13 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   }
 
   /** Opens the database. Releases everything if that fails. */
-  load(): Promise<ReturnType<Engine["load"]>> {
-    return this.#request<ReturnType<Engine["load"]>>({ method: "load", parameters: [] }).catch(
-      async (error: unknown) => {
-        await this.close();
-        throw error;
-      },
-    );
+  async load(): Promise<ReturnType<Engine["load"]>> {
+    try {
+      return await this.#request({ method: "load", parameters: [] });
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
   }
 
   /** Resolves with the result of the method, or rejects with its error. */

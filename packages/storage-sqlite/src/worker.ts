@@ -42,5 +42,5 @@ parentPort?.on("message", ({ method, parameters }: WorkerRequest) => {
 function buffersOf(answer: unknown): ArrayBuffer[] {
   if (answer instanceof Uint8Array) return [answer.buffer as ArrayBuffer];
   if (typeof answer !== "object" || answer === null || !("reads" in answer)) return [];
-  return (answer as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer as ArrayBuffer);
+  return (answer as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer);
 }
