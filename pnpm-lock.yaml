@@ -728,6 +728,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../../tooling/programs
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { getProgram } from "@quorate/programs/src/programs.ts";
 
 const execute = promisify(execFile);
 
@@ -19,22 +20,23 @@ export type SystemCall =
   /** A line that the program printed. */
   | { readonly type: "said"; readonly line: string };
 
+// Before the tests, so that a download does not count towards their deadlines.
+const strace = process.platform === "linux" ? await getProgram("strace") : undefined;
+
 /** Runs a script of this folder with the directory as its first argument. */
 export async function traceScript(
   script: string,
   directory: string,
   ...more: readonly string[]
 ): Promise<readonly SystemCall[]> {
-  const { QUORATE_STRACE: strace, QUORATE_STRACE_LIBRARIES: libraries = "" } = process.env;
-  if (strace === undefined) throw new Error("vitest was started without the set-up that finds strace");
+  if (strace === undefined) throw new Error("strace needs Linux");
   const place = mkdtempSync(join(tmpdir(), "quorate-trace-"));
   const output = join(place, "calls");
   const calls = "openat,close,pwrite64,write,ftruncate,fsync,fdatasync,unlink,unlinkat";
   const node = [process.execPath, "--conditions=quorate-source", join(import.meta.dirname, script), directory, ...more];
   try {
     const options = ["-f", "-xx", "-s", "10000000", "-e", `trace=${calls}`, "-e", "signal=none", "-o", output];
-    const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
-    await execute(strace, [...options, ...node], { env, maxBuffer: 64 * 1024 * 1024 });
+    await execute(strace.path, [...options, ...node], { env: strace.env, maxBuffer: 64 * 1024 * 1024 });
     return [...parse(readFileSync(output, "latin1").split("\n"), directory)];
   } finally {
     rmSync(place, { recursive: true });

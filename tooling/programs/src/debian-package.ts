@@ -4,9 +4,9 @@
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
 import { access, chmod, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { root } from "../../checks/src/workspace.ts";
 
 export const execute = promisify(execFile);
 const downloadWithinMs = 120_000;
@@ -49,15 +49,9 @@ export async function findInstalled(program: string): Promise<string | undefined
   return undefined;
 }
 
-/** The folder for what is downloaded: `node_modules/.cache/quorate/NAME` of the outermost project. */
+/** The folder for a download. */
 export function cacheFolder(name: string): string {
-  const cache = `node_modules/.cache/quorate/${name}`;
-  let outermost: string | undefined;
-  for (let folder = process.cwd(); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, "node_modules"))) outermost = folder;
-    if (dirname(folder) === folder) break;
-  }
-  return outermost === undefined ? join(tmpdir(), `quorate-${name}`) : join(outermost, cache);
+  return join(root, "node_modules/.cache/quorate", name);
 }
 
 /** Unpacks the packages next to the cache and moves them into place, so that two processes may do it at once. */

@@ -15,7 +15,10 @@ export const programs = {
 
 /** Finds a program, and gets Debian's package if it must. Rejects with what went wrong. */
 export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program> {
-  const { path, libraries } = await provideProgram(programs[name]);
+  const { path, libraries } = await provideProgram(programs[name]).catch((cause: unknown) => {
+    const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
+    throw new Error(`${name} is not installed (${hint}), and could not be downloaded: ${String(cause)}`, { cause });
+  });
   const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
   await execute(path, ["-V"], { env });
   return { path, env };
