@@ -4,25 +4,25 @@ import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
   {
-    rule: "lint-exceptions",
+    rule: "lintExceptions",
     path: "packages/state/src/key-table.ts",
     subject: "unicorn/no-new-array",
     reason: "The argument is a length, and `Array.from` takes 30 times as long.",
   },
   {
-    rule: "used-dependencies",
+    rule: "usedDependencies",
     path: "tooling/release-check/package.json",
     subject: "@arethetypeswrong/cli",
     reason: "Run as a program, never imported: src/contents.ts starts its command attw.",
   },
   {
-    rule: "used-dependencies",
+    rule: "usedDependencies",
     path: "packages/core/package.json",
     subject: "@vitest/coverage-v8",
     reason: "Never imported: vitest loads it for the script test:coverage.",
   },
   {
-    rule: "used-dependencies",
+    rule: "usedDependencies",
     path: "packages/create-quorate/package.json",
     subject: "typescript",
     reason: "Never imported: new packages get this version of the compiler.",

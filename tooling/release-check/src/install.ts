@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
 import { type Command, type Ended, type Place, run, start } from "../../programs/src/processes.ts";
-import { firstExample } from "../../tidy/src/rules/texts.ts";
+import { firstExample } from "../../tidy/src/documents.ts";
 import { assertNone, check, forAll } from "./checks.ts";
 import { freeAddress, readText, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
@@ -119,13 +119,8 @@ export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> 
 
 export function runExamples(runtime: Command, project: Place): Promise<void> {
   const folder = join(project.cwd, "out/examples");
-  return forAll(readdirSync(folder), (file) =>
-    run([...runtime, join(folder, file)], {
-      ...project,
-      cwd: mkdtempSync(join(project.cwd, "run-")),
-      deadlineMs: 120_000,
-    }),
-  );
+  const newPlace = () => ({ ...project, cwd: mkdtempSync(join(project.cwd, "run-")), deadlineMs: 120_000 });
+  return forAll(readdirSync(folder), (file) => run([...runtime, join(folder, file)], newPlace()));
 }
 
 /** This README begins with a program for three terminals, which does not end by itself. Only its ports are replaced. */
@@ -135,14 +130,9 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
   const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
   const program = /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "";
   writeFiles(project.cwd, { "app.mjs": program.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "") });
-  const instances = ["a", "b", "c"].map((id) =>
-    start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 }),
-  );
-  try {
-    await Promise.race(instances.map((instance) => instance.printed(" works ")));
-  } finally {
-    for (const instance of instances) await instance[Symbol.asyncDispose]();
-  }
+  await using instances = new AsyncDisposableStack();
+  const launch = (id: string) => start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 });
+  await Promise.race(["a", "b", "c"].map((id) => instances.use(launch(id)).printed(" works ")));
 }
 
 /** Fails unless the project and all its packages use one copy of each package, in the latest version. */
@@ -192,14 +182,10 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
 
 /** Compiles the examples of the installed READMEs and of the repository's introductions against the installed types. */
 async function compile(checkout: string, cwd: string): Promise<void> {
-  const documents = [
-    ...publishedPackages(checkout).map(({ manifest: { name } }) => ({
-      name,
-      path: join(cwd, "node_modules", name, "README.md"),
-    })),
-    ...["README.md", "docs/raft.md"].map((name) => ({ name, path: join(checkout, name) })),
-  ];
-  for (const { name, path } of documents) {
+  const names = publishedPackages(checkout).map(({ manifest }) => manifest.name);
+  const readmes = names.map((name) => ({ name, path: join(cwd, "node_modules", name, "README.md") }));
+  const introductions = ["README.md", "docs/raft.md"].map((name) => ({ name, path: join(checkout, name) }));
+  for (const { name, path } of [...readmes, ...introductions]) {
     // A house rule requires an example of every package that has something to import.
     const example = firstExample(readText(path));
     if (example !== undefined) writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
@@ -207,10 +193,8 @@ async function compile(checkout: string, cwd: string): Promise<void> {
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "src"), { recursive: true });
   const typeRoots = [join(root, "node_modules/@types")];
   writeFiles(cwd, { "compile.json": { compilerOptions: { ...compilerOptions, typeRoots }, include: ["src"] } });
-  const compiler = start([join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"], {
-    cwd,
-  });
-  assertNone(compileProblems(await compiler.ended));
+  const tsc: Command = [join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"];
+  assertNone(compileProblems(await start(tsc, { cwd }).ended));
 }
 
 /** Ignores errors inside the declarations of other libraries, which are not written for these strict options. */

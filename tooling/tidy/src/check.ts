@@ -1,10 +1,10 @@
 // Applies the house rules and their exceptions. An exception has a reason, and one that no longer applies is itself a finding.
 import type { Finding, Rule } from "./repository.ts";
-import { codeRules } from "./rules/code.ts";
-import { packageRules } from "./rules/packages.ts";
-import { textRules } from "./rules/texts.ts";
+import * as codeRules from "./rules/code.ts";
+import * as packageRules from "./rules/packages.ts";
+import * as textRules from "./rules/texts.ts";
 
-/** The house rules that oxlint cannot check, by name. */
+/** The house rules that oxlint cannot check, by name. Every export of these files is a rule. */
 export const allRules: Readonly<Record<string, Rule>> = { ...packageRules, ...codeRules, ...textRules };
 
 export interface Allowance extends Pick<Finding, "path" | "subject"> {

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../checks/src/workspace.ts";
+import { stamped, translationsIn } from "./documents.ts";
 import { readRepository } from "./repository.ts";
-import { stamped, translationsIn } from "./rules/texts.ts";
 
 for (const { path, sourcePath, ...texts } of translationsIn(readRepository(root))) {
   writeFileSync(join(root, path), stamped(texts));

@@ -4,16 +4,6 @@ import type { Node } from "oxc-parser";
 import type { Findings, Repository } from "../repository.ts";
 import { childrenOf, lineAt, type SourceFile } from "../source.ts";
 
-export const codeRules = {
-  "opening-comment": openingComment,
-  "function-size": functionSize,
-  syntax,
-  "lint-exceptions": lintExceptions,
-  documented,
-  "error-codes": errorCodes,
-  "named-tests": namedTests,
-};
-
 const maximumOpeningLines = 5;
 const maximumFunctionLines = 70;
 const catalogues = [

@@ -7,16 +7,6 @@ import { arrowsOf } from "../arrows.ts";
 import type { Findings, Package, Repository } from "../repository.ts";
 import { packageName } from "../source.ts";
 
-export const packageRules = {
-  "manifest-arrows": manifestArrows,
-  "import-arrows": importArrows,
-  "project-references": projectReferences,
-  "no-cycles": noCycles,
-  "used-dependencies": usedDependencies,
-  manifests,
-  places,
-};
-
 const scope = "@quorate/";
 const nodeRange = ">=22.12";
 /** Tools that every package may use to build and test itself, and independent implementations to compare results with. */

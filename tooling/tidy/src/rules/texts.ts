@@ -1,25 +1,14 @@
 // The house rules about documents and prose: their size, links, translations and wording.
-import { hash } from "node:crypto";
 import { dirname, join } from "node:path/posix";
+import { firstExample, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { isSourcePath } from "../source.ts";
-
-export const textRules = {
-  "file-size": fileSize,
-  links,
-  "first-screen": firstScreen,
-  translations,
-  wording,
-  "plain-english": plainEnglish,
-};
 
 const lineLimits = new Map([
   [/\.(css|html)$/, 400],
   [/^(packages|apps)\/[^/]+\/README\.md$/, 150],
 ]);
 const screenLines = 16;
-/** `pnpm bench` generates this part of a document, and it is not translated. */
-const figures = /<!-- bench:start -->[^]*?<!-- bench:end -->/;
 
 const forbiddenWordings = new Map([
   [/\b(TO[D]O|FIX[M]E|X[X]X)\b/, "do it now, or leave it out: no promises of later work"],
@@ -79,38 +68,12 @@ export function* firstScreen({ published, files }: Repository): Findings {
   }
 }
 
-/** Returns the first block of TypeScript. The release check compiles and runs it. */
-export function firstExample(readme: string): string | undefined {
-  return /^```(?:ts|typescript)\b[^\n]*\n(.*?)^```$/ms.exec(readme)?.[1];
-}
-
 /** A translation ends with the hash of the English text that it translates, so that a change of that text is reported. */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
     const message = `${sourcePath} has changed: update this translation, then run "pnpm stamp-translations"`;
     if (!translation.includes(stampOf(source))) yield { path, message };
   }
-}
-
-export function translationsIn({ files }: Repository) {
-  return [...files].flatMap(([path, translation]) => {
-    const sourcePath = path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");
-    const source = files.get(sourcePath);
-    if (source === undefined) throw new Error(`no file ${sourcePath}`);
-    return sourcePath === path ? [] : [{ path, sourcePath, translation, source }];
-  });
-}
-
-/** Returns the translation with the hash and the generated figures of its source. */
-export function stamped({ translation, source }: { translation: string; source: string }): string {
-  const text = translation
-    .replace(/<!-- translates .* -->/, "")
-    .replace(figures, (own) => figures.exec(source)?.[0] ?? own);
-  return `${text.trimEnd()}\n\n${stampOf(source)}\n`;
-}
-
-function stampOf(source: string): string {
-  return `<!-- translates ${hash("sha256", source.replace(figures, "")).slice(0, 16)} -->`;
 }
 
 /** No file contains promises of later work, the paths of one machine, a registry, or numbers of a tracker. */

@@ -1,6 +1,7 @@
 // Each missing part of a README's first screen is reported.
 import { expect, test } from "vitest";
-import { firstExample, firstScreen } from "../../src/rules/texts.ts";
+import { firstExample } from "../../src/documents.ts";
+import { firstScreen } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const readme = '![a](a.svg)\n```sh\nnpm install @quorate/a\n```\n```ts\nimport { a } from "@quorate/a";\n```\n';

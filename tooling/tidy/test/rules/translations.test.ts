@@ -1,6 +1,7 @@
 // A changed English text is reported at its translation. New figures are not.
 import { expect, test } from "vitest";
-import { stamped, translations } from "../../src/rules/texts.ts";
+import { stamped } from "../../src/documents.ts";
+import { translations } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const page = (text: string, figure: number) => `${text}\n<!-- bench:start -->\n${figure} ms\n<!-- bench:end -->\n`;
