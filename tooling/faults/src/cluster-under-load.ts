@@ -1,7 +1,7 @@
 // A cluster of real service processes with clients that write all the time, and the proof in the end that no write that was
 // acknowledged is lost or has happened twice.
 
-import { Cluster, type ClusterOptions } from "@quorate/demo/cluster";
+import { Cluster } from "@quorate/demo/cluster";
 import { Ledger } from "@quorate/demo/ledger";
 import { Observer } from "@quorate/demo/observer";
 import { proveReplicas } from "@quorate/demo/replicas";
@@ -24,9 +24,9 @@ export class ClusterUnderLoad {
   }
 
   /** Writes the configuration of three nodes; starts nothing. */
-  static async create(options: Partial<ClusterOptions> = {}): Promise<ClusterUnderLoad> {
-    const defaults = { command: serverCommand(), nodes: 3, transport: "tcp", storage: "file" };
-    return new ClusterUnderLoad(await Cluster.create({ ...defaults, ...options }));
+  static async create(): Promise<ClusterUnderLoad> {
+    const options = { command: serverCommand(), nodes: 3, transport: "tcp", storage: "file" };
+    return new ClusterUnderLoad(await Cluster.create(options));
   }
 
   /** Starts all nodes, waits for a leader, and lets the clients write. */
@@ -40,8 +40,9 @@ export class ClusterUnderLoad {
   /** Resolves when so many more writes were acknowledged than now. */
   async acknowledgeMore(count: number): Promise<void> {
     const goal = this.ledger.acknowledged + count;
-    await until({ what: `${count} more writes`, withinMs: 60_000 }, () =>
-      this.ledger.acknowledged >= goal ? true : undefined,
+    await until(
+      { what: `${count} more writes`, withinMs: 60_000 },
+      () => this.ledger.acknowledged >= goal || undefined,
     );
   }
 

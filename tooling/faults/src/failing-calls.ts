@@ -6,10 +6,7 @@ import { getProgram } from "../../programs/src/programs.ts";
 import { obstacleOf } from "./obstacle.ts";
 
 /** The fault of the log's writes, which are synced in the same call: an error or a delay. */
-export type Failure = { readonly call: "pwrite64" } & (
-  | { readonly error: "EIO" | "ENOSPC" }
-  | { readonly delayMs: number }
-);
+export type Failure = { readonly error: "EIO" | "ENOSPC" } | { readonly delayMs: number };
 
 /** Why calls cannot be made to fail on this machine; undefined if they can. */
 export function whyNoFailingCalls(): Promise<string | undefined> {
@@ -21,12 +18,13 @@ export function whyNoFailingCalls(): Promise<string | undefined> {
   });
 }
 
-/** From now on these calls of the process fail, in all its threads. Resolves when it is so, with what ends it. */
+/** From now on the writes of the process fail, in all its threads. Resolves when it is so, with what ends it. */
 export async function failCalls(pid: number, failure: Failure): Promise<() => PromiseLike<void>> {
   const { path, env } = await getProgram("strace");
-  const { call } = failure;
   const effect = "error" in failure ? `error=${failure.error}` : `delay_enter=${failure.delayMs * 1000}`;
-  const tracer = start([path, "-f", "-p", `${pid}`, "-e", `trace=${call}`, "-e", `inject=${call}:${effect}`], { env });
+  const tracer = start([path, "-f", "-p", `${pid}`, "-e", "trace=pwrite64", "-e", `inject=pwrite64:${effect}`], {
+    env,
+  });
   await tracer.printed("attached");
   return () => tracer[Symbol.asyncDispose]();
 }

@@ -3,14 +3,15 @@
 
 import { writeSync } from "node:fs";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
-import { entryAt, snapshotAt, termAt, writerSegmentBytes } from "./writer-content.ts";
+import { entryAt, snapshotAt, termAt } from "./writer-content.ts";
 
 const [directory = ""] = process.argv.slice(2);
 const inFlight = 4;
 const snapshotEvery = 400;
 const configuration = { voters: ["n1"], learners: [] };
 
-const log = fileLogStorage({ directory, segmentBytes: writerSegmentBytes });
+// Small segments, so that a short run fills many.
+const log = fileLogStorage({ directory, segmentBytes: 128 * 1024 });
 const snapshots = fileSnapshotStore({ directory });
 const found = await log.load();
 await snapshots.load();

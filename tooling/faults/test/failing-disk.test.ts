@@ -10,18 +10,18 @@ const obstacle = await whyNoFailingCalls();
 
 describe("when system calls of the leader fail", () => {
   test.skipIf(obstacle).for([
-    { call: "pwrite64", error: "EIO", remedy: "Check the disk" },
-    { call: "pwrite64", error: "ENOSPC", remedy: "Free space" },
+    { error: "EIO", remedy: "Check the disk" },
+    { error: "ENOSPC", remedy: "Free space" },
   ] as const)(
-    `it stops and says why, another leads, and nothing is lost: $call $error${skipped(obstacle)}`,
-    async ({ call, error, remedy }) => {
+    `it stops and says why, another leads, and nothing is lost: $error${skipped(obstacle)}`,
+    async ({ error, remedy }) => {
       const load = await ClusterUnderLoad.create();
       try {
         await load.start();
         await load.acknowledgeMore(50);
         const leader = await load.observer.leader();
         const victim = load.cluster.process(leader.id);
-        const heal = await failCalls(victim?.pid ?? -1, { call, error });
+        const heal = await failCalls(victim?.pid ?? -1, { error });
         expect(await victim?.exited).toEqual({ code: 1, signal: null });
         await heal();
         expect(victim?.output).toContain("QUORATE_STORAGE_FAILED");
@@ -48,7 +48,7 @@ test.skipIf(obstacle)(
       await load.acknowledgeMore(50);
       const leader = await load.observer.leader();
       const slow = load.cluster.process(leader.id);
-      const heal = await failCalls(slow?.pid ?? -1, { call: "pwrite64", delayMs: 5000 });
+      const heal = await failCalls(slow?.pid ?? -1, { delayMs: 5000 });
       const next = await load.observer.leader(leader.term);
       expect(next.id).not.toBe(leader.id);
       await load.acknowledgeMore(50);

@@ -140,13 +140,8 @@ function transports(codec: Codec, optionsOf: Record<string, Partial<TcpTransport
 
 async function transportsWithTls(resources: AsyncDisposableStack): Promise<Sampler> {
   const directory = resources.use(temporaryFolder("bench")).path;
-  const made = await initTls({
-    directory,
-    cluster: envelope.clusterId,
-    nodes: ["n1", "n2"],
-    validDays: 1,
-    renew: false,
-  });
+  const nodes = ["n1", "n2"];
+  const made = await initTls({ directory, cluster: envelope.clusterId, nodes, validDays: 1, renew: false });
   const options = made.nodes.map(({ id, cert, key }) => [id, { tls: { ca: made.ca, cert, key } }]);
   return transports(msgpackCodec(), Object.fromEntries(options))(resources);
 }
