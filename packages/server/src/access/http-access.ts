@@ -51,11 +51,12 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
   try {
     caller.require(route.role);
     const response = await route.answer(exchange);
-    if (response?.status === undefined)
+    // Not `instanceof`: HTTP servers replace the global class.
+    if (typeof response?.json !== "function")
       throw new Error(`the route ${route.method} ${route.path} has returned no Response`);
     const isWatch =
       !caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true;
-    return isWatch ? asWatch(caller, response) : response;
+    return isWatch && arrival.request.method !== "HEAD" ? asWatch(caller, response) : response;
   } catch (error) {
     return exchange.failure(error);
   }

@@ -75,7 +75,7 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     }
     if (request.method === "HEAD") response = withoutBody(response);
     // A connection that is kept alive would hold up the shutdown until it is cut.
-    if (service.isDraining()) response.headers.set("connection", "close");
+    if (service.isDraining()) response = asLastOfConnection(response);
     if (cors !== undefined) for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
     return response;
   };
@@ -123,10 +123,21 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
     ["GET", "/openapi.json", "read", builtIn(described.openApi, describe)],
   ];
   const table: readonly ListedRoute[] = [
-    ...routes.map((route) => ({ ...route, role: route.role ?? (route.method === "GET" ? "read" : "write") })),
+    ...routes.map((route) => ({ ...route, path: route.path.replace(/^\/?/, "/"), role: roleOf(route) })),
     ...builtIns.map(([method, path, role, answerOf]) => ({ method, path, role, answer: answerOf(service) })),
   ];
   return table;
+}
+
+function roleOf({ role, method }: Route): RequiredRole {
+  return role ?? (method === "GET" ? "read" : "write");
+}
+
+/** Returns a copy: the headers of a response from `fetch` cannot be changed. */
+function asLastOfConnection({ body, status, headers }: Response): Response {
+  const copy = new Headers(headers);
+  copy.set("connection", "close");
+  return new Response(body, { status, headers: copy });
 }
 
 /** Also ends a stream, which would otherwise stay open. */

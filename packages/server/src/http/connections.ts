@@ -187,8 +187,9 @@ export class Connections {
   }
 }
 
-/** Returns the body of a request, if all of it had arrived when the request was passed on. */
-export function arrivedBody(incoming: object): Uint8Array | undefined {
+/** Returns the body of a request, if all of it had arrived when the request was passed on. A `Request` of GET or HEAD has none. */
+export function arrivedBody(incoming: { readonly method?: string | undefined }): Uint8Array | undefined {
+  if (incoming.method === "GET" || incoming.method === "HEAD") return undefined;
   return "rawBody" in incoming && incoming.rawBody instanceof Uint8Array ? incoming.rawBody : undefined;
 }
 

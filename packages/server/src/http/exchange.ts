@@ -31,6 +31,7 @@ export class Exchange {
   readonly #route: RouteContext;
   readonly #arrival: Arrival;
   #facts: AnswerFacts | undefined;
+  #hasReadBody = false;
 
   constructor(route: RouteContext, arrival: Arrival) {
     this.#route = route;
@@ -48,12 +49,12 @@ export class Exchange {
 
   /** Reads the body: a JSON object with some of these members. Throws the errors of `readValue`. */
   async body(members: readonly string[], options: { readonly mayBeEmpty?: boolean } = {}): Promise<JsonObject> {
-    return checkMembers(await readValue(this.#arrival, options.mayBeEmpty ?? false), members);
+    return checkMembers(await readValue(this.#unread(), options.mayBeEmpty ?? false), members);
   }
 
   /** Reads the body: any JSON value, or undefined if it is empty. Throws the errors of `readValue`. */
   async value(): Promise<JsonValue | undefined> {
-    const value = await readValue(this.#arrival, true);
+    const value = await readValue(this.#unread(), true);
     return value === undefined ? undefined : storable(value, "The body");
   }
 
@@ -116,6 +117,14 @@ export class Exchange {
   /** Returns the problem for an error, or the way to the leader. */
   failure(error: unknown): Response {
     return failureResponse(this.#route.service, this.request, error, this.headers);
+  }
+
+  /** A second reading would succeed only if the body has arrived together with the headers. */
+  #unread(): Arrival {
+    if (this.#hasReadBody || this.request.bodyUsed)
+      throw new Error(`the route ${this.#route.path} reads the body twice`);
+    this.#hasReadBody = true;
+    return this.#arrival;
   }
 
   #latestFacts(): AnswerFacts {

@@ -15,7 +15,7 @@ export class Router<Route extends Routed> {
   readonly #methods: readonly string[];
 
   constructor(routes: readonly Route[]) {
-    for (const route of routes) this.#routes.add(route.method, route.path.replace(/^\/?/, "/"), route);
+    for (const route of routes) this.#routes.add(route.method, route.path, route);
     this.#methods = [...new Set(["HEAD", ...routes.map(({ method }) => method)])].toSorted();
   }
 
