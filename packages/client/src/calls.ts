@@ -1,11 +1,14 @@
-// What the calls and watches of a client share: the links, the order in which nodes are asked, and one timer.
+// What the calls and watches of a client share: the connections, the order in which nodes are asked, and one timer.
 
 import { type Clock, QuorateError, type Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { CallResult } from "@quorate/state";
-import { Links } from "./links/links.ts";
+import { Connection } from "./links/connection.ts";
+import { post } from "./links/http.ts";
+import { isClientPort, type Receiver, type Sent } from "./links/link.ts";
 import type { ConnectSettings } from "./options.ts";
 import type { CallKind, PendingCall } from "./pending-call.ts";
+import type { EncodedRequest } from "./protocol/requests.ts";
 
 /** The precision of deadlines and pauses, in ms. */
 const TICK_MS = 25;
@@ -18,7 +21,6 @@ const MAX_SEARCHES = 4;
 export class ClientCalls {
   readonly clock: Clock;
   readonly random: Random;
-  readonly links: Links;
   readonly endpoints: Endpoints;
   /** The functions that end the open watches. Not `AbortSignal.any`: Node would keep a dropped client in memory. */
   readonly watches: Set<() => void> = new Set();
@@ -29,6 +31,9 @@ export class ClientCalls {
   /** Since the last tick, another node than before has answered as the leader. */
   hasNewLeader = false;
   isClosed = false;
+  readonly #settings: ConnectSettings;
+  /** At most one to each client port, made when it is needed. */
+  readonly #connections = new Map<string, Connection>();
   readonly #pending = new RecentMap<PendingCall>();
   #nextNumber = 0;
   #searches = 0;
@@ -39,7 +44,7 @@ export class ClientCalls {
   constructor(settings: ConnectSettings) {
     this.clock = settings.clock;
     this.random = settings.random;
-    this.links = new Links(settings);
+    this.#settings = settings;
     this.endpoints = new Endpoints(settings.endpoints);
   }
 
@@ -57,6 +62,16 @@ export class ClientCalls {
     this.#pending.delete(call.number);
   }
 
+  /** Sends a request to an endpoint such as `tcp://127.0.0.1:8201`. */
+  send(endpoint: string, request: EncodedRequest, receiver: Receiver): Sent {
+    const open = this.#connections.get(endpoint);
+    if (open !== undefined) return open.send(request, receiver);
+    if (!isClientPort(endpoint)) return post(this.#settings, { endpoint, request, receiver });
+    const connection = new Connection(this.#settings, endpoint, () => this.#connections.delete(endpoint));
+    this.#connections.set(endpoint, connection);
+    return connection.send(request, receiver);
+  }
+
   onResult({ index, term }: CallResult, { effect }: CallKind): void {
     if (effect === "once") this.#hasLeaderAnswered = true;
     if (index > this.lastIndex) this.lastIndex = index;
@@ -72,7 +87,7 @@ export class ClientCalls {
   close(): void {
     this.isClosed = true;
     for (const end of this.watches) end();
-    this.links.close();
+    for (const connection of this.#connections.values()) connection.close();
     for (const call of this.#pending.values()) call.cancel("QUORATE_CLOSED");
     this.#cancelTick?.();
   }

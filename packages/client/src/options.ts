@@ -7,7 +7,7 @@ import type { FetchFunction } from "./links/http.ts";
 import { isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
-import type { Consistency } from "./protocol/requests.ts";
+import type { ReadConditions } from "./protocol/requests.ts";
 
 /** Options of `connect`. */
 export type ConnectOptions = Credentials & {
@@ -48,17 +48,8 @@ export type ClientCallOptions = ClientBounds & {
   readonly idempotencyKey?: string;
 };
 
-/** Options of a query. */
-export type ClientReadOptions = ClientBounds & {
-  /** Default `linearizable`. */
-  readonly consistency?: Consistency;
-  /** For `linearizable` and `lease`: any node answers, after it has asked the leader for the index that its state must reach. */
-  readonly forward?: boolean;
-  /** The answer is from this index of the log or later. With `client.lastIndex`, it includes all earlier calls of the client. */
-  readonly minIndex?: number;
-  /** For `stale`: how long the node may have missed commits, in ms. */
-  readonly maxAgeMs?: number;
-};
+/** Options of a query. By default it is linearizable, and the leader answers it. */
+export type ClientReadOptions = ClientBounds & Partial<Omit<ReadConditions, "timeoutMs">>;
 
 const { callback, duration, flag, is, listOf, object, oneOf, optional, port, signal, text, wholeNumber } = shape;
 

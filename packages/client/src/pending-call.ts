@@ -212,7 +212,7 @@ export class PendingCall {
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
     this.#wakeIn(HEDGE_MS + Math.floor(this.#request.content.length / 1024), nowMs);
     try {
-      attempt.sent = this.#calls.links.send(endpoint, this.#request, attempt);
+      attempt.sent = this.#calls.send(endpoint, this.#request, attempt);
     } catch (error) {
       this.end(error); // the platform has no sockets
     }

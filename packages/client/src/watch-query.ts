@@ -97,14 +97,14 @@ export class QueryWatch implements Receiver {
   }
 
   #ask(): void {
-    const { clock, endpoints, links } = this.#calls;
+    const { clock, endpoints } = this.#calls;
     const request = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
     this.#endpoint = endpoints.first(false);
     this.#cancelTimer = clock.schedule(clock.now() + FIRST_ANSWER_MS, () => {
       this.onLost(lost(this.#endpoint, `no answer within ${FIRST_ANSWER_MS} ms`, "none"));
     });
     try {
-      this.#sent = links.send(this.#endpoint, request, this);
+      this.#sent = this.#calls.send(this.#endpoint, request, this);
     } catch (error) {
       this.#end(error); // the platform has no sockets
     }

@@ -138,15 +138,10 @@ export type Calls<S, Options> = {
 /** A call for a batch. `answer` is never present: it carries the type. */
 export type PlannedCall<Result = unknown> = Call & { readonly answer?: readonly [Result] };
 
-type Planner<F> =
-  undefined extends InputOf<F>
-    ? (input?: InputOf<F>) => PlannedCall<AnswerOf<F>>
-    : (input: InputOf<F>) => PlannedCall<AnswerOf<F>>;
-
 /** The commands of a state as functions that return calls for a batch. They send nothing. */
 export type PlannedCalls<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
-    ? { readonly [Command in keyof C]: Planner<C[Command]> }
+    ? { readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<AnswerOf<C[Command]>>> }
     : never;
 };
 

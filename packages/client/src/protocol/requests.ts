@@ -17,7 +17,7 @@ export type ReadConditions = {
   readonly consistency: Consistency;
   /** For `linearizable` and `lease`: any node answers, after it has asked the leader for the index that its state must reach. */
   readonly forward: boolean;
-  /** The state is of this index of the log or later; 0: any. */
+  /** The state is of this index of the log or later; 0: any. With `client.lastIndex`, it includes all earlier calls of the client. */
   readonly minIndex: number;
   /** For `stale`: how long the node may have missed commits, in ms. Infinity: without limit. */
   readonly maxAgeMs: number;
