@@ -2,7 +2,7 @@
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
-import { serveClients } from "@quorate/server";
+import { serve } from "@quorate/server";
 import { shop } from "./shop.ts";
 
 // In memory for brevity: replicated-state.ts has files and TCP.
@@ -12,7 +12,7 @@ const network = memoryNetwork();
 const ports = Object.keys(members).map(async (id) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
   const node = await startNode({ cluster: "shop", state: shop, ...place });
-  const { address } = await serveClients(node, { listen: { host: "127.0.0.1", port: 0 } });
-  return `tcp://127.0.0.1:${address.port}`;
+  const { clientUrl } = await serve(node, { client: 0 });
+  return clientUrl;
 });
 console.log((await Promise.all(ports)).join(" "));

@@ -1,6 +1,9 @@
 // Parses, checks and formats addresses, without network access.
 
+import { describeAddress as formatHostPort } from "@quorate/connection";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+
+export { formatHostPort };
 
 /** A host name or IP address, and a port. */
 export type HostPort = { readonly host: string; readonly port: number };
@@ -34,13 +37,6 @@ export function urlOf(httpAddress: HttpAddress): string {
   checkArgument(shape.anyObject, "httpAddress", httpAddress);
   const { isTls, ...address } = httpAddress;
   return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin;
-}
-
-/** `HOST:PORT`, with brackets around IPv6 addresses. */
-export function formatHostPort(address: HostPort): string {
-  checkArgument(shape.object<HostPort>({ host: shape.string, port: shape.number }), "address", address);
-  const { host, port } = address;
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /** True for addresses that never leave the machine. */

@@ -23,12 +23,16 @@ import {
   refusalFrame,
 } from "@quorate/connection";
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "./access/access-control.ts";
 import type { ClientLimits } from "./limits.ts";
-import { authorize, type NodeAnswers } from "./node-answers.ts";
+import { authorize, type NodeAnswers, type WatchRequest } from "./node-answers.ts";
 import type { UnreadAnswers } from "./unread-answers.ts";
-import type { Watch, Watches, WatchRequest } from "./watches.ts";
+import type { Watch } from "./watches.ts";
+
+/** A client that was disconnected because its token or certificate is no longer accepted. `client` is its address. */
+export type DisconnectedClient = ClientRefusal & { readonly client: string };
 
 /** What a connection shares with the others of its port, and its events. */
 export type ConnectionParts = {
@@ -37,12 +41,10 @@ export type ConnectionParts = {
   readonly clock: Clock;
   readonly limits: ClientLimits;
   readonly answers: NodeAnswers;
-  readonly watches: Watches;
   readonly unread: UnreadAnswers;
   readonly access: AccessControl;
   readonly remote: Remote;
-  /** A client that was served is refused from now on. */
-  readonly onRefused: (refusal: ClientRefusal) => void;
+  readonly onDisconnected?: ((client: DisconnectedClient) => void) | undefined;
   readonly onEnd: () => void;
 };
 
@@ -126,7 +128,7 @@ export class ClientConnection {
     const refusal = this.#caller?.refresh() ?? certificateRefusal(this.#parts);
     if (refusal === undefined) return;
     this.refuse(refusal);
-    this.#parts.onRefused(refusal);
+    this.#parts.onDisconnected?.({ client: this.#parts.remote.address ?? "a client", ...refusal });
   }
 
   /** Sends the client the reason, and ends the connection. Only an identified client receives the names of cluster and node. */
@@ -157,20 +159,14 @@ export class ClientConnection {
   }
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
-    switch (type) {
-      case "hello":
-        return this.#onHello(payload);
-      case "ping":
-        // Bounds the memory for a client that sends but never reads. The bytes that wait are a sign of life too.
-        if (this.unreadBytes() === 0) this.#channel.write(frameOf("alive"));
-        return undefined;
-      case "requests":
-        if (this.#state !== "open") return undefined;
-        this.usedAtMs = this.#parts.clock.now();
-        this.#unprocessed.push(new MessageReader(payload));
-        return this.#isSliceScheduled ? undefined : this.#processSlice();
-      default:
-        return undefined;
+    if (type === "hello") this.#onHello(payload);
+    else if (type === "ping") {
+      // Bounds the memory for a client that sends but never reads. The bytes that wait are a sign of life too.
+      if (this.unreadBytes() === 0) this.#channel.write(frameOf("alive"));
+    } else if (type === "requests" && this.#state === "open") {
+      this.usedAtMs = this.#parts.clock.now();
+      this.#unprocessed.push(new MessageReader(payload));
+      if (!this.#isSliceScheduled) this.#processSlice();
     }
   }
 
@@ -189,7 +185,6 @@ export class ClientConnection {
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
     this.#channel.write(welcomeFrame({ version, clusterId, nodeId, maxInFlight: limits.maxInFlight }));
-    return undefined;
   }
 
   /** Processes requests until the share of this turn is done, or as many are under way as may be. */
@@ -259,12 +254,12 @@ export class ClientConnection {
   }
 
   #watch(id: number, request: WatchRequest, caller: Caller): void {
-    const { watches, limits } = this.#parts;
+    const { answers, limits } = this.#parts;
     if (this.#watches.has(id) || this.#watches.size >= limits.maxWatches) {
       return this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
     }
     const release = caller.countWatch();
-    const watch = watches.begin(request, {
+    const watch = answers.watch(request, {
       isReady: () => !this.#isFull,
       onAnswer: (answer) => this.#send(id, answer),
       onEnd: (failure) => {
@@ -324,8 +319,7 @@ export class ClientConnection {
   }
 
   #refuseError(error: unknown): void {
-    const detail = error instanceof Error ? error.message : String(error);
-    this.refuse({ code: codeOf(error) ?? "QUORATE_DECODE_FAILED", detail });
+    this.refuse({ code: codeOf(error) ?? "QUORATE_DECODE_FAILED", detail: messageOf(error) });
   }
 
   #stop(): void {

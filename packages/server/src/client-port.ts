@@ -2,52 +2,27 @@
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client/protocol";
 import { refusalFrame } from "@quorate/connection";
-import type { Clock } from "@quorate/contracts";
-import { AccessControl, type ClientRefusal, type Remote } from "./access/access-control.ts";
+import type { Remote } from "./access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./client-connection.ts";
-import { type ClientLimits, defaultClientLimits } from "./limits.ts";
 import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";
 import { UnreadAnswers } from "./unread-answers.ts";
-import { Watches } from "./watches.ts";
 
-/** A client that was disconnected because its token or certificate is no longer accepted. */
-export type DisconnectedClient = ClientRefusal & {
-  /** Its address. */
-  readonly client: string;
-};
-
-export type ClientPortParts = {
+type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "onDisconnected"> & {
   readonly node: ServedNode;
   readonly addressOf: AddressOf;
-  readonly limits?: Partial<ClientLimits> | undefined;
-  readonly clock: Clock;
-  /** Default: open. */
-  readonly access?: AccessControl;
-  readonly onDisconnected?: ((client: DisconnectedClient) => void) | undefined;
 };
 
 /** The connections of clients to one node. */
 export class ClientPort {
-  readonly #shared: Omit<ConnectionParts, "remote" | "onRefused" | "onEnd">;
-  readonly #onDisconnected: ClientPortParts["onDisconnected"];
+  readonly #shared: Omit<ConnectionParts, "remote" | "onEnd">;
   readonly #connections = new Set<ClientConnection>();
   #isClosing = false;
   #onEmpty: () => void = () => {};
 
-  constructor({
-    node,
-    addressOf,
-    clock,
-    limits: given,
-    access = new AccessControl(),
-    onDisconnected,
-  }: ClientPortParts) {
-    const { clusterId, id: nodeId } = node.raft.currentStatus();
-    const limits = { ...defaultClientLimits, ...given };
-    const answers = new NodeAnswers(node, addressOf);
-    const watches = new Watches({ node, answers, clock });
-    this.#shared = { clusterId, nodeId, clock, limits, access, answers, watches, unread: new UnreadAnswers(limits) };
-    this.#onDisconnected = onDisconnected;
+  constructor({ node, addressOf, ...parts }: ClientPortParts) {
+    const answers = new NodeAnswers(node, addressOf, parts.clock);
+    const unread = new UnreadAnswers(parts.limits);
+    this.#shared = { ...parts, clusterId: node.cluster, nodeId: node.id, answers, unread };
   }
 
   /** The number of open connections. */
@@ -67,7 +42,6 @@ export class ClientPort {
     const connection: ClientConnection = new ClientConnection(channel, {
       ...this.#shared,
       remote,
-      onRefused: (refusal) => this.#onDisconnected?.({ client: remote.address ?? "a client", ...refusal }),
       onEnd: () => {
         this.#connections.delete(connection);
         if (this.#connections.size === 0) this.#onEmpty();
@@ -85,7 +59,7 @@ export class ClientPort {
   /** Takes no more connections and requests, answers those under way for at most `graceMs`, then ends all connections. */
   async close(graceMs: number): Promise<void> {
     this.#isClosing = true;
-    this.#shared.watches.close();
+    this.#shared.answers.watches.close();
     for (const connection of this.#connections) connection.end();
     if (this.#connections.size > 0) {
       const { clock } = this.#shared;

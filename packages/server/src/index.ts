@@ -1,7 +1,7 @@
 // Makes a running node with any replicated state a service: over HTTP, and at a port for clients.
 
 export { serve } from "./serve.ts";
-export type { ClientPortOptions, HttpPort, RunningService, ServeOptions } from "./serve.ts";
+export type { HttpPort, RunningService, ServeOptions } from "./serve.ts";
 export type { HttpHandler } from "./http/app.ts";
 export { listenHttp } from "./http/listener.ts";
 export type { HttpListener } from "./http/listener.ts";
@@ -11,11 +11,7 @@ export { type AccessOptions, type AuditRecord, memberFetch } from "./access/acce
 export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 
-export { clientRequests } from "./client-requests.ts";
-export type { ClientRequestsOptions } from "./client-requests.ts";
-export { serveClients } from "./serve-clients.ts";
-export type { ClientListener, ServeClientsOptions } from "./serve-clients.ts";
+export type { ClientPortOptions } from "./serve-clients.ts";
 export { defaultClientLimits } from "./limits.ts";
 export type { ClientLimits } from "./limits.ts";
-export type { DisconnectedClient } from "./client-port.ts";
-export type { ServedNode } from "./node-answers.ts";
+export type { DisconnectedClient } from "./client-connection.ts";

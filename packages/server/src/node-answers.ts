@@ -1,7 +1,7 @@
-// Answers the requests of clients with a node: one answer for each request, whatever happens.
+// Answers the requests of clients with a node: one answer for each request, whatever happens, and any number for a watch.
 
 import type { ClientRequest } from "@quorate/client/protocol";
-import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import {
   type CallResult,
@@ -15,12 +15,18 @@ import {
 } from "@quorate/state";
 import type { Audit, Caller } from "./access/access-control.ts";
 import { serverStatus } from "./status.ts";
+import { type Follower, MAX_AGE_MS, OpenWatches, type Watch } from "./watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
-export type ServedNode = Pick<StateNode<State>, "propose" | "raft" | "machine" | "state">;
+export type ServedNode = Pick<StateNode<State>, "id" | "cluster" | "addresses" | "propose" | "raft" | "machine">;
 
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" }>;
+
+export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
+
+/** The client's end of a watch, where answers and failures are bytes. */
+type Watcher = Pick<Follower, "isReady"> & Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
 
 /** Returns where clients reach a member, as HOST:PORT; undefined if that is not known. */
 export type AddressOf = (memberId: string) => string | undefined;
@@ -57,10 +63,12 @@ function mayCall(entry: Uint8Array, paths: ReadonlySet<string>): boolean {
 
 /** Answers requests with one node. */
 export class NodeAnswers {
+  readonly watches: OpenWatches;
   readonly #node: ServedNode;
   readonly #addressOf: AddressOf;
 
-  constructor(node: ServedNode, addressOf: AddressOf) {
+  constructor(node: ServedNode, addressOf: AddressOf, clock: Clock) {
+    this.watches = new OpenWatches({ node: node.raft, machine: node.machine, clock });
     this.#node = node;
     this.#addressOf = addressOf;
   }
@@ -80,12 +88,30 @@ export class NodeAnswers {
       return encodeResult(result);
     } catch (error) {
       audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
-      return this.failure(error);
+      return this.#failure(error);
+    }
+  }
+
+  watch({ call, minIndex }: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+    const follower: Follower = {
+      isReady,
+      onAnswer: (answer, index) => {
+        // Entries without a command count for `minIndex`, but not for the state.
+        const place = { index: Math.max(index, minIndex), term: this.#node.raft.currentStatus().term };
+        onAnswer(encodeResult(answered(place, answer)));
+      },
+      onError: (error) => onEnd(this.#failure(error)),
+    };
+    try {
+      return this.watches.follow(decodeCall(call), { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
+    } catch (error) {
+      follower.onError(error);
+      return { isOver: true, resume() {}, end() {} };
     }
   }
 
   /** Returns the bytes of an error, with what clients need to go on elsewhere. */
-  failure(error: unknown): Uint8Array {
+  #failure(error: unknown): Uint8Array {
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(stopped(id, error));
     if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);
@@ -102,7 +128,7 @@ export class NodeAnswers {
 }
 
 /** The result of a request that does not enter the log. `answer`: plain data, as queries return it. */
-export function answered({ index, term }: Place, answer: unknown): CallResult {
+function answered({ index, term }: Place, answer: unknown): CallResult {
   return { type: "answered", index, term, replayed: false, answer: answer as Data | undefined };
 }
 

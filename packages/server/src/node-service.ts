@@ -13,7 +13,8 @@ import { defaultHttpLimits } from "./http/limits.ts";
 import { metricsRoute } from "./http/metrics.ts";
 import { type DeclareRoutes, routesOf } from "./http/routes.ts";
 import { MembershipMonitor } from "./members/membership-monitor.ts";
-import type { Service, ServiceNode } from "./service-node.ts";
+import { NodeAnswers } from "./node-answers.ts";
+import type { Service } from "./service-node.ts";
 
 /** How requests to a node are answered. */
 export type AnswerOptions<S extends State> = {
@@ -63,25 +64,21 @@ export function nodeService<S extends State>(
   membership.follow(raft.events()).catch(onDefect);
   const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
-  const clients = clientRoute(node);
+  // Clients over HTTP find the leader by the address of its HTTP interface.
+  const clients = new NodeAnswers(node, (member) => URL.parse(addresses.of(member)?.http ?? "")?.host, clock);
   const feed = new EventFeed({ id: nodeId, monitor: node.monitor, clock });
   const metrics = metricsRoute(node, {
     quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
     ...options.metrics,
   });
-  const routes = [...routesOf(node.state, declare), ...callRoutes, clients.route, feed.route, metrics];
+  const routes = [...routesOf(node.state, declare), ...callRoutes, clientRoute(clients, clock), feed.route, metrics];
   let draining: Promise<void> | undefined;
   const service: Service = {
-    clusterId,
-    nodeId,
-    addresses,
+    node,
     version: options.version,
-    node: serviceNodeOf(node),
-    monitored: node,
     explain: () => membership.explain(),
     committedMsAgo: (index) => membership.commits.msSince(index, clock.now()),
     events,
-    stateHash: () => machine.stateHash(),
     describeRefusal: options.describeRefusal ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,
@@ -98,20 +95,6 @@ export function nodeService<S extends State>(
     onDefect,
     drain: () => (draining ??= handOver()),
     close: () => [membership, feed, events, clients.watches].forEach((part) => part.close()),
-  };
-}
-
-function serviceNodeOf<S extends State>(node: StateNode<S>): ServiceNode {
-  const { raft } = node;
-  return {
-    propose: (...call) => node.propose(...call),
-    query: (...query) => raft.query(...query),
-    changeMembership: (...change) => raft.changeMembership(...change),
-    transferLeadership: (...target) => raft.transferLeadership(...target),
-    takeSnapshot: () => node.takeSnapshot(),
-    writeRefusals: () => node.writeRefusals(),
-    openSnapshot: () => node.openSnapshot(),
-    currentStatus: () => raft.currentStatus(),
   };
 }
 

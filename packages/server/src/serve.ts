@@ -13,7 +13,7 @@ import { type HttpLimits, httpLimits } from "./http/limits.ts";
 import { type HttpListener, listenHttp } from "./http/listener.ts";
 import { clientLimits } from "./limits.ts";
 import { type AnswerOptions, nodeService } from "./node-service.ts";
-import { type ClientListener, listenClients, type ServeClientsOptions } from "./serve-clients.ts";
+import { type ClientListener, type ClientPortOptions, listenClients } from "./serve-clients.ts";
 
 /** The port of the HTTP interface. Port 0 lets the system choose. */
 export type HttpPort = HostPort & {
@@ -23,9 +23,6 @@ export type HttpPort = HostPort & {
   /** PEM texts for HTTPS. `ca`: the authorities of client certificates and of the other nodes. Default: plain HTTP. */
   readonly tls?: CertificateSet;
 };
-
-/** The port for clients with the binary protocol. Port 0 lets the system choose. */
-export type ClientPortOptions = HostPort & Pick<ServeClientsOptions, "tls" | "limits" | "onDisconnected">;
 
 /** Options of `serve`. A port alone is one of 127.0.0.1: other machines reach it only with a host, such as `0.0.0.0`. */
 export type ServeOptions<S extends State> = AnswerOptions<S> &
@@ -53,7 +50,10 @@ export type RunningService = AsyncDisposable & {
   setAccess(access: Access | undefined): void;
   /** Replaces certificate and authorities of the HTTP port. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
   setHttpTls(tls: CertificateSet): void;
-  /** Replaces certificate and authorities of the client port, like `ClientListener.setTls`. */
+  /**
+   * The same for the client port. Open connections stay, unless the authority of the client's certificate was removed. Whether clients
+   * need certificates does not change.
+   */
   setClientTls(tls: CertificateSet): void;
   /**
    * From now on the node reports that it is not ready. If it leads, it transfers its leadership, so that writes go on without an
@@ -113,8 +113,7 @@ export async function serve<S extends State>(
     const { handle: handler, onDefect } = service;
     const parts = { limits, tls: httpTls, clusterId: node.cluster, handler, onDefect };
     requests = http && (await listenHttp({ ...parts, listen: http }));
-    const addressOf = (member: string): string | undefined => node.addresses.of(member)?.client;
-    clients = client && (await listenClients(node, client, { listen: client, addressOf, access }));
+    clients = client && (await listenClients(node, client, { access }));
   } catch (error) {
     await requests?.close(0);
     service.close();
@@ -140,7 +139,10 @@ export async function serve<S extends State>(
     clientUrl: clients && `${scheme}://${formatHostPort(clients.address)}`,
     handle: (request) => service.handle(request),
     routes: service.handle.routes,
-    setAccess: (next) => (clients === undefined ? access.replace(next) : clients.setAccess(next)),
+    setAccess(next) {
+      access.replace(next);
+      clients?.checkClients();
+    },
     setHttpTls(tls) {
       requests?.setTls(tls);
       httpTls = tls;

@@ -2,30 +2,23 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { QueryOptions } from "@quorate/node";
-import { type Call, decodeCall, emptyQuery, encodeResult, type ReplicatedState } from "@quorate/state";
-import { answered, type NodeAnswers, type ServedNode } from "./node-answers.ts";
+import { type Call, emptyQuery, type ReplicatedState } from "@quorate/state";
 import type { ServiceNode } from "./service-node.ts";
 
 export type WatchParts = {
-  readonly node: Pick<ServiceNode, "query" | "currentStatus">;
+  readonly node: Pick<ServiceNode["raft"], "query" | "currentStatus">;
   readonly machine: Pick<ReplicatedState, "query" | "watch">;
   readonly clock: Clock;
 };
 
-/** A watch as a client asks for it. */
-export type WatchRequest = { readonly call: Uint8Array; readonly minIndex: number };
-
 /** The client's end of a watch. */
-type Follower = {
+export type Follower = {
   /** Returns false while the client has not read earlier answers. */
   readonly isReady: () => boolean;
   readonly onAnswer: (answer: unknown, index: number) => void;
   /** The node has ended the watch. */
   readonly onError: (error: unknown) => void;
 };
-
-/** The same in the client protocol, where answers and failures are bytes. */
-type Watcher = Pick<Follower, "isReady"> & Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
 
 export type Watch = {
   readonly isOver: boolean;
@@ -36,7 +29,7 @@ export type Watch = {
 };
 
 /** A node that may have missed commits for longer ends its watches, so that clients continue at another one. */
-const MAX_AGE_MS = 5000;
+export const MAX_AGE_MS = 5000;
 const AGE_CHECK_MS = 1000;
 const CLOSING = "the server is closing";
 
@@ -117,36 +110,6 @@ export class OpenWatches {
   #endAll(reason: string): void {
     const error = ended(reason);
     for (const fail of this.#open) fail(error);
-  }
-}
-
-/** The watches of the client protocol. */
-export class Watches extends OpenWatches {
-  readonly #node: ServedNode;
-  readonly #answers: NodeAnswers;
-
-  constructor({ node, answers, clock }: { node: ServedNode; answers: NodeAnswers; clock: Clock }) {
-    super({ node: node.raft, machine: node.machine, clock });
-    this.#node = node;
-    this.#answers = answers;
-  }
-
-  begin({ call, minIndex }: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
-    const follower: Follower = {
-      isReady,
-      onAnswer: (answer, index) => {
-        // Entries without a command count for `minIndex`, but not for the state.
-        const place = { index: Math.max(index, minIndex), term: this.#node.raft.currentStatus().term };
-        onAnswer(encodeResult(answered(place, answer)));
-      },
-      onError: (error) => onEnd(this.#answers.failure(error)),
-    };
-    try {
-      return this.follow(decodeCall(call), { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
-    } catch (error) {
-      follower.onError(error);
-      return { isOver: true, resume() {}, end() {} };
-    }
   }
 }
 

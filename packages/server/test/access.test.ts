@@ -16,7 +16,6 @@ import {
   memberFetch,
   type Role,
   serve,
-  serveClients,
   type ServeOptions,
 } from "../src/index.ts";
 import { hit, shop, type Shop } from "./support/cluster.ts";
@@ -256,7 +255,7 @@ test("neither a reload nor a port of its own opens a node by accident", async ()
   const { service, node, ask } = await start();
   expect(() => service.setAccess(undefined)).toThrow("cannot switch");
   expect((await ask(undefined, "/v1/status")).status).toBe(401);
-  await expect(serveClients(node, { listen: { host: "0.0.0.0", port: 0 } })).rejects.toThrow("access is missing");
+  await expect(serve(node, { client: { host: "0.0.0.0", port: 0 } })).rejects.toThrow("access is missing");
 });
 
 describe("with TLS", () => {

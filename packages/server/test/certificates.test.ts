@@ -8,7 +8,9 @@ import { frameOf, FrameReader, type FrameType, readRefusal, type Refusal } from 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { StateNode } from "@quorate/node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { type DisconnectedClient, serveClients } from "../src/index.ts";
+import { AccessControl } from "../src/access/access-control.ts";
+import type { DisconnectedClient } from "../src/index.ts";
+import { listenClients } from "../src/serve-clients.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -26,12 +28,9 @@ afterAll(() => node.close());
 /** Serves clients over TLS, on a port that the system chose. */
 async function serve(tls: CertificateSet, wallClock: () => number = Date.now) {
   const disconnected: DisconnectedClient[] = [];
-  const listener = await serveClients(node, {
-    listen: { host: "127.0.0.1", port: 0 },
-    tls,
-    onDisconnected: (client) => disconnected.push(client),
-    wallClock,
-  });
+  const onDisconnected = (client: DisconnectedClient) => disconnected.push(client);
+  const options = { host: "127.0.0.1", port: 0, tls, onDisconnected };
+  const listener = await listenClients(node, options, { access: new AccessControl(), wallClock });
   onTestFinished(() => listener.close(0));
   return { listener, disconnected, endpoint: `tls://127.0.0.1:${listener.address.port}` };
 }

@@ -9,7 +9,9 @@ import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import { encodeCall } from "@quorate/state";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { clientRequests, serveClients } from "../src/index.ts";
+import { AccessControl } from "../src/access/access-control.ts";
+import { type ClientPortOptions, serve as serveNode } from "../src/index.ts";
+import { listenClients } from "../src/serve-clients.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { httpServer } from "./support/http-server.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -21,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => node.close());
 
 async function serve() {
-  const listener = await serveClients(node, { listen: { host: "127.0.0.1", port: 0 } });
+  const listener = await listenClients(node, { host: "127.0.0.1", port: 0 }, { access: new AccessControl() });
   onTestFinished(() => listener.close(0));
   return { listener, endpoint: `tcp://127.0.0.1:${listener.address.port}` };
 }
@@ -37,7 +39,8 @@ test("a client calls and watches over TCP, many calls at once", async () => {
 });
 
 test("a client calls and watches through an HTTP server, with nothing but fetch", async () => {
-  const server = httpServer(clientRequests(node));
+  await using service = await serveNode(await singleMember());
+  const server = httpServer(service.handle);
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo; // a TCP server's address is never a string
   const client = connect<Shop>({ endpoints: [`http://127.0.0.1:${port}`] });
@@ -83,19 +86,19 @@ test("a frame that declares 2^32 - 1 bytes costs less than a mebibyte of memory"
 
 test("an address that is in use is refused with the remedy", async () => {
   const { listener } = await serve();
-  await expect(serveClients(node, { listen: listener.address })).rejects.toMatchObject({
+  await expect(serveNode(node, { client: listener.address })).rejects.toMatchObject({
     code: "QUORATE_ADDRESS_IN_USE",
   });
 });
 
 test.each([
-  [{ listen: { host: "127.0.0.1", port: 70_000 } }, /^listen\.port must be a whole number from 0 to 65535, not 70000/],
-  [{ listen: { host: "127.0.0.1", port: 0 }, limits: { maxConnections: 0 } }, /^limits\.maxConnections must be /],
-  [{ listen: { host: "127.0.0.1", port: 0 }, tls: { cert: "" } }, /^tls\.cert must be /],
+  [{ host: "127.0.0.1", port: 70_000 }, /^client\.port must be a whole number from 0 to 65535, not 70000/],
+  [{ host: "127.0.0.1", port: 0, limits: { maxConnections: 0 } }, /^client\.limits\.maxConnections must be /],
+  [{ host: "127.0.0.1", port: 0, tls: { cert: "" } }, /^client\.tls\.cert must be /],
 ])("the options %j are refused with the option's name", async (options, message) => {
   const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
   // Types prevent the last one.
-  await expect(serveClients(node, options as Parameters<typeof serveClients>[1])).rejects.toMatchObject(refused);
+  await expect(serveNode(node, { client: options as ClientPortOptions })).rejects.toMatchObject(refused);
 });
 
 test("a listener that closes ends its connections, and can be closed twice", async () => {

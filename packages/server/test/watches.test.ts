@@ -1,9 +1,8 @@
 // Watches of clients over both wires, through failures of members.
-import { encodeCall, encodeFailure } from "@quorate/state";
+import { encodeCall } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/event-streams.ts";
-import type { NodeAnswers } from "../src/node-answers.ts";
-import { Watches } from "../src/watches.ts";
+import { NodeAnswers } from "../src/node-answers.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
@@ -121,9 +120,9 @@ test.each([
     const close = vi.fn<() => void>();
     void stream.pipeTo(new WritableStream({ close }));
     const onEnd = vi.fn<() => void>();
-    const answers = { failure: encodeFailure } as NodeAnswers; // all that a watch uses
+    const answers = new NodeAnswers(node, () => undefined, cluster.clock);
     const watcher = { isReady: () => true, onAnswer: () => {}, onEnd };
-    new Watches({ node, answers, clock: cluster.clock }).begin({ call: encodeCall(call), minIndex: 0 }, watcher);
+    answers.watch({ call: encodeCall(call), minIndex: 0 }, watcher);
     await cluster.clock.run(10);
     vi.spyOn(raft, "currentStatus").mockReturnValue({ ...raft.currentStatus(), ...contact });
     await cluster.clock.run(3000);

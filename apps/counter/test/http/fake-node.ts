@@ -78,31 +78,19 @@ export class FakeService {
   }
 
   #service(): Service {
-    const places = ["n1", "n2", "n3"].map(
-      (id, i) => [id, { peer: `127.0.0.1:${7101 + i}`, http: `http://127.0.0.1:${8101 + i}` }] as const,
-    );
     const node = this.#node();
     return {
-      clusterId: "demo",
-      nodeId: this.#id,
-      addresses: new AddressBook({
-        members: new Map(places),
-        trustsLog: true,
-        configuration: () => node.currentStatus().configuration,
-      }),
-      version: "1.2.3",
       node,
-      monitored: { raft: node, monitor: this.monitor, machine: this.machine },
+      version: "1.2.3",
       explain: () => this.explanation,
       committedMsAgo: () => this.lagMs,
       events: new EventStreams({
-        node,
+        node: node.raft,
         machine: this.machine,
         clock: this.clock,
         maxStreams: this.#limits?.maxWatches ?? 512,
         onDefect: (error) => this.defects.push(error),
       }),
-      stateHash: () => this.machine.stateHash(),
       describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),
       isDraining: () => this.draining,
       onDefect: (error) => this.defects.push(error),
@@ -110,7 +98,18 @@ export class FakeService {
   }
 
   #node(): ServiceNode {
+    const places = ["n1", "n2", "n3"].map(
+      (id, i) => [id, { peer: `127.0.0.1:${7101 + i}`, http: `http://127.0.0.1:${8101 + i}` }] as const,
+    );
+    const raft = this.#raft();
+    const configuration = () => raft.currentStatus().configuration;
     return {
+      id: this.#id,
+      cluster: "demo",
+      addresses: new AddressBook({ members: new Map(places), trustsLog: true, configuration }),
+      machine: this.machine,
+      monitor: this.monitor,
+      raft,
       propose: async (data: Uint8Array, _options?: CallOptions) => {
         this.proposals += 1;
         if (this.gate !== undefined) await this.gate;
@@ -121,6 +120,14 @@ export class FakeService {
         if (result === undefined) throw new Error("the machine gave no result");
         return { ...position, result };
       },
+      writeRefusals: () => Promise.resolve([]),
+      takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
+      openSnapshot: () => Promise.resolve(this.snapshot),
+    };
+  }
+
+  #raft(): ServiceNode["raft"] {
+    return {
       query: async (query: Call, options?: QueryOptions) => {
         this.lastQuery = options;
         this.onQuery();
@@ -141,9 +148,6 @@ export class FakeService {
         if (this.failure !== undefined) throw this.failure;
         return { leaderId: to ?? "n2", term: 3 };
       },
-      writeRefusals: () => Promise.resolve([]),
-      takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
-      openSnapshot: () => Promise.resolve(this.snapshot),
       currentStatus: () => ({ ...this.leaderStatus(), ...this.status }),
     };
   }

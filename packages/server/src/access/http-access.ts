@@ -1,6 +1,7 @@
 // Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
 
 import { codeOf } from "@quorate/contracts";
+import { failureResponse } from "../http/answers.ts";
 import { earlyProblem } from "../http/early-problems.ts";
 import { type Arrival, Exchange, type RouteContext } from "../http/exchange.ts";
 import { healthCheckAt } from "../http/probes.ts";
@@ -58,7 +59,7 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
       !caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true;
     return isWatch && arrival.request.method !== "HEAD" ? asWatch(caller, response) : response;
   } catch (error) {
-    return exchange.failure(error);
+    return failureResponse(route.service, arrival.request, error, exchange.headers);
   }
 }
 

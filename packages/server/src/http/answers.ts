@@ -52,8 +52,8 @@ export function headersOf({ position, consistency, ageMs }: AnswerFacts): Record
 export function failureResponse(service: Service, request: Request, error: unknown, headers: HeaderValues): Response {
   const { url } = request;
   if (codeOf(error) !== "QUORATE_NOT_LEADER") return problemResponse(service, url, error, { headers });
-  const { nodeId } = service;
-  const { role, term, leaderId: knownId } = service.node.currentStatus();
+  const { id: nodeId, raft } = service.node;
+  const { role, term, leaderId: knownId } = raft.currentStatus();
   const namedId = detailOf(error, "leaderId");
   const leaderId = typeof namedId === "string" ? namedId : knownId;
   const leader = leaderOf(service, leaderId);

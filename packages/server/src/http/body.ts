@@ -1,6 +1,5 @@
 // Request bodies: JSON of at most 1 MiB, read with its limit enforced before everything is in memory.
 
-import { codeOf } from "@quorate/contracts";
 import * as v from "valibot";
 import { refuseInexactIntegers } from "./exact-integers.ts";
 import { jsonErrorPosition } from "./json-position.ts";
@@ -39,14 +38,14 @@ export async function readValue(
   if (encoding.toLowerCase() !== "identity") {
     throw requestError("QUORATE_CONTENT_TYPE", `The content encoding "${encoding.slice(0, 64)}" is not supported.`);
   }
-  let bytes: Uint8Array | ArrayBuffer;
+  let bytes: Uint8Array | ArrayBuffer | undefined;
   try {
-    bytes = body ?? (await (length === null ? readStream(request) : request.arrayBuffer()));
-  } catch (error) {
-    if (codeOf(error) === "QUORATE_TOO_LARGE") throw error;
+    bytes = body ?? (await (length === null ? readStream(request, maxBodyBytes) : request.arrayBuffer()));
+  } catch {
     // The client is slow or gone: no defect of this node.
     throw requestError("QUORATE_REQUEST_INVALID", "The connection was closed before the end of the body.");
   }
+  if (bytes === undefined) throw tooLarge(`more than ${maxBodyBytes} bytes`);
   // The HTTP server may not enforce the announced length.
   if (bytes.byteLength > maxBodyBytes) throw tooLarge(`${bytes.byteLength} bytes`);
   if (bytes.byteLength === 0 && emptyAllowed) return undefined;
@@ -95,21 +94,16 @@ export function ownTurn(): Promise<void> {
   return latestTurn;
 }
 
-/** Buffers a body of unannounced length, but not more than the limit. */
-async function readStream(request: Request): Promise<Uint8Array> {
-  const reader = request.body?.getReader();
-  if (reader === undefined) return new Uint8Array();
-  const chunks: Uint8Array[] = [];
+/** Buffers a body of unannounced length. Returns undefined as soon as it is too large. */
+export async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Array | undefined> {
+  const parts: Uint8Array[] = [];
   let sizeBytes = 0;
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    sizeBytes += part.value.length;
-    if (sizeBytes > maxBodyBytes) {
-      await reader.cancel();
-      throw tooLarge(`more than ${maxBodyBytes} bytes`);
-    }
-    chunks.push(part.value);
+  for await (const part of body ?? []) {
+    parts.push(part);
+    sizeBytes += part.length;
+    if (sizeBytes > maxBytes) return undefined;
   }
-  return Buffer.concat(chunks, sizeBytes);
+  return Buffer.concat(parts);
 }
 
 function textOf(bytes: Uint8Array | ArrayBuffer): string {

@@ -4,7 +4,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
 import type { Caller, RequiredRole } from "../access/access-control.ts";
 import type { Service } from "../service-node.ts";
-import { type AnswerFacts, failureResponse, headersOf, jsonAnswer, streamHeaders } from "./answers.ts";
+import { type AnswerFacts, headersOf, jsonAnswer, streamHeaders } from "./answers.ts";
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
 import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
@@ -82,11 +82,11 @@ export class Exchange {
 
   /** Answers a query at the level that the request asks for. Rejects with the error of `RaftNode.query`. */
   async read(call: Call): Promise<unknown> {
-    const { node } = this.#route.service;
+    const { raft } = this.#route.service.node;
     const options = readRequestOf(this.request);
     // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-    const { answer, index, term, consistency } = await node.query(call, options);
-    const ageMs = options.consistency === "stale" ? node.currentStatus().stateAgeMs : undefined;
+    const { answer, index, term, consistency } = await raft.query(call, options);
+    const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
     this.#facts = { position: { index, term }, consistency, ageMs };
     return answer;
   }
@@ -112,11 +112,6 @@ export class Exchange {
     const stream = this.#route.service.events.open(call, { minIndex, membersOf, route: this.#route.path });
     const headers = { "content-type": "text/event-stream", "raft-consistency": "stale", ...streamHeaders };
     return new Response(stream, { status: 200, headers });
-  }
-
-  /** Returns the problem for an error, or the way to the leader. */
-  failure(error: unknown): Response {
-    return failureResponse(this.#route.service, this.request, error, this.headers);
   }
 
   /** A second reading would succeed only if the body has arrived together with the headers. */

@@ -25,7 +25,7 @@ const safeMethods = ["GET", "HEAD", "OPTIONS"];
 export function refuseOtherSites(service: Service, request: Request, rules: HostRules): void {
   const { url } = request;
   if (rules.refusesOtherHosts && !loopback.test(url) && !isOwnName(service, URL.parse(url), rules)) {
-    const message = `${service.nodeId} does not accept the host name "${URL.parse(url)?.hostname.slice(0, 256)}".`;
+    const message = `${service.node.id} does not accept the host name "${URL.parse(url)?.hostname.slice(0, 256)}".`;
     throw requestError("QUORATE_HOST_REFUSED", message);
   }
   if (safeMethods.includes(request.method)) return;
@@ -79,7 +79,7 @@ function isOwnName(service: Service, target: URL | null, { hosts }: HostRules): 
   return hosts.includes(name) || membersOf(service).some((member) => member?.hostname === name);
 }
 
-function membersOf({ node, addresses }: Service): readonly (URL | null)[] {
-  const { voters, learners } = node.currentStatus().configuration;
+function membersOf({ node: { raft, addresses } }: Service): readonly (URL | null)[] {
+  const { voters, learners } = raft.currentStatus().configuration;
   return [...voters, ...learners].map((id) => URL.parse(addresses.of(id)?.http ?? ""));
 }

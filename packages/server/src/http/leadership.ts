@@ -30,10 +30,10 @@ export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (servic
   // A transfer has no key: repeated, it would move leadership once more.
   refuseHeaders(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
   try {
-    const { leaderId, term } = await service.node.transferLeadership(to);
+    const { leaderId, term } = await service.node.raft.transferLeadership(to);
     const leader = leaderOf(service, leaderId);
     if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
-    const position = { index: service.node.currentStatus().lastApplied, term };
+    const position = { index: service.node.raft.currentStatus().lastApplied, term };
     return jsonAnswer({ leader, term }, { position, consistency: "stale" });
   } catch (error) {
     if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
@@ -42,7 +42,7 @@ export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (servic
     }
     if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") throw error;
     const reason = detailOf(error, "reason");
-    const { voters } = service.node.currentStatus().configuration;
+    const { voters } = service.node.raft.currentStatus().configuration;
     const hint =
       reason === "inProgress"
         ? "Wait until the other transfer has ended: it takes at most an election timeout."

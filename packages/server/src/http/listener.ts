@@ -2,12 +2,13 @@
 
 import { createServer, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
-import type { Socket } from "node:net";
+import type { AddressInfo, Server as SocketServer, Socket } from "node:net";
 import { listenError } from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener } from "@hono/node-server";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../access/port-tls.ts";
+import type { HostPort } from "../addresses.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
 import { arrivedBody, Connections } from "./connections.ts";
@@ -15,13 +16,10 @@ import { earlyProblem, sendProblem } from "./early-problems.ts";
 import { restoreInstanceOf } from "./global-classes.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
-/** A host and a port; port 0 lets the system choose. */
-export type Address = { readonly host: string; readonly port: number };
-
 /** A server that listens. */
 export type HttpListener = {
   /** Where it really listens. */
-  readonly address: Address;
+  readonly address: HostPort;
   /** Replaces certificate and authorities of a server with TLS. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
   setTls(tls: CertificateSet): void;
   /**
@@ -32,7 +30,8 @@ export type HttpListener = {
 };
 
 type ListenOptions = {
-  readonly listen: Address;
+  /** Port 0 lets the system choose. */
+  readonly listen: HostPort;
   readonly handler: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
@@ -84,10 +83,8 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   server.on("checkExpectation", ({ headers }, outgoing) => {
     sendProblem(outgoing, "QUORATE_REQUEST_INVALID", `The header "Expect: ${headers.expect}" is not supported.`);
   });
-  await start(server, listen);
-  const bound = server.address();
   return {
-    address: { host: listen.host, port: typeof bound === "object" && bound !== null ? bound.port : listen.port },
+    address: await listenAt(server, listen, "listen.http"),
     setTls: (next) => tls?.replace(next),
     close(graceMs) {
       tls?.closeHandshakes();
@@ -120,12 +117,14 @@ function requestListener(
   });
 }
 
-function start(server: Server, { host, port }: Address): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once("error", (cause) => reject(listenError(cause, { host, port }, "listen.http")));
+/** Resolves with the address at which the server listens. `option` names the setting in errors. */
+export async function listenAt(server: SocketServer, { host, port }: HostPort, option: string): Promise<HostPort> {
+  await new Promise<void>((resolve, reject) => {
+    server.once("error", (cause) => reject(listenError(cause, { host, port }, option)));
     // In a worker of node:cluster, the primary would otherwise share the port with the other workers.
     server.listen({ host, port, exclusive: true }, resolve);
   });
+  return { host, port: (server.address() as AddressInfo).port }; // it listens, and not at a pipe
 }
 
 function stop(server: Server, graceMs: number): Promise<void> {

@@ -31,10 +31,10 @@ export type ListedMember = {
 
 /** The body of every answer about members. */
 export function memberList(service: Service): object {
-  const status = service.node.currentStatus();
+  const status = service.node.raft.currentStatus();
   const { configurationIndex, commitIndex, term, leaderId } = status;
   return {
-    cluster: service.clusterId,
+    cluster: service.node.cluster,
     leader: leaderOf(service, leaderId),
     term,
     configurationIndex,
@@ -47,7 +47,7 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
   const { voters, learners, outgoing = [], records = [] } = status.configuration;
   const ids = [...new Set([...voters, ...outgoing, ...learners])].toSorted();
   return ids.map((id) => {
-    const { peer = null, http = null, client = null } = service.addresses.of(id) ?? {};
+    const { peer = null, http = null, client = null } = service.node.addresses.of(id) ?? {};
     const isLearner = learners.includes(id);
     const record = records.find((each) => each.id === id);
     return {

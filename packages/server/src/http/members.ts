@@ -44,7 +44,7 @@ export const getMembers: BuiltInAnswer = builtIn(
   { summary: "List the members", kind: "read", responses: { 200: members } },
   async (service, request) => {
     // Any linearizable read confirms that this node leads, or that its state is up to date.
-    const used = await service.node.query(emptyQuery, readRequestOf(request));
+    const used = await service.node.raft.query(emptyQuery, readRequestOf(request));
     return listResponse(service, used.consistency);
   },
 );
@@ -80,7 +80,7 @@ export const changeMember: BuiltInAnswer = builtIn(
       const changes: MembershipChange[] = [];
       if (role !== undefined && role !== present) changes.push({ type: role === "voter" ? "promote" : "demote", id });
       if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
-      const merged = { ...service.addresses.of(id), ...input };
+      const merged = { ...service.node.addresses.of(id), ...input };
       if (moves) changes.push({ type: "move", id, address: addressOf(service, id, merged) });
       return changes;
     });
@@ -113,7 +113,7 @@ export const readmitMember: BuiltInAnswer = builtIn(
   (service, request, input) => {
     const id = memberInPath(request);
     return change(service, request, input, () => {
-      const incarnation = service.node.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
+      const incarnation = service.node.raft.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
       if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
       checkMember(service, id);
       const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
@@ -139,10 +139,10 @@ async function change(
     ...(force === true && { force }),
   };
   try {
-    if (service.node.currentStatus().role !== "leader")
+    if (service.node.raft.currentStatus().role !== "leader")
       throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
     const changes = changesOf();
-    if (changes.length > 0) await service.node.changeMembership(changes, conditions);
+    if (changes.length > 0) await service.node.raft.changeMembership(changes, conditions);
     return listResponse(service, "linearizable");
   } catch (error) {
     const problem = problemOf(service, error);
@@ -159,21 +159,21 @@ function problemOf(service: Service, error: unknown): (ProblemOptions & { readon
   if (codeOf(error) !== "QUORATE_CHANGE_REFUSED") return undefined;
   const reason = String(detailOf(error, "reason"));
   if (reason !== "configurationChanged") return { error, status: refusalStatuses[reason] ?? 409 };
-  const { configurationIndex } = service.node.currentStatus();
+  const { configurationIndex } = service.node.raft.currentStatus();
   const message = `The members have changed: the configuration index is ${configurationIndex}.`;
   const hint = "List the members again, then decide whether to repeat the request.";
   return { error: requestError("QUORATE_PRECONDITION", message, { configurationIndex }), hint };
 }
 
 function listResponse(service: Service, consistency: Consistency): Response {
-  const { lastApplied: index, term, configurationIndex } = service.node.currentStatus();
+  const { lastApplied: index, term, configurationIndex } = service.node.raft.currentStatus();
   const headers = { etag: `"${configurationIndex}"` };
   return jsonAnswer(memberList(service), { position: { index, term }, consistency }, { headers });
 }
 
 /** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is none with this id. */
 function checkMember(service: Service, id: string): "voter" | "learner" {
-  const { voters, learners } = service.node.currentStatus().configuration;
+  const { voters, learners } = service.node.raft.currentStatus().configuration;
   if (voters.includes(id)) return "voter";
   if (learners.includes(id)) return "learner";
   throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, { reason: "unknownServer", id });
@@ -207,12 +207,12 @@ function addressSchema<Address extends HostPort>(
 function addressOf(service: Service, id: string, given: Addresses): string {
   const { peer, http, client } = given;
   if (http === undefined) throw invalidField("http", "is missing");
-  const own = service.addresses.of(service.nodeId);
+  const own = service.node.addresses.of(service.node.id);
   if (peer === undefined && own?.peer !== undefined) throw invalidField("peer", "is missing");
-  const { voters, learners } = service.node.currentStatus().configuration;
+  const { voters, learners } = service.node.raft.currentStatus().configuration;
   for (const other of [...voters, ...learners].filter((member) => member !== id)) {
     for (const field of ["peer", "http", "client"] as const) {
-      if (given[field] === undefined || given[field] !== service.addresses.of(other)?.[field]) continue;
+      if (given[field] === undefined || given[field] !== service.node.addresses.of(other)?.[field]) continue;
       throw invalidField(field, `is the address of ${other}`);
     }
   }

@@ -24,7 +24,7 @@ export function isProbe(path: string): boolean {
 
 /** `GET /livez`: false only if a restart would help. Does not depend on other nodes. */
 export function livenessResponse(service: Service, { url }: Request): Response {
-  return service.node.currentStatus().state === "failed" ? notReady(service, url, [hasFailed]) : ok();
+  return service.node.raft.currentStatus().state === "failed" ? notReady(service, url, [hasFailed]) : ok();
 }
 
 /**
@@ -44,9 +44,9 @@ export class ReadinessRoute {
   }
 }
 
-function writeReasons({ node }: Service, leaderRefusals: readonly string[]): readonly string[] {
+function writeReasons({ node: { raft } }: Service, leaderRefusals: readonly string[]): readonly string[] {
   const own = "the disk has hardly any space left, so the node takes no writes; free some";
-  return node.currentStatus().isShortOfSpace ? [own] : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
+  return raft.currentStatus().isShortOfSpace ? [own] : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
 }
 
 /** Returns why the node cannot answer reads. */
@@ -61,7 +61,7 @@ async function reasonsOf(service: Service): Promise<readonly string[]> {
 }
 
 function knownReasons(service: Service): readonly string[] {
-  const { state, leaderId } = service.node.currentStatus();
+  const { state, leaderId } = service.node.raft.currentStatus();
   const reasons: string[] = [];
   if (service.isDraining()) reasons.push("the node is shutting down");
   if (state === "failed") reasons.push(hasFailed);
@@ -76,12 +76,12 @@ function knownReasons(service: Service): readonly string[] {
  * Returns why this node cannot answer a linearizable read, which requires everything that the leader has committed by now. The
  * commit index that a follower knows is not sufficient: its leader announces only entries that the follower has.
  */
-async function lagOf({ node }: Service): Promise<string | undefined> {
+async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
   try {
-    await node.query(emptyQuery, { forward: true, timeoutMs: catchUpMs });
+    await raft.query(emptyQuery, { forward: true, timeoutMs: catchUpMs });
     return undefined;
   } catch (error) {
-    const { incomingSnapshot, lastApplied } = node.currentStatus();
+    const { incomingSnapshot, lastApplied } = raft.currentStatus();
     if (incomingSnapshot !== undefined) {
       const { index, receivedBytes, sizeBytes } = incomingSnapshot;
       const progress = `${receivedBytes} of ${sizeBytes} bytes have arrived`;
@@ -93,7 +93,7 @@ async function lagOf({ node }: Service): Promise<string | undefined> {
 }
 
 function notReady(service: Service, url: string, reasons: readonly string[]): Response {
-  const message = `${service.nodeId} is not ready: ${reasons.map((reason) => reason.replace(/\.$/, "")).join("; ")}.`;
+  const message = `${service.node.id} is not ready: ${reasons.map((reason) => reason.replace(/\.$/, "")).join("; ")}.`;
   return problemResponse(service, url, requestError("QUORATE_NOT_READY", message, { reasons }));
 }
 

@@ -24,7 +24,7 @@ export function problemResponse(service: Service, url: string, error: unknown, o
   // 503 invites to repeat blindly; an unknown outcome does not, whatever caused it.
   const refused = facts.outcome === "unknown" && entry.status === 503 ? 504 : entry.status;
   const status = options.status ?? refused;
-  const { leaderId, term } = service.node.currentStatus();
+  const { leaderId, term } = service.node.raft.currentStatus();
   const body = JSON.stringify({
     ...facts.details,
     type: problemType(facts.code),
@@ -38,7 +38,7 @@ export function problemResponse(service: Service, url: string, error: unknown, o
     outcome: facts.outcome,
     leader: leaderOf(service, leaderId),
     term,
-    node: service.nodeId,
+    node: service.node.id,
   });
   const retry = (status === 503 || status === 429) && { "retry-after": "1" };
   return new Response(body, { status, headers: { ...problemHeaders, ...retry, ...options.headers } });
@@ -56,7 +56,7 @@ export function detailOf(error: unknown, name: string): unknown {
 
 /** The leader as `{ id, http }`, or null while none is known. */
 export function leaderOf(service: Service, leaderId: string | undefined): { id: string; http: string } | null {
-  const http = leaderId === undefined ? undefined : service.addresses.of(leaderId)?.http;
+  const http = leaderId === undefined ? undefined : service.node.addresses.of(leaderId)?.http;
   return leaderId === undefined || http === undefined ? null : { id: leaderId, http };
 }
 

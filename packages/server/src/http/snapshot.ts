@@ -3,7 +3,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { emptyQuery } from "@quorate/state";
 import { encodeHeader } from "../snapshot-file.ts";
-import { jsonAnswer, streamHeaders } from "./answers.ts";
+import { headersOf, jsonAnswer, streamHeaders } from "./answers.ts";
 import type { Service } from "../service-node.ts";
 import { readRequestOf } from "./request-headers.ts";
 
@@ -18,25 +18,23 @@ export class SnapshotRoute {
 
   /** The snapshot contains every write that was acknowledged before, unless a stale one is asked for. */
   async get(service: Service, request: Request): Promise<Response> {
-    const { consistency } = await service.node.query(emptyQuery, readRequestOf(request));
+    const { consistency } = await service.node.raft.query(emptyQuery, readRequestOf(request));
     // A snapshot that nothing reads is not taken.
     if (request.method === "HEAD") return new Response(null, { status: 200 });
     if (this.#count >= this.#maxAtOnce) {
-      const message = `${service.nodeId} is already sending ${this.#count} snapshots.`;
+      const message = `${service.node.id} is already sending ${this.#count} snapshots.`;
       const hint = "Retry after a moment, use another node, or raise http.maxSnapshots.";
       throw new QuorateError({ code: "QUORATE_BUSY", message, hint });
     }
     this.#count += 1;
     try {
       const { snapshot, chunks } = (await service.node.openSnapshot()) ?? throwNone(service);
-      const header = encodeHeader({ ...snapshot, cluster: service.clusterId, node: service.nodeId });
+      const header = encodeHeader({ ...snapshot, cluster: service.node.cluster, node: service.node.id });
       const headers = {
         "content-type": "application/octet-stream",
         "content-length": String(header.byteLength + snapshot.sizeBytes),
+        ...headersOf({ position: snapshot, consistency }),
         ...streamHeaders,
-        "raft-index": String(snapshot.index),
-        "raft-term": String(snapshot.term),
-        "raft-consistency": consistency,
       };
       return new Response(streamOf(this.#bytesOf(header, chunks)), { headers });
     } catch (error) {
@@ -71,8 +69,8 @@ export type TakenSnapshot = {
 /** `POST /v1/cluster/snapshot`: this node, leader or not, stores a snapshot now and shortens its log. */
 export async function takeSnapshot(service: Service): Promise<Response> {
   const { index, term, sizeBytes } = (await service.node.takeSnapshot()) ?? throwNone(service);
-  const { firstIndex } = service.node.currentStatus();
-  const body: TakenSnapshot = { node: service.nodeId, index, term, sizeBytes, firstIndex };
+  const { firstIndex } = service.node.raft.currentStatus();
+  const body: TakenSnapshot = { node: service.node.id, index, term, sizeBytes, firstIndex };
   return jsonAnswer(body, { position: { index, term }, consistency: "stale" });
 }
 
@@ -88,7 +86,7 @@ function streamOf(parts: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8
   });
 }
 
-function throwNone({ nodeId }: Service): never {
+function throwNone({ node }: Service): never {
   const hint = "A node has no snapshot until it has applied an entry, or if it was started without a snapshot store.";
-  throw new QuorateError({ code: "QUORATE_NOT_FOUND", message: `${nodeId} has no snapshot.`, hint });
+  throw new QuorateError({ code: "QUORATE_NOT_FOUND", message: `${node.id} has no snapshot.`, hint });
 }

@@ -32,14 +32,14 @@ export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
 };
 
 export function statusResponse(service: Service): Response {
-  const { monitor } = service.monitored;
+  const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
-  const status = service.node.currentStatus();
+  const status = service.node.raft.currentStatus();
   const { commitIndex, lastApplied, lastIndex, firstIndex, term, role } = status;
-  const { members, ...health } = healthOf(service.monitored);
+  const { members, ...health } = healthOf(service.node);
   const body: NodeStatus = {
-    cluster: service.clusterId,
-    id: service.nodeId,
+    cluster: service.node.cluster,
+    id: service.node.id,
     role,
     term,
     votedFor: status.votedFor ?? null,
@@ -49,8 +49,8 @@ export function statusResponse(service: Service): Response {
     lastApplied,
     lastIndex,
     firstIndex,
-    stateHash: service.stateHash(),
-    members: members.map((member) => ({ ...member, http: service.addresses.of(member.id)?.http ?? null })),
+    stateHash: service.node.machine.stateHash(),
+    members: members.map((member) => ({ ...member, http: service.node.addresses.of(member.id)?.http ?? null })),
     ...health,
     broker: monitor.broker,
     certificates: monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),

@@ -6,7 +6,10 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState, refusal, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port.ts";
-import { type ClientLimits, clientRequests } from "../../src/index.ts";
+import { AccessControl, anonymousCaller } from "../../src/access/access-control.ts";
+import { answerClient } from "../../src/client-requests.ts";
+import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
+import { NodeAnswers } from "../../src/node-answers.ts";
 import { type End, pipe } from "./pipe.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
@@ -138,8 +141,12 @@ export class Cluster {
       wallClock: () => 1_700_000_000_000 + clock.now(),
       random: () => this.#random(),
     });
-    const port = new ClientPort({ node, clock, limits, addressOf: (member) => `${member}:1` });
-    this.members.set(id, { node, port, handle: clientRequests(node, { clock, addressOf: (member) => `${member}:1` }) });
+    const addressOf = (member: string) => `${member}:1`;
+    const access = new AccessControl();
+    const port = new ClientPort({ node, clock, limits: { ...defaultClientLimits, ...limits }, access, addressOf });
+    const answers = new NodeAnswers(node, addressOf, clock);
+    const handle = (request: Request) => answerClient({ request, caller: anonymousCaller() }, answers, clock);
+    this.members.set(id, { node, port, handle });
   }
 
   #dial(id: string, events: ByteChannelEvents & { onOpen(): void }) {
