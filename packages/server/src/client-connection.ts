@@ -63,7 +63,7 @@ export class ClientConnection {
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("answers");
-  readonly #watches = new Map<number, Pick<Watch, "end" | "resume">>();
+  readonly #watches = new Map<number, Watch>();
   /** Frames with requests that are not processed yet. */
   #unprocessed: MessageReader[] = [];
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
@@ -272,7 +272,7 @@ export class ClientConnection {
       release();
       watch.end();
     };
-    if (!watch.isOver) this.#watches.set(id, { end, resume: () => watch.resume() });
+    this.#watches.set(id, { ...watch, end });
   }
 
   #send(id: number, answer: Uint8Array): void {

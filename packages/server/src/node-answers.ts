@@ -102,12 +102,7 @@ export class NodeAnswers {
       },
       onError: (error) => onEnd(this.#failure(error)),
     };
-    try {
-      return this.watches.follow(decodeCall(call), { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
-    } catch (error) {
-      follower.onError(error);
-      return { isOver: true, resume() {}, end() {} };
-    }
+    return this.watches.follow(call, { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
   }
 
   /** Returns the bytes of an error, with what clients need to go on elsewhere. */

@@ -2,10 +2,10 @@
 
 import type { ServerStatus } from "@quorate/client";
 import { decodeAddress } from "@quorate/node";
-import type { ServedNode } from "./node-answers.ts";
+import type { ServiceNode } from "./service-node.ts";
 
 /** Returns the status of this moment: plain data. */
-export function serverStatus({ raft, machine }: ServedNode): ServerStatus {
+export function serverStatus({ raft, machine }: Pick<ServiceNode, "raft" | "machine">): ServerStatus {
   const status = raft.currentStatus();
   const { voters, learners, records = [] } = status.configuration;
   const addresses = new Map(records.map(({ id, address }) => [id, address]));

@@ -2,7 +2,7 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { QueryOptions } from "@quorate/node";
-import { type Call, emptyQuery, type ReplicatedState } from "@quorate/state";
+import { type Call, decodeCall, emptyQuery, type ReplicatedState } from "@quorate/state";
 import type { ServiceNode } from "./service-node.ts";
 
 export type WatchParts = {
@@ -21,7 +21,6 @@ export type Follower = {
 };
 
 export type Watch = {
-  readonly isOver: boolean;
   /** The client has read the earlier answers. */
   resume(): void;
   /** The client does not watch any longer. */
@@ -49,26 +48,26 @@ export class OpenWatches {
     return this.#open.size;
   }
 
-  /** Waits until the state meets the conditions, then follows the answer of a query. */
-  follow(call: Call, conditions: QueryOptions, follower: Follower): Watch {
+  /** Waits until the state meets the conditions, then follows the answer of a query. The follower is called only after this has returned. */
+  follow(query: Call | Uint8Array, conditions: QueryOptions, follower: Follower): Watch {
     const { node, machine, clock } = this.#parts;
     let latest: { readonly answer: unknown; readonly index: number } | undefined;
     let stop: (() => void) | undefined;
+    let isOver = false;
     const watch = {
-      isOver: false,
       resume: (): void => {
-        if (latest === undefined || watch.isOver || !follower.isReady()) return;
+        if (latest === undefined || isOver || !follower.isReady()) return;
         const { answer, index } = latest;
         latest = undefined;
         follower.onAnswer(answer, index);
       },
       end: (): void => {
-        watch.isOver = true;
+        isOver = true;
         if (this.#open.delete(onError)) stop?.();
       },
     };
     const onError = (error: unknown): void => {
-      if (watch.isOver) return;
+      if (isOver) return;
       watch.end();
       follower.onError(error);
     };
@@ -77,11 +76,12 @@ export class OpenWatches {
       watch.resume();
     };
     const begin = async (): Promise<void> => {
+      const call = query instanceof Uint8Array ? decodeCall(query) : query;
       if (this.#isClosed) throw ended(CLOSING);
       this.#checkLater();
       // Only waits: the watch runs the query itself.
       await node.query(emptyQuery, { consistency: "stale", ...conditions });
-      if (!watch.isOver) stop = machine.watch(call, { clock, onAnswer, onError });
+      if (!isOver) stop = machine.watch(call, { clock, onAnswer, onError });
     };
     this.#open.add(onError);
     begin().catch(onError);

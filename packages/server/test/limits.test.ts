@@ -175,3 +175,13 @@ test("clients that do not greet, or fall silent, are cut off", async () => {
   await cluster.clock.run(5000);
   expect(silent.isClosed).toBe(true);
 });
+
+test("a watch whose query cannot be read fails alone, and keeps no place", async () => {
+  cluster = await Cluster.start({ maxWatches: 1 });
+  const client = await RawClient.open(cluster);
+  client.send({ type: "watch", call: Uint8Array.of(0), minIndex: 0 });
+  await cluster.clock.run(10);
+  client.send(watch);
+  await cluster.clock.run(10);
+  expect([client.codes, client.answers]).toEqual([["QUORATE_BYTES_MALFORMED"], 2]);
+});

@@ -28,20 +28,21 @@ const encoder = new TextEncoder();
 /** Comments between events: proxies close a stream that is silent for a minute, and lost clients are noticed. */
 export const comments: KeepAlive = { bytes: encoder.encode(":\n\n"), everyMs: 15_000 };
 
-/** Returns a stream of what a source sends. The source is resumed when the client has read, and ended when it has left. */
+/**
+ * Returns a stream of what a source sends. The source is resumed when the client has read, and ended when it has left. It must not
+ * close the stream before `open` has returned.
+ */
 export function liveStream(
   clock: Clock,
   { bytes, everyMs }: KeepAlive,
-  open: (outlet: Outlet) => Pick<Watch, "resume" | "end">,
+  open: (outlet: Outlet) => Watch,
 ): ReadableStream<Uint8Array> {
-  let source: ReturnType<typeof open>;
+  let source: Watch;
   let cancelTimer = (): void => {};
   return new ReadableStream({
     start(stream) {
       const isReady = (): boolean => (stream.desiredSize ?? 0) > 0;
-      let isOpen = true;
       const close = (): void => {
-        isOpen = false;
         cancelTimer();
         stream.close();
       };
@@ -51,7 +52,7 @@ export function liveStream(
       };
       source = open({ isReady, send: (part) => stream.enqueue(part), close });
       // Some proxies forward the headers only with the first byte of the body, and the first answer may take long.
-      if (isOpen) keepAlive();
+      keepAlive();
     },
     pull: () => source.resume(),
     cancel() {

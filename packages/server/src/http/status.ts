@@ -4,6 +4,7 @@ import type { ServerStatus } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
 import { type BrokerStatus, type ElectionCompleted, type Health, healthOf, type MemberHealth } from "@quorate/node";
 import type { Service } from "../service-node.ts";
+import { serverStatus } from "../status.ts";
 import { jsonAnswer } from "./answers.ts";
 import { leaderOf } from "./problem.ts";
 
@@ -35,21 +36,13 @@ export function statusResponse(service: Service): Response {
   const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.raft.currentStatus();
-  const { commitIndex, lastApplied, lastIndex, firstIndex, term, role } = status;
+  const { lastApplied, term, role } = status;
   const { members, ...health } = healthOf(service.node);
   const body: NodeStatus = {
-    cluster: service.node.cluster,
-    id: service.node.id,
-    role,
-    term,
+    ...serverStatus(service.node),
     votedFor: status.votedFor ?? null,
     leader: leaderOf(service, status.leaderId),
     leaderContactMs: role === "leader" ? undefined : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
-    commitIndex,
-    lastApplied,
-    lastIndex,
-    firstIndex,
-    stateHash: service.node.machine.stateHash(),
     members: members.map((member) => ({ ...member, http: service.node.addresses.of(member.id)?.http ?? null })),
     ...health,
     broker: monitor.broker,
