@@ -2,24 +2,36 @@
 
 type Counts = Readonly<Record<string, number>>;
 
-/** The totals of no runs. */
-export const emptyTotals = {
+/** Sums over runs. */
+export type CliTotals = {
+  readonly seeds: number;
+  readonly failures: number;
+  readonly failedSeeds: readonly number[];
+  readonly simulatedMs: number;
+  readonly operations: number;
+  readonly events: number;
+  /** How often each fault was injected. */
+  readonly faults: Counts;
+  /** How often each rare situation came up. */
+  readonly reached: Counts;
+  readonly reruns: number;
+  /** The longest time from the last fault until clients were served again. */
+  readonly maxRecoveryMs: number;
+};
+
+/** No runs. */
+export const emptyTotals: CliTotals = {
   seeds: 0,
   failures: 0,
-  failedSeeds: [] as readonly number[],
+  failedSeeds: [],
   simulatedMs: 0,
   operations: 0,
   events: 0,
-  /** How often each fault was injected. */
-  faults: {} as Counts,
-  /** How often each rare situation came up. */
-  reached: {} as Counts,
+  faults: {},
+  reached: {},
   reruns: 0,
-  /** The longest time from the last fault until clients were served again. */
   maxRecoveryMs: 0,
 };
-
-export type CliTotals = Readonly<typeof emptyTotals>;
 
 export function addTotals(a: CliTotals, b: CliTotals): CliTotals {
   return {
