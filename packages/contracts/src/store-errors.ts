@@ -43,7 +43,9 @@ export function storageFailed(facts: FailureFacts): QuorateError {
   const remedy =
     remedies[reason] ?? "Repair the disk or the directory according to the cause, then restart the server.";
   const hint = `${remedy} The store rejects all further calls until it is opened again.`;
-  const message = `Could not ${action} ${path}: ${reason}.`;
+  // An unknown code, such as that of a database, says too little alone.
+  const isUnknownCode = reason === codeOf(cause) && remedies[reason] === undefined;
+  const message = `Could not ${action} ${path}: ${reason}${isUnknownCode ? ` (${messageOf(cause)})` : ""}.`;
   return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, hint, details: { action, path, reason }, cause });
 }
 

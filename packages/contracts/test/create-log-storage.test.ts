@@ -73,3 +73,10 @@ test.each(["succeeds", "fails"])("closes the disk only after a load that %s has 
   await Promise.allSettled([storage.load(), storage.close(), storage.close()]);
   expect(steps).toEqual(["load has ended", "closed"]);
 });
+
+test("reports the message of a database's error beside its code", async () => {
+  const error = Object.assign(new Error("the database is shutting down"), { code: "57P03" });
+  const storage = createLogStorage({ load: async () => undefined, store: () => Promise.reject(error) });
+  await storage.load();
+  await expect(storage.write({ entries: [entry(1)] })).rejects.toThrow("57P03 (the database is shutting down)");
+});
