@@ -114,6 +114,6 @@ export type LogStorage = {
    * its base may then be one of these entries.
    */
   compact(base: EntryId): Promise<void>;
-  /** Waits for writes in flight and releases everything. Idempotent. Later calls reject with `QUORATE_CLOSED`. */
+  /** Waits for writes in flight, also of notes, and releases everything. Idempotent. Later calls reject with `QUORATE_CLOSED`. */
   close(): Promise<void>;
 };

@@ -28,6 +28,7 @@ type Mistake =
   | "answers that it is durable"
   | "initialises twice"
   | "forgets the notes"
+  | "drops notes in flight when it closes"
   | "forgets the identity"
   | "forgets the vote"
   | "keeps what a truncation removes"
@@ -101,7 +102,8 @@ class ArrayStorage implements LogStorage {
 
   async writeNotes(notes: string): Promise<void> {
     this.#checkOpen();
-    this.#disk.notes = notes;
+    if (this.#mistake === "drops notes in flight when it closes") await Promise.resolve();
+    if (!this.#isClosed) this.#disk.notes = notes;
   }
 
   async write(write: Parameters<LogStorage["write"]>[0]): Promise<void> {
@@ -236,6 +238,7 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
     mistake: "forgets the notes",
     law: "notes are found again, the latest alone, and leave log, term and vote as they are",
   },
+  { mistake: "drops notes in flight when it closes", law: "close waits for the notes that were written before it" },
   { mistake: "forgets the identity", law: "an identity is found again, with everything else still empty" },
   { mistake: "forgets the vote", law: "the latest term and vote are kept" },
   { mistake: "keeps what a truncation removes", law: "a truncation deletes the entry at its index and all after it" },

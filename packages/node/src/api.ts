@@ -173,7 +173,10 @@ export type NodeWarning = {
   readonly hint: string;
 };
 
-/** The node has stopped for good: a `QUORATE_…` code, what happened, and what to do. */
+/**
+ * The node has stopped for good: a `QUORATE_…` code, what happened, and what to do. Await `close()` before the process ends:
+ * after `QUORATE_STORE_OUTDATED`, only then is it durable that no node may start from this store.
+ */
 export type NodeFailed = {
   readonly type: "failed";
   readonly code: string;

@@ -1,7 +1,15 @@
 // The conformance suite for log storages: the guarantees that Raft's safety depends on. This file has the tests of the
 // lifetime and of reads; `storage-calls.ts` and `storage-model.ts` define the words that all tests use.
 
-import { assertEqual, assertRejects, type Check, declareSuite, range, type TestFramework } from "./harness.ts";
+import {
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  inFlight,
+  range,
+  type TestFramework,
+} from "./harness.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
 import { append, entries, entry, initialise, someIdentity, truncate, vote, type Span } from "./storage-calls.ts";
@@ -102,6 +110,19 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await Promise.all(writes);
     assertEqual(await closed, 20, "writes that were settled when close was");
     await restart(session);
+  });
+
+  // A node that stops on an older copy of its store notes that, and closes the store at once.
+  law("close waits for the notes that were written before it", async (session) => {
+    let isSettled = false;
+    void inFlight(session.store.writeNotes("the last note").then(() => (isSettled = true)));
+    assertEqual(
+      await session.store.close().then(() => isSettled),
+      true,
+      "whether the notes were settled when close was",
+    );
+    await restart(session);
+    assertEqual(session.loaded.notes, "the last note", "notes");
   });
 }
 
