@@ -70,11 +70,13 @@ export function isDamage<Failure>(failure: Failure): failure is Failure & { read
 type Damage = { readonly code: string; readonly message: string };
 
 function withAdvice(cause: Damage, { data, storage }: Config): QuorateError {
-  const look = storage.type === "file" ? `To inspect the damage: quorate log verify ${data}. ` : "";
+  // The files of an older copy are intact.
+  const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
+  const look = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
   const hint =
     `The node did not start, and its files were not changed. ${look}` +
     "If a majority of the nodes has intact files, start this node with --rebuild, or with " +
-    '"storage": {"onCorruption": "rebuild"}. It moves the damaged files to a folder in the data directory, and copies ' +
+    '"storage": {"onCorruption": "rebuild"}. It moves the files to a folder in the data directory, and copies ' +
     "all data from the other nodes.";
   return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
 }

@@ -1,0 +1,51 @@
+// A data directory that a peer has recognised as an older copy: what the start, a conversion and a recovery do with it.
+
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { type StorageType, storesIn } from "../src/compose.ts";
+import { checkConfig } from "../src/config/check.ts";
+import { recoverInto } from "../src/offline/new-cluster.ts";
+import { startServer } from "../src/server.ts";
+
+/** Starts a cluster of one and closes it again. */
+async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {
+  const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
+  const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
+  const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test");
+  await (await startServer(config, { write: () => {} })).close();
+}
+
+/** Stores the refusal as a node does: it closes the storage without waiting for the write. */
+async function refusedDirectory(type: StorageType): Promise<string> {
+  const parent = mkdtempSync(join(tmpdir(), "quorate-older-copy-"));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  const data = join(parent, "n1");
+  await startOn(data, { type });
+  await using stores = storesIn(type, data);
+  const { notes = "" } = await stores.storage.load();
+  void stores.storage.writeNotes(JSON.stringify({ ...JSON.parse(notes), refusedBy: "n2" }));
+  return data;
+}
+
+test("a start on a refused copy names the remedy, and sends the operator to no search for damage", async () => {
+  await expect(startOn(await refusedDirectory("file"), { type: "file" })).rejects.toMatchObject({
+    code: "QUORATE_STORE_OUTDATED",
+    hint: expect.stringMatching(/^(?!.*(verify|damage)).*--rebuild/),
+  });
+});
+
+test.each([
+  ["file", "sqlite"],
+  ["sqlite", "file"],
+] as const)("a refused copy stays refused after a conversion from %s to %s", async (from, type) => {
+  const started = startOn(await refusedDirectory(from), { type, convert: true });
+  await expect(started).rejects.toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+});
+
+test.each(["file", "sqlite"] as const)("a new cluster can be recovered from a refused copy (%s)", async (type) => {
+  const data = await refusedDirectory(type);
+  await recoverInto(`${data}-new`, data, { clusterId: "second", nodeId: "n1" });
+  await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
+});
