@@ -24,11 +24,13 @@ export type HttpPort = HostPort & {
   readonly tls?: CertificateSet;
 };
 
+type HostsAlone = Required<Pick<HttpPort, "hosts">>;
+
 /** Options of `serve`. A port alone is one of 127.0.0.1: other machines reach it only with a host, such as `0.0.0.0`. */
 export type ServeOptions<S extends State> = AnswerOptions<S> &
   AccessOptions & {
-    /** Default: no port. `handle` answers HTTP requests in either case. */
-    readonly http?: number | HttpPort;
+    /** Default: no port. `handle` answers HTTP requests in either case; `{ hosts }` alone sets its hosts and opens no port. */
+    readonly http?: number | HttpPort | HostsAlone;
     /** Default: no port. */
     readonly client?: number | ClientPortOptions;
   };
@@ -67,9 +69,11 @@ export type RunningService = AsyncDisposable & {
 const { callback, listOf, object, optional, text, wholeNumber } = shape;
 const port = wholeNumber({ from: 0, to: 65_535 });
 const place = { host: text, port, tls: tlsShape };
+const httpPort = portOr(object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) }));
+const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
 const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit">>({
   onAudit: optional(callback),
-  http: portOr(object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) })),
+  http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
   client: portOr(
     object<ClientPortOptions>({ ...place, limits: optional(clientLimits), onDisconnected: optional(callback) }),
   ),
@@ -95,11 +99,12 @@ export async function serve<S extends State>(
   const hint = "pass the result of await startNode(…)";
   check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
-  const http: HttpPort | undefined = atHost(options.http);
+  const http: HttpPort | undefined = isHostsAlone(options.http) ? undefined : atHost(options.http);
   const client: ClientPortOptions | undefined = atHost(options.client);
-  const { hosts = [], limits = {} } = http ?? {};
+  const { hosts = [] } = typeof options.http === "object" ? options.http : {};
+  const { limits = {} } = http ?? {};
   // On loopback, foreign host names are a sign of DNS rebinding; elsewhere the set of valid names is unknown.
-  const refusesOtherHosts = http !== undefined && (isLoopback(http.host) || hosts.length > 0);
+  const refusesOtherHosts = hosts.length > 0 || (http !== undefined && isLoopback(http.host));
   const hostRules = { hosts, refusesOtherHosts };
   const ports = [http, client].filter((each) => each !== undefined);
   const access = new AccessControl({ access: options.access, onAudit: options.onAudit, state: node.state, ports });
@@ -156,6 +161,10 @@ export async function serve<S extends State>(
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+function isHostsAlone(http: unknown): http is HostsAlone {
+  return Object.keys(http ?? {}).join() === "hosts";
 }
 
 function portOr(options: shape.Shape): shape.Shape {

@@ -53,6 +53,28 @@ test("a client calls and watches through an HTTP server, with nothing but fetch"
   await new Promise((resolve) => void server.close(resolve));
 });
 
+test("in another HTTP server, the pages of the listed hosts can call, and the node needs no port for that", async () => {
+  await using service = await serveNode(await singleMember(), { http: { hosts: ["shop.example"] } });
+  const callFrom = async (origin: string, endpoint: string) => {
+    const fetch = async (url: string, init: RequestInit) => {
+      const request = new Request(url, init);
+      request.headers.set("origin", origin);
+      return await service.handle(request);
+    };
+    await using client = connect<Shop>({ endpoints: [endpoint], fetch, timeoutMs: 500 });
+    return await client.call.counters.add({ name: "page", by: 1 }).catch(String);
+  };
+  expect(service.url).toBeUndefined();
+  expect(await callFrom("https://evil.example", "https://shop.example")).toContain("cannot change data");
+  expect(await callFrom("https://evil.example", "https://evil.example")).toContain("does not accept the host name");
+  expect(await callFrom("https://shop.example", "https://shop.example")).toBe(1);
+});
+
+test.each([{}, { hosts: "shop.example" }, { hosts: [], host: "0.0.0.0" }])("http: %j is refused", async (http) => {
+  // Types prevent these.
+  await expect(serveNode(node, { http: http as never })).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
+});
+
 test("where nothing listens, a call has certainly no effect, and the error names the reason", async () => {
   const server = createServer();
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
