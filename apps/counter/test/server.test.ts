@@ -237,13 +237,13 @@ test("closing is idempotent and frees the address", async () => {
   await expect(fetch(`${server.url}/livez`)).rejects.toThrow("fetch failed");
 });
 
-test("an HTTP address in use is named, and the data directory is free afterwards", async () => {
+test.each(["http", "client"])("a listen.%s in use is named, and the data directory is free afterwards", async (key) => {
   await using first = await start();
   const taken = new URL(first.url).host;
-  const second = { data: join(directory, "second"), listen: { peer: "127.0.0.1:0", http: taken } };
+  const second = { data: join(directory, "second"), listen: { ...everyPort, [key]: taken } };
   await expect(start(second)).rejects.toMatchObject({
     code: "QUORATE_ADDRESS_IN_USE",
-    message: `Cannot listen on ${taken} (listen.http): another process does.`,
+    message: `Cannot listen on ${taken} (listen.${key}): another process does.`,
   });
   await using again = await start({ data: join(directory, "second") });
   expect((await fetch(`${again.url}/livez`)).status).toBe(200);

@@ -62,7 +62,7 @@ export async function listenClients(
   server.maxConnections = 3 * maxConnections;
   let closing: Promise<unknown> | undefined;
   return {
-    address: await listenAt(server, options, "listen"),
+    address: await listenAt(server, options, "listen.client"),
     setTls(next) {
       tls?.replace(next);
       clients.checkClients();
