@@ -25,7 +25,7 @@ export const addressShape: shape.Shape = shape.object<MemberAddress>({
 
 /** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
-  const hint = 'pass { peer: "HOST:PORT" }';
+  const hint = 'pass some of { peer: "HOST:PORT", http: "http://HOST:PORT", client: "HOST:PORT" }';
   check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
   return textOf(address);
 }

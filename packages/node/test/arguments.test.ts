@@ -231,3 +231,16 @@ test.each([beginFromSnapshot, defineState, encodeAddress, healthOf, metricsOf, r
     expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(/must be .*, not "127.0.0.1:7100"/);
   },
 );
+
+test("the hint for a wrong address shows the form of that address", () => {
+  const hint = expect.stringContaining('http: "http://HOST:PORT"');
+  expect(() => encodeAddress({ http: "10.0.0.1:8100" })).toThrow(expect.objectContaining({ hint }));
+});
+
+test.each([
+  { http: "http://[::1]:8100", client: "[::1]:8200" },
+  { http: "https://shop.example", client: "n1:8200" },
+  { http: "https://proxy.example:8443/n1" },
+])("the addresses %j are accepted", (address) => {
+  expect(JSON.parse(encodeAddress(address))).toEqual(address);
+});
