@@ -1,7 +1,7 @@
 // quorate snapshot restore and quorate recover: create a new cluster from a backup, or after the loss of a majority.
 
 import type { Founder } from "@quorate/node";
-import { parseHttpAddress, urlOf } from "@quorate/server/http";
+import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/http";
 import { type Command, Option } from "commander";
 import { exitCodes } from "../errors/catalogue.ts";
 import type { NewCluster } from "../offline/new-cluster.ts";
@@ -61,8 +61,12 @@ async function founderOf({ id, peer, http, client }: Flags, clusterId: string): 
   const base = parseHttpAddress(http);
   if (base === undefined)
     throw new UsageError(`--http "${http}" is not an address`, "Write it as HOST:PORT or https://HOST:PORT.");
-  const { encodeAddress } = await import("@quorate/node");
   const others = { ...(peer !== undefined && { peer }), ...(client !== undefined && { client }) };
+  for (const [flag, address] of Object.entries(others)) {
+    if (parseHostPort(address, 1) === undefined)
+      throw new UsageError(`--${flag} "${address}" is not an address`, "Write it as HOST:PORT.");
+  }
+  const { encodeAddress } = await import("@quorate/node");
   return { clusterId, nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
 }
 
