@@ -23,6 +23,7 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
  * disk that counts have just been given a vote.
  */
 export function mayLose(cluster: Cluster, id: NodeId): boolean {
+  if (isLastFounder(cluster, id)) return false;
   const unsettled = cluster.machines.filter((each) => each.id === id || isGone(each) || isRecent(cluster, each));
   return cluster.machines.every(({ configuration }) => {
     const isThere = (voter: NodeId): boolean => voter !== id && isIntact(cluster, voter, configuration);
@@ -56,6 +57,17 @@ function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
   const { peers = [] } = readNotes(witness.notes);
   const known = peers.find((peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation);
   return (known?.generation ?? 0) > generationIn(store.notes);
+}
+
+/**
+ * True if the cluster's data would only be left on servers that were added later. The initial members would then form a second
+ * cluster: only the handshakes of real transports tell them of the first one.
+ */
+function isLastFounder({ machines, founders }: Cluster, id: NodeId): boolean {
+  const holders = machines.filter((each) => each.id !== id && !isGone(each) && each.durable.lastIndex > 0);
+  return (
+    founders.voters.includes(id) && holders.length > 0 && holders.every((each) => !founders.voters.includes(each.id))
+  );
 }
 
 function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
