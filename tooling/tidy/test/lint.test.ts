@@ -53,8 +53,8 @@ test("the core uses nothing of its surroundings, but may have members with the s
   expect(reported("packages/core/src/N.ts", [...impure, ...pure])).toEqual(impure);
 });
 
-test("other packages may use their surroundings, but no unwanted syntax and at most 400 lines", () => {
-  expect(reported("apps/counter/src/N.ts", [...unwanted, ...impure, "f();\n".repeat(400)])).toEqual(unwanted);
+test("other packages may use their surroundings, but no unwanted syntax", () => {
+  expect(reported("apps/counter/src/N.ts", [...unwanted, ...impure])).toEqual(unwanted);
 });
 
 test("a configuration file may have a default export", () => {

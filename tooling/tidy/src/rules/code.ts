@@ -4,7 +4,6 @@ import type { Node } from "oxc-parser";
 import type { Findings, Repository } from "../repository.ts";
 import { childrenOf, lineAt, type SourceFile } from "../source.ts";
 
-const maximumOpeningLines = 5;
 const maximumFunctionLines = 70;
 const catalogues = [
   "packages/contracts/src/error-catalogue.ts",
@@ -24,11 +23,10 @@ export function* openingComment({ sources }: Repository): Findings {
   for (const { path, text } of sources) {
     // After `#!`: a block, line comments, or both.
     const comment = /^(?:#!.*\n)?\s*((?:\/\*[^]*?\*\/\n?)?(?:[ \t]*\/\/.*\n?)*)/.exec(text)?.[1] ?? "";
-    const { length } = comment.split("\n").filter((line) => /[^\s*/]/.test(line));
-    if (length === 0)
+    const hasWords = /[^\s*/]/.test(comment);
+    if (!hasWords) {
       yield { path, message: "the first thing in a file is a comment that says why the file exists: write it" };
-    if (length > maximumOpeningLines)
-      yield { path, message: `the opening comment has ${length} lines: say it in at most ${maximumOpeningLines}` };
+    }
   }
 }
 

@@ -1,13 +1,8 @@
-// The house rules about documents and prose: their size, links, translations and wording.
+// The house rules about documents and prose: their links, translations and wording.
 import { dirname, join } from "node:path/posix";
 import { firstExample, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
-import { isSourcePath } from "../source.ts";
 
-const lineLimits = new Map([
-  [/\.(css|html)$/, 400],
-  [/^(packages|apps)\/[^/]+\/README\.md$/, 150],
-]);
 const screenLines = 16;
 
 const forbiddenWordings = new Map([
@@ -16,27 +11,6 @@ const forbiddenWordings = new Map([
   [/\bregistry\.[\w-]+(\.[\w-]+)*\.(org|com|net|dev|io)\b/, "packages are named, registries are not"],
   [/\bissues?(\/| ?#)\d+\b|\b(issue|pull request) \d+\b/i, "say it in words: readers cannot open a tracker's number"],
 ]);
-
-const habitsPerThousandLines = 3;
-const habits = new Map([
-  [/\b(whoever|nobody|somebody|anybody|everybody)\b/i, "name the server, caller or user"],
-  [/\b(says?|said|tells?|told|speaks?|spoke)\b/i, "programs return, report, send or contain"],
-  [/\b(hears?|heard)\b/i, "programs receive"],
-  [/(^\s*(\/\/|\/?\*+|#+)?\s*|[.:;] )What\b/, "name the thing instead of a sentence with “What”"],
-  [/\b(stands?|stood)\b/i, "use “is”, “contains” or “means”"],
-  [/\b(anew|any more|of its own accord)\b/i, "use “again”, “no longer” or “by itself”"],
-]);
-
-/** Style sheets, pages and package READMEs stay short enough to be read in one go. oxlint limits the other sources. */
-export function* fileSize({ files }: Repository): Findings {
-  for (const [pattern, limit] of lineLimits) {
-    for (const [path, text] of files) {
-      const lines = pattern.test(path) ? text.trimEnd().split("\n").length : 0;
-      const message = `${lines} lines, more than ${limit}: find the second idea in it and move it`;
-      if (lines > limit) yield { path, line: limit + 1, message };
-    }
-  }
-}
 
 /** Relative links in documents lead to files or folders that exist. */
 export function* links(repository: Repository): Findings {
@@ -84,30 +58,6 @@ export function* wording(repository: Repository): Findings {
       if (subject !== undefined) yield { path, line, message: `"${subject}": ${remedy}`, subject };
     }
   }
-}
-
-/** Comments, texts in sources and documents use plain technical English. A few exceptions are fine, so the limit is a rate. */
-export function* plainEnglish(repository: Repository): Findings {
-  const inSources = linesOf(repository, (path) => isSourcePath(path) && !/(^|\/)test\//.test(path));
-  const { comments = [], code = [] } = Object.groupBy(inSources, ({ text }) =>
-    /^\s*(\/\/|\/\*|\*)/.test(text) ? "comments" : "code",
-  );
-  const texts = code.map((each) => ({ ...each, text: textsIn(each.text) }));
-  const documents = linesOf(repository, (path) => path.endsWith(".md") && !path.startsWith(".changeset/"));
-  for (const all of [comments, texts, documents]) {
-    const lines = all.filter(({ text }) => text.trim() !== "");
-    for (const [pattern, remedy] of habits) {
-      const found = lines.filter(({ text }) => pattern.test(text));
-      if (found.length <= (lines.length * habitsPerThousandLines) / 1000) continue;
-      for (const { path, line, text } of found) yield { path, line, message: `${text.trim()}: ${remedy}` };
-    }
-  }
-}
-
-/** Returns the errors, descriptions and other texts of at least three words in a line of code. Names in templates do not count. */
-function textsIn(code: string): string {
-  const texts = (code.match(/"(?:[^"\\]|\\.)*"|`[^`]*`/g) ?? []).map((text) => text.replaceAll(/\$\{[^}]*\}/g, "…"));
-  return texts.filter((text) => /\S \S+ \S/.test(text)).join(" ");
 }
 
 function linesOf({ files }: Repository, isMeant: (path: string) => boolean) {

@@ -1,4 +1,4 @@
-// A file opens with its reason, in one to five lines.
+// A file opens with its reason.
 import { expect, test } from "vitest";
 import { openingComment } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
@@ -14,13 +14,6 @@ test.each([
   expect(findingsIn(openingComment, { "a.ts": text })).toEqual([]);
 });
 
-test.each([
-  "export const a = 1;\n",
-  "",
-  'import "b";\n// Why.\n',
-  "//\nconst a = 1;\n",
-  "// 1\n// 2\n// 3\n// 4\n// 5\n// 6\n",
-  "/**\n * 1\n * 2\n * 3\n * 4\n * 5\n * 6\n */\n",
-])("refuses %j", (text) => {
+test.each(["export const a = 1;\n", "", 'import "b";\n// Why.\n', "//\nconst a = 1;\n"])("refuses %j", (text) => {
   expect(findingsIn(openingComment, { "a.ts": text })).toEqual([expect.stringContaining("a.ts:1 ")]);
 });
