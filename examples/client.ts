@@ -7,7 +7,10 @@ import type { shop } from "./shop.ts";
 const client = connect<typeof shop>({ endpoints: process.argv.slice(2) });
 
 const hits = await client.call.counters.add({ name: "hits", by: 1 });
-const seen = await client.read.counters.get("hits", { consistency: "stale", minIndex: client.lastIndex });
+const seen = await client.read.counters.get("hits", {
+  consistency: "stale",
+  minIndex: client.lastIndex,
+});
 console.log(`called: ${hits}, read: ${seen}`);
 
 for await (const value of client.watch.counters.get("hits")) {

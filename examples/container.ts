@@ -13,10 +13,18 @@ const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS } = process.env;
 const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
 // The DNS name of a new container may not resolve yet, so it listens on all addresses.
-const remote = TLS !== undefined && { tls, listen: { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) } };
+const remote = TLS !== undefined && {
+  tls,
+  listen: { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) },
+};
 
 rmSync(`${DATA}/ready`, { force: true });
-const place = { id, members, ...files(`${DATA}/raft`), transport: tcp({ codec: msgpackCodec(), ...remote }) };
+const place = {
+  id,
+  members,
+  ...files(`${DATA}/raft`),
+  transport: tcp({ codec: msgpackCodec(), ...remote }),
+};
 const node = await startNode({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
 // The deploy must not stop the next instance before this one votes again.
@@ -27,5 +35,6 @@ process.once("SIGTERM", () => stopping.abort());
 writeFileSync(`${DATA}/ready`, "");
 console.log(`${id} is ready: start ${starts}`);
 
-for await (const { token } of locks(node).lead("worker", { signal: stopping.signal })) console.log(id, "works", token);
+for await (const { token } of locks(node).lead("worker", { signal: stopping.signal }))
+  console.log(id, "works", token);
 await node.close();

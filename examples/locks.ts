@@ -26,7 +26,9 @@ const services = await Promise.all(Object.keys(members).map(start));
 
 // `await using` needs Node 24 or a compiler. Without it, call `release` and `close`.
 {
-  await using client = connect<typeof shop>({ endpoints: services.map(({ clientUrl = "" }) => clientUrl) });
+  await using client = connect<typeof shop>({
+    endpoints: services.map(({ clientUrl = "" }) => clientUrl),
+  });
   await using lock = await locks(client).acquire("import", { ttlMs: 10_000 });
   console.log(`a client imports under token ${lock.token}`);
 }

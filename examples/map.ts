@@ -8,12 +8,20 @@ import { tcp } from "@quorate/transport-tcp";
 
 const map = defineState({
   tables: { values: table<string>("values") },
-  commands: { set: ({ values }, { key, value }: { key: string; value: string }) => values.set(key, value) },
+  commands: {
+    set: ({ values }, { key, value }: { key: string; value: string }) => values.set(key, value),
+  },
   queries: { all: ({ values }) => Object.fromEntries(values.entries()) },
 });
 
-const [id = "a", a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = process.argv.slice(2);
-const place = { id, members: { a, b, c }, ...files(`data/${id}`), transport: tcp({ codec: msgpackCodec() }) };
+const [id = "a", a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] =
+  process.argv.slice(2);
+const place = {
+  id,
+  members: { a, b, c },
+  ...files(`data/${id}`),
+  transport: tcp({ codec: msgpackCodec() }),
+};
 const node = await startNode({ cluster: "map", state: { map }, ...place });
 await node.ready();
 await node.call.map.set({ key: id, value: "started" });

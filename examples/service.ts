@@ -9,7 +9,11 @@ import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
 const [a, b, c] = await freeAddresses(3);
-const members = { a: { http: `http://${a}` }, b: { http: `http://${b}` }, c: { http: `http://${c}` } };
+const members = {
+  a: { http: `http://${a}` },
+  b: { http: `http://${b}` },
+  c: { http: `http://${c}` },
+};
 const network = memoryNetwork();
 
 const start = async ([id, { http }]: [string, { http: string }]) => {
@@ -31,7 +35,11 @@ const services = await Promise.all(Object.entries(members).map(start));
 // Any member takes requests: followers redirect them to the leader.
 const post = async (path: string, body: object) => {
   const headers = { "content-type": "application/json" };
-  const response = await fetch(`${members.a.http}${path}`, { method: "POST", headers, body: JSON.stringify(body) });
+  const response = await fetch(`${members.a.http}${path}`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify(body),
+  });
   return response.text();
 };
 console.log("a route of the shop:", await post("/v1/counters/hits/increments", {}));

@@ -20,7 +20,12 @@ for (const [name, storesIn] of Object.entries({ files, SQLite: sqlite })) {
   /** Starts the only member of the cluster, adds one, and stops it again. */
   const addOne = async () => {
     const place = { id: "a", members: { a: "a" }, transport: memoryNetwork().transport("a") };
-    await using node = await startNode({ cluster: "shop", state: shop, ...place, ...storesIn(directory) });
+    await using node = await startNode({
+      cluster: "shop",
+      state: shop,
+      ...place,
+      ...storesIn(directory),
+    });
     await node.ready();
     return await node.call.counters.add({ name: "hits", by: 1 });
   };

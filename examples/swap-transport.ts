@@ -14,13 +14,15 @@ const broker = await NatsServer.start(); // elsewhere there is one already
 const transports = {
   "in memory": (id: string) => network.transport(id),
   "over TCP": () => tcp({ codec: msgpackCodec() }),
-  "over NATS": () => natsTransport({ servers: broker.url, subjectPrefix: "raft", codec: msgpackCodec() }),
+  "over NATS": () =>
+    natsTransport({ servers: broker.url, subjectPrefix: "raft", codec: msgpackCodec() }),
 };
 
 for (const [name, transportOf] of Object.entries(transports)) {
   const [a, b, c] = await freeAddresses(3); // only TCP uses them
   const cluster = { cluster: "shop", members: { a, b, c }, state: shop };
-  const start = (id: string) => startNode({ ...cluster, id, storage: memoryLogStorage(), transport: transportOf(id) });
+  const start = (id: string) =>
+    startNode({ ...cluster, id, storage: memoryLogStorage(), transport: transportOf(id) });
   const nodes = await Promise.all([start("a"), start("b"), start("c")]);
   await nodes[0].ready();
   console.log(`${name}: ${await nodes[0].call.counters.add({ name: "hits", by: 1 })}`);

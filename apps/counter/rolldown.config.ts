@@ -24,8 +24,11 @@ const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-
 const files: Plugin = {
   name: "files",
   transform(code, id) {
-    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id) || relocatable.test(id)) return;
-    this.error(`${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`);
+    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id) || relocatable.test(id))
+      return;
+    this.error(
+      `${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`,
+    );
   },
 };
 
@@ -62,7 +65,8 @@ const bundles: readonly RolldownOptions[] = [
     plugins: [
       {
         name: "bundle",
-        resolveId: (id) => (id === "./cli/process.ts" ? { id: "./bin-process.cjs", external: true } : undefined),
+        resolveId: (id) =>
+          id === "./cli/process.ts" ? { id: "./bin-process.cjs", external: true } : undefined,
       },
     ],
     output: { dir: "dist", comments: false },

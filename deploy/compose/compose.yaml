@@ -44,7 +44,10 @@ services:
     depends_on: { n1: { condition: service_healthy } }
     secrets: [{ source: backup, target: token }]
     entrypoint: [sh, -ec]
-    command: ["while true; do quorate snapshot backup /backups --keep 24 --keep-daily 14; sleep 3600; done"]
+    command:
+      [
+        "while true; do quorate snapshot backup /backups --keep 24 --keep-daily 14; sleep 3600; done",
+      ]
 
   cli:
     <<: *client

@@ -11,16 +11,25 @@ const deadlineMs = 60_000;
 
 /** The lines that an example prints. A program that fails rejects, with what it printed. */
 async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
-  const { stdout } = await promisify(execFile)(process.execPath, ["--conditions=quorate-source", ...args], {
-    cwd: folder,
-    timeout: deadlineMs,
-    env: { ...process.env, NO_COLOR: "1" },
-  });
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ["--conditions=quorate-source", ...args],
+    {
+      cwd: folder,
+      timeout: deadlineMs,
+      env: { ...process.env, NO_COLOR: "1" },
+    },
+  );
   return stdout.trimEnd().split("\n");
 }
 
 const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
-  "replicated-state.ts": ["a made it 1", "b made it 2", "c made it 3", "without the leader: 4, and read: 4"],
+  "replicated-state.ts": [
+    "a made it 1",
+    "b made it 2",
+    "c made it 3",
+    "without the leader: 4, and read: 4",
+  ],
   "service.ts": [
     /^a route of the shop: {"name":"hits","value":1,"index":\d+,"term":\d+}$/,
     /^any command: {"answer":2,"index":\d+,"term":\d+}$/,
@@ -51,7 +60,9 @@ test.each(Object.entries(examples))(
 test(
   "client.ts calls the members that serve-shop.ts has started in another process",
   async () => {
-    const servers = spawn(process.execPath, ["--conditions=quorate-source", "serve-shop.ts"], { cwd: folder });
+    const servers = spawn(process.execPath, ["--conditions=quorate-source", "serve-shop.ts"], {
+      cwd: folder,
+    });
     onTestFinished(() => void servers.kill());
     const [addresses] = (await once(servers.stdout, "data")) as [Buffer];
     const lines = await linesOf("client.ts", ...addresses.toString().trim().split(" "));
@@ -61,7 +72,17 @@ test(
 );
 
 test("no example is forgotten here", () => {
-  const programs = readdirSync(folder).filter((name) => name.endsWith(".ts") && name !== "vitest.config.ts");
-  const parts = ["client.ts", "container.ts", "counter.ts", "free-addresses.ts", "map.ts", "serve-shop.ts", "shop.ts"];
+  const programs = readdirSync(folder).filter(
+    (name) => name.endsWith(".ts") && name !== "vitest.config.ts",
+  );
+  const parts = [
+    "client.ts",
+    "container.ts",
+    "counter.ts",
+    "free-addresses.ts",
+    "map.ts",
+    "serve-shop.ts",
+    "shop.ts",
+  ];
   expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts].toSorted());
 });

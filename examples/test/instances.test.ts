@@ -11,7 +11,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 vi.setConfig({ testTimeout: 240_000 });
 const folder = join(import.meta.dirname, "..");
 /** The system does not assign these ports to other programs while an instance restarts. */
-const freeAddresses = async (count: number) => (await findFreePorts(count)).map((port) => `127.0.0.1:${port}`);
+const freeAddresses = async (count: number) =>
+  (await findFreePorts(count)).map((port) => `127.0.0.1:${port}`);
 const ids = ["a", "b", "c"];
 
 function processes() {
@@ -31,7 +32,8 @@ function processes() {
       return closed;
     });
     onTestFinished(async () => void (await stop(id, "SIGKILL")));
-    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on("line", (line) => lines.push(line));
+    for (const input of [child.stdout, child.stderr])
+      createInterface({ input }).on("line", (line) => lines.push(line));
   };
   /** Waits for a line, and returns its words. */
   const line = (matches: (words: string[]) => boolean) =>
@@ -48,7 +50,9 @@ test("map.ts has at most 25 lines, and each of its three processes sees the keys
   const [program, addresses] = [join(folder, "map.ts"), await freeAddresses(3)];
   expect(readFileSync(program, "utf8").split("\n").length).toBeLessThanOrEqual(25);
   for (const id of ids) start(id, [program, id, ...addresses], {}, directory);
-  const seen = await Promise.all(ids.map((id) => line(([own, , json]) => own === id && json?.split(",").length === 3)));
+  const seen = await Promise.all(
+    ids.map((id) => line(([own, , json]) => own === id && json?.split(",").length === 3)),
+  );
   const all = { a: "started", b: "started", c: "started" };
   expect(seen.map(([, , json = ""]) => JSON.parse(json))).toEqual([all, all, all]);
 });
@@ -57,25 +61,37 @@ test("the ten lines of the README let another instance work, under a higher toke
   const { directory, start, stop, line } = processes();
   const addresses = await freeAddresses(3);
   const [, shown = ""] =
-    /```js\n(.*?)\n```/s.exec(readFileSync(join(folder, "../packages/locks/README.md"), "utf8")) ?? [];
+    /```js\n(.*?)\n```/s.exec(readFileSync(join(folder, "../packages/locks/README.md"), "utf8")) ??
+    [];
   expect(shown.split("\n")).toHaveLength(10);
-  const program = shown.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "").replace("data/", `${directory}/`);
-  for (const id of ids) start(id, ["--input-type=module", "--eval", program, "app.mjs", id], { FORCE_COLOR: "0" });
+  const program = shown
+    .replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "")
+    .replace("data/", `${directory}/`);
+  for (const id of ids)
+    start(id, ["--input-type=module", "--eval", program, "app.mjs", id], { FORCE_COLOR: "0" });
   const [first = "", , token] = await line(([, verb]) => verb === "works");
   await stop(first, "SIGKILL");
-  await line(([id, verb, next]) => verb === "works" && id !== first && Number(next) > Number(token));
+  await line(
+    ([id, verb, next]) => verb === "works" && id !== first && Number(next) > Number(token),
+  );
 });
 
 test("container.ts keeps its data when one instance after the other gets an empty disk", async () => {
   const { directory, start, stop, line } = processes();
   const [a, b, c] = await freeAddresses(3);
   const deploy = (ID: string) =>
-    start(ID, ["container.ts"], { ID, MEMBERS: JSON.stringify({ a, b, c }), DATA: mkdtempSync(join(directory, ID)) });
+    start(ID, ["container.ts"], {
+      ID,
+      MEMBERS: JSON.stringify({ a, b, c }),
+      DATA: mkdtempSync(join(directory, ID)),
+    });
   ids.forEach(deploy);
   for (const id of ids) await line((words) => words.join(" ").startsWith(`${id} is ready`));
   for (const [position, id] of ids.entries()) {
     await stop(id, "SIGTERM");
     deploy(id);
-    expect(await line((words) => words.join(" ").endsWith(`is ready: start ${4 + position}`))).toContain(id);
+    expect(
+      await line((words) => words.join(" ").endsWith(`is ready: start ${4 + position}`)),
+    ).toContain(id);
   }
 });

@@ -5,7 +5,12 @@ import { openedCore } from "./test/exhaustive/opened-core.ts";
 export default {
   ...computingTests({
     ...loadedByVite,
-    coverage: { provider: "v8", include: ["src/**"], reporter: ["text-summary"], thresholds: { branches: 95 } },
+    coverage: {
+      provider: "v8",
+      include: ["src/**"],
+      reporter: ["text-summary"],
+      thresholds: { branches: 95 },
+    },
   }),
   plugins: [openedCore()],
 };

@@ -2,6 +2,8 @@
 import { rm, writeFile } from "node:fs/promises";
 import * as bundle from "./src/bundle.ts";
 
-const lines = Object.entries(bundle).map(([name, text]) => `export const ${name} = ${JSON.stringify(text)};\n`);
+const lines = Object.entries(bundle).map(
+  ([name, text]) => `export const ${name} = ${JSON.stringify(text)};\n`,
+);
 await writeFile("dist/bundle.js", lines.join(""));
 await rm("dist/bundle.js.map", { force: true });

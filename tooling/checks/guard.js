@@ -2,7 +2,9 @@
 // Plain JavaScript for the oldest Node that someone may have.
 import { readFileSync } from "node:fs";
 
-const { engines } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+const { engines } = JSON.parse(
+  readFileSync(new URL("../../package.json", import.meta.url), "utf8"),
+);
 const wanted = engines.node.replace(/^\D+/, "").split(".").map(Number);
 const found = process.versions.node.split(".").map(Number);
 const isTooOld = found[0] < wanted[0] || (found[0] === wanted[0] && found[1] < wanted[1]);

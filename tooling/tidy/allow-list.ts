@@ -35,7 +35,8 @@ export const allowList: readonly Allowance[] = [
   {
     rule: "manifests",
     path: "apps/counter/package.json",
-    reason: "It can be told to store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
+    reason:
+      "It can be told to store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
   },
   {
     rule: "manifests",

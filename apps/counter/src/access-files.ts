@@ -61,7 +61,8 @@ export class AccessFiles {
     // The files may have changed while the node started.
     this.#applyTls();
     const { source } = this.#checked;
-    if (source !== undefined) this.#timer = setInterval(() => this.#reload(source, service), reloadMs);
+    if (source !== undefined)
+      this.#timer = setInterval(() => this.#reload(source, service), reloadMs);
   }
 
   /** Idempotent. */

@@ -23,7 +23,9 @@ export async function backUp(
     const { cluster, index } = await verifySnapshotFile(unverified);
     const name = `${encodeURIComponent(cluster)}-${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "")}.snapshot`;
     await renameDurably(unverified, join(directory, name));
-    const deleted = expired(await readdir(directory), name, retention).map((old) => join(directory, old));
+    const deleted = expired(await readdir(directory), name, retention).map((old) =>
+      join(directory, old),
+    );
     for (const file of deleted) await rm(file, { force: true });
     return { file: join(directory, name), index, deleted };
   } finally {
@@ -32,8 +34,14 @@ export async function backUp(
 }
 
 /** Ignores other files, other clusters, and later dates: a clock that was set back must not expire the new backup. */
-function expired(names: readonly string[], latest: string, { keep, keepDaily }: Retention): readonly string[] {
-  const own = names.filter((name) => partOf(name, "cluster") === partOf(latest, "cluster") && name <= latest);
+function expired(
+  names: readonly string[],
+  latest: string,
+  { keep, keepDaily }: Retention,
+): readonly string[] {
+  const own = names.filter(
+    (name) => partOf(name, "cluster") === partOf(latest, "cluster") && name <= latest,
+  );
   const newestFirst = own.toSorted().toReversed();
   // A map keeps the last value of each key.
   const lastOfDays = new Map(newestFirst.toReversed().map((name) => [partOf(name, "day"), name]));

@@ -15,17 +15,21 @@ export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
 export type StorageType = Config["storage"]["type"];
 
 /** The files of each storage in a data directory. A storage refuses a directory with the `identity` of another one. */
-export const filesOfStorage: Readonly<Record<StorageType, { readonly identity: string; readonly names: RegExp }>> = {
+export const filesOfStorage: Readonly<
+  Record<StorageType, { readonly identity: string; readonly names: RegExp }>
+> = {
   file: {
     identity: identityOf("@quorate/storage-file"),
-    names: /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
+    names:
+      /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
   },
   sqlite: { identity: identityOf("@quorate/storage-sqlite"), names: /^(log|snapshots)\.sqlite/ },
 };
 
 /** Identifies files of the log and the snapshots in a data directory. A store without one of the `identities` is unused. */
 export const storeFiles = {
-  isOne: (name: string): boolean => Object.values(filesOfStorage).some(({ names }) => names.test(name)),
+  isOne: (name: string): boolean =>
+    Object.values(filesOfStorage).some(({ names }) => names.test(name)),
   identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
   /** Which storage made the files with these names. */
   typeOf: (names: readonly string[]): StorageType =>
@@ -35,16 +39,32 @@ export const storeFiles = {
 type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
 /** Makes log and snapshots in a directory; nothing is opened yet. `onEvent` gets the events of the storage that are not errors. */
-export function storesIn(type: StorageType, directory: string, onEvent = (_event: FileLogEvent) => {}): Stores {
+export function storesIn(
+  type: StorageType,
+  directory: string,
+  onEvent = (_event: FileLogEvent) => {},
+): Stores {
   const { storage, snapshots } = {
-    file: () => ({ storage: fileLogStorage({ directory, onEvent }), snapshots: fileSnapshotStore({ directory }) }),
-    sqlite: () => ({ storage: sqliteLogStorage({ directory }), snapshots: sqliteSnapshotStore({ directory }) }),
+    file: () => ({
+      storage: fileLogStorage({ directory, onEvent }),
+      snapshots: fileSnapshotStore({ directory }),
+    }),
+    sqlite: () => ({
+      storage: sqliteLogStorage({ directory }),
+      snapshots: sqliteSnapshotStore({ directory }),
+    }),
   }[type]();
-  const close = async (): Promise<void> => void (await Promise.allSettled([storage.close(), snapshots.close()]));
+  const close = async (): Promise<void> =>
+    void (await Promise.allSettled([storage.close(), snapshots.close()]));
   return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
-export async function composeTransport({ transport, id, listen, members }: Config): Promise<Transport> {
+export async function composeTransport({
+  transport,
+  id,
+  listen,
+  members,
+}: Config): Promise<Transport> {
   switch (transport.type) {
     case "tcp":
       return tcpTransport({
@@ -71,7 +91,8 @@ function peersOf(members: Config["members"], id: string): Readonly<Record<string
 
 /** Checked configurations have the addresses that their transport needs. */
 function addressOf(address: TcpAddress | undefined): TcpAddress {
-  if (address === undefined) throw new Error("a configuration without peer addresses was accepted for TCP");
+  if (address === undefined)
+    throw new Error("a configuration without peer addresses was accepted for TCP");
   return address;
 }
 

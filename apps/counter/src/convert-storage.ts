@@ -26,7 +26,9 @@ export async function convertStorage(
   onStart: (conversion: Conversion) => void,
 ): Promise<void> {
   const has = (type: StorageType): boolean => existsSync(join(data, filesOfStorage[type].identity));
-  const interrupted = conversions.find(({ from, to }) => has(from) && has(to) && existsSync(folderOf(data, to)));
+  const interrupted = conversions.find(
+    ({ from, to }) => has(from) && has(to) && existsSync(folderOf(data, to)),
+  );
   if (interrupted !== undefined) await replaceFiles(data, interrupted);
   const wanted = conversions.find(({ from, to }) => to === storage.type && has(from) && !has(to));
   if (!storage.convert || wanted === undefined) return;
@@ -42,7 +44,9 @@ function folderOf(data: string, to: StorageType): string {
 async function writeCopy(data: string, { from, to }: Conversion): Promise<void> {
   const folder = folderOf(data, to);
   const removeFolders = () =>
-    Promise.all([from, to].map((type) => rm(folderOf(data, type), { recursive: true, force: true })));
+    Promise.all(
+      [from, to].map((type) => rm(folderOf(data, type), { recursive: true, force: true })),
+    );
   await using original = storesIn(from, data);
   // Loading locks the directory. No other process can change the original, or write the copy, until the copy has taken effect.
   const stored = await original.storage.load();
@@ -62,9 +66,11 @@ async function writeCopy(data: string, { from, to }: Conversion): Promise<void> 
 
 async function replaceFiles(data: string, { from, to }: Conversion): Promise<void> {
   const folder = folderOf(data, to);
-  for (const name of await readdir(folder)) await renameDurably(join(folder, name), join(data, name));
+  for (const name of await readdir(folder))
+    await renameDurably(join(folder, name), join(data, name));
   const { identity, names } = filesOfStorage[from];
-  for (const name of await readdir(data)) if (names.test(name) && name !== identity) await rm(join(data, name));
+  for (const name of await readdir(data))
+    if (names.test(name) && name !== identity) await rm(join(data, name));
   syncDirectory(data);
   await rm(join(data, identity));
   syncDirectory(data);

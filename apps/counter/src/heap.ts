@@ -24,21 +24,25 @@ export function defaultMaxStateBytes(): number {
  */
 function usableHeapBytes(): number {
   const limitBytes = getHeapStatistics().heap_size_limit;
-  const oldMiB = [...nodeOptions().matchAll(/--max.old.space.size=([1-9]\d*)/g)].at(-1)?.[1] ?? Infinity;
+  const oldMiB =
+    [...nodeOptions().matchAll(/--max.old.space.size=([1-9]\d*)/g)].at(-1)?.[1] ?? Infinity;
   const oldBytes = Math.min(limitBytes, Number(oldMiB) * 2 ** 20);
   return Math.max(oldBytes / 4, oldBytes - (2 / 3) * (limitBytes - oldBytes));
 }
 
 /** Applies to the whole process. Does nothing in other runtimes, or if Node was started with `--max-semi-space-size`. */
 export function tuneHeap(): void {
-  if ("bun" in process.versions || "deno" in process.versions || /semi.space/.test(nodeOptions())) return;
+  if ("bun" in process.versions || "deno" in process.versions || /semi.space/.test(nodeOptions()))
+    return;
   // After one slow commit, V8 would allocate all later calls in the old generation, where they stay long after their end.
   setFlagsFromString("--no-allocation-site-pretenuring");
   let factor = 2;
   let crowded = 0;
   new PerformanceObserver(() => {
     const spaces = getHeapSpaceStatistics();
-    const [young, old] = ["new_space", "old_space"].map((name) => spaces.find((space) => space.space_name === name));
+    const [young, old] = ["new_space", "old_space"].map((name) =>
+      spaces.find((space) => space.space_name === name),
+    );
     if (young === undefined || old === undefined) return;
     // With a large state, each collection visits many old pages, and the memory that a small generation saves matters less.
     const maxBytes = Math.max(USUAL_BYTES, old.space_size / 3);

@@ -11,7 +11,10 @@ const retryAfterMs = 1000;
 /** Takes lines as pino writes them. Lines that cannot be written at once are dropped and counted. */
 export class LogOutput {
   readonly metrics: MetricTable = {
-    quorate_log_lines_dropped_total: ["Lines that the reader of the log did not take", () => this.#droppedTotal],
+    quorate_log_lines_dropped_total: [
+      "Lines that the reader of the log did not take",
+      () => this.#droppedTotal,
+    ],
   };
   readonly #write: Write;
   readonly #describeDropped: (lines: number) => string;
@@ -65,7 +68,10 @@ function writeToStdout(): Write {
 
 function openWithoutBlocking(): number {
   try {
-    return openSync("/proc/self/fd/1", constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
+    return openSync(
+      "/proc/self/fd/1",
+      constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY,
+    );
   } catch {
     // A socket, or not Linux: Node makes descriptor 1 non-blocking when it makes the stream.
     return process.stdout.fd;

@@ -22,7 +22,12 @@ export function createLogger(
 ): Logger {
   const formatters = { level: (level: string) => ({ level }) };
   return pino(
-    { base: { cluster, node: id }, timestamp: pino.stdTimeFunctions.isoTime, formatters, level: log.level },
+    {
+      base: { cluster, node: id },
+      timestamp: pino.stdTimeFunctions.isoTime,
+      formatters,
+      level: log.level,
+    },
     destination,
   );
 }
@@ -31,18 +36,22 @@ export function createLogger(
 export function logEvent(logger: Logger, event: RecordedEvent): void {
   const { type, level, sequence: _sequence, timeMs: _timeMs, ...facts } = event;
   // The hint of the event is for programs that use the package, the hint of the table for operators.
-  logger[level](event.type === "nodeWarning" ? { ...facts, hint: describeCode(event.code).hint } : facts, type);
+  logger[level](
+    event.type === "nodeWarning" ? { ...facts, hint: describeCode(event.code).hint } : facts,
+    type,
+  );
 }
 
 /** Converts a JSON line of the logger to one line of text: local time, level, node, and the sentence or the fields. */
 export function prettyLine(json: string, usesColor: boolean): string {
   const { level, time, cluster: _cluster, node, msg, text, ...facts } = JSON.parse(json) as Line; // the logger wrote it
   const { hint, repeats, stack } = facts;
-  const fields = Object.entries<unknown>(text === undefined ? facts : { repeats, hint, stack }).flatMap(
-    ([name, value]) =>
-      value === undefined
-        ? []
-        : `${name}=${typeof value === "string" && /^\S+$/.test(value) ? value : JSON.stringify(value)}`,
+  const fields = Object.entries<unknown>(
+    text === undefined ? facts : { repeats, hint, stack },
+  ).flatMap(([name, value]) =>
+    value === undefined
+      ? []
+      : `${name}=${typeof value === "string" && /^\S+$/.test(value) ? value : JSON.stringify(value)}`,
   );
   // Remote hosts choose some of this text. It must not start a line or control the terminal.
   const message = [text ?? msg, ...fields].join(" ").replaceAll(/\p{Cc}+/gu, " ");

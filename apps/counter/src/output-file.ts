@@ -1,6 +1,14 @@
 // Writes files that are named on the command line. Devices, pipes and symbolic links are written to and not replaced.
 
-import { closeSync, createWriteStream, fstatSync, fsyncSync, openSync, type Stats, statSync } from "node:fs";
+import {
+  closeSync,
+  createWriteStream,
+  fstatSync,
+  fsyncSync,
+  openSync,
+  type Stats,
+  statSync,
+} from "node:fs";
 import { chmod, chown, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { pipeline } from "node:stream/promises";
@@ -53,7 +61,12 @@ export function syncDirectory(path: string): void {
 /** Whether a path leads to where standard output goes, as `/dev/stdout` does: nothing else may then be written there. */
 export function isStandardOutput(path: string): boolean {
   const [found, output] = [statSync(path, { throwIfNoEntry: false }), fstatSync(1)];
-  return found !== undefined && !found.isCharacterDevice() && found.dev === output.dev && found.ino === output.ino;
+  return (
+    found !== undefined &&
+    !found.isCharacterDevice() &&
+    found.dev === output.dev &&
+    found.ino === output.ino
+  );
 }
 
 /** The path at the end of a chain of symbolic links, which need not exist. */

@@ -56,14 +56,19 @@ export async function startOrRebuild<Service>(
  * Moves the damaged files away, so that the node can start with an empty store. Resolves with their folder and the leader of the
  * other members. No process may have the files open.
  */
-export async function setDamageAside(context: Context, damage: Damage): Promise<{ keptIn: string; leader: string }> {
+export async function setDamageAside(
+  context: Context,
+  damage: Damage,
+): Promise<{ keptIn: string; leader: string }> {
   const leader = await findLeader(context);
   if (leader === undefined) throw impossible(damage, context.config);
   return { keptIn: await setAside(context.config.data), leader };
 }
 
 /** Returns whether an error reports that the stored data is damaged or an older copy. */
-export function isDamage<Failure>(failure: Failure): failure is Failure & { readonly code: string } {
+export function isDamage<Failure>(
+  failure: Failure,
+): failure is Failure & { readonly code: string } {
   return damageCodes.includes(codeOf(failure) ?? "");
 }
 
@@ -98,8 +103,13 @@ function impossible({ message }: Damage, { id, members, data }: Config): Quorate
 }
 
 /** The id of a leader that another member knows: proof that a majority has intact stores without this one. */
-async function findLeader({ config, leaderWithinMs = defaultLeaderWithinMs }: Context): Promise<string | undefined> {
-  const others = Object.entries(config.members).flatMap(([id, { http }]) => (id === config.id ? [] : urlOf(http)));
+async function findLeader({
+  config,
+  leaderWithinMs = defaultLeaderWithinMs,
+}: Context): Promise<string | undefined> {
+  const others = Object.entries(config.members).flatMap(([id, { http }]) =>
+    id === config.id ? [] : urlOf(http),
+  );
   const deadlineMs = performance.now() + (others.length === 0 ? 0 : leaderWithinMs);
   for (;;) {
     const leaders = await Promise.all(others.map((url) => askForLeader(url, config)));
@@ -109,12 +119,20 @@ async function findLeader({ config, leaderWithinMs = defaultLeaderWithinMs }: Co
   }
 }
 
-async function askForLeader(url: string, { cluster, id, access, http }: Config): Promise<string | undefined> {
+async function askForLeader(
+  url: string,
+  { cluster, id, access, http }: Config,
+): Promise<string | undefined> {
   try {
     const send = memberFetch({ access, tls: http.tls && (await readTls(http.tls)) });
-    const response = await send(`${url}/v1/status`, { signal: AbortSignal.timeout(answerWithinMs) });
+    const response = await send(`${url}/v1/status`, {
+      signal: AbortSignal.timeout(answerWithinMs),
+    });
     // The shape of the response is part of the HTTP interface. Any other response counts as one without a leader.
-    const status = (await response.json()) as { cluster?: unknown; leader?: { id?: unknown } | null };
+    const status = (await response.json()) as {
+      cluster?: unknown;
+      leader?: { id?: unknown } | null;
+    };
     const leader = status.cluster === cluster ? status.leader?.id : undefined;
     return typeof leader === "string" && leader !== id ? leader : undefined;
   } catch {
@@ -132,7 +150,10 @@ async function readTls({ ca, cert, key }: CertificateSet): Promise<CertificateSe
  * moved first, so that a store that was moved only in part is never used.
  */
 async function setAside(directory: string): Promise<string> {
-  const folder = join(resolve(directory), `damaged-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`);
+  const folder = join(
+    resolve(directory),
+    `damaged-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
+  );
   await mkdir(folder, { mode: 0o700 });
   const names = (await readdir(directory)).filter(storeFiles.isOne);
   const sync = (): void => [folder, directory].forEach(syncDirectory);

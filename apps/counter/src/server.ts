@@ -14,7 +14,10 @@ import { startOrRebuild } from "./rebuild.ts";
 import { type RunningService, type ServiceOptions, startService } from "./service.ts";
 
 /** A node that answers requests. */
-export type RunningServer = Pick<RunningService, "clientUrl" | "close" | typeof Symbol.asyncDispose> & {
+export type RunningServer = Pick<
+  RunningService,
+  "clientUrl" | "close" | typeof Symbol.asyncDispose
+> & {
   /** Where the HTTP interface really listens. */
   readonly url: string;
   /** Resolves if the node stops by itself, with the reason; a closed node never does. */
@@ -90,11 +93,21 @@ export async function startServer(
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-function nodeOptionsOf({ cluster, id, members, join, addresses, raft, limits: { maxStateBytes, ...limits } }: Config) {
+function nodeOptionsOf({
+  cluster,
+  id,
+  members,
+  join,
+  addresses,
+  raft,
+  limits: { maxStateBytes, ...limits },
+}: Config) {
   return {
     cluster,
     id,
-    members: Object.fromEntries(Object.entries(members).map(([name, member]) => [name, addressOf(member)])),
+    members: Object.fromEntries(
+      Object.entries(members).map(([name, member]) => [name, addressOf(member)]),
+    ),
     joins: join,
     addressesFrom: addresses === "log" ? "log" : "options",
     raft,
@@ -104,10 +117,20 @@ function nodeOptionsOf({ cluster, id, members, join, addresses, raft, limits: { 
 }
 
 /** Returns the fields of the line `ready`. The logger omits undefined ones. */
-function factsOf({ transport, listen, data, members }: Config, { url, clientUrl }: RunningService): object {
+function factsOf(
+  { transport, listen, data, members }: Config,
+  { url, clientUrl }: RunningService,
+): object {
   // Other transports than TCP do not listen.
   const peer = transport.type === "tcp" ? listen.peer && formatHostPort(listen.peer) : undefined;
-  return { http: url, client: clientUrl, transport: transport.type, peer, data, members: Object.keys(members) };
+  return {
+    http: url,
+    client: clientUrl,
+    transport: transport.type,
+    peer,
+    data,
+    members: Object.keys(members),
+  };
 }
 
 function addressOf({ peer, http, client }: Member): MemberAddress {

@@ -33,14 +33,21 @@ export async function startService(options: ServiceOptions): Promise<RunningServ
   const stateLimits = { maxStateBytes: defaultMaxStateBytes(), ...options.stateLimits };
   const onCommandFailed = ({ path, index, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} at index ${index} has thrown`, { cause: error }));
-  const node = await startNode({ onCommandFailed, ...options, limits, stateLimits, state: serviceState });
+  const node = await startNode({
+    onCommandFailed,
+    ...options,
+    limits,
+    stateLimits,
+    state: serviceState,
+  });
   try {
     const served = await serve(node, {
       ...options,
       version: manifest().version,
       routes: serviceRoutes,
       // The state refuses with these codes and facts alone, and otherwise with those of @quorate/state.
-      describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<ServiceState>),
+      describeRefusal: (code, facts) =>
+        describeRefusal({ code, facts } as RefusalsOf<ServiceState>),
     });
     return { ...served, node };
   } catch (error) {

@@ -17,19 +17,29 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const at = (http: string) => ({ members: { n1: { peer: "127.0.0.1:7101", http } } });
 const base = { cluster: "demo", id: "n1", data: join(directory, "data"), ...at("127.0.0.1:8101") };
-const tls = { ca: join(directory, "ca.pem"), cert: join(directory, "n1.pem"), key: join(directory, "n1-key.pem") };
+const tls = {
+  ca: join(directory, "ca.pem"),
+  cert: join(directory, "n1.pem"),
+  key: join(directory, "n1-key.pem"),
+};
 const tokens = [{ name: "app", role: "write", hash: createToken().hash }];
 const certificates = [{ name: "billing", role: "read" }];
 
 test.each([
   ["access: is missing, and other machines can reach 10.0.0.1:8101", at("10.0.0.1:8101")],
-  ["access: is missing, and other machines can reach 0.0.0.0:1", { listen: { client: "0.0.0.0:1" } }],
+  [
+    "access: is missing, and other machines can reach 0.0.0.0:1",
+    { listen: { client: "0.0.0.0:1" } },
+  ],
   [
     "access: is missing, and other machines can reach proxy:443",
     { ...at("https://proxy"), listen: { http: "127.0.0.1:1" } },
   ],
   ["http.tls: is missing: tokens would travel", { ...at("10.0.0.1:8101"), access: { tokens } }],
-  ["client.tls: is missing: tokens would travel", { listen: { client: "0.0.0.0:1" }, access: { tokens } }],
+  [
+    "client.tls: is missing: tokens would travel",
+    { listen: { client: "0.0.0.0:1" }, access: { tokens } },
+  ],
   ["members.n1.http: must begin with https://", { http: { tls } }],
   ["access.tokens[0].role: must be", { access: { tokens: [{ ...tokens[0], role: "root" }] } }],
   ["access.token: must be one of the keys tokens", { access: { token: tokens } }],
@@ -39,33 +49,36 @@ test.each([
   expect(() => checkConfig({ ...base, ...config }, "test")).toThrow(message);
 });
 
-test.each([{ access: { tokens, insecure: true } }, { access: { tokens }, transport: { type: "tcp", insecure: true } }])(
-  "insecure allows tokens without TLS, with a warning (%#)",
-  (config) => {
-    const { warnings } = checkConfig({ ...base, ...at("10.0.0.1:8101"), ...config }, "test");
-    expect(warnings).toContain("the http port has no TLS: any device in its network can read tokens");
-  },
-);
+test.each([
+  { access: { tokens, insecure: true } },
+  { access: { tokens }, transport: { type: "tcp", insecure: true } },
+])("insecure allows tokens without TLS, with a warning (%#)", (config) => {
+  const { warnings } = checkConfig({ ...base, ...at("10.0.0.1:8101"), ...config }, "test");
+  expect(warnings).toContain("the http port has no TLS: any device in its network can read tokens");
+});
 
 test.each([
   ["https://follower", "https://leader", [], ["Bearer secret"]],
   ["https://follower", "http://leader", ["--insecure"], []],
   ["http://127.0.0.1", "http://leader", [], []],
   ["http://127.0.0.1", "http://leader", ["--insecure"], ["Bearer secret"]],
-])("after a redirect from %s to %s with %j, the leader receives %j", async (follower, leader, flags, expected) => {
-  const received: unknown[] = [];
-  const fetch = (url: string, { headers }: RequestInit): Promise<Response> => {
-    if (url.startsWith(follower)) return Promise.resolve(Response.redirect(leader, 307));
-    received.push(new Headers(headers).get("authorization"));
-    return Promise.resolve(Response.json({ value: 1 }));
-  };
-  await run(
-    ["counter", "get", "hits", ...flags],
-    {},
-    { fetch, env: { QUORATE_ENDPOINTS: follower, QUORATE_TOKEN: "secret" } },
-  );
-  expect(received).toEqual(expected);
-});
+])(
+  "after a redirect from %s to %s with %j, the leader receives %j",
+  async (follower, leader, flags, expected) => {
+    const received: unknown[] = [];
+    const fetch = (url: string, { headers }: RequestInit): Promise<Response> => {
+      if (url.startsWith(follower)) return Promise.resolve(Response.redirect(leader, 307));
+      received.push(new Headers(headers).get("authorization"));
+      return Promise.resolve(Response.json({ value: 1 }));
+    };
+    await run(
+      ["counter", "get", "hits", ...flags],
+      {},
+      { fetch, env: { QUORATE_ENDPOINTS: follower, QUORATE_TOKEN: "secret" } },
+    );
+    expect(received).toEqual(expected);
+  },
+);
 
 /** Runs a command with real requests. Returns all its output, then its exit code. */
 async function quorate(line: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -89,44 +102,72 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
   writeFileSync(
     file,
-    JSON.stringify({ ...base, ...at("https://127.0.0.1:8101"), listen, http: { tls }, access: { certificates } }),
+    JSON.stringify({
+      ...base,
+      ...at("https://127.0.0.1:8101"),
+      listen,
+      http: { tls },
+      access: { certificates },
+    }),
   );
   await quorate("tls init --config ~/n1.json --directory ~ --clients billing");
   await quorate("token create operator --role admin --config ~/n1.json --save ~/first");
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
   await quorate("token create app --role write --config ~/n1.json --save ~/app");
   let log = "";
-  await using server = await startServer(loadConfig(file, {}, {}), { write: (line) => void (log += line) });
+  await using server = await startServer(loadConfig(file, {}, {}), {
+    write: (line) => void (log += line),
+  });
   const env = { QUORATE_ENDPOINTS: server.url, QUORATE_CA_FILE: tls.ca };
 
   expect(await quorate("counter add hits --token-file ~/first", env)).toBe("1\nexit 0");
   expect(
-    await quorate("counter get hits --cert-file ~/client-billing.pem --key-file ~/client-billing-key.pem", env),
+    await quorate(
+      "counter get hits --cert-file ~/client-billing.pem --key-file ~/client-billing-key.pem",
+      env,
+    ),
   ).toBe("1\nexit 0");
   expect(await quorate("members prioritize n1 3 --token-file ~/first", env)).toContain("exit 0");
   expect(await quorate("lock x --token-file ~/app -- /bin/sh -c :", env)).toBe("exit 0");
   expect(await quorate("locks release x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
   expect(await quorate("locks release x --token-file ~/first", env)).toBe("free\nexit 0");
-  for (const command of ["locks show x", "counter add hits", "status", "members wait", "snapshot save ~/backup"]) {
+  for (const command of [
+    "locks show x",
+    "counter add hits",
+    "status",
+    "members wait",
+    "snapshot save ~/backup",
+  ]) {
     expect(await quorate(command, env)).toMatch(/QUORATE_UNAUTHENTICATED.*QUORATE_TOKEN.*exit 1$/s);
-    expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(/token file cannot be read.*exit 2$/s);
+    expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(
+      /token file cannot be read.*exit 2$/s,
+    );
     expect(await quorate(command, { QUORATE_ENDPOINTS: server.url })).toContain("--ca-file");
   }
 
   // A node with damaged files looks for a leader before it sets them aside.
-  const members = { ...at(server.url).members, n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" } };
+  const members = {
+    ...at(server.url).members,
+    n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" },
+  };
   const damaged = loadConfig(file, { id: "n2", members, data: directory }, {});
   expect(await setDamageAside(damaged, { code: "", message: "" })).toMatchObject({ leader: "n1" });
 
-  const [second = ""] = (await quorate("token create operator --role admin --config ~/n1.json")).split("\n");
+  const [second = ""] = (
+    await quorate("token create operator --role admin --config ~/n1.json")
+  ).split("\n");
   await quorate("token revoke operator --config ~/n1.json --keep-latest");
   vi.advanceTimersByTime(2000);
   expect(readFileSync(file, "utf8")).not.toContain(second);
   writeFileSync(file, "{");
   vi.advanceTimersByTime(6000);
-  expect(await quorate("counter add hits --token-file ~/first", env)).toContain("QUORATE_UNAUTHENTICATED");
+  expect(await quorate("counter add hits --token-file ~/first", env)).toContain(
+    "QUORATE_UNAUTHENTICATED",
+  );
   expect(await quorate("counter add hits", { ...env, QUORATE_TOKEN: second })).toBe("2\nexit 0");
   expect(log.match(/access\w*Reloaded/g)).toEqual(["accessReloaded", "accessNotReloaded"]);
-  expect(log).toMatch(/"client":"operator".*"action":"PATCH \/v1\/cluster\/members\/n1".*"result":"ok".*"msg":"audit"/);
+  expect(log).toMatch(
+    /"client":"operator".*"action":"PATCH \/v1\/cluster\/members\/n1".*"result":"ok".*"msg":"audit"/,
+  );
   expect(log).not.toMatch(/quorate_|sha256:/);
 });

@@ -35,7 +35,13 @@ test("the authority is exchanged under load while nodes restart, and every ackno
   const directory = mkdtempSync(join(tmpdir(), "quorate-exchange-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const init = (name: string) =>
-    initTls({ directory: join(directory, name), cluster: "test", nodes, validDays: 100, renew: false });
+    initTls({
+      directory: join(directory, name),
+      cluster: "test",
+      nodes,
+      validDays: 100,
+      renew: false,
+    });
   const [old, next] = [await init("old"), await init("next")];
   const filesOf = deploy(old, directory);
   const running = new Map<string, TcpTransport>();
@@ -50,11 +56,15 @@ test("the authority is exchanged under load while nodes restart, and every ackno
     return transport;
   });
   const endpoints = nodes.map((id) => `http://${id}.test`);
-  await using client = connect<ServiceState>({ endpoints, fetch: (url, request) => cluster.fetch(url, request) });
+  await using client = connect<ServiceState>({
+    endpoints,
+    fetch: (url, request) => cluster.fetch(url, request),
+  });
   let written = 0;
   const leaving = new AbortController();
   const load = (async () => {
-    for (; !leaving.signal.aborted; written += 1) await client.call.counters.add({ name: "hits", by: 1 });
+    for (; !leaving.signal.aborted; written += 1)
+      await client.call.counters.add({ name: "hits", by: 1 });
   })();
 
   const certificateOf = (id: string) => running.get(id)?.certificate?.fingerprint;
@@ -70,7 +80,9 @@ test("the authority is exchanged under load while nodes restart, and every ackno
     const before = certificateOf(id);
     copyFileSync(key, filesOf(id).key);
     copyFileSync(cert, filesOf(id).cert);
-    await eventually("the new certificate is in use", () => (certificateOf(id) === before ? undefined : true));
+    await eventually("the new certificate is in use", () =>
+      certificateOf(id) === before ? undefined : true,
+    );
     await restart(id);
   }
   for (const id of nodes) copyFileSync(next.ca, filesOf(id).ca);

@@ -24,7 +24,11 @@ function overTcp(): Promise<MakeTransport> {
   const running = new Map<string, TcpTransport>();
   return Promise.resolve((id) => {
     const peers = (peer: string) => running.get(peer)?.address;
-    const transport = tcpTransport({ listen: { host: "127.0.0.1", port: 0 }, peers, codec: msgpackCodec() });
+    const transport = tcpTransport({
+      listen: { host: "127.0.0.1", port: 0 },
+      peers,
+      codec: msgpackCodec(),
+    });
     running.set(id, transport);
     return transport;
   });
@@ -65,7 +69,9 @@ test.each([
   faults.heal();
   expect(await client.read.counters.get("hits")).toBe(71);
   await eventually("all nodes have the same state", async () => {
-    const replies = await Promise.all(cluster.ids.map((id) => cluster.request(id, "GET", "/v1/status")));
+    const replies = await Promise.all(
+      cluster.ids.map((id) => cluster.request(id, "GET", "/v1/status")),
+    );
     const hashes = new Set(
       replies.map((reply) => JSON.stringify([reply.json["lastApplied"], reply.json["stateHash"]])),
     );

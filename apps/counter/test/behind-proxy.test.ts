@@ -15,7 +15,9 @@ const ids = ["n1", "n2", "n3"];
 
 /** Passes the connections of `server` on to a port. Returns its own address. */
 async function forward(server: Server, event: string, port: () => number): Promise<string> {
-  server.on(event, (socket) => pipeline(socket, connectSocket(port(), "127.0.0.1"), socket, () => {}));
+  server.on(event, (socket) =>
+    pipeline(socket, connectSocket(port(), "127.0.0.1"), socket, () => {}),
+  );
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void server.close());
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -33,7 +35,15 @@ async function startNodes() {
   const start = async (id: string) => {
     const parts = { storage: memoryLogStorage(), transport: network.transport(id) };
     const raft = { electionTimeoutMs: [1000, 2000] } as const;
-    const service = await startService({ cluster: "shop", id, members, ...parts, raft, http: 0, onEvent: () => {} });
+    const service = await startService({
+      cluster: "shop",
+      id,
+      members,
+      ...parts,
+      raft,
+      http: 0,
+      onEvent: () => {},
+    });
     onTestFinished(() => service.close());
     ports.set(id, Number(new URL(service.url ?? "").port));
     await service.node.ready();
@@ -47,11 +57,16 @@ test("a client of an https:// endpoint does not follow it to a leader with plain
   const follower = nodes.find(({ node }) => node.raft.currentStatus().role === "follower");
   const authority = new Authority();
   const proxy = createTlsServer(authority.issue({ name: "proxy", ips: ["127.0.0.1"] }));
-  const endpoints = [`https://${await forward(proxy, "secureConnection", () => follower?.port ?? 0)}`];
+  const endpoints = [
+    `https://${await forward(proxy, "secureConnection", () => follower?.port ?? 0)}`,
+  ];
   await using client = connect<ServiceState>({ endpoints, tls: { ca: authority.pem } });
   expect(await client.read.registers.get("secret", { forward: true })).toBeUndefined();
 
-  const written = client.call.registers.set({ key: "secret", value: "card number" }, { timeoutMs: 1000 });
+  const written = client.call.registers.set(
+    { key: "secret", value: "card number" },
+    { timeoutMs: 1000 },
+  );
   await expect(written).rejects.toMatchObject({ code: expect.stringMatching(/^QUORATE_/) });
   expect(await follower?.node.read.registers.get("secret")).toBeUndefined();
 });

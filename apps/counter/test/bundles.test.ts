@@ -10,7 +10,11 @@ test.each(bundles.map((bundle, at) => ({ ...bundle, at })))(
   async (bundle) => {
     // Other plugins would change the folder dist.
     const plugins = (bundle.plugins as Plugin[]).filter(({ name }) => name === "licences");
-    const { output } = await build({ input: fileURLToPath(import.meta.resolve("valibot")), plugins, write: false });
+    const { output } = await build({
+      input: fileURLToPath(import.meta.resolve("valibot")),
+      plugins,
+      write: false,
+    });
     expect(output.filter(({ type }) => type === "asset")).toMatchObject([
       { source: expect.stringMatching(/^## valibot\s+MIT License/) },
     ]);

@@ -6,7 +6,10 @@ import { expect, onTestFinished, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
-async function start(): Promise<{ readonly cluster: MemoryCluster; readonly client: StateClient<ServiceState> }> {
+async function start(): Promise<{
+  readonly cluster: MemoryCluster;
+  readonly client: StateClient<ServiceState>;
+}> {
   const cluster = await MemoryCluster.start(3);
   const client = clientOf(cluster, cluster.ids);
   onTestFinished(async () => {
@@ -37,30 +40,42 @@ test("registers are written on condition, and refusals carry the present state",
     code: "QUORATE_PRECONDITION",
     facts: { exists: true, revision: first.revision },
   });
-  const second = await call.registers.compareAndSet({ key: "r", value: 2, expected: { a: 1.5, b: [1, null] } });
+  const second = await call.registers.compareAndSet({
+    key: "r",
+    value: 2,
+    expected: { a: 1.5, b: [1, null] },
+  });
   expect(second.revision).toBeGreaterThan(first.revision);
   expect(await refusedWith(call.registers.compareAndSet({ key: "r", value: 3 }))).toMatchObject({
     facts: { revision: second.revision, value: 2 },
   });
   expect(await read.registers.get("r")).toEqual({ value: 2, revision: second.revision });
-  expect(await refusedWith(call.registers.delete({ key: "r", expected: first.revision }))).toMatchObject({
+  expect(
+    await refusedWith(call.registers.delete({ key: "r", expected: first.revision })),
+  ).toMatchObject({
     code: "QUORATE_PRECONDITION",
   });
   await call.registers.delete({ key: "r", expected: second.revision });
-  expect(await refusedWith(call.registers.delete({ key: "r" }))).toMatchObject({ code: "QUORATE_NOT_FOUND" });
+  expect(await refusedWith(call.registers.delete({ key: "r" }))).toMatchObject({
+    code: "QUORATE_NOT_FOUND",
+  });
 });
 
 test("names and values that HTTP could not express are refused", async () => {
   const { call } = (await start()).client;
   for (const name of ["", "ü".repeat(129)]) {
-    expect(await refusedWith(call.counters.add({ name, by: 1 }))).toMatchObject({ code: "QUORATE_NAME_INVALID" });
+    expect(await refusedWith(call.counters.add({ name, by: 1 }))).toMatchObject({
+      code: "QUORATE_NAME_INVALID",
+    });
   }
   await call.counters.add({ name: "ü".repeat(128), by: 1 });
   expect(await refusedWith(call.counters.add({ name: "hits", by: 0.5 }))).toMatchObject({
     code: "QUORATE_COUNTER_RANGE",
   });
   const value = [new Uint8Array(1)] as never; // programs in JavaScript have no types
-  expect(await refusedWith(call.registers.set({ key: "r", value }))).toMatchObject({ code: "QUORATE_REQUEST_INVALID" });
+  expect(await refusedWith(call.registers.set({ key: "r", value }))).toMatchObject({
+    code: "QUORATE_REQUEST_INVALID",
+  });
 });
 
 test("a follower alone answers forwarded reads, and they see every earlier write", async () => {
@@ -86,7 +101,9 @@ test("a watch continues when its node is lost", async () => {
 
 test("writes that are under way while leadership moves take effect once each", async () => {
   const { cluster, client } = await start();
-  const writes = Promise.all(Array.from({ length: 40 }, () => client.call.counters.add({ name: "hits", by: 1 })));
+  const writes = Promise.all(
+    Array.from({ length: 40 }, () => client.call.counters.add({ name: "hits", by: 1 })),
+  );
   await cluster.drainNode(await cluster.leader());
   const values = (await writes).toSorted((a, b) => a - b);
   expect(values).toEqual(Array.from({ length: 40 }, (_, each) => each + 1));

@@ -31,7 +31,12 @@ async function used(type: StorageType): Promise<string> {
   const { storage, snapshots } = stores;
   const configuration = { voters: ["n1", "n2"], learners: [] };
   await Promise.all([storage.load(), snapshots.load()]);
-  await storage.initialise({ clusterId: "demo", nodeId: "n1", incarnation: "first", configuration });
+  await storage.initialise({
+    clusterId: "demo",
+    nodeId: "n1",
+    incarnation: "first",
+    configuration,
+  });
   const entries = [1, 2, 3, 4, 5].map(
     (index) => ({ index, term: 2, kind: "command", data: Uint8Array.of(index) }) as const,
   );
@@ -59,7 +64,10 @@ async function contentOf(type: StorageType, data: string): Promise<unknown> {
 }
 
 function convert(data: string, type: StorageType, isWanted = true): Promise<void> {
-  return convertStorage({ data, storage: { type, convert: isWanted, onCorruption: "halt" } }, () => {});
+  return convertStorage(
+    { data, storage: { type, convert: isWanted, onCorruption: "halt" } },
+    () => {},
+  );
 }
 
 test.each([
@@ -81,7 +89,10 @@ test.each([
       // A storage that opens the directory now must find everything.
       for (const type of [from, to]) {
         const found = await contentOf(type, data).catch((error: unknown) => error);
-        expect([content, expect.objectContaining({ code: "QUORATE_STORAGE_MISMATCH" })]).toContainEqual(found);
+        expect([
+          content,
+          expect.objectContaining({ code: "QUORATE_STORAGE_MISMATCH" }),
+        ]).toContainEqual(found);
       }
       await convert(data, to);
       expect(await contentOf(to, data)).toEqual(content);
@@ -97,5 +108,7 @@ test("a directory stays as it is without storage.convert, and while a node uses 
   await stores.storage.load();
   const names = readdirSync(data);
   await expect(convert(data, "sqlite")).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
-  expect(readdirSync(data).filter((name) => !names.includes(name) && !name.startsWith("segment"))).toEqual([]);
+  expect(
+    readdirSync(data).filter((name) => !names.includes(name) && !name.startsWith("segment")),
+  ).toEqual([]);
 });

@@ -43,9 +43,15 @@ const json = "content-type: application/json";
 
 function request(line: string, headers: readonly string[] = [], body?: string): string {
   const length = body === undefined ? [] : [`content-length: ${body.length}`];
-  return [`${line} HTTP/1.1`, "host: 127.0.0.1", "connection: close", ...length, ...headers, "", body ?? ""].join(
-    "\r\n",
-  );
+  return [
+    `${line} HTTP/1.1`,
+    "host: 127.0.0.1",
+    "connection: close",
+    ...length,
+    ...headers,
+    "",
+    body ?? "",
+  ].join("\r\n");
 }
 
 function open(url = service.url) {
@@ -73,18 +79,28 @@ const oddLines = [
   "GET /v1/status?access_token=admin",
 ];
 
-test.each([...routes.map(lineOf), ...oddLines])("%s reveals nothing without a token", async (line) => {
-  const response = await send(request(line));
-  expect(response).toMatch(/^HTTP\/1.1 401 .*www-authenticate: Bearer.*"code":"QUORATE_UNAUTHENTICATED"/is);
-  expect(response).not.toMatch(/private-|raft-/i);
-  expect(await send(request(line.replace("GET", "HEAD"), [bearer("wrong")]))).toMatch(/^HTTP\/1.1 401 /);
-});
+test.each([...routes.map(lineOf), ...oddLines])(
+  "%s reveals nothing without a token",
+  async (line) => {
+    const response = await send(request(line));
+    expect(response).toMatch(
+      /^HTTP\/1.1 401 .*www-authenticate: Bearer.*"code":"QUORATE_UNAUTHENTICATED"/is,
+    );
+    expect(response).not.toMatch(/private-|raft-/i);
+    expect(await send(request(line.replace("GET", "HEAD"), [bearer("wrong")]))).toMatch(
+      /^HTTP\/1.1 401 /,
+    );
+  },
+);
 
 test.each(["http://private-host", "http://127.0.0.1", "https://other.example"])(
   "a page of %s gets the same 401 as any client without a token, also for its preflight",
   async (origin) => {
     for (const line of ["OPTIONS /v1/client", "POST /v1/client"]) {
-      const responses = await Promise.all([send(request(line, [`origin: ${origin}`])), send(request(line))]);
+      const responses = await Promise.all([
+        send(request(line, [`origin: ${origin}`])),
+        send(request(line)),
+      ]);
       const [fromPage, plain] = responses.map((response) => response.replace(/^date: .*$/im, ""));
       expect(fromPage).toMatch(/^HTTP\/1.1 401 /);
       expect(fromPage).toBe(plain);
@@ -100,9 +116,14 @@ test("a browser without a token gets 401, with a page that contains nothing of t
 
 const weakerToken = { read: memberToken(access), write: "read", admin: "write", member: undefined };
 
-test.each(routes.filter(({ role }) => role !== "member"))("$method $path needs the role $role", async (route) => {
-  expect(await send(request(lineOf(route), [bearer(weakerToken[route.role])]))).toContain('"code":"QUORATE_FORBIDDEN"');
-});
+test.each(routes.filter(({ role }) => role !== "member"))(
+  "$method $path needs the role $role",
+  async (route) => {
+    expect(await send(request(lineOf(route), [bearer(weakerToken[route.role])]))).toContain(
+      '"code":"QUORATE_FORBIDDEN"',
+    );
+  },
+);
 
 test("other nodes get only members and status, and all other routes of the cluster need the role admin", () => {
   const weak = routes.filter(
@@ -128,7 +149,8 @@ test.each([
 });
 
 type Draw = { readonly line: string; readonly noise: string; readonly word: string };
-const put = (body: string, headers = [json]): string => request("PUT /v1/registers/x", [bearer(), ...headers], body);
+const put = (body: string, headers = [json]): string =>
+  request("PUT /v1/registers/x", [bearer(), ...headers], body);
 const raw = (body: string): string =>
   request("POST /v1/client", [bearer(), "content-type: application/octet-stream"], body);
 
@@ -152,7 +174,8 @@ const attacks: readonly ((draw: Draw) => string | Uint8Array)[] = [
   ({ word }) => request(`POST /v1/call/__proto__/${word}`, [bearer(), json], "{}"),
   ({ word }) => request(`POST /v1/read/${word}/constructor`, [bearer(), json], "{}"),
   ({ word }) => request(`DELETE /v1/cluster/members/${word}`, [bearer("write")]),
-  ({ word }) => request("POST /v1/cluster/members", [bearer(), json], `{"id":["${word}"],"__proto__":{}}`),
+  ({ word }) =>
+    request("POST /v1/cluster/members", [bearer(), json], `{"id":["${word}"],"__proto__":{}}`),
   () => request("POST /v1/counters/x/increments", [bearer(), json], '{"by":1e999}'),
   () => request("PUT /v1/registers/x", [bearer(), json, "content-length: 99999999999"]),
   ({ noise }) => put(`{"value":${noise}`),
@@ -182,8 +205,10 @@ async function attack(from: number, count: number): Promise<readonly string[]> {
       const isHttp = typeof sent === "string";
       const response = await send(sent, isHttp ? service.url : service.clientUrl);
       const isRejected =
-        /"code":"QUORATE_(?!INTERNAL)/.test(response) && (!isHttp || /^HTTP\/1.1 [45]\d\d /.test(response));
-      if (!isRejected && wrong.length < 5) wrong.push(`request ${number}: ${String(sent).slice(0, 200)} → ${response}`);
+        /"code":"QUORATE_(?!INTERNAL)/.test(response) &&
+        (!isHttp || /^HTTP\/1.1 [45]\d\d /.test(response));
+      if (!isRejected && wrong.length < 5)
+        wrong.push(`request ${number}: ${String(sent).slice(0, 200)} → ${response}`);
     }
   };
   await Promise.all(Array.from({ length: 20 }, attacker));

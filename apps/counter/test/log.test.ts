@@ -17,21 +17,48 @@ function logged(...events: NodeEvent[]): string[] {
 }
 
 test("a warning of the node is logged with the remedy for operators", () => {
-  const lines = logged({ type: "nodeWarning", code: "QUORATE_CLUSTER_EXISTS", detail: "n4", hint: "joins: true" });
+  const lines = logged({
+    type: "nodeWarning",
+    code: "QUORATE_CLUSTER_EXISTS",
+    detail: "n4",
+    hint: "joins: true",
+  });
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
-    { msg: "nodeWarning", code: "QUORATE_CLUSTER_EXISTS", hint: expect.stringContaining("quorate start --join") },
+    {
+      msg: "nodeWarning",
+      code: "QUORATE_CLUSTER_EXISTS",
+      hint: expect.stringContaining("quorate start --join"),
+    },
   ]);
 });
 
 test("an event is one line of text, and is logged again only after a change", () => {
-  const down = { type: "peerUnreachable", peer: "n2", code: "X", detail: "two\n\u001blines" } as const;
-  const line = expect.stringMatching(/^[\d:.]{12} WARN {2}n1 {2}cannot reach n2: two lines \(X\)\n$/);
+  const down = {
+    type: "peerUnreachable",
+    peer: "n2",
+    code: "X",
+    detail: "two\n\u001blines",
+  } as const;
+  const line = expect.stringMatching(
+    /^[\d:.]{12} WARN {2}n1 {2}cannot reach n2: two lines \(X\)\n$/,
+  );
   expect(
-    logged(down, down, { type: "peerConnected", peer: "n2" }, down).map((json) => prettyLine(json, false)),
+    logged(down, down, { type: "peerConnected", peer: "n2" }, down).map((json) =>
+      prettyLine(json, false),
+    ),
   ).toEqual([line, line]);
 });
 
 test("a line without a sentence shows its fields", () => {
-  const json = JSON.stringify({ level: "info", time: new Date(), node: "n1", msg: "ready", http: "h:1", data: "a b" });
-  expect(prettyLine(json, true).slice(13)).toBe('\u001b[32mINFO \u001b[39m n1  ready http=h:1 data="a b"\n');
+  const json = JSON.stringify({
+    level: "info",
+    time: new Date(),
+    node: "n1",
+    msg: "ready",
+    http: "h:1",
+    data: "a b",
+  });
+  expect(prettyLine(json, true).slice(13)).toBe(
+    '\u001b[32mINFO \u001b[39m n1  ready http=h:1 data="a b"\n',
+  );
 });

@@ -22,7 +22,9 @@ test("initial members that lost their disks do not form a second cluster while a
   await cluster.startNewNode("n4");
   const body = { id: "n4", http: "http://n4.test" };
   await cluster.request(await cluster.leader(), "POST", "/v1/cluster/members", { body });
-  await eventually("n4 is a member", () => cluster.noticesOf("n4").find(({ type }) => type === "joined"));
+  await eventually("n4 is a member", () =>
+    cluster.noticesOf("n4").find(({ type }) => type === "joined"),
+  );
 
   const founders = ["n1", "n2", "n3"];
   for (const id of founders) await cluster.stopNode(id);

@@ -6,7 +6,13 @@ import { startService } from "../src/index.ts";
 test("a service does not start if the HTTP address of a member has no scheme", async () => {
   const members = { n1: { http: "http://127.0.0.1:8101" }, n2: { http: "127.0.0.1:8102" } };
   const parts = { storage: memoryLogStorage(), transport: memoryNetwork().transport("n1") };
-  const starting = startService({ cluster: "shop", id: "n1", members, ...parts, onEvent: () => {} });
+  const starting = startService({
+    cluster: "shop",
+    id: "n1",
+    members,
+    ...parts,
+    onEvent: () => {},
+  });
   onTestFinished(async () => (await starting.catch(() => undefined))?.close());
   await expect(starting.then(() => "started")).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",

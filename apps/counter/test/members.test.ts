@@ -36,7 +36,8 @@ test("a node that joins says so and does nothing until it is added, then votes w
   expect(cluster.noticesOf("n4")).toEqual([
     {
       type: "joining",
-      detail: "n4 waits to be added to the cluster: quorate members add n4 --http n4.test --client n4.test:1",
+      detail:
+        "n4 waits to be added to the cluster: quorate members add n4 --http n4.test --client n4.test:1",
     },
   ]);
   const ready = await cluster.request("n4", "GET", "/readyz");
@@ -54,7 +55,9 @@ test("a node that joins says so and does nothing until it is added, then votes w
   expect(read.headers.get("raft-consistency")).toBe("linearizable");
   expect(cluster.noticesOf("n4").map(({ type }) => type)).toContain("joined");
   const list = (await cluster.request("n4", "GET", `${members}?consistency=stale`)).json["members"];
-  const fromLog = cluster.ids.map((id) => expect.objectContaining({ id, http: `http://${id}.test` }));
+  const fromLog = cluster.ids.map((id) =>
+    expect.objectContaining({ id, http: `http://${id}.test` }),
+  );
   expect(list).toEqual(fromLog);
 });
 
@@ -62,13 +65,21 @@ test("a learner stays one until it is promoted, and a voter can be demoted", asy
   await using cluster = await MemoryCluster.start(3);
   await cluster.startNewNode("n4");
   const leader = await cluster.leader();
-  await cluster.request(leader, "POST", members, { body: { id: "n4", http: "http://n4.test", role: "learner" } });
+  await cluster.request(leader, "POST", members, {
+    body: { id: "n4", http: "http://n4.test", role: "learner" },
+  });
   const promoted = await eventually("n4 is promoted", async () => {
-    const reply = await cluster.request(leader, "PATCH", `${members}/n4`, { body: { role: "voter" } });
+    const reply = await cluster.request(leader, "PATCH", `${members}/n4`, {
+      body: { role: "voter" },
+    });
     return reply.status === 200 ? reply : undefined;
   });
-  expect(promoted.json["members"]).toContainEqual(expect.objectContaining({ id: "n4", role: "voter" }));
-  const demoted = await cluster.request(leader, "PATCH", `${members}/n4`, { body: { role: "learner" } });
+  expect(promoted.json["members"]).toContainEqual(
+    expect.objectContaining({ id: "n4", role: "voter" }),
+  );
+  const demoted = await cluster.request(leader, "PATCH", `${members}/n4`, {
+    body: { role: "learner" },
+  });
   expect(demoted.json["members"]).toContainEqual(
     expect.objectContaining({ id: "n4", role: "learner", promotes: false }),
   );
@@ -116,8 +127,13 @@ test("a change under the condition of an older list is refused", async () => {
     headers: { "if-match": etag },
   });
   expect(first.status).toBe(200);
-  const second = await cluster.request(leader, "DELETE", `${members}/${other}`, { headers: { "if-match": etag } });
-  expect(second).toMatchObject({ status: 412, json: { code: "QUORATE_PRECONDITION", outcome: "none" } });
+  const second = await cluster.request(leader, "DELETE", `${members}/${other}`, {
+    headers: { "if-match": etag },
+  });
+  expect(second).toMatchObject({
+    status: 412,
+    json: { code: "QUORATE_PRECONDITION", outcome: "none" },
+  });
   expect(second.json["configurationIndex"]).toBe(first.json["configurationIndex"]);
 });
 
@@ -144,9 +160,13 @@ test("two voters are replaced by two others in one step, through a joint configu
   const outgoing: unknown[] = [];
   while (outgoing.length < 2) {
     const { value } = await events.next();
-    if (value?.type === "configurationChanged") outgoing.push(value.configuration.outgoing?.toSorted());
+    if (value?.type === "configurationChanged")
+      outgoing.push(value.configuration.outgoing?.toSorted());
   }
-  expect(outgoing, "the joint configuration, then the new one").toEqual([["n1", "n2", "n3"], undefined]);
+  expect(outgoing, "the joint configuration, then the new one").toEqual([
+    ["n1", "n2", "n3"],
+    undefined,
+  ]);
 });
 
 test("what would leave no majority that answers is refused unless it is forced", async () => {
@@ -161,7 +181,9 @@ test("what would leave no majority that answers is refused unless it is forced",
   });
   const refused = await cluster.request(leader, "DELETE", `${members}/${alive}`);
   expect(refused).toMatchObject({ status: 422, json: { code: "QUORATE_WOULD_LOSE_QUORUM" } });
-  expect(await cluster.request(leader, "DELETE", `${members}/${dead}`)).toMatchObject({ status: 200 });
+  expect(await cluster.request(leader, "DELETE", `${members}/${dead}`)).toMatchObject({
+    status: 200,
+  });
 });
 
 test("a node whose disk is gone comes back by itself, as a learner first", async () => {
@@ -189,10 +211,16 @@ test("where readmission is manual, a node whose disk is gone stays out until som
   const victim = cluster.ids.find((id) => id !== leader) ?? "";
   await cluster.wipeNode(victim);
   const storeOf = async () => (await listed(cluster)).find(({ id }) => id === victim)?.store;
-  await eventually("the leader has noticed", async () => ((await storeOf()) === "replaced" ? true : undefined));
-  expect(await cluster.request(leader, "POST", `${members}/${victim}/readmission`)).toMatchObject({ status: 200 });
+  await eventually("the leader has noticed", async () =>
+    (await storeOf()) === "replaced" ? true : undefined,
+  );
+  expect(await cluster.request(leader, "POST", `${members}/${victim}/readmission`)).toMatchObject({
+    status: 200,
+  });
   await voters(cluster, cluster.ids);
-  await eventually("it counts again", async () => ((await storeOf()) === "current" ? true : undefined));
+  await eventually("it counts again", async () =>
+    (await storeOf()) === "current" ? true : undefined,
+  );
 });
 
 test("two of three founders form no cluster, and say whom they wait for", async () => {
@@ -200,7 +228,9 @@ test("two of three founders form no cluster, and say whom they wait for", async 
   await cluster.startNode("n1");
   await cluster.startNode("n2");
   const notice = await eventually("somebody complains", () =>
-    cluster.noticesOf("n1").find(({ type, detail }) => type === "noLeader" && detail.includes("No answer: n3")),
+    cluster
+      .noticesOf("n1")
+      .find(({ type, detail }) => type === "noLeader" && detail.includes("No answer: n3")),
   );
   expect(notice.detail).toContain("forming a cluster requires all 3 voters");
   const diagnosis = await eventually("the status says so", async () => {

@@ -7,9 +7,14 @@ test("a Node as new as the manifest demands will do", () => {
   expect(nodeVersionProblem("26.0.1", ">=22.13")).toBeUndefined();
 });
 
-test.each(["20.20.2", "22.12.9"])("Node %s is too old, and the text names both versions", (found) => {
-  expect(nodeVersionProblem(found, ">=22.13")).toBe(`a cluster node requires Node >=22.13, but this is Node ${found}`);
-});
+test.each(["20.20.2", "22.12.9"])(
+  "Node %s is too old, and the text names both versions",
+  (found) => {
+    expect(nodeVersionProblem(found, ">=22.13")).toBe(
+      `a cluster node requires Node >=22.13, but this is Node ${found}`,
+    );
+  },
+);
 
 test("the manifest names the versions of Node", () => {
   expect(manifest().node).toMatch(/^>=\d+\.\d+$/);

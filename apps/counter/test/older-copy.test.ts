@@ -44,8 +44,11 @@ test.each([
   await expect(started).rejects.toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
 });
 
-test.each(["file", "sqlite"] as const)("a new cluster can be recovered from a refused copy (%s)", async (type) => {
-  const data = await refusedDirectory(type);
-  await recoverInto(`${data}-new`, data, { clusterId: "second", nodeId: "n1" });
-  await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
-});
+test.each(["file", "sqlite"] as const)(
+  "a new cluster can be recovered from a refused copy (%s)",
+  async (type) => {
+    const data = await refusedDirectory(type);
+    await recoverInto(`${data}-new`, data, { clusterId: "second", nodeId: "n1" });
+    await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
+  },
+);

@@ -18,7 +18,9 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const broker = await NatsServer.start();
   onTestFinished(() => broker.close());
   site = await Site.create();
-  onTestFailed(() => console.error(site.commands, ...Object.values(site.logs).map((log) => `\n${log.slice(-3000)}`)));
+  onTestFailed(() =>
+    console.error(site.commands, ...Object.values(site.logs).map((log) => `\n${log.slice(-3000)}`)),
+  );
   await formCluster();
   const load = startLoad();
   await load.during(() => addNodes(["n4", "n5"]));
@@ -32,7 +34,8 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   await load.stop();
 
   expect(load.mistakes).toEqual([]);
-  for (const [name, count] of load.acknowledged) expect(await site.quorate(`counter get ${name}`)).toBe(`${count}\n`);
+  for (const [name, count] of load.acknowledged)
+    expect(await site.quorate(`counter get ${name}`)).toBe(`${count}\n`);
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
@@ -61,7 +64,9 @@ async function formCluster(): Promise<void> {
     snapshots: { everyEntries: 500, retainEntries: 100 },
   });
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
-  await site.quorate(`token create operator --role admin --config ${config} --save ~/operator.token`);
+  await site.quorate(
+    `token create operator --role admin --config ${config} --save ~/operator.token`,
+  );
   await site.quorate(`token create shop --role write --config ${config} --save ~/shop.token`);
   const endpoints = all.map((id) => site.addressOf(id).http).join();
   Object.assign(site.env, {
@@ -77,7 +82,8 @@ async function addNodes(ids: readonly string[]): Promise<void> {
   site.configure(config, { members: membersOf(all), join: true }, config);
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
   await site.start(ids, config);
-  for (const id of ids) await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
+  for (const id of ids)
+    await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
   await site.quorate("members wait");
 }
 
@@ -131,12 +137,18 @@ async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Prom
   const before = new Map(acknowledged);
   await vi.waitFor(() => site.quorate("snapshot save ~/backup"), 120_000);
   const after = new Map(acknowledged);
-  site.configure("~/copy.json", { cluster: "copy", members: membersOf(["n6"]), join: false }, config);
+  site.configure(
+    "~/copy.json",
+    { cluster: "copy", members: membersOf(["n6"]), join: false },
+    config,
+  );
   await site.quorate("tls init --config ~/copy.json --directory ~/tls");
   await site.quorate("snapshot restore ~/backup --data ~/data/n6 --cluster copy --id n6");
   await site.start(["n6"], "~/copy.json");
   for (const [name, count] of before) {
-    const restored = Number(await site.quorate(`counter get ${name} --endpoints ${site.addressOf("n6").http}`));
+    const restored = Number(
+      await site.quorate(`counter get ${name} --endpoints ${site.addressOf("n6").http}`),
+    );
     expect(restored).toBeGreaterThanOrEqual(count);
     expect(restored).toBeLessThanOrEqual((after.get(name) ?? 0) + 1);
   }
@@ -153,7 +165,8 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
     `recover --data ~/data/${id} --into ~/recovered/${id} --new-cluster shop-2 --id ${id} ${flagsOf(id)}`;
   const ends = [];
   for (const id of survivors) {
-    const [, index, term] = /ends at index (\d+), term (\d+)/.exec(await site.quorate(recover(id), /Add --yes/)) ?? [];
+    const [, index, term] =
+      /ends at index (\d+), term (\d+)/.exec(await site.quorate(recover(id), /Add --yes/)) ?? [];
     ends.push({ id, index: Number(index), term: Number(term) });
   }
   const newest = ends.toSorted((a, b) => b.term - a.term || b.index - a.index)[0]?.id ?? "";
@@ -214,7 +227,9 @@ function startLoad() {
       acknowledged.set(name, calls);
     }
   };
-  const writers = ["a", "b", "c", "https"].map((name) => write(name).catch((error: unknown) => mistakes.push(error)));
+  const writers = ["a", "b", "c", "https"].map((name) =>
+    write(name).catch((error: unknown) => mistakes.push(error)),
+  );
   return {
     acknowledged,
     mistakes,
@@ -223,7 +238,9 @@ function startLoad() {
       const result = await step();
       const before = new Map(acknowledged);
       await until(
-        () => mistakes.length > 0 || [...acknowledged].every(([name, count]) => count > (before.get(name) ?? 0) + 5),
+        () =>
+          mistakes.length > 0 ||
+          [...acknowledged].every(([name, count]) => count > (before.get(name) ?? 0) + 5),
       );
       expect(mistakes).toEqual([]);
       return result;

@@ -59,7 +59,10 @@ test("a symbolic link stays, and the file behind it is written, whether it exist
 test("a pipe stays, and its reader gets the content", async () => {
   const pipe = join(temporaryDirectory(), "pipe");
   execFileSync("mkfifo", [pipe]);
-  const [text] = await Promise.all([readFile(pipe, "utf8"), writeOutputFile(pipe, ["con", "tent"], 0o600)]);
+  const [text] = await Promise.all([
+    readFile(pipe, "utf8"),
+    writeOutputFile(pipe, ["con", "tent"], 0o600),
+  ]);
   expect(text).toBe("content");
   expect(lstatSync(pipe).isFIFO()).toBe(true);
 });

@@ -16,7 +16,9 @@ test("files of the store become private, other files and the directory stay as t
   }
   expect(await makeStoreFilesPrivate(directory)).toEqual(["identity.json", "log.sqlite-wal"]);
   expect(await makeStoreFilesPrivate(directory)).toEqual([]);
-  const modes = ["identity.json", "notes.txt", "."].map((name) => statSync(join(directory, name)).mode & 0o777);
+  const modes = ["identity.json", "notes.txt", "."].map(
+    (name) => statSync(join(directory, name)).mode & 0o777,
+  );
   expect(modes).toEqual([0o600, 0o644, 0o755]);
 });
 

@@ -44,14 +44,18 @@ function isUnready(cluster: MemoryCluster, id: string, text: string): Promise<tr
 
 async function write(cluster: MemoryCluster, value: string): Promise<void> {
   await eventually("a write is acknowledged", async () => {
-    const reply = await cluster.request(await cluster.leader(), "PUT", "/v1/registers/r", { body: { value } });
+    const reply = await cluster.request(await cluster.leader(), "PUT", "/v1/registers/r", {
+      body: { value },
+    });
     return reply.status < 300 ? true : undefined;
   });
 }
 
 test("a follower that has heartbeats but not the latest entries is not ready", async () => {
   let behind = "";
-  const { cluster, follower } = await startLossy(({ type, to }) => type === "appendRequest" && to === behind);
+  const { cluster, follower } = await startLossy(
+    ({ type, to }) => type === "appendRequest" && to === behind,
+  );
   await using _ = cluster;
   await becomesReady(cluster, follower);
   behind = follower;

@@ -12,7 +12,11 @@ import type { Config } from "../src/config/types.ts";
 import { startOrRebuild } from "../src/rebuild.ts";
 
 const logger = pino({ level: "silent" });
-const damage = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "a segment is damaged", hint: "do something" });
+const damage = new QuorateError({
+  code: "QUORATE_LOG_CORRUPT",
+  message: "a segment is damaged",
+  hint: "do something",
+});
 const files = [
   "hard-state.bin",
   "identity.json",
@@ -35,7 +39,10 @@ function configWith(onCorruption: "halt" | "rebuild", http: string): Config {
     n2: { peer: "127.0.0.1:7102", http },
     n3: { peer: "127.0.0.1:7103", http: "127.0.0.1:1" },
   };
-  return checkConfig({ cluster: "demo", id: "n1", data, members, storage: { onCorruption } }, "test").config;
+  return checkConfig(
+    { cluster: "demo", id: "n1", data, members, storage: { onCorruption } },
+    "test",
+  ).config;
 }
 
 /** A start that fails with this error as long as the identity is there. */
@@ -96,7 +103,9 @@ describe("a node whose files are damaged", () => {
     async ({ status }) => {
       await expect(rebuild("rebuild", { status })).rejects.toMatchObject({
         code: "QUORATE_REBUILD_IMPOSSIBLE",
-        message: expect.stringMatching(/requires 2 of 3 nodes with intact files.*a segment is damaged/),
+        message: expect.stringMatching(
+          /requires 2 of 3 nodes with intact files.*a segment is damaged/,
+        ),
         hint: expect.stringContaining("acknowledged writes may be lost: keep"),
       });
       expect(readdirSync(data)).toHaveLength(files.length + 1);
@@ -111,7 +120,11 @@ describe("a node whose files are damaged", () => {
 });
 
 test("other errors of a start are passed on, and nothing is set aside", async () => {
-  const error = new QuorateError({ code: "QUORATE_NODE_MISMATCH", message: "not yours", hint: "none" });
+  const error = new QuorateError({
+    code: "QUORATE_NODE_MISMATCH",
+    message: "not yours",
+    hint: "none",
+  });
   await expect(rebuild("rebuild", { status: hasLeader, error })).rejects.toBe(error);
   expect(readdirSync(data)).toHaveLength(files.length + 1);
 });

@@ -71,18 +71,29 @@ class Nodes implements AsyncDisposable {
 
 test("a node that is removed while it is down learns of it, and follows when it is added again", async () => {
   await using nodes = new Nodes();
-  const stored = new Map(await Promise.all(ids.map(async (id) => [id, await nodes.start(id)] as const)));
+  const stored = new Map(
+    await Promise.all(ids.map(async (id) => [id, await nodes.start(id)] as const)),
+  );
   const before = await nodes.leader();
   const removed = ids.find((id) => id !== before.currentStatus().id) ?? "";
-  await eventually("it has the first entry", () => stored.get(removed)?.currentStatus().lastIndex || undefined);
+  await eventually(
+    "it has the first entry",
+    () => stored.get(removed)?.currentStatus().lastIndex || undefined,
+  );
   await nodes.stop(removed);
   const leader = await nodes.leader();
   await leader.changeMembership([{ type: "remove", id: removed }]);
   const others = ids.filter((id) => id !== removed);
-  await eventually("the others refuse it", () => others.every((id) => !nodes.peers.get(id)?.has(removed)) || undefined);
+  await eventually(
+    "the others refuse it",
+    () => others.every((id) => !nodes.peers.get(id)?.has(removed)) || undefined,
+  );
 
   const node = await nodes.start(removed);
-  await eventually("it knows that it was removed", () => node.currentStatus().isRemoved || undefined);
+  await eventually(
+    "it knows that it was removed",
+    () => node.currentStatus().isRemoved || undefined,
+  );
   expect(node.explain()).toContain(`${removed} was removed from the cluster`);
 
   await (await nodes.leader()).changeMembership([{ type: "addLearner", id: removed }]);

@@ -1,7 +1,15 @@
 // A node with real files and sockets: what its log says, what its sockets bear, and how it ends.
 
 import { once } from "node:events";
-import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  copyFileSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
@@ -39,12 +47,16 @@ function start(overrides: Unchecked = {}): Promise<RunningServer> {
     raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10 },
     ...overrides,
   };
-  return startServer(checkConfig(raw, "test"), { write: (line) => void lines.push(JSON.parse(line)) });
+  return startServer(checkConfig(raw, "test"), {
+    write: (line) => void lines.push(JSON.parse(line)),
+  });
 }
 
 async function increment(server: RunningServer): Promise<Record<string, unknown>> {
   return eventually("an increment is acknowledged", async () => {
-    const reply = await replyOf(await fetch(`${server.url}/v1/counters/hits/increments`, { method: "POST" }));
+    const reply = await replyOf(
+      await fetch(`${server.url}/v1/counters/hits/increments`, { method: "POST" }),
+    );
     return reply.status === 200 ? reply.json : undefined;
   });
 }
@@ -52,7 +64,13 @@ async function increment(server: RunningServer): Promise<Record<string, unknown>
 test("the log says ready with the addresses, as JSON lines that name the node", async () => {
   await using server = await start();
   const ready = lines.find(({ msg }) => msg === "ready");
-  expect(ready).toMatchObject({ level: "info", cluster: "demo", node: "n1", http: server.url, members: ["n1"] });
+  expect(ready).toMatchObject({
+    level: "info",
+    cluster: "demo",
+    node: "n1",
+    http: server.url,
+    members: ["n1"],
+  });
   expect((await fetch(`${server.url}/livez`)).status).toBe(200);
 });
 
@@ -65,7 +83,9 @@ test("a start hides files of the store that other users can read", async () => {
 });
 
 test("a node with a client address serves the binary protocol there, and says where", async () => {
-  await using server = await start({ listen: { peer: "127.0.0.1:0", http: "127.0.0.1:0", client: "127.0.0.1:0" } });
+  await using server = await start({
+    listen: { peer: "127.0.0.1:0", http: "127.0.0.1:0", client: "127.0.0.1:0" },
+  });
   expect(server.clientUrl).toMatch(/^tcp:\/\/127\.0\.0\.1:\d+$/);
   expect(lines.find(({ msg }) => msg === "ready")).toMatchObject({ client: server.clientUrl });
   await using client = connect<ServiceState>({ endpoints: [server.clientUrl ?? ""] });
@@ -80,7 +100,10 @@ test("a node behind a proxy that ends TLS is a member with the proxy's address",
   });
   await increment(server);
   const { json } = await replyOf(await fetch(`${server.url}/v1/cluster/members`));
-  expect(json).toMatchObject({ leader: { http: "https://n1.example" }, members: [{ http: "https://n1.example" }] });
+  expect(json).toMatchObject({
+    leader: { http: "https://n1.example" },
+    members: [{ http: "https://n1.example" }],
+  });
 });
 
 const everyPort = { peer: "127.0.0.1:0", http: "127.0.0.1:0", client: "127.0.0.1:0" };
@@ -89,15 +112,25 @@ test("a client port's certificate that cannot be read is named, and nothing stay
   const tls = { cert: join(directory, "missing.pem"), key: "k.pem" };
   await expect(start({ listen: everyPort, client: { tls } })).rejects.toMatchObject({
     code: "QUORATE_TLS_UNUSABLE",
-    message: expect.stringContaining(`client.tls.cert (${tls.cert}) cannot be used: it cannot be read: ENOENT`),
+    message: expect.stringContaining(
+      `client.tls.cert (${tls.cert}) cannot be used: it cannot be read: ENOENT`,
+    ),
   });
 });
 
 describe("the client port's certificate", () => {
   /** A certificate and key of a new authority in the node's files, valid for so many days. */
-  async function writeCertificate(validDays: number): Promise<{ cert: string; key: string; pem: string }> {
+  async function writeCertificate(
+    validDays: number,
+  ): Promise<{ cert: string; key: string; pem: string }> {
     const made = mkdtempSync(join(directory, "tls-"));
-    const { nodes } = await initTls({ directory: made, cluster: "demo", nodes: ["n1"], validDays, renew: false });
+    const { nodes } = await initTls({
+      directory: made,
+      cluster: "demo",
+      nodes: ["n1"],
+      validDays,
+      renew: false,
+    });
     const files = { cert: join(directory, "cert.pem"), key: join(directory, "key.pem") };
     copyFileSync(nodes[0]?.key ?? "", files.key);
     copyFileSync(nodes[0]?.cert ?? "", files.cert);
@@ -142,14 +175,24 @@ describe("the client port's certificate", () => {
     const files = { cert: write("n1.pem", own.cert), key: write("n1-key.pem", own.key), ca };
     await using server = await start({ listen: everyPort, client: { tls: files } });
     const tls = { ca: older.pem, ...older.issue({ name: "client" }) };
-    await using client = connect<ServiceState>({ endpoints: [server.clientUrl ?? ""], tls, timeoutMs: 2000 });
+    await using client = connect<ServiceState>({
+      endpoints: [server.clientUrl ?? ""],
+      tls,
+      timeoutMs: 2000,
+    });
     expect(await client.call.counters.add(hit)).toBe(1);
     write("clients.pem", newer.pem);
     const told = await eventually("a client is disconnected", () =>
       lines.find(({ msg }) => msg === "clientDisconnected"),
     );
-    expect(told).toMatchObject({ level: "warn", code: "QUORATE_CERTIFICATE_REFUSED", client: expect.any(String) });
-    await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE" });
+    expect(told).toMatchObject({
+      level: "warn",
+      code: "QUORATE_CERTIFICATE_REFUSED",
+      client: expect.any(String),
+    });
+    await expect(client.call.counters.add(hit)).rejects.toMatchObject({
+      code: "QUORATE_UNREACHABLE",
+    });
   });
 });
 
@@ -164,11 +207,19 @@ test("a restarted node has what it acknowledged", async () => {
 
 test("what a node reports while it starts is in its log, such as that its own certificate ends soon", async () => {
   const tls = join(directory, "tls");
-  const made = await initTls({ directory: tls, cluster: "demo", nodes: ["n1"], validDays: 3, renew: false });
+  const made = await initTls({
+    directory: tls,
+    cluster: "demo",
+    nodes: ["n1"],
+    validDays: 3,
+    renew: false,
+  });
   const { cert, key } = made.nodes[0] ?? {};
   await using server = await start({ transport: { type: "tcp", tls: { ca: made.ca, cert, key } } });
   expect(server.url).toContain("http");
-  expect(lines.find(({ msg }) => msg === "certificateLoaded")).toMatchObject({ validUntilMs: expect.any(Number) });
+  expect(lines.find(({ msg }) => msg === "certificateLoaded")).toMatchObject({
+    validUntilMs: expect.any(Number),
+  });
   expect(lines.find(({ msg }) => msg === "transportWarning")).toMatchObject({
     level: "warn",
     code: "QUORATE_CERTIFICATE_EXPIRING",
@@ -176,7 +227,9 @@ test("what a node reports while it starts is in its log, such as that its own ce
 });
 
 test("the configuration's lease reads reach the node", async () => {
-  await using server = await start({ raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10, leaseReads: true } });
+  await using server = await start({
+    raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10, leaseReads: true },
+  });
   await increment(server);
   const answer = await eventually("a read is answered under the lease", async () => {
     const read = await fetch(`${server.url}/v1/counters/hits?consistency=lease`);
@@ -207,7 +260,9 @@ test("the configuration's limit of the state reaches the node", async () => {
   await increment(server);
   const body = JSON.stringify({ value: "x".repeat(500) });
   const headers = { "content-type": "application/json" };
-  const reply = await replyOf(await fetch(`${server.url}/v1/registers/r`, { method: "PUT", headers, body }));
+  const reply = await replyOf(
+    await fetch(`${server.url}/v1/registers/r`, { method: "PUT", headers, body }),
+  );
   expect(reply).toMatchObject({ status: 507, json: { code: "QUORATE_STATE_FULL" } });
 });
 
@@ -217,7 +272,9 @@ test("the configuration's limits of HTTP reach the node and its listener", async
   const first = await fetch(watch);
   expect((await fetch(watch)).status).toBe(503);
   await first.body?.cancel();
-  expect((await fetch(`${server.url}/livez`, { headers: { a: "x".repeat(1000) } })).status).toBe(431);
+  expect((await fetch(`${server.url}/livez`, { headers: { a: "x".repeat(1000) } })).status).toBe(
+    431,
+  );
 });
 
 test("a running node takes a snapshot when it is told to, and shortens its log", async () => {
@@ -237,17 +294,20 @@ test("closing is idempotent and frees the address", async () => {
   await expect(fetch(`${server.url}/livez`)).rejects.toThrow("fetch failed");
 });
 
-test.each(["http", "client"])("a listen.%s in use is named, and the data directory is free afterwards", async (key) => {
-  await using first = await start();
-  const taken = new URL(first.url).host;
-  const second = { data: join(directory, "second"), listen: { ...everyPort, [key]: taken } };
-  await expect(start(second)).rejects.toMatchObject({
-    code: "QUORATE_ADDRESS_IN_USE",
-    message: `Cannot listen on ${taken} (listen.${key}): another process does.`,
-  });
-  await using again = await start({ data: join(directory, "second") });
-  expect((await fetch(`${again.url}/livez`)).status).toBe(200);
-});
+test.each(["http", "client"])(
+  "a listen.%s in use is named, and the data directory is free afterwards",
+  async (key) => {
+    await using first = await start();
+    const taken = new URL(first.url).host;
+    const second = { data: join(directory, "second"), listen: { ...everyPort, [key]: taken } };
+    await expect(start(second)).rejects.toMatchObject({
+      code: "QUORATE_ADDRESS_IN_USE",
+      message: `Cannot listen on ${taken} (listen.${key}): another process does.`,
+    });
+    await using again = await start({ data: join(directory, "second") });
+    expect((await fetch(`${again.url}/livez`)).status).toBe(200);
+  },
+);
 
 test("a data directory in use is refused", async () => {
   await using first = await start();
@@ -257,7 +317,9 @@ test("a data directory in use is refused", async () => {
 
 test("data of another cluster, and other members than at the first start, are refused", async () => {
   await (await start()).close();
-  await expect(start({ cluster: "other" })).rejects.toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+  await expect(start({ cluster: "other" })).rejects.toMatchObject({
+    code: "QUORATE_CLUSTER_MISMATCH",
+  });
   const members = {
     n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" },
     n2: { peer: "127.0.0.1:7102", http: "127.0.0.1:8102" },

@@ -16,7 +16,9 @@ test("one node alone elects itself, counts and reads its own writes", async () =
     status: 200,
     json: { value: 5, term: 1 },
   });
-  expect((await cluster.request(leader, "GET", "/v1/counters/hits")).json).toMatchObject({ value: 5 });
+  expect((await cluster.request(leader, "GET", "/v1/counters/hits")).json).toMatchObject({
+    value: 5,
+  });
   expect((await cluster.request(leader, "GET", "/readyz")).status).toBe(200);
   expect(cluster.defects).toEqual([]);
 });
@@ -24,7 +26,9 @@ test("one node alone elects itself, counts and reads its own writes", async () =
 test("a body of 1 MiB fits into the log, also if it holds nothing but fractions", async () => {
   await using cluster = await MemoryCluster.start(1);
   const body = `{"value":[${Array(260_000).fill("0.1").join(",")}]}`;
-  const { status } = await cluster.request(await cluster.leader(), "PUT", "/v1/registers/r", { body });
+  const { status } = await cluster.request(await cluster.leader(), "PUT", "/v1/registers/r", {
+    body,
+  });
   expect(status).toBe(201);
 });
 
@@ -56,7 +60,9 @@ test("P74 a request that is repeated at the next leader gets its first answer", 
   const again = await cluster.request(next, "POST", increments, request);
   expect(again.text).toBe(answer.text);
   expect(again.headers.get("idempotency-replayed")).toBe("true");
-  expect((await cluster.request(next, "GET", "/v1/counters/hits")).json).toMatchObject({ value: 7 });
+  expect((await cluster.request(next, "GET", "/v1/counters/hits")).json).toMatchObject({
+    value: 7,
+  });
 });
 
 test("all nodes come to the same state, also those that were away", async () => {
@@ -69,7 +75,9 @@ test("all nodes come to the same state, also those that were away", async () => 
   await cluster.startNode(away);
   const expected = (await cluster.request(leader, "GET", "/v1/status")).json["stateHash"];
   const hashes = await eventually("all nodes have the leader's state", async () => {
-    const statuses = await Promise.all(cluster.ids.map((id) => cluster.request(id, "GET", "/v1/status")));
+    const statuses = await Promise.all(
+      cluster.ids.map((id) => cluster.request(id, "GET", "/v1/status")),
+    );
     const found = statuses.map(({ json }) => json["stateHash"]);
     return found.every((hash) => hash === expected) ? found : undefined;
   });
@@ -110,11 +118,17 @@ test("a node whose storage fails stops answering, says so, and is no longer aliv
   await cluster.leader();
   disk.failing = true;
   const write = await cluster.request("n1", "POST", increments);
-  expect(write).toMatchObject({ status: 504, json: { code: "QUORATE_STORAGE_FAILED", outcome: "unknown" } });
+  expect(write).toMatchObject({
+    status: 504,
+    json: { code: "QUORATE_STORAGE_FAILED", outcome: "unknown" },
+  });
   expect(await cluster.request("n1", "GET", "/livez")).toMatchObject({ status: 503 });
   expect(await cluster.request("n1", "GET", "/readyz")).toMatchObject({ status: 503 });
   expect((await cluster.request("n1", "GET", "/v1/status")).status).toBe(200);
-  expect(await cluster.request("n1", "POST", increments)).toMatchObject({ status: 503, json: { outcome: "none" } });
+  expect(await cluster.request("n1", "POST", increments)).toMatchObject({
+    status: 503,
+    json: { outcome: "none" },
+  });
 });
 
 /** Storage whose writes fail while `disk.failing`. */
@@ -132,7 +146,11 @@ function failingStorage(storage: LogStorage, disk: { readonly failing: boolean }
 }
 
 function diskFull(): QuorateError {
-  return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "no space is left", hint: "Free some space." });
+  return new QuorateError({
+    code: "QUORATE_STORAGE_FAILED",
+    message: "no space is left",
+    hint: "Free some space.",
+  });
 }
 
 test("a leader that is told to stop hands over first, so that nobody waits for an election timeout", async () => {
@@ -159,7 +177,10 @@ test("a transfer to a named node makes that node the leader, and the old one poi
   const target = cluster.ids.findLast((id) => id !== old) ?? "";
   const before = (await cluster.request(old, "GET", "/v1/status")).json["term"];
   const reply = await cluster.request(old, "POST", leaderTransfer, { body: { to: target } });
-  expect(reply).toMatchObject({ status: 200, json: { leader: { id: target, http: `http://${target}.test` } } });
+  expect(reply).toMatchObject({
+    status: 200,
+    json: { leader: { id: target, http: `http://${target}.test` } },
+  });
   expect(reply.json["term"]).toBeGreaterThan(Number(before));
   expect(await cluster.leader()).toBe(target);
   const write = await cluster.request(old, "POST", increments);
@@ -170,15 +191,24 @@ test("a node that leads already and a node that nobody knows cannot be made lead
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const already = await cluster.request(leader, "POST", leaderTransfer, { body: { to: leader } });
-  expect(already).toMatchObject({ status: 409, json: { code: "QUORATE_TRANSFER_REFUSED", reason: "alreadyLeader" } });
+  expect(already).toMatchObject({
+    status: 409,
+    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "alreadyLeader" },
+  });
   const unknown = await cluster.request(leader, "POST", leaderTransfer, { body: { to: "n9" } });
-  expect(unknown).toMatchObject({ status: 422, json: { code: "QUORATE_TRANSFER_REFUSED", reason: "notAVoter" } });
+  expect(unknown).toMatchObject({
+    status: 422,
+    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "notAVoter" },
+  });
 });
 
 test("a node alone has nobody to hand its leadership to", async () => {
   await using cluster = await MemoryCluster.start(1);
   const reply = await cluster.request(await cluster.leader(), "POST", leaderTransfer);
-  expect(reply).toMatchObject({ status: 422, json: { code: "QUORATE_TRANSFER_REFUSED", reason: "noOtherVoter" } });
+  expect(reply).toMatchObject({
+    status: 422,
+    json: { code: "QUORATE_TRANSFER_REFUSED", reason: "noOtherVoter" },
+  });
 });
 
 test("a target that does not answer is given up, and the old leader goes on", async () => {
@@ -187,7 +217,10 @@ test("a target that does not answer is given up, and the old leader goes on", as
   const target = cluster.ids.find((id) => id !== leader) ?? "";
   await cluster.stopNode(target);
   const reply = await cluster.request(leader, "POST", leaderTransfer, { body: { to: target } });
-  expect(reply).toMatchObject({ status: 504, json: { code: "QUORATE_TRANSFER_ABORTED", outcome: "none" } });
+  expect(reply).toMatchObject({
+    status: 504,
+    json: { code: "QUORATE_TRANSFER_ABORTED", outcome: "none" },
+  });
   expect(await cluster.leader()).toBe(leader);
 });
 

@@ -17,7 +17,9 @@ export function actionsOf(session: Session): readonly (Action & Offer)[] {
   const offers = [
     ...ids.flatMap((id) => repairsOf(session, id)),
     ...ids.flatMap((id) => faultsOf(session, id)),
-    ...ids.flatMap((from, at) => ids.slice(at + 1).flatMap((to) => changesOfLink(session, { from, to }))),
+    ...ids.flatMap((from, at) =>
+      ids.slice(at + 1).flatMap((to) => changesOfLink(session, { from, to })),
+    ),
     ...changesOfNetwork(session, ids),
     { label: "Stop and check all writes", key: "q", run: () => session.ending.abort() },
   ].filter((offer): offer is Offer => offer !== false);
@@ -31,29 +33,48 @@ export function actionsOf(session: Session): readonly (Action & Offer)[] {
 
 function repairsOf(session: Session, id: string): readonly (Offer | false)[] {
   const condition = session.conditionOf(id);
-  const restart = (): void => void session.restart(id).catch((error: unknown) => session.story.tell(String(error)));
+  const restart = (): void =>
+    void session.restart(id).catch((error: unknown) => session.story.tell(String(error)));
   return [
     condition === "down" && { label: `Restart ${id}`, key: "r", isRepair: true, run: restart },
-    condition === "paused" && { label: `Resume ${id}`, key: "s", isRepair: true, run: () => session.resume(id) },
+    condition === "paused" && {
+      label: `Resume ${id}`,
+      key: "s",
+      isRepair: true,
+      run: () => session.resume(id),
+    },
   ];
 }
 
 function faultsOf(session: Session, target: string): readonly (Offer | false)[] {
   const condition = session.conditionOf(target);
   if (condition === "down") return [];
-  const [kill, pause, cut] = leaderOf(session.recorder.statuses)?.id === target ? ["k", "s", "p"] : [];
+  const [kill, pause, cut] =
+    leaderOf(session.recorder.statuses)?.id === target ? ["k", "s", "p"] : [];
   const hasLinks = session.network.companionsOf(target).length > 1;
   return [
     { label: "Kill", target, key: kill, run: () => session.kill(target) },
-    condition !== "paused" && { label: "Pause", target, key: pause, run: () => session.pause(target) },
+    condition !== "paused" && {
+      label: "Pause",
+      target,
+      key: pause,
+      run: () => session.pause(target),
+    },
     hasLinks && { label: "Cut off", target, key: cut, run: () => session.cutOff(target) },
   ];
 }
 
 function changesOfLink(session: Session, { from, to }: Direction): readonly (Offer | false)[] {
   const target = `${from}–${to}`;
-  const both = session.network.links.filter((link) => [link.from, link.to].every((id) => id === from || id === to));
-  const offer = (label: string, settings: LinkSettings, links = both, name = target): Offer | false => {
+  const both = session.network.links.filter((link) =>
+    [link.from, link.to].every((id) => id === from || id === to),
+  );
+  const offer = (
+    label: string,
+    settings: LinkSettings,
+    links = both,
+    name = target,
+  ): Offer | false => {
     const fault = faultOf(settings);
     const run = () => {
       session.network.set(links, settings);
@@ -63,7 +84,9 @@ function changesOfLink(session: Session, { from, to }: Direction): readonly (Off
   };
   return [
     offer("Cut", linkSettings.cut),
-    ...both.map((link) => offer(`Cut ${link.from}→${link.to}`, linkSettings.cut, [link], `${link.from}→${link.to}`)),
+    ...both.map((link) =>
+      offer(`Cut ${link.from}→${link.to}`, linkSettings.cut, [link], `${link.from}→${link.to}`),
+    ),
     offer("Lossy", linkSettings.bad),
     offer("Slow", linkSettings.slow),
     offer("Repair", linkSettings.good),
@@ -88,6 +111,11 @@ function changesOfNetwork(session: Session, ids: readonly string[]): readonly (O
       label: isGood ? "Bad network" : "Good network",
       run: () => session.setQuality(isGood ? "bad" : "good"),
     },
-    network.hasCuts && { label: "Heal all cuts", key: "h", isRepair: true, run: () => session.heal() },
+    network.hasCuts && {
+      label: "Heal all cuts",
+      key: "h",
+      isRepair: true,
+      run: () => session.heal(),
+    },
   ];
 }

@@ -51,14 +51,26 @@ export class Cluster {
   readonly #processes: NodeProcess[] = [];
   readonly #expectedExits = new WeakSet<NodeProcess>();
   #network: NetworkOrder | undefined;
-  readonly #removeDirectory = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
+  readonly #removeDirectory = (): void =>
+    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
 
-  private constructor(options: ClusterOptions, addresses: Addresses, broker: NatsServer | undefined) {
+  private constructor(
+    options: ClusterOptions,
+    addresses: Addresses,
+    broker: NatsServer | undefined,
+  ) {
     this.#options = options;
     this.broker = broker;
     this.members = Object.entries(addresses).map(([id, { peer, http, client }]) => {
       const data = join(this.#directory, id);
-      return { id, peer, url: `http://${http}`, clientUrl: `tcp://${client}`, configFile: `${data}.json`, data };
+      return {
+        id,
+        peer,
+        url: `http://${http}`,
+        clientUrl: `tcp://${client}`,
+        configFile: `${data}.json`,
+        data,
+      };
     });
     process.once("exit", this.#removeDirectory);
   }
@@ -73,15 +85,28 @@ export class Cluster {
     }
     const broker = options.transport === "nats" ? await NatsServer.start() : undefined;
     const cluster = new Cluster(options, members, broker);
-    const tls = { directory: join(cluster.#directory, "tls"), cluster: clusterName, validDays: 1, renew: false };
-    const made = options.transport === "tcp+tls" ? await initTls({ ...tls, nodes: cluster.ids }) : undefined;
+    const tls = {
+      directory: join(cluster.#directory, "tls"),
+      cluster: clusterName,
+      validDays: 1,
+      renew: false,
+    };
+    const made =
+      options.transport === "tcp+tls" ? await initTls({ ...tls, nodes: cluster.ids }) : undefined;
     for (const { id, configFile, data } of cluster.members) {
       mkdirSync(data, { recursive: true });
       const own = made?.nodes.find((node) => node.id === id);
       const transport = own
         ? { type: "tcp", tls: { ca: made?.ca, cert: own.cert, key: own.key } }
         : { type: options.transport, servers: broker && [broker.url] };
-      const config = { cluster: clusterName, id, data, members, transport, storage: { type: options.storage } };
+      const config = {
+        cluster: clusterName,
+        id,
+        data,
+        members,
+        transport,
+        storage: { type: options.storage },
+      };
       writeFileSync(configFile, JSON.stringify({ ...config, ...options.config }, undefined, 2));
     }
     return cluster;
@@ -136,7 +161,9 @@ export class Cluster {
     const node = this.launch(id);
     const late = Promise.withResolvers<never>();
     const onLate = () =>
-      late.reject(new Error(`${id} printed no ready line.\n${node.output}\nwaited ${readyWithinMs} ms`));
+      late.reject(
+        new Error(`${id} printed no ready line.\n${node.output}\nwaited ${readyWithinMs} ms`),
+      );
     const timer = setTimeout(onLate, readyWithinMs);
     await Promise.race([node.ready, late.promise]).finally(() => clearTimeout(timer));
     return node;
@@ -154,7 +181,9 @@ export class Cluster {
   async #watch(node: NodeProcess): Promise<void> {
     const status = await node.exited;
     if (this.#expectedExits.has(node)) return;
-    this.#options.onFailure?.(`${node.id} ended by itself: ${describeExit(status)}\n${node.output}`);
+    this.#options.onFailure?.(
+      `${node.id} ended by itself: ${describeExit(status)}\n${node.output}`,
+    );
   }
 
   /** Ends a member's process with SIGKILL, or as given, and resolves when it has ended. */

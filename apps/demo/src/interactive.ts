@@ -26,7 +26,11 @@ export async function runInteractive(options: {
   };
   process.stdin.setRawMode(true).on("data", onKeys).resume();
   session.startLoad();
-  for (let drawnLines = 0; !signal.aborted && !session.ending.signal.aborted; await delay(redrawEveryMs)) {
+  for (
+    let drawnLines = 0;
+    !signal.aborted && !session.ending.signal.aborted;
+    await delay(redrawEveryMs)
+  ) {
     const picture = {
       title: `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory, ${demo.network} network`,
       rows: cluster.members.map(({ id, url }) => ({ id, url, condition: session.conditionOf(id) })),
@@ -42,7 +46,9 @@ export async function runInteractive(options: {
   }
   process.stdin.off("data", onKeys).setRawMode(false).pause();
   signal.throwIfAborted();
-  console.log("\nproving: ending the load and reading every acknowledged write from each replica …\n");
+  console.log(
+    "\nproving: ending the load and reading every acknowledged write from each replica …\n",
+  );
   return session.prove();
 }
 

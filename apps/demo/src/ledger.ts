@@ -59,7 +59,8 @@ export class Ledger implements LedgerFacts {
   /** Values of counters that neither an acknowledged nor an open addition explains. */
   get duplicated(): number {
     let sum = 0;
-    for (const [name, { missing }] of this.#counters) sum += Math.max(0, missing.size - openAdditions(this, name));
+    for (const [name, { missing }] of this.#counters)
+      sum += Math.max(0, missing.size - openAdditions(this, name));
     return sum;
   }
 
@@ -79,7 +80,11 @@ export class Ledger implements LedgerFacts {
 
   /** Acknowledgements since a moment. */
   acknowledgedSince(sinceMs: number): number {
-    return this.acknowledgedAtMs.length - 1 - this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs);
+    return (
+      this.acknowledgedAtMs.length -
+      1 -
+      this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs)
+    );
   }
 
   sent(write: OpenWrite): void {
@@ -131,6 +136,11 @@ function largestGap(acknowledgedAtMs: readonly number[], window: Period): Period
   const before = acknowledgedAtMs.findLast((atMs) => atMs <= window.fromMs) ?? window.fromMs;
   const after = acknowledgedAtMs.find((atMs) => atMs >= window.toMs) ?? window.toMs;
   const inside = acknowledgedAtMs.filter((atMs) => atMs > window.fromMs && atMs < window.toMs);
-  const gaps = [...inside, after].map((toMs, each) => ({ fromMs: inside[each - 1] ?? before, toMs }));
-  return gaps.reduce((largest, gap) => (gap.toMs - gap.fromMs > largest.toMs - largest.fromMs ? gap : largest));
+  const gaps = [...inside, after].map((toMs, each) => ({
+    fromMs: inside[each - 1] ?? before,
+    toMs,
+  }));
+  return gaps.reduce((largest, gap) =>
+    gap.toMs - gap.fromMs > largest.toMs - largest.fromMs ? gap : largest,
+  );
 }

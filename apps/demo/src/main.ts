@@ -38,7 +38,9 @@ async function main(): Promise<number> {
     }
     return await run(demo);
   } catch (error) {
-    console.error(`demo: ${messageOf(error)}${error instanceof QuorateError ? ` ${error.hint}` : ""}`);
+    console.error(
+      `demo: ${messageOf(error)}${error instanceof QuorateError ? ` ${error.hint}` : ""}`,
+    );
     return codeOf(error) === "QUORATE_USAGE" ? usageExitCode : 1;
   }
 }

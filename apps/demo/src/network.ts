@@ -43,12 +43,16 @@ export class NetworkPlan {
   constructor(nodes: readonly string[], quality: NetworkQuality) {
     this.#nodes = nodes;
     this.#base = linkSettings[quality];
-    this.links = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to, ...this.#base })));
+    this.links = nodes.flatMap((from) =>
+      nodes.filter((to) => to !== from).map((to) => ({ from, to, ...this.#base })),
+    );
   }
 
   /** Changes the directions that are named. */
   set(directions: readonly Direction[], settings: LinkSettings): void {
-    this.#change((link) => (directions.some(({ from, to }) => from === link.from && to === link.to) ? settings : {}));
+    this.#change((link) =>
+      directions.some(({ from, to }) => from === link.from && to === link.to) ? settings : {},
+    );
   }
 
   /** Makes all directions good or bad; cuts remain. */
@@ -84,7 +88,9 @@ export class NetworkPlan {
   /** The nodes that are connected to this one in both directions, including itself. */
   companionsOf(id: string): readonly string[] {
     const isCut = (from: string, to: string) =>
-      this.links.some((link) => link.from === from && link.to === to && (link.cut || link.faults.drop === 1));
+      this.links.some(
+        (link) => link.from === from && link.to === to && (link.cut || link.faults.drop === 1),
+      );
     return this.#nodes.filter((other) => !isCut(id, other) && !isCut(other, id));
   }
 
@@ -94,7 +100,10 @@ export class NetworkPlan {
   }
 
   order(): NetworkOrder {
-    return { type: "network", links: this.links.filter(({ cut, faults }) => cut || faults !== none) };
+    return {
+      type: "network",
+      links: this.links.filter(({ cut, faults }) => cut || faults !== none),
+    };
   }
 
   #change(changeOf: (link: Link) => Partial<LinkSettings>): void {
@@ -104,8 +113,18 @@ export class NetworkPlan {
 
 const chance = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 const ms = v.pipe(v.number(), v.minValue(0));
-const faultsSchema = v.strictObject({ drop: chance, duplicate: chance, reorder: chance, delayMs: v.tuple([ms, ms]) });
-const linkSchema = v.strictObject({ from: v.string(), to: v.string(), cut: v.boolean(), faults: faultsSchema });
+const faultsSchema = v.strictObject({
+  drop: chance,
+  duplicate: chance,
+  reorder: chance,
+  delayMs: v.tuple([ms, ms]),
+});
+const linkSchema = v.strictObject({
+  from: v.string(),
+  to: v.string(),
+  cut: v.boolean(),
+  faults: faultsSchema,
+});
 const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
 /** In a node: applies an order to its network, and returns the answer. Throws if `message` is no order. */

@@ -34,7 +34,9 @@ export class NodeProcess {
     const child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       // Variables for a real node, such as QUORATE_DATA, would override the file of the demo.
-      env: Object.fromEntries(Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_"))),
+      env: Object.fromEntries(
+        Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_")),
+      ),
     });
     killWithParent(child);
     const [ready, exited] = [Promise.withResolvers<void>(), Promise.withResolvers<ExitStatus>()];
@@ -62,7 +64,8 @@ export class NodeProcess {
       this.faultCounts = counts;
       this.#awaiting.shift()?.(counts);
     });
-    for (const input of [child.stdout, child.stderr]) if (input !== null) createInterface({ input }).on("line", onLine);
+    for (const input of [child.stdout, child.stderr])
+      if (input !== null) createInterface({ input }).on("line", onLine);
   }
 
   get pid(): number | undefined {

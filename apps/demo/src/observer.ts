@@ -21,13 +21,17 @@ export class Observer {
   async statuses(): Promise<Statuses> {
     const asked = this.#cluster.members.filter(({ id }) => this.#cluster.isAwake(id));
     const answers = await Promise.all(asked.map(({ url }) => statusOf(url).catch(() => undefined)));
-    return new Map(asked.flatMap(({ id }, at) => (answers[at] === undefined ? [] : [[id, answers[at]]])));
+    return new Map(
+      asked.flatMap(({ id }, at) => (answers[at] === undefined ? [] : [[id, answers[at]]])),
+    );
   }
 
   /** Waits for a leader of a later term than `afterTerm`. */
   async leader(afterTerm = 0, signal?: AbortSignal): Promise<NodeStatus> {
     const what = `a leader of a later term than ${afterTerm}`;
-    return until({ what, withinMs: 20_000, signal }, async () => leaderOf(await this.statuses(), afterTerm));
+    return until({ what, withinMs: 20_000, signal }, async () =>
+      leaderOf(await this.statuses(), afterTerm),
+    );
   }
 
   /** Waits until every one of `ids` has applied the log up to `index`. */
@@ -40,13 +44,18 @@ export class Observer {
   }
 
   /** Waits until all members, or those with these ids, answer and have applied the same index, `index` or later. */
-  async settled(index: number, signal?: AbortSignal, ids: readonly string[] = this.#cluster.ids): Promise<Statuses> {
+  async settled(
+    index: number,
+    signal?: AbortSignal,
+    ids: readonly string[] = this.#cluster.ids,
+  ): Promise<Statuses> {
     const what = `all nodes to have applied the same index, ${index} or later`;
     return until({ what, withinMs: 30_000, everyMs: 50, signal }, async () => {
       const all = await this.statuses();
       const statuses = new Map([...all].filter(([id]) => ids.includes(id)));
       const applied = new Set([...statuses.values()].map(({ lastApplied }) => lastApplied));
-      const isSettled = statuses.size === ids.length && applied.size === 1 && Math.min(...applied) >= index;
+      const isSettled =
+        statuses.size === ids.length && applied.size === 1 && Math.min(...applied) >= index;
       return isSettled ? statuses : undefined;
     });
   }

@@ -51,7 +51,10 @@ const flags = {
 } as const;
 
 /** Parses the command line; undefined if it asks for help. Throws `QUORATE_USAGE`. */
-export function parseOptions(args: readonly string[], isTerminal: boolean): DemoOptions | undefined {
+export function parseOptions(
+  args: readonly string[],
+  isTerminal: boolean,
+): DemoOptions | undefined {
   const values = parse(args);
   if (values.help) return undefined;
   const once = values.once || !isTerminal;
@@ -79,7 +82,8 @@ function parse(args: readonly string[]) {
 
 function integer(name: string, text: string, least: number, most: number): number {
   const value = Number(text);
-  if (text.trim() !== "" && Number.isInteger(value) && value >= least && value <= most) return value;
+  if (text.trim() !== "" && Number.isInteger(value) && value >= least && value <= most)
+    return value;
   throw usageError(`${name} must be an integer from ${least} to ${most}, not "${text}"`);
 }
 

@@ -25,7 +25,8 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   const app = new Hono();
   app.use(async (context, next) => {
     // Another name is a sign of DNS rebinding.
-    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? "")) return next();
+    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? ""))
+      return next();
     return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
   });
   app.get("/", () => pageResponse("demo"));
@@ -36,7 +37,8 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   });
   app.post("/api/actions/:id", async (context) => {
     const action = actionsOf(session).find(({ id }) => id === context.req.param("id"));
-    if (action === undefined) return context.json({ detail: "This action is not possible now." }, 409);
+    if (action === undefined)
+      return context.json({ detail: "This action is not possible now." }, 409);
     await action.run();
     return context.body(null, 204);
   });

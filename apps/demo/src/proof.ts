@@ -48,14 +48,20 @@ export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]):
   }
 
   const acknowledged = facts.additions.length + facts.sets.length;
-  const hashes = new Set(replicas.map(({ lastApplied, stateHash }) => `${stateHash} at index ${lastApplied}`));
+  const hashes = new Set(
+    replicas.map(({ lastApplied, stateHash }) => `${stateHash} at index ${lastApplied}`),
+  );
   const problems = [
     ...(acknowledged === 0 ? ["no write was acknowledged, so there is nothing to prove"] : []),
     ...(replicas.length === 0 ? ["no replica was read"] : []),
     ...describe("lost", lost),
     ...describe("applied more than once", duplicated),
-    ...(facts.open.length === 0 ? [] : [`${facts.open.length} writes never got an answer that settles them`]),
-    ...(facts.refusals.length === 0 ? [] : [`${facts.refusals.length} writes were refused: ${facts.refusals[0]}`]),
+    ...(facts.open.length === 0
+      ? []
+      : [`${facts.open.length} writes never got an answer that settles them`]),
+    ...(facts.refusals.length === 0
+      ? []
+      : [`${facts.refusals.length} writes were refused: ${facts.refusals[0]}`]),
     ...(hashes.size <= 1 ? [] : [`the replicas differ: ${[...hashes].join("; ")}`]),
   ];
   return {
@@ -79,21 +85,28 @@ export function describeVerdict(verdict: Verdict, nodes: number): readonly strin
 
 type Findings = { readonly lost: Set<string>; readonly duplicated: Set<string> };
 
-function checkCounters(facts: LedgerFacts, replicas: readonly ReplicaContents[], { lost, duplicated }: Findings): void {
+function checkCounters(
+  facts: LedgerFacts,
+  replicas: readonly ReplicaContents[],
+  { lost, duplicated }: Findings,
+): void {
   for (const [counter, additions] of Map.groupBy(facts.additions, (addition) => addition.counter)) {
     const answers = new Set<number>();
     for (const [each, { value }] of additions.entries()) {
       // Two additions with the same answer: the state went back in between, so the first of them is gone.
-      if (answers.has(value)) lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
+      if (answers.has(value))
+        lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
       answers.add(value);
     }
     for (const { counters } of replicas) {
       const held = counters.get(counter) ?? 0;
       for (const value of answers) if (value > held) lost.add(`${counter} = ${value}`);
       const unexplained: number[] = [];
-      for (let value = 1; value <= held; value += 1) if (!answers.has(value)) unexplained.push(value);
+      for (let value = 1; value <= held; value += 1)
+        if (!answers.has(value)) unexplained.push(value);
       // Each open addition may have produced one of these values. The others come from additions that took effect twice.
-      for (const value of unexplained.slice(openAdditions(facts, counter))) duplicated.add(`${counter} = ${value}`);
+      for (const value of unexplained.slice(openAdditions(facts, counter)))
+        duplicated.add(`${counter} = ${value}`);
     }
   }
 }

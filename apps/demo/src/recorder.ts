@@ -37,7 +37,9 @@ export class Recorder {
 
   /** Reports a fault or a repair. Call it before the action: the cluster reacts within milliseconds. */
   incident(text: string, isFault: boolean, detail: string = ""): void {
-    this.#incidents = [...this.#incidents, { atMs: Date.now(), text, isFault }].slice(-keptIncidents);
+    this.#incidents = [...this.#incidents, { atMs: Date.now(), text, isFault }].slice(
+      -keptIncidents,
+    );
     this.#story.tell(text + detail);
   }
 
@@ -46,9 +48,11 @@ export class Recorder {
     for (const { id, lastIndex, lastElection } of statuses.values()) {
       this.#lastIndexes.set(id, lastIndex);
       const isNew = this.#history.elections.every(({ term }) => term !== lastElection?.term);
-      if (lastElection !== undefined && isNew) this.#history.addElection({ ...lastElection, writes: null });
+      if (lastElection !== undefined && isNew)
+        this.#history.addElection({ ...lastElection, writes: null });
     }
-    for (const election of this.#history.elections) if (election.term > this.toldTerm) this.#explain(election);
+    for (const election of this.#history.elections)
+      if (election.term > this.toldTerm) this.#explain(election);
     this.#members = [...conditions].map(([id, condition]) => this.#memberOf(id, condition));
     this.#history.sample(Date.now(), this.#members, this.#ledger.acknowledged);
   }
@@ -57,12 +61,25 @@ export class Recorder {
     const { elections, lanes, bars } = this.#history;
     const links = network.links.flatMap(({ from, to, ...settings }): Link[] => {
       const fault = faultOf(settings);
-      const isBothWays = network.links.some((back) => back.from === to && back.to === from && faultOf(back) === fault);
+      const isBothWays = network.links.some(
+        (back) => back.from === to && back.to === from && faultOf(back) === fault,
+      );
       if (fault === undefined) return [];
-      return [{ from, to, isCut: settings.cut, label: isBothWays ? fault : `${from}→${to} ${fault}` }];
+      return [
+        { from, to, isCut: settings.cut, label: isBothWays ? fault : `${from}→${to} ${fault}` },
+      ];
     });
     const total = this.#ledger.acknowledged;
-    return { timeMs: Date.now(), members: this.#members, links, problems: [], elections, lanes, bars, total };
+    return {
+      timeMs: Date.now(),
+      members: this.#members,
+      links,
+      problems: [],
+      elections,
+      lanes,
+      bars,
+      total,
+    };
   }
 
   #memberOf(id: string, condition: Condition): Member {
@@ -70,19 +87,32 @@ export class Recorder {
     const leader = leaderOf(this.statuses);
     const lacks = leader && leader.commitIndex - (this.#lastIndexes.get(id) ?? 0);
     if (status === undefined)
-      return { id, role: "away", term: 0, lacks, trouble: condition === "running" ? "not responding" : condition };
+      return {
+        id,
+        role: "away",
+        term: 0,
+        lacks,
+        trouble: condition === "running" ? "not responding" : condition,
+      };
     const trouble = condition === "running" ? undefined : condition;
     return { ...nodeOf(status), trouble, lacks: lacks && (lacks > entriesInFlight ? lacks : 0) };
   }
 
   #explain(election: Election): void {
     const { term, leaderId, wonAtMs, committedAtMs, pauseMs } = election;
-    const pause = this.#ledger.pauseAround({ fromMs: committedAtMs - pauseMs, toMs: committedAtMs });
+    const pause = this.#ledger.pauseAround({
+      fromMs: committedAtMs - pauseMs,
+      toMs: committedAtMs,
+    });
     const previous = this.#history.elections.findLast((each) => each.term < term);
     const pausedAtMs = Math.min(pause?.fromMs ?? Infinity, committedAtMs - pauseMs);
     const sinceMs = Math.max(previous?.wonAtMs ?? 0, pausedAtMs - causeWithinMs);
     const incidents = this.#incidents.filter(({ atMs }) => atMs >= sinceMs && atMs <= wonAtMs);
-    const explained = { ...election, incidents, writes: pause ? { ...pause, lost: this.#ledger.lost } : null };
+    const explained = {
+      ...election,
+      incidents,
+      writes: pause ? { ...pause, lost: this.#ledger.lost } : null,
+    };
     this.#history.addElection(explained);
     if (pause === undefined) return;
     this.toldTerm = term;

@@ -15,7 +15,10 @@ const concurrency = 16;
 export async function proveReplicas(
   cluster: Cluster,
   ledger: Ledger,
-  { signal, ids = cluster.ids }: { readonly signal?: AbortSignal; readonly ids?: readonly string[] } = {},
+  {
+    signal,
+    ids = cluster.ids,
+  }: { readonly signal?: AbortSignal; readonly ids?: readonly string[] } = {},
 ): Promise<Verdict> {
   const statuses = await new Observer(cluster).settled(ledger.lastIndex, signal, ids);
   const names = new Set(ledger.additions.map(({ counter }) => counter));
@@ -32,7 +35,10 @@ export async function proveReplicas(
 }
 
 /** Returns the values that exist, by key. */
-async function readAll<Value>(keys: ReadonlySet<string>, read: (key: string) => Promise<Value | undefined>) {
+async function readAll<Value>(
+  keys: ReadonlySet<string>,
+  read: (key: string) => Promise<Value | undefined>,
+) {
   const found = new Map<string, Value>();
   // The workers share one iterator, so each key is read once.
   const remaining = keys.values();

@@ -4,7 +4,10 @@ import { styleText } from "node:util";
 import type { NodeStatus } from "@quorate/counter";
 import type { Condition } from "./recorder.ts";
 
-type Statuses = ReadonlyMap<string, Pick<NodeStatus, "role" | "term" | "commitIndex" | "lastApplied">>;
+type Statuses = ReadonlyMap<
+  string,
+  Pick<NodeStatus, "role" | "term" | "commitIndex" | "lastApplied">
+>;
 
 type NodeRow = { readonly id: string; readonly url: string; readonly condition: Condition };
 
@@ -60,7 +63,14 @@ function nodeLine({ id, url, condition }: NodeRow, statuses: Statuses): string {
   }
   const { role, term, commitIndex, lastApplied } = status;
   const address = condition === "cut off" ? `${url}  cut off` : url;
-  const line = columns(id, role === "leader" ? "LEADER" : role, term, commitIndex, lastApplied, address);
+  const line = columns(
+    id,
+    role === "leader" ? "LEADER" : role,
+    term,
+    commitIndex,
+    lastApplied,
+    address,
+  );
   return role === "leader" ? styleText("green", line) : line;
 }
 
@@ -72,10 +82,14 @@ function columns(...cells: readonly (string | number)[]): string {
 /** Breaks a long event after its semicolons, and aligns the rest behind the time. */
 function wrap(line: string, width: number): readonly string[] {
   const end = line.length < width ? 0 : line.lastIndexOf("; ", width - 2) + 1;
-  return end === 0 ? [line] : [line.slice(0, end), ...wrap(" ".repeat(18) + line.slice(end), width)];
+  return end === 0
+    ? [line]
+    : [line.slice(0, end), ...wrap(" ".repeat(18) + line.slice(end), width)];
 }
 
 /** Cuts plain text; styled lines are made of short cells and left alone. */
 function cut(line: string, width: number): string {
-  return line.includes("\u001b") || line.length < width ? line : line.slice(0, Math.max(0, width - 1));
+  return line.includes("\u001b") || line.length < width
+    ? line
+    : line.slice(0, Math.max(0, width - 1));
 }

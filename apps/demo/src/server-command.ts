@@ -23,5 +23,7 @@ export function demoNodeCommand(): ServerCommand {
 }
 
 function commandFor(entry: string): ServerCommand {
-  return entry.endsWith(".ts") ? [process.execPath, "--conditions=quorate-source", entry] : [process.execPath, entry];
+  return entry.endsWith(".ts")
+    ? [process.execPath, "--conditions=quorate-source", entry]
+    : [process.execPath, entry];
 }

@@ -81,7 +81,12 @@ export class Session {
   }
 
   startLoad(): void {
-    this.#workload ??= new Workload({ endpoints: this.cluster.urls, ledger: this.ledger, workers, writesPerSecond });
+    this.#workload ??= new Workload({
+      endpoints: this.cluster.urls,
+      ledger: this.ledger,
+      workers,
+      writesPerSecond,
+    });
   }
 
   /** Returns the condition of a node, independent of its own status. */
@@ -118,7 +123,10 @@ export class Session {
 
   setQuality(quality: NetworkQuality): Promise<void> {
     this.network.setQuality(quality);
-    const detail = quality === "bad" ? ": messages between the nodes are lost, doubled, late and out of order" : "";
+    const detail =
+      quality === "bad"
+        ? ": messages between the nodes are lost, doubled, late and out of order"
+        : "";
     return this.changeNetwork(`network is ${quality}`, quality === "bad", detail);
   }
 
@@ -138,7 +146,9 @@ export class Session {
       await this.cluster.start(id);
     }
     await this.#successor(term);
-    this.failoversMs.push(largestGapMs(this.ledger.acknowledgedAtMs, { fromMs, toMs: performance.now() }));
+    this.failoversMs.push(
+      largestGapMs(this.ledger.acknowledgedAtMs, { fromMs, toMs: performance.now() }),
+    );
     return id;
   }
 
@@ -176,10 +186,14 @@ export class Session {
     await this.#applyNetwork();
     const { cluster, ledger } = this;
     for (const id of cluster.ids) if (cluster.isPaused(id)) this.resume(id);
-    await Promise.all(cluster.ids.filter((id) => !cluster.isRunning(id)).map((id) => this.restart(id)));
+    await Promise.all(
+      cluster.ids.filter((id) => !cluster.isRunning(id)).map((id) => this.restart(id)),
+    );
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
-    this.story.tell(`load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`);
+    this.story.tell(
+      `load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`,
+    );
     const verdict = await proveReplicas(cluster, ledger, { signal: this.#signal });
     await this.#sample();
     this.verdict = verdict;
@@ -199,7 +213,9 @@ export class Session {
    */
   get spareNodes(): number {
     const isAwake = (id: string): boolean => this.cluster.isAwake(id);
-    const groups = this.cluster.ids.filter(isAwake).map((id) => this.network.companionsOf(id).filter(isAwake).length);
+    const groups = this.cluster.ids
+      .filter(isAwake)
+      .map((id) => this.network.companionsOf(id).filter(isAwake).length);
     const majority = Math.floor(this.cluster.ids.length / 2) + 1;
     return Math.max(-1, Math.max(0, ...groups) - majority);
   }
@@ -210,13 +226,23 @@ export class Session {
 
   async #sample(): Promise<void> {
     const statuses = await this.observer.statuses();
-    this.recorder.sample(statuses, new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)])));
+    this.recorder.sample(
+      statuses,
+      new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)])),
+    );
   }
 
   /** Waits until a leader of a later term has acknowledged a write, and the story has reported it. */
   async #successor(term: number): Promise<void> {
-    const wait = { what: "a write acknowledged by a new leader", withinMs: 2 * settleWithinMs, signal: this.#signal };
-    await until(wait, () => Math.min(this.ledger.lastTerm, this.recorder.toldTerm) > term || undefined);
+    const wait = {
+      what: "a write acknowledged by a new leader",
+      withinMs: 2 * settleWithinMs,
+      signal: this.#signal,
+    };
+    await until(
+      wait,
+      () => Math.min(this.ledger.lastTerm, this.recorder.toldTerm) > term || undefined,
+    );
   }
 
   #applyNetwork(): Promise<void> {
@@ -236,6 +262,7 @@ export class Session {
       "kept away by cuts": cluster.countOf("cut"),
     };
     const texts = Object.entries(counts).map(([what, count]) => `${count} ${what}`);
-    if (Object.values(counts).some((count) => count > 0)) this.story.tell(`network: ${texts.join(", ")}`);
+    if (Object.values(counts).some((count) => count > 0))
+      this.story.tell(`network: ${texts.join(", ")}`);
   }
 }

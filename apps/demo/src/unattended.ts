@@ -48,7 +48,11 @@ async function killAndRestart(session: Session): Promise<void> {
 }
 
 /** Returns the JSON object that ends an unattended run; its shape is part of the published interface. */
-export function reportOf(demo: DemoOptions, verdict: Verdict, failoversMs: readonly number[]): object {
+export function reportOf(
+  demo: DemoOptions,
+  verdict: Verdict,
+  failoversMs: readonly number[],
+): object {
   const failoverMs = median(failoversMs);
   return {
     ok: verdict.holds,

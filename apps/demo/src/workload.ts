@@ -32,7 +32,9 @@ export class Workload {
     this.#ledger = ledger;
     this.#client = connect({ endpoints, timeoutMs: 30_000 });
     const intervalMs = (1000 * workers) / writesPerSecond;
-    this.#workers = Array.from({ length: workers }, (_, worker) => this.#work({ worker, intervalMs }));
+    this.#workers = Array.from({ length: workers }, (_, worker) =>
+      this.#work({ worker, intervalMs }),
+    );
   }
 
   /** Starts no more writes and resolves when all that were sent are settled. After `withinMs`, the others stay unsettled. */
@@ -80,7 +82,10 @@ export class Workload {
   }
 
   /** Sends a write, with the same key as often as it takes, until its outcome is known. */
-  async #settle(write: OpenWrite, send: (options: ClientCallOptions) => Promise<void>): Promise<void> {
+  async #settle(
+    write: OpenWrite,
+    send: (options: ClientCallOptions) => Promise<void>,
+  ): Promise<void> {
     const { signal } = this.#giveUp;
     const idempotencyKey = crypto.randomUUID();
     this.#ledger.sent(write);

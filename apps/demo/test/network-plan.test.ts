@@ -5,9 +5,13 @@ import { describe, expect, test } from "vitest";
 import { type LinkSettings, NetworkPlan, obey } from "../src/network.ts";
 
 const nodes = ["n1", "n2", "n3", "n4", "n5"];
-const lossy: LinkSettings = { cut: false, faults: { drop: 0.25, duplicate: 0, reorder: 0, delayMs: [5, 20] } };
+const lossy: LinkSettings = {
+  cut: false,
+  faults: { drop: 0.25, duplicate: 0, reorder: 0, delayMs: [5, 20] },
+};
 
-const cutsIn = (plan: NetworkPlan) => plan.links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`);
+const cutsIn = (plan: NetworkPlan) =>
+  plan.links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`);
 
 describe("the plan of the network", () => {
   test("knows both directions between any two nodes, and orders nothing where all are whole", () => {
@@ -33,7 +37,16 @@ describe("the plan of the network", () => {
     const plan = new NetworkPlan(nodes, "good");
     plan.partition(["n1", "n2"]);
     plan.partition(["n3"]);
-    expect(cutsIn(plan)).toEqual(["n1>n3", "n2>n3", "n3>n1", "n3>n2", "n3>n4", "n3>n5", "n4>n3", "n5>n3"]);
+    expect(cutsIn(plan)).toEqual([
+      "n1>n3",
+      "n2>n3",
+      "n3>n1",
+      "n3>n2",
+      "n3>n4",
+      "n3>n5",
+      "n4>n3",
+      "n5>n3",
+    ]);
     expect(plan.isCutOff("n3")).toBe(true);
     expect(plan.isCutOff("n1")).toBe(false);
     expect(plan.companionsOf("n1")).toEqual(["n1", "n2", "n4", "n5"]);
@@ -86,8 +99,10 @@ describe("a node that is told", () => {
     const noted = {
       ...network,
       heal: () => calls.push("heal"),
-      set: ({ from, to }: { readonly from?: string; readonly to?: string }) => calls.push(`set ${from}>${to}`),
-      cut: ({ from, to }: { readonly from?: string; readonly to?: string }) => calls.push(`cut ${from}>${to}`),
+      set: ({ from, to }: { readonly from?: string; readonly to?: string }) =>
+        calls.push(`set ${from}>${to}`),
+      cut: ({ from, to }: { readonly from?: string; readonly to?: string }) =>
+        calls.push(`cut ${from}>${to}`),
     };
     const plan = new NetworkPlan(["n1", "n2"], "good");
     plan.set([{ from: "n1", to: "n2" }], { ...lossy, cut: true });

@@ -14,7 +14,12 @@ async function startSession(...args: readonly string[]) {
   const told: string[] = [];
   const story = { tell: (line: string) => void told.push(line) };
   const { signal } = new AbortController();
-  const session = await Session.start({ demo, story, signal, onFailure: (message) => told.push(message) });
+  const session = await Session.start({
+    demo,
+    story,
+    signal,
+    onFailure: (message) => told.push(message),
+  });
   onTestFinished(() => session.close());
   /** Runs the action of a key as soon as it is possible, and returns its target. */
   const press = async (key: string): Promise<string> => {
@@ -33,7 +38,9 @@ describe("the keys", () => {
     session.startLoad();
     const first = await press("p");
     expect(session.network.isCutOff(first)).toBe(true);
-    await expect.poll(() => told.findLast((line) => line.includes("LEADER")) ?? first).not.toContain(first);
+    await expect
+      .poll(() => told.findLast((line) => line.includes("LEADER")) ?? first)
+      .not.toContain(first);
     await until({ what: "a lonely leader that steps down", withinMs: 20_000 }, async () => {
       const lonely = (await session.observer.statuses()).get(first);
       return lonely?.role !== "leader" && lonely?.leader === null ? true : undefined;
@@ -42,13 +49,19 @@ describe("the keys", () => {
     expect(session.network.hasCuts).toBe(false);
     await session.catchUp(first);
     expect((await session.prove()).problems).toEqual([]);
-    expect(told.join("\n")).toMatch(new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*kept away`));
+    expect(told.join("\n")).toMatch(
+      new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*kept away`),
+    );
   });
 
   test("a session begins when every node knows that the cluster is formed, so that any of them can be taken away", async () => {
     const { session } = await startSession("--network", "bad");
     const statuses = await session.observer.statuses();
-    expect([...statuses.values()].map(({ lastApplied }) => lastApplied > 0)).toEqual([true, true, true]);
+    expect([...statuses.values()].map(({ lastApplied }) => lastApplied > 0)).toEqual([
+      true,
+      true,
+      true,
+    ]);
   });
 
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {

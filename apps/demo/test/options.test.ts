@@ -21,7 +21,9 @@ describe("options", () => {
   });
 
   test("are read, also behind the separator that pnpm passes on", () => {
-    const args = "-- --once --nodes 5 --transport tcp --storage file --seconds 2.5 --kills 3".split(" ");
+    const args = "-- --once --nodes 5 --transport tcp --storage file --seconds 2.5 --kills 3".split(
+      " ",
+    );
     expect(parseOptions(args, true)).toEqual({
       ...defaults,
       once: true,
@@ -76,7 +78,14 @@ describe("options", () => {
 });
 
 test("the report has exactly the published members", () => {
-  const verdict = { holds: true, acknowledged: 12, lost: 0, duplicated: 0, stateHash: "abc", problems: [] };
+  const verdict = {
+    holds: true,
+    acknowledged: 12,
+    lost: 0,
+    duplicated: 0,
+    stateHash: "abc",
+    problems: [],
+  };
   expect(JSON.stringify(reportOf(defaults, verdict, [300.4, 311.6, 900]))).toBe(
     '{"ok":true,"nodes":3,"transport":"tcp","storage":"file","acknowledged":12,"lost":0,"duplicated":0,' +
       '"failover_ms":312,"state_hash":"abc"}',

@@ -70,21 +70,29 @@ const server = createServer().listen(0, "127.0.0.1", () =>
   console.log(JSON.stringify({ msg: "ready", port: server.address().port })),
 );`;
 
-test.each(["running", "paused"])("a node that is %s is gone when the demo was killed", async (state) => {
-  await withFile(listening, async (program) => {
-    const fixture = join(import.meta.dirname, "fixtures/start-node.ts");
-    const demo = spawn(process.execPath, ["--conditions=quorate-source", fixture, program, state], {
-      stdio: ["ignore", "pipe", "inherit"],
+test.each(["running", "paused"])(
+  "a node that is %s is gone when the demo was killed",
+  async (state) => {
+    await withFile(listening, async (program) => {
+      const fixture = join(import.meta.dirname, "fixtures/start-node.ts");
+      const demo = spawn(
+        process.execPath,
+        ["--conditions=quorate-source", fixture, program, state],
+        {
+          stdio: ["ignore", "pipe", "inherit"],
+        },
+      );
+      onTestFinished(() => void demo.kill("SIGKILL"));
+      const [line] = await once(createInterface({ input: demo.stdout }), "line");
+      const { port } = JSON.parse(line);
+      expect(await isListening(port)).toBe(true);
+      demo.kill("SIGKILL");
+      const gone = async (): Promise<true | undefined> =>
+        (await isListening(port)) ? undefined : true;
+      await until({ what: "the end of the node", withinMs: 10_000, everyMs: 5 }, gone);
     });
-    onTestFinished(() => void demo.kill("SIGKILL"));
-    const [line] = await once(createInterface({ input: demo.stdout }), "line");
-    const { port } = JSON.parse(line);
-    expect(await isListening(port)).toBe(true);
-    demo.kill("SIGKILL");
-    const gone = async (): Promise<true | undefined> => ((await isListening(port)) ? undefined : true);
-    await until({ what: "the end of the node", withinMs: 10_000, everyMs: 5 }, gone);
-  });
-});
+  },
+);
 
 /** Whether somebody listens there; a process that is stopped does too. */
 async function isListening(port: number): Promise<boolean> {

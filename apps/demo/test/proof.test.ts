@@ -50,7 +50,10 @@ describe("the proof fails", () => {
   });
 
   test("when one replica lacks the counter", () => {
-    expect(prove(facts(), replicas({ counters: new Map() }))).toMatchObject({ holds: false, lost: 4 });
+    expect(prove(facts(), replicas({ counters: new Map() }))).toMatchObject({
+      holds: false,
+      lost: 4,
+    });
   });
 
   test("when an addition was applied again after the last acknowledgement", () => {
@@ -76,17 +79,28 @@ describe("the proof fails", () => {
   });
 
   test("when one replica lacks a register", () => {
-    expect(prove(facts(), replicas({ registers: new Map() }))).toMatchObject({ holds: false, lost: 1 });
+    expect(prove(facts(), replicas({ registers: new Map() }))).toMatchObject({
+      holds: false,
+      lost: 1,
+    });
   });
 
   test("when one replica holds another value", () => {
     const registers = new Map([["x", { value: { worker: 2 }, revision: 9 }]]);
-    expect(prove(facts(), replicas({ registers }))).toMatchObject({ holds: false, lost: 1, duplicated: 0 });
+    expect(prove(facts(), replicas({ registers }))).toMatchObject({
+      holds: false,
+      lost: 1,
+      duplicated: 0,
+    });
   });
 
   test("when a register was set a second time, which gives it another revision", () => {
     const registers = new Map([["x", { value: { worker: 1 }, revision: 12 }]]);
-    expect(prove(facts(), replicas({ registers }))).toMatchObject({ holds: false, lost: 0, duplicated: 1 });
+    expect(prove(facts(), replicas({ registers }))).toMatchObject({
+      holds: false,
+      lost: 0,
+      duplicated: 1,
+    });
   });
 
   test("when replicas have the same writes but different states", () => {
@@ -102,7 +116,9 @@ describe("the proof fails", () => {
   });
 
   test("when a write was refused", () => {
-    expect(prove(facts({ refusals: ["QUORATE_X: no"] }), replicas({}))).toMatchObject({ holds: false });
+    expect(prove(facts({ refusals: ["QUORATE_X: no"] }), replicas({}))).toMatchObject({
+      holds: false,
+    });
   });
 
   test("when nothing was acknowledged or no replica was read", () => {

@@ -48,9 +48,12 @@ test.each([
   { values: [2, 1, 3], lost: 0, duplicated: 0 },
   { values: [1, 2, 2], lost: 1, duplicated: 0 },
   { values: [1, 4], lost: 0, duplicated: 2 },
-])("the answers $values mean $lost lost and $duplicated doubled writes", ({ values, ...counts }) => {
-  expect(ledgerOf(values.map((value) => ({ value })))).toMatchObject(counts);
-});
+])(
+  "the answers $values mean $lost lost and $duplicated doubled writes",
+  ({ values, ...counts }) => {
+    expect(ledgerOf(values.map((value) => ({ value })))).toMatchObject(counts);
+  },
+);
 
 test("an open addition explains one missing value of its own counter", () => {
   const ledger = ledgerOf([{ value: 3 }]);
@@ -76,5 +79,7 @@ test("the story waits until every counter was written under the new leader", () 
 test("the time before the load began is no pause", () => {
   expect(storyOf().at(-1)).toBe(why);
   expect(storyOf({ value: 1, atMs: 9000 }).at(-1)).toBe(why);
-  expect(storyOf({ value: 1, atMs: 5200 }, { value: 2, atMs: 5250 }).at(-1)).toContain("paused for 50 ms");
+  expect(storyOf({ value: 1, atMs: 5200 }, { value: 2, atMs: 5250 }).at(-1)).toContain(
+    "paused for 50 ms",
+  );
 });

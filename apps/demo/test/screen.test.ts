@@ -31,7 +31,10 @@ test("says where the page is", () => {
 });
 
 test("breaks the explanation of an election on a narrow terminal", () => {
-  const lines = linesOf({ ...picture, events: ["why: n3 asked n1 and n2; n1 voted for n3; none was lost"] }, 45);
+  const lines = linesOf(
+    { ...picture, events: ["why: n3 asked n1 and n2; n1 voted for n3; none was lost"] },
+    45,
+  );
   expect(lines.slice(-8, -6).map((line) => line.trim())).toEqual([
     "why: n3 asked n1 and n2; n1 voted for n3;",
     "none was lost",

@@ -9,7 +9,9 @@ describe("the largest gap between acknowledgements", () => {
   });
 
   test("ignores longer silences before and after", () => {
-    expect(largestGapMs([0, 990, 1000, 1010, 1200, 1210, 9000], { fromMs: 1005, toMs: 1205 })).toBe(190);
+    expect(largestGapMs([0, 990, 1000, 1010, 1200, 1210, 9000], { fromMs: 1005, toMs: 1205 })).toBe(
+      190,
+    );
   });
 
   test("runs to the end of the window while nothing is acknowledged", () => {

@@ -35,8 +35,8 @@ function PlaygroundView({ playground }: PageProps): JSX.Element {
       <header class="masthead">
         <h1>Quorate playground</h1>
         <p>
-          A whole Raft cluster in this page, in virtual time: the real core and node, and a seed that decides every
-          fault.
+          A whole Raft cluster in this page, in virtual time: the real core and node, and a seed
+          that decides every fault.
         </p>
       </header>
       <main>
@@ -72,7 +72,14 @@ function onKey(playground: Playground, event: KeyboardEvent): void {
     " ": () => playground.togglePlay(),
   };
   const act = actions[key];
-  if (act === undefined || playground.run.value === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (
+    act === undefined ||
+    playground.run.value === undefined ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.altKey
+  )
+    return;
   const busy = `input:not([type=range]), select, textarea${key === " " ? ", button, a, summary" : ""}`;
   if (target instanceof Element && target.matches(busy)) return;
   event.preventDefault();

@@ -23,7 +23,9 @@ export class Playground {
   /** Whether stepping stops at heartbeats too. */
   readonly showsRoutine = signal(false);
   readonly isPlaying = signal(false);
-  readonly run = computed(() => (this.phase.value.type === "finished" ? this.phase.value.run : undefined));
+  readonly run = computed(() =>
+    this.phase.value.type === "finished" ? this.phase.value.run : undefined,
+  );
   readonly step = computed(() => this.run.value?.steps[this.position.value]);
   readonly #startWorker: () => Worker;
   #worker: Worker | undefined;
@@ -42,7 +44,10 @@ export class Playground {
     try {
       this.start(await readPlaygroundLink(fragment));
     } catch (error) {
-      this.#end({ type: "refused", message: error instanceof RangeError ? error.message : String(error) });
+      this.#end({
+        type: "refused",
+        message: error instanceof RangeError ? error.message : String(error),
+      });
     }
   }
 
@@ -51,7 +56,9 @@ export class Playground {
     this.#end({ type: "running", atMs: 0 });
     const worker = this.#startWorker();
     this.#worker = worker;
-    worker.addEventListener("message", ({ data }: MessageEvent<WorkerReport>) => this.#onReport(data));
+    worker.addEventListener("message", ({ data }: MessageEvent<WorkerReport>) =>
+      this.#onReport(data),
+    );
     worker.addEventListener("error", (event) => {
       event.preventDefault();
       this.#end({ type: "refused", message: `the run could not be carried out: ${event.message}` });
@@ -68,7 +75,10 @@ export class Playground {
   async link(): Promise<string | undefined> {
     const run = this.run.value;
     if (run === undefined) return undefined;
-    return playgroundLink({ ...run.settings, script: run.script }, location.href.replace(/#.*$/, ""));
+    return playgroundLink(
+      { ...run.settings, script: run.script },
+      location.href.replace(/#.*$/, ""),
+    );
   }
 
   /** Shows a step; beyond the ends, the first or the last. */
@@ -108,7 +118,8 @@ export class Playground {
   #walk(direction: 1 | -1, isStop: (step: ShownStep) => boolean): void {
     const steps = this.#steps;
     let position = this.position.value + direction;
-    for (let step = steps[position]; step !== undefined && !isStop(step); step = steps[position]) position += direction;
+    for (let step = steps[position]; step !== undefined && !isStop(step); step = steps[position])
+      position += direction;
     this.seek(position);
   }
 

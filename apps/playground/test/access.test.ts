@@ -19,7 +19,10 @@ async function openExample(options: Parameters<Stage["page"]>[1] = {}) {
   return page;
 }
 
-for (const colorScheme of (["dark", "light"] as const).slice(0, process.env["CI"] === "true" ? 2 : 1)) {
+for (const colorScheme of (["dark", "light"] as const).slice(
+  0,
+  process.env["CI"] === "true" ? 2 : 1,
+)) {
   browserTest(`keeps the rules for accessible pages in ${colorScheme} colours`, async () => {
     const page = await openExample({ colorScheme });
     expect(await violationsIn(page)).toEqual([]);
@@ -47,7 +50,9 @@ browserTest("says roles, cut links and committed entries in words and shapes too
     /n1 follower, term 2; n2 leader, term 2; n3 \S+, term 1/,
   );
   expect(await page.getByRole("img").textContent()).toContain("cut");
-  expect(await page.getByRole("row", { name: /^n3/ }).textContent()).toMatch(/1, committed, applied/);
+  expect(await page.getByRole("row", { name: /^n3/ }).textContent()).toMatch(
+    /1, committed, applied/,
+  );
 });
 
 browserTest("gives every event as a text file", async () => {

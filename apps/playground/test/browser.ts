@@ -15,7 +15,11 @@ export async function buildPages(
 ): Promise<{ folder: string } & AsyncDisposable> {
   const folder = await mkdtemp(join(tmpdir(), "quorate-playground-"));
   const input = pages.map((page) => join(root, page));
-  await build({ root, logLevel: "warn", build: { outDir: folder, emptyOutDir: true, rolldownOptions: { input } } });
+  await build({
+    root,
+    logLevel: "warn",
+    build: { outDir: folder, emptyOutDir: true, rolldownOptions: { input } },
+  });
   return { folder, [Symbol.asyncDispose]: () => rm(folder, { recursive: true, force: true }) };
 }
 
@@ -46,7 +50,11 @@ export class Stage implements AsyncDisposable {
   }
 }
 
-const types: Readonly<Record<string, string>> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
+const types: Readonly<Record<string, string>> = {
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+};
 
 /** Serves a folder as any web server would. */
 async function serve(folder: string, stack: AsyncDisposableStack): Promise<string> {
@@ -54,7 +62,10 @@ async function serve(folder: string, stack: AsyncDisposableStack): Promise<strin
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
     const path = normalize(pathname === "/" ? "/index.html" : pathname);
     readFile(join(folder, path)).then(
-      (content) => response.writeHead(200, { "content-type": types[extname(path)] ?? "text/plain" }).end(content),
+      (content) =>
+        response
+          .writeHead(200, { "content-type": types[extname(path)] ?? "text/plain" })
+          .end(content),
       () => response.writeHead(404).end(),
     );
   });

@@ -1,13 +1,22 @@
 // A run as a story: what happened and what came of it, in words that somebody can follow.
 import { describe, expect, test } from "vitest";
-import { type Action, allFaults, faultKinds, registers, simulate, type SimulationOptions } from "@quorate/simulator";
+import {
+  type Action,
+  allFaults,
+  faultKinds,
+  registers,
+  simulate,
+  type SimulationOptions,
+} from "@quorate/simulator";
 import { cutsOf, describeAction } from "../src/run/describe-action.ts";
 import { isLandmark, isRoutine, narrate } from "../src/run/narrate.ts";
 import type { ShownStep } from "../src/run/report.ts";
 import { lanesOf } from "../src/view/cluster-view.tsx";
 import { ambientFaults, faultGroups } from "../src/view/fault-words.ts";
 
-async function storyOf(options: Partial<SimulationOptions<never, unknown, unknown>>): Promise<readonly ShownStep[]> {
+async function storyOf(
+  options: Partial<SimulationOptions<never, unknown, unknown>>,
+): Promise<readonly ShownStep[]> {
   const steps: ShownStep[] = [];
   await simulate({
     seed: 34,
@@ -40,14 +49,18 @@ describe("a story", () => {
     expect(text).toMatch(
       /A client asks n\d: write k\d[^]*has entries up to 2[^]*appendRequest in term 1: entry 2 after 1 of term 1/,
     );
-    expect(text).toMatch(/appendResponse in term 1: has everything up to 2[^]*knows entries up to 2 to be committed/);
+    expect(text).toMatch(
+      /appendResponse in term 1: has everything up to 2[^]*knows entries up to 2 to be committed/,
+    );
     expect(text).toMatch(/client \d is answered, state at index 2/);
   });
 
   test("tells a fault before what it does, and the way back", async () => {
     const script = [{ fault: "crash", node: "n3", downMs: 300, atMs: 1000 }] as const;
     const text = textOf(await storyOf({ script }));
-    expect(text).toMatch(/Fault: n3 crashes and is away for up to 300 ms\nn3 goes down\n[^]*n3 starts\n[^]*n3 serves/);
+    expect(text).toMatch(
+      /Fault: n3 crashes and is away for up to 300 ms\nn3 goes down\n[^]*n3 starts\n[^]*n3 serves/,
+    );
   });
 
   test("reports a node that is paused, and snapshots", async () => {
@@ -67,7 +80,8 @@ describe("a story", () => {
   test("has a line for every step, and says which are heartbeats only and which are worth a stop", async () => {
     const steps = await storyOf({ raft: {} });
     expect(steps.filter(({ lines }) => lines.length === 0)).toEqual([]);
-    const kinds = (each: readonly ShownStep[]) => new Set(each.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
+    const kinds = (each: readonly ShownStep[]) =>
+      new Set(each.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
     expect(kinds(steps.filter(isRoutine))).toEqual(new Set(["heartbeat"]));
     expect(textOf(steps.filter(isLandmark))).toContain("becomes leader");
     expect(textOf(steps.filter(isLandmark))).not.toContain("appendRequest");
@@ -96,19 +110,36 @@ describe("a fault in words", () => {
       action: { fault: "partition", links: ["n1>n2", "n2>n1"], forMs: 300 },
       words: "the network splits for 300 ms: n1↔n2 cut",
     },
-    { action: { fault: "oneWay", links: ["n1>n2"], forMs: 1.234 }, words: "for 1.2 ms nothing goes over n1→n2" },
-    { action: { fault: "flap", links: ["n1>n2"], periodsMs: [1, 2, 3] }, words: "n1→n2 go down and up 2 times" },
+    {
+      action: { fault: "oneWay", links: ["n1>n2"], forMs: 1.234 },
+      words: "for 1.2 ms nothing goes over n1→n2",
+    },
+    {
+      action: { fault: "flap", links: ["n1>n2"], periodsMs: [1, 2, 3] },
+      words: "n1→n2 go down and up 2 times",
+    },
     {
       action: { fault: "crashMidTurn", node: "next leader", effects: 3 },
       words: "the next leader crashes after 3 more effects",
     },
     { action: { fault: "crashAll", downMs: { n1: 5, n2: 6 } }, words: "n1, n2 crash at once" },
-    { action: { fault: "transfer", node: "n1", to: "n2" }, words: "n1 is asked to hand leadership over to n2" },
     {
-      action: { fault: "membership", node: "n1", changes: [{ type: "remove", id: "n2" }], force: false },
+      action: { fault: "transfer", node: "n1", to: "n2" },
+      words: "n1 is asked to hand leadership over to n2",
+    },
+    {
+      action: {
+        fault: "membership",
+        node: "n1",
+        changes: [{ type: "remove", id: "n2" }],
+        force: false,
+      },
       words: "n1 is asked to change the members: remove n2",
     },
-    { action: { fault: "bitRot", node: "n1", index: 7 }, words: "a bit changes on the disk of n1, in entry 7" },
+    {
+      action: { fault: "bitRot", node: "n1", index: 7 },
+      words: "a bit changes on the disk of n1, in entry 7",
+    },
   ])("$words", ({ action, words }) => {
     expect(describeAction(action)).toBe(words);
   });

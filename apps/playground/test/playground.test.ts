@@ -1,6 +1,13 @@
 // The playground in a real browser, as it is built: what a link opens, how it ends, and how one walks through it.
 import { browserTest, type Page } from "@quorate/programs/browser";
-import { noFaults, playgroundLink, readPlaygroundLink, registers, type Settings, simulate } from "@quorate/simulator";
+import {
+  noFaults,
+  playgroundLink,
+  readPlaygroundLink,
+  registers,
+  type Settings,
+  simulate,
+} from "@quorate/simulator";
 import { afterAll, beforeAll, describe, expect } from "vitest";
 import { Stage } from "./browser.ts";
 
@@ -27,9 +34,16 @@ const impatient: Settings = {
 };
 
 /** Opens a run, and resolves when it has ended. */
-async function openRun(settings: Settings, path = ""): Promise<{ page: Page; complaints: string[] }> {
+async function openRun(
+  settings: Settings,
+  path = "",
+): Promise<{ page: Page; complaints: string[] }> {
   const opened = await stage.page(await playgroundLink(settings, path));
-  await opened.page.getByRole("status").getByRole("heading").filter({ hasNotText: "Running" }).waitFor();
+  await opened.page
+    .getByRole("status")
+    .getByRole("heading")
+    .filter({ hasNotText: "Running" })
+    .waitFor();
   return opened;
 }
 
@@ -43,32 +57,46 @@ describe("a link", () => {
     [12, 5],
     [13, 7],
   ] as const) {
-    browserTest(`gives the same trace in the browser's worker as in Node: seed ${seed}, ${nodes} nodes`, async () => {
-      const inNode = await simulate({ seed, nodes, durationMs: 5000, ...registers() });
-      const { page, complaints } = await openRun(inNode.settings);
-      expect(await verdict(page)).toContain("Every property held");
-      expect(await page.getByRole("status").innerText()).toContain(inNode.traceHash);
-      expect(complaints).toEqual([]);
-    });
+    browserTest(
+      `gives the same trace in the browser's worker as in Node: seed ${seed}, ${nodes} nodes`,
+      async () => {
+        const inNode = await simulate({ seed, nodes, durationMs: 5000, ...registers() });
+        const { page, complaints } = await openRun(inNode.settings);
+        expect(await verdict(page)).toContain("Every property held");
+        expect(await page.getByRole("status").innerText()).toContain(inNode.traceHash);
+        expect(complaints).toEqual([]);
+      },
+    );
   }
 
-  browserTest("to a run that fails shows which property is broken and why, at the moment where it broke", async () => {
-    const { page, complaints } = await openRun(impatient);
-    expect(await verdict(page)).toContain("liveness does not hold");
-    expect(await page.getByRole("status").innerText()).toContain(
-      "no client was served within 100 ms after the last fault",
-    );
-    expect(await thisStep(page)).toContain("liveness does not hold");
-    expect(await page.getByLabel("Scenario").innerText()).toContain("n3 crashes and is away for up to 200 ms");
-    expect(complaints).toEqual([]);
-  });
+  browserTest(
+    "to a run that fails shows which property is broken and why, at the moment where it broke",
+    async () => {
+      const { page, complaints } = await openRun(impatient);
+      expect(await verdict(page)).toContain("liveness does not hold");
+      expect(await page.getByRole("status").innerText()).toContain(
+        "no client was served within 100 ms after the last fault",
+      );
+      expect(await thisStep(page)).toContain("liveness does not hold");
+      expect(await page.getByLabel("Scenario").innerText()).toContain(
+        "n3 crashes and is away for up to 200 ms",
+      );
+      expect(complaints).toEqual([]);
+    },
+  );
 
-  browserTest("to a run of a state machine that is wrong shows the property that it breaks", async () => {
-    const snapshots = { everyEntries: 5, retainEntries: 0 };
-    const { page } = await openRun({ ...impatient, recoveryMs: 10_000, snapshots }, "test/pages/broken.html");
-    expect(await verdict(page)).toContain("does not hold");
-    expect(await verdict(page)).not.toContain("liveness");
-  });
+  browserTest(
+    "to a run of a state machine that is wrong shows the property that it breaks",
+    async () => {
+      const snapshots = { everyEntries: 5, retainEntries: 0 };
+      const { page } = await openRun(
+        { ...impatient, recoveryMs: 10_000, snapshots },
+        "test/pages/broken.html",
+      );
+      expect(await verdict(page)).toContain("does not hold");
+      expect(await verdict(page)).not.toContain("liveness");
+    },
+  );
 
   for (const { fragment, words } of [
     { fragment: "#rain", words: "not a playground link" },
@@ -83,19 +111,30 @@ describe("a link", () => {
     });
   }
 
-  browserTest("with values that cannot be is refused in words, and its text stays text", async () => {
-    const hostile = { ...impatient, seed: "<img src=x onerror=alert(1)>" } as unknown as Settings;
-    const { page, complaints } = await openRun(hostile);
-    expect(await page.getByRole("status").innerText()).toContain("seed is <img src=x");
-    expect(await page.locator("img").count()).toBe(0);
-    expect(complaints).toEqual([]);
-  });
+  browserTest(
+    "with values that cannot be is refused in words, and its text stays text",
+    async () => {
+      const hostile = { ...impatient, seed: "<img src=x onerror=alert(1)>" } as unknown as Settings;
+      const { page, complaints } = await openRun(hostile);
+      expect(await page.getByRole("status").innerText()).toContain("seed is <img src=x");
+      expect(await page.locator("img").count()).toBe(0);
+      expect(complaints).toEqual([]);
+    },
+  );
 
-  browserTest("to a long run shows the latest 20,000 steps, and says how many are missing", async () => {
-    const { page } = await openRun({ ...impatient, durationMs: 100_000, recoveryMs: 10_000, script: [] });
-    expect(await place(page)).toContain("event 1 of 20000");
-    expect(await thisStep(page)).toMatch(/^\d{4,} earlier steps were too many to keep/);
-  });
+  browserTest(
+    "to a long run shows the latest 20,000 steps, and says how many are missing",
+    async () => {
+      const { page } = await openRun({
+        ...impatient,
+        durationMs: 100_000,
+        recoveryMs: 10_000,
+        script: [],
+      });
+      expect(await place(page)).toContain("event 1 of 20000");
+      expect(await thisStep(page)).toMatch(/^\d{4,} earlier steps were too many to keep/);
+    },
+  );
 
   browserTest("takes the place of another one while the page is open", async () => {
     const { page } = await openRun(impatient);
@@ -149,24 +188,28 @@ describe("the keyboard", () => {
   });
 });
 
-browserTest("Space plays the example that was just clicked, and does not start it again", async () => {
-  const { page } = await stage.page();
-  await page.getByRole("button", { name: "A first election" }).click();
-  await page.getByText("Every property held").waitFor();
-  await page.getByRole("button", { name: "First event" }).click();
-  await page.keyboard.press("Space");
-  await expect.poll(() => place(page)).toMatch(/event \d\d+ of/);
-});
+browserTest(
+  "Space plays the example that was just clicked, and does not start it again",
+  async () => {
+    const { page } = await stage.page();
+    await page.getByRole("button", { name: "A first election" }).click();
+    await page.getByText("Every property held").waitFor();
+    await page.getByRole("button", { name: "First event" }).click();
+    await page.keyboard.press("Space");
+    await expect.poll(() => place(page)).toMatch(/event \d\d+ of/);
+  },
+);
 
 browserTest("messages have arrow heads, and the logs are on the first screen", async () => {
   const { page } = await stage.page("", { viewport: { width: 1440, height: 900 } });
   await page.getByRole("button", { name: "The leader crashes" }).click();
   await page.getByText("Every property held").waitFor();
-  const hasHead = () => page.keyboard.press("ArrowRight").then(() => page.locator(".link .head").first().isVisible());
+  const hasHead = () =>
+    page.keyboard.press("ArrowRight").then(() => page.locator(".link .head").first().isVisible());
   await expect.poll(hasHead).toBe(true);
-  expect(await page.getByRole("table").evaluate((logs) => logs.getBoundingClientRect().bottom + scrollY)).toBeLessThan(
-    900,
-  );
+  expect(
+    await page.getByRole("table").evaluate((logs) => logs.getBoundingClientRect().bottom + scrollY),
+  ).toBeLessThan(900);
 });
 
 describe("the form", () => {
@@ -182,7 +225,12 @@ describe("the form", () => {
     await page.getByRole("button", { name: "Copy link" }).click();
     const link = await page.getByLabel("Link to this run").inputValue();
     const settings = await readPlaygroundLink(link);
-    expect(settings).toMatchObject({ seed: 77, nodes: 5, durationMs: 2000, faults: { ...noFaults, crash: 12 } });
+    expect(settings).toMatchObject({
+      seed: 77,
+      nodes: 5,
+      durationMs: 2000,
+      faults: { ...noFaults, crash: 12 },
+    });
     const { traceHash } = await simulate({ ...settings, ...registers() });
     expect(await page.getByRole("status").innerText()).toContain(traceHash);
     expect(page.url()).toBe(link);

@@ -9,9 +9,13 @@ test("the scripts of page and worker are at most 90 kB, compressed, and no file 
   await using pages = await buildPages();
   const files = readdirSync(pages.folder, { recursive: true, encoding: "utf8" });
   const read = (ending: RegExp) =>
-    files.filter((file) => ending.test(file)).map((file) => readFileSync(join(pages.folder, file), "utf8"));
+    files
+      .filter((file) => ending.test(file))
+      .map((file) => readFileSync(join(pages.folder, file), "utf8"));
   expect(read(/worker.*\.js$/)).toHaveLength(1);
-  expect(read(/\.js$/).reduce((sum, script) => sum + gzipSync(script).byteLength, 0)).toBeLessThan(90_000);
+  expect(read(/\.js$/).reduce((sum, script) => sum + gzipSync(script).byteLength, 0)).toBeLessThan(
+    90_000,
+  );
   expect(
     read(/\.(html|css|js)$/)
       .join()

@@ -54,7 +54,8 @@ export class ClientCalls {
     this.#nextNumber += 1;
     this.#pending.set(call.number, call);
     if (this.isClosed) call.cancel("QUORATE_CLOSED");
-    else if (this.#pending.size > MAX_CALLS) call.end(tooManyCalls(`${MAX_CALLS} calls of this client are under way`));
+    else if (this.#pending.size > MAX_CALLS)
+      call.end(tooManyCalls(`${MAX_CALLS} calls of this client are under way`));
     else this.#scheduleTick();
   }
 
@@ -67,7 +68,9 @@ export class ClientCalls {
     const open = this.#connections.get(endpoint);
     if (open !== undefined) return open.send(request, receiver);
     if (!isClientPort(endpoint)) return post(this.#settings, { endpoint, request, receiver });
-    const connection = new Connection(this.#settings, endpoint, () => this.#connections.delete(endpoint));
+    const connection = new Connection(this.#settings, endpoint, () =>
+      this.#connections.delete(endpoint),
+    );
     this.#connections.set(endpoint, connection);
     return connection.send(request, receiver);
   }
@@ -129,11 +132,16 @@ export class Endpoints {
 
   /** Puts a configured endpoint behind all others: it has failed, or it is another one's turn. */
   putLast(endpoint: string): void {
-    if (this.order.includes(endpoint)) this.order = [...this.order.filter((other) => other !== endpoint), endpoint];
+    if (this.order.includes(endpoint))
+      this.order = [...this.order.filter((other) => other !== endpoint), endpoint];
   }
 }
 
 /** The error for a caller that does not wait for its earlier calls. */
 export function tooManyCalls(message: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_BUSY", message, hint: "await some calls before you begin more" });
+  return new QuorateError({
+    code: "QUORATE_BUSY",
+    message,
+    hint: "await some calls before you begin more",
+  });
 }

@@ -2,12 +2,26 @@
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, encodeCall } from "@quorate/state";
-import type { Batch, Call, CallResult, Calls, PlannedCalls, Reads, Watches, WatchOptions } from "@quorate/state";
+import type {
+  Batch,
+  Call,
+  CallResult,
+  Calls,
+  PlannedCalls,
+  Reads,
+  Watches,
+  WatchOptions,
+} from "@quorate/state";
 import { ClientCalls, Endpoints } from "./calls.ts";
 import { isClientPort } from "./links/link.ts";
 import { NumberedCalls } from "./numbered-calls.ts";
 import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts";
-import type { ClientBounds, ClientCallOptions, ClientReadOptions, ConnectOptions } from "./options.ts";
+import type {
+  ClientBounds,
+  ClientCallOptions,
+  ClientReadOptions,
+  ConnectOptions,
+} from "./options.ts";
 import { type CallKind, PendingCall } from "./pending-call.ts";
 import type { ServerStatus, Transferred } from "./protocol/status.ts";
 import { QueryWatch } from "./watch-query.ts";
@@ -16,7 +30,11 @@ const STATUS_TIMEOUT_MS = 1000;
 /** How long a call with a random key is repeated: the servers recognise it for one minute by default. */
 const MAX_KEYED_MS = 30_000;
 const batching: CallKind = { name: "a batch", needsLeader: true, effect: "once" };
-const transferring: CallKind = { name: "the transfer of leadership", needsLeader: true, effect: "each time" };
+const transferring: CallKind = {
+  name: "the transfer of leadership",
+  needsLeader: true,
+  effect: "each time",
+};
 
 /**
  * Returns a client of the cluster behind `endpoints`. It connects at the first call, finds the leader and follows it. The type
@@ -59,15 +77,24 @@ export class StateClient<S> implements AsyncDisposable {
     const settings = completeConnectOptions(options);
     this.#timeoutMs = settings.timeoutMs;
     this.#calls = new ClientCalls(settings);
-    this.#numbered = settings.endpoints.some(isClientPort) ? new NumberedCalls(this.#calls) : undefined;
+    this.#numbered = settings.endpoints.some(isClientPort)
+      ? new NumberedCalls(this.#calls)
+      : undefined;
     // The compiler checks names and inputs, and so do the servers.
     this.call = namedFunctions((path) => this.#command(path)) as Calls<S, ClientCallOptions>;
-    const planned = namedFunctions((path) => (input?: unknown) => ({ path, input })) as PlannedCalls<S>;
+    const planned = namedFunctions((path) => (input?: unknown) => ({
+      path,
+      input,
+    })) as PlannedCalls<S>;
     this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
     this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
     this.watch = namedFunctions((path) => (input?: unknown, { signal }: WatchOptions = {}) => {
       checkArgument(argumentShapes.bounds, "options", { signal });
-      return new QueryWatch(this.#calls, { path, input }, { timeoutMs: this.#timeoutMs, signal }).answers();
+      return new QueryWatch(
+        this.#calls,
+        { path, input },
+        { timeoutMs: this.#timeoutMs, signal },
+      ).answers();
     }) as Watches<S>;
   }
 
@@ -91,7 +118,12 @@ export class StateClient<S> implements AsyncDisposable {
     checkArgument(argumentShapes.bounds, "options", options);
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);
-    const kind: CallKind = { name: `the status of ${address}`, needsLeader: false, effect: "none", endpoints };
+    const kind: CallKind = {
+      name: `the status of ${address}`,
+      needsLeader: false,
+      effect: "none",
+      endpoints,
+    };
     const result = await this.#begin(kind, options, STATUS_TIMEOUT_MS).send({ type: "status" });
     return answerOf(result) as ServerStatus; // made by `@quorate/server`
   }
@@ -106,7 +138,9 @@ export class StateClient<S> implements AsyncDisposable {
   async transferLeadership(to?: string, options: ClientBounds = {}): Promise<Transferred> {
     checkArgument(argumentShapes.memberId, "to", to);
     checkArgument(argumentShapes.bounds, "options", options);
-    return answerOf(await this.#begin(transferring, options).send({ type: "transfer", to })) as Transferred; // the same
+    return answerOf(
+      await this.#begin(transferring, options).send({ type: "transfer", to }),
+    ) as Transferred; // the same
   }
 
   /** Ends all calls with `QUORATE_CLOSED`, and all watches. Idempotent. */
@@ -127,11 +161,16 @@ export class StateClient<S> implements AsyncDisposable {
       answerOf(await this.#submit(kind, { path, input }, options));
   }
 
-  #submit(kind: CallKind, call: Call | readonly Call[], options: ClientCallOptions | undefined): Promise<CallResult> {
+  #submit(
+    kind: CallKind,
+    call: Call | readonly Call[],
+    options: ClientCallOptions | undefined,
+  ): Promise<CallResult> {
     checkArgument(argumentShapes.call, "options", options);
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
     const isKeyed = idempotencyKey !== undefined;
-    if (!isKeyed && this.#numbered !== undefined) return this.#numbered.submit(kind, call, { timeoutMs, signal });
+    if (!isKeyed && this.#numbered !== undefined)
+      return this.#numbered.submit(kind, call, { timeoutMs, signal });
     const entry = encodeCall(call, { key: idempotencyKey ?? randomKey() });
     const bounds = { timeoutMs: isKeyed ? timeoutMs : Math.min(timeoutMs, MAX_KEYED_MS), signal };
     return new PendingCall(this.#calls, kind, bounds).send({ type: "entry", entry });
@@ -140,16 +179,35 @@ export class StateClient<S> implements AsyncDisposable {
   #query(path: string) {
     return async (input?: unknown, options: ClientReadOptions = {}): Promise<unknown> => {
       checkArgument(argumentShapes.read, "options", options);
-      const { consistency = "linearizable", forward = false, minIndex = 0, maxAgeMs = Infinity } = options;
+      const {
+        consistency = "linearizable",
+        forward = false,
+        minIndex = 0,
+        maxAgeMs = Infinity,
+      } = options;
       // A node waits no longer than its client.
-      const conditions = { consistency, forward, minIndex, maxAgeMs, timeoutMs: options.timeoutMs ?? this.#timeoutMs };
-      const kind: CallKind = { name: path, needsLeader: consistency !== "stale" && !forward, effect: "none" };
+      const conditions = {
+        consistency,
+        forward,
+        minIndex,
+        maxAgeMs,
+        timeoutMs: options.timeoutMs ?? this.#timeoutMs,
+      };
+      const kind: CallKind = {
+        name: path,
+        needsLeader: consistency !== "stale" && !forward,
+        effect: "none",
+      };
       const call = encodeCall({ path, input });
       return answerOf(await this.#begin(kind, options).send({ type: "query", call, conditions }));
     };
   }
 
-  #begin(kind: CallKind, { timeoutMs, signal }: ClientBounds, defaultMs = this.#timeoutMs): PendingCall {
+  #begin(
+    kind: CallKind,
+    { timeoutMs, signal }: ClientBounds,
+    defaultMs = this.#timeoutMs,
+  ): PendingCall {
     return new PendingCall(this.#calls, kind, { timeoutMs: timeoutMs ?? defaultMs, signal });
   }
 }
@@ -172,5 +230,7 @@ function members(make: (name: string) => unknown): object {
 
 /** Without the time: the clocks of browsers are wrong too often. */
 function randomKey(): string {
-  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("-");
+  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join(
+    "-",
+  );
 }

@@ -1,7 +1,12 @@
 // The public interface of @quorate/client.
 
 export { connect, StateClient } from "./connect.ts";
-export type { ClientBounds, ClientCallOptions, ClientReadOptions, ConnectOptions } from "./options.ts";
+export type {
+  ClientBounds,
+  ClientCallOptions,
+  ClientReadOptions,
+  ConnectOptions,
+} from "./options.ts";
 export type { ServerStatus, Transferred } from "./protocol/status.ts";
 export type { TlsOptions } from "./links/sockets.ts";
 export type { FetchFunction } from "./links/http.ts";

@@ -43,22 +43,35 @@ export class NumberedCalls {
   }
 
   /** Resolves with the result of a command, which takes effect once. Throws `QUORATE_DATA_INVALID`, or rejects as `PendingCall`. */
-  submit(kind: CallKind, given: Command, bounds: CallBounds, lostSessions = 0): Promise<CallResult> {
+  submit(
+    kind: CallKind,
+    given: Command,
+    bounds: CallBounds,
+    lostSessions = 0,
+  ): Promise<CallResult> {
     // The caller may change its input after this function has returned. A repetition comes from the bytes that were sent.
-    const command = this.#session === undefined && lostSessions === 0 ? copyCallOrBatch(given) : given;
+    const command =
+      this.#session === undefined && lostSessions === 0 ? copyCallOrBatch(given) : given;
     const pending = new PendingCall(this.#calls, kind, bounds);
     const send = (): void => {
       if (pending.isOver) return;
       const session = this.#session;
       if (session === undefined) return this.#waitForSession(pending, send);
       const name = session.caller.next();
-      if (name === undefined) return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
+      if (name === undefined)
+        return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
       session.underWay += 1;
       this.#named += 1;
       let entry: Uint8Array;
       const onEnd = (error?: unknown): Promise<CallResult> | undefined => {
-        if (!this.#settle(session, name.sequence, error) || lostSessions === MAX_LOST_SESSIONS) return undefined;
-        return this.submit(kind, decodeCallOrBatch(entry), { ...bounds, ...this.#timeLeft(pending) }, lostSessions + 1);
+        if (!this.#settle(session, name.sequence, error) || lostSessions === MAX_LOST_SESSIONS)
+          return undefined;
+        return this.submit(
+          kind,
+          decodeCallOrBatch(entry),
+          { ...bounds, ...this.#timeLeft(pending) },
+          lostSessions + 1,
+        );
       };
       // V8 allocates a function that is written in such an assignment in its old generation, where it keeps its call alive.
       pending.onEnd = onEnd;
@@ -102,7 +115,9 @@ export class NumberedCalls {
   async #open(call: PendingCall): Promise<void> {
     let failure: unknown;
     try {
-      const number = Number(answerOf(await call.send({ type: "entry", entry: encodeOpenSession() })));
+      const number = Number(
+        answerOf(await call.send({ type: "entry", entry: encodeOpenSession() })),
+      );
       this.#session = { number, caller: new CallerSession(number), underWay: 0 };
     } catch (error) {
       failure = error;
@@ -136,6 +151,8 @@ export class NumberedCalls {
 
   /** Sends an entry without waiting for its result. If it gets lost, the servers discard the session later. */
   #post(entry: Uint8Array): void {
-    new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS }).send({ type: "entry", entry }).catch(() => {});
+    new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS })
+      .send({ type: "entry", entry })
+      .catch(() => {});
   }
 }

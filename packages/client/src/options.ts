@@ -29,7 +29,9 @@ export type ConnectOptions = Credentials & {
 };
 
 /** Options of `connect` with their defaults. */
-export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials>> & { readonly credentials: Credentials };
+export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials>> & {
+  readonly credentials: Credentials;
+};
 
 /** When a client gives up. */
 export type ClientBounds = {
@@ -51,14 +53,32 @@ export type ClientCallOptions = ClientBounds & {
 /** Options of a query. By default it is linearizable, and the leader answers it. */
 export type ClientReadOptions = ClientBounds & Partial<Omit<ReadConditions, "timeoutMs">>;
 
-const { callback, duration, flag, is, listOf, object, oneOf, optional, port, signal, text, wholeNumber } = shape;
+const {
+  callback,
+  duration,
+  flag,
+  is,
+  listOf,
+  object,
+  oneOf,
+  optional,
+  port,
+  signal,
+  text,
+  wholeNumber,
+} = shape;
 
 const connectOptions = object<Omit<ConnectOptions, "token">>({
   insecure: optional(flag),
   endpoints: listOf(text),
   timeoutMs: optional(duration),
   tls: optional(
-    object<TlsOptions>({ ca: optional(text), cert: optional(text), key: optional(text), servername: optional(text) }),
+    object<TlsOptions>({
+      ca: optional(text),
+      cert: optional(text),
+      key: optional(text),
+      servername: optional(text),
+    }),
   ),
   fetch: optional(callback),
   dial: optional(callback),
@@ -76,21 +96,40 @@ const readOptions = object<ClientReadOptions>({
 });
 
 /** The arguments of a client's functions. Each may be undefined. */
-export const argumentShapes: Readonly<Record<"call" | "read" | "bounds" | "memberId", shape.Shape>> = {
+export const argumentShapes: Readonly<
+  Record<"call" | "read" | "bounds" | "memberId", shape.Shape>
+> = {
   call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(text) })),
   read: optional(readOptions),
   bounds: optional(object<ClientBounds>(bounds)),
-  memberId: optional(is("the id of a member", (id) => typeof id === "string" && id !== "" && id.isWellFormed())),
+  memberId: optional(
+    is("the id of a member", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
+  ),
 };
 
 /** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`. */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
   check(connectOptions, { name: "", value: options, hint: "correct this option of connect" });
   const endpoints = [...new Set(options.endpoints.map(endpointOf))];
-  if (endpoints.length === 0) throw invalid("endpoints is empty", "give the address of at least one node");
-  const { timeoutMs = 10_000, clock = systemClock, random = Math.random, tls, dial = socketDial(tls) } = options;
+  if (endpoints.length === 0)
+    throw invalid("endpoints is empty", "give the address of at least one node");
+  const {
+    timeoutMs = 10_000,
+    clock = systemClock,
+    random = Math.random,
+    tls,
+    dial = socketDial(tls),
+  } = options;
   for (const endpoint of endpoints) tokenFor(endpoint, options);
-  return { endpoints, timeoutMs, clock, random, dial, fetch: fetchWith(options), credentials: options };
+  return {
+    endpoints,
+    timeoutMs,
+    clock,
+    random,
+    dial,
+    fetch: fetchWith(options),
+    credentials: options,
+  };
 }
 
 /** Returns an endpoint in the form in which endpoints are compared. Throws `QUORATE_OPTIONS_INVALID`. */
@@ -98,12 +137,15 @@ export function endpointOf(address: string): string {
   const url = URL.parse(address);
   const subject = `the endpoint "${address}"`;
   if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
-    const hint = "write it as tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
+    const hint =
+      "write it as tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
     throw invalid(`${subject} is no address of a node`, hint);
   }
   const endpoint = `${url.protocol}//${url.host}`;
-  if (!/^\/?$/.test(url.pathname + url.search + url.hash)) throw invalid(`${subject} has a path`, `write ${endpoint}`);
-  if (isClientPort(endpoint) && url.port === "") throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
+  if (!/^\/?$/.test(url.pathname + url.search + url.hash))
+    throw invalid(`${subject} has a path`, `write ${endpoint}`);
+  if (isClientPort(endpoint) && url.port === "")
+    throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
   return endpoint;
 }
 

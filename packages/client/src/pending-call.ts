@@ -35,7 +35,12 @@ const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 /** The node works, but does not lead, or not any longer. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
 /** The node works, but has too much to do: others cannot help. */
-const overloaded = new Set(["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL", "QUORATE_SESSION_WINDOW"]);
+const overloaded = new Set([
+  "QUORATE_BUSY",
+  "QUORATE_RATE_LIMITED",
+  "QUORATE_STORAGE_FULL",
+  "QUORATE_SESSION_WINDOW",
+]);
 
 /** A call from its beginning to its end. */
 export class PendingCall {
@@ -129,8 +134,18 @@ export class PendingCall {
   /** Ends the call because its caller does not wait any longer. */
   cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
     const message = `${this.#kind.name} was ${code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted"}`;
-    const hint = this.#isUnknown ? "it may still take effect: read back before you repeat it" : "it has no effect";
-    this.end(new QuorateError({ code, message, hint, outcome: this.#isUnknown ? "unknown" : "none", cause }));
+    const hint = this.#isUnknown
+      ? "it may still take effect: read back before you repeat it"
+      : "it has no effect";
+    this.end(
+      new QuorateError({
+        code,
+        message,
+        hint,
+        outcome: this.#isUnknown ? "unknown" : "none",
+        cause,
+      }),
+    );
   }
 
   /** Ends the call without a result. */
@@ -149,7 +164,10 @@ export class PendingCall {
       result = decodeResult(answer);
       if (result.type === "refused") this.#checkRefusal(result);
     } catch (error) {
-      return this.onFailure(attempt, isQuorateError(error) ? error : unreadable(attempt.endpoint, error));
+      return this.onFailure(
+        attempt,
+        isQuorateError(error) ? error : unreadable(attempt.endpoint, error),
+      );
     }
     this.#calls.onResult(result, this.#kind);
     if (this.#kind.needsLeader && this.#endpoints.first(true) !== attempt.endpoint) {
@@ -201,7 +219,10 @@ export class PendingCall {
 
   /** True if another attempt would have the same end, or is not permitted. */
   #isFinal(error: QuorateError): boolean {
-    return !error.retryable || (this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error)));
+    return (
+      !error.retryable ||
+      (this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error)))
+    );
   }
 
   #ask(endpoint: string, nowMs?: number): void {
@@ -226,7 +247,8 @@ export class PendingCall {
     const next = this.#endpoints.order.find((endpoint) => !this.#hasTried(endpoint));
     if (next === undefined) return this.#pause();
     // If all calls to a leader that hangs searched for the next one, they would flood the others. One that finds it wakes all.
-    if (isSearch && needsLeader && !this.#calls.maySearch()) return this.#wakeIn(MAX_SEARCH_PAUSE_MS);
+    if (isSearch && needsLeader && !this.#calls.maySearch())
+      return this.#wakeIn(MAX_SEARCH_PAUSE_MS);
     this.#ask(next);
   }
 
@@ -257,7 +279,8 @@ export class PendingCall {
   /** Throws refusals that are temporary, and that of a lost session if the call certainly had no effect. */
   #checkRefusal(result: Extract<CallResult, { type: "refused" }>): void {
     if (overloaded.has(result.code)) answerOf(result);
-    if (result.code !== "QUORATE_SESSION_UNKNOWN" || this.#mayHaveEffect || this.#open.length > 1) return;
+    if (result.code !== "QUORATE_SESSION_UNKNOWN" || this.#mayHaveEffect || this.#open.length > 1)
+      return;
     const message = "the session was closed, or was not used for too long";
     const hint = "repeat the call in a new session: it had no effect in this one";
     throw new QuorateError({ code: result.code, message, hint, outcome: "none" });
@@ -272,8 +295,11 @@ export class PendingCall {
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
     const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
-    if (this.#isUnknown) return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
-    const code = errors.some((error) => aboutLeader.has(error.code)) ? "QUORATE_NO_LEADER" : "QUORATE_UNREACHABLE";
+    if (this.#isUnknown)
+      return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
+    const code = errors.some((error) => aboutLeader.has(error.code))
+      ? "QUORATE_NO_LEADER"
+      : "QUORATE_UNREACHABLE";
     return errors.find(isDecision) ?? new QuorateError({ code, ...facts });
   }
 }
@@ -306,7 +332,8 @@ function isDecision({ code }: QuorateError): boolean {
 /** Returns the endpoint of the leader that a node names, reached in the way in which that node was. */
 function leaderIn({ code, details }: QuorateError, asked: string): string | undefined {
   const address = code === "QUORATE_NOT_LEADER" ? details["address"] : undefined;
-  const url = typeof address === "string" ? URL.parse(`${new URL(asked).protocol}//${address}`) : null;
+  const url =
+    typeof address === "string" ? URL.parse(`${new URL(asked).protocol}//${address}`) : null;
   return url === null ? undefined : `${url.protocol}//${url.host}`;
 }
 
@@ -321,10 +348,20 @@ function withUnknownOutcome(cause: QuorateError): QuorateError {
 function unreadable(endpoint: string, cause: unknown): QuorateError {
   const message = `the answer of ${endpoint} cannot be read`;
   const hint = "use a client and servers of compatible versions";
-  return new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, outcome: "unknown", cause });
+  return new QuorateError({
+    code: "QUORATE_ANSWER_INVALID",
+    message,
+    hint,
+    outcome: "unknown",
+    cause,
+  });
 }
 
 function tooLarge(name: string, sizeBytes: number): QuorateError {
   const message = `${name} has ${sizeBytes} bytes, the limit is ${maxContentBytes}`;
-  return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint: "nothing was sent; use a smaller input" });
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message,
+    hint: "nothing was sent; use a smaller input",
+  });
 }

@@ -3,7 +3,14 @@
 
 import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { answerOf, type Call, type Data, decodeResult, encodeCall, isSameData } from "@quorate/state";
+import {
+  answerOf,
+  type Call,
+  type Data,
+  decodeResult,
+  encodeCall,
+  isSameData,
+} from "@quorate/state";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { CallBounds } from "./pending-call.ts";
@@ -72,11 +79,17 @@ export class QueryWatch implements Receiver {
       if (result.index < this.#index) return;
       this.#index = result.index;
       // The answers come from `decodeResult`.
-      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data)) return;
+      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data))
+        return;
       this.#latest = { answer };
       this.#news.resolve();
     } catch (cause) {
-      const facts = { code: "QUORATE_CLOSED", message: "the watch has ended", hint: "watch again", cause };
+      const facts = {
+        code: "QUORATE_CLOSED",
+        message: "the watch has ended",
+        hint: "watch again",
+        cause,
+      };
       this.onLost(isQuorateError(cause) ? cause : new QuorateError(facts));
     }
   }
@@ -92,7 +105,8 @@ export class QueryWatch implements Receiver {
     this.#failing ??= { sinceMs: clock.now(), rounds: 0 };
     const nextMs = clock.now() + pauseMs(this.#failing.rounds, { ...PAUSE, random });
     this.#failing.rounds += 1;
-    if (nextMs >= this.#failing.sinceMs + timeoutMs) return this.#end(watchLost(this.#call, timeoutMs, cause));
+    if (nextMs >= this.#failing.sinceMs + timeoutMs)
+      return this.#end(watchLost(this.#call, timeoutMs, cause));
     this.#cancelTimer = clock.schedule(nextMs, () => this.#ask());
   }
 
@@ -127,6 +141,7 @@ export class QueryWatch implements Receiver {
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {
   const message = `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; the last error: ${cause.message}`;
-  const hint = "check that the nodes are running and that the endpoints are correct, then watch again";
+  const hint =
+    "check that the nodes are running and that the endpoints are correct, then watch again";
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause });
 }

@@ -13,7 +13,10 @@ import { VirtualClock } from "./virtual-clock.ts";
 type Shop = {
   readonly counters: {
     readonly commands: {
-      readonly add: (tables: never, input: { readonly name: string; readonly by: number }) => number;
+      readonly add: (
+        tables: never,
+        input: { readonly name: string; readonly by: number },
+      ) => number;
     };
     readonly queries: { readonly get: (tables: never, name: string) => number | undefined };
   };
@@ -21,9 +24,13 @@ type Shop = {
 
 test("names, inputs and answers have the types of the state", () => {
   const client = connect<Shop>({ endpoints: ["http://a"] });
-  expectTypeOf(client.call.counters.add).parameter(0).toEqualTypeOf<{ readonly name: string; readonly by: number }>();
+  expectTypeOf(client.call.counters.add)
+    .parameter(0)
+    .toEqualTypeOf<{ readonly name: string; readonly by: number }>();
   expectTypeOf(client.read.counters.get).returns.resolves.toEqualTypeOf<number | undefined>();
-  expectTypeOf(client.watch.counters.get).returns.toEqualTypeOf<AsyncIterableIterator<number | undefined>>();
+  expectTypeOf(client.watch.counters.get).returns.toEqualTypeOf<
+    AsyncIterableIterator<number | undefined>
+  >();
   // @ts-expect-error there is no such command
   void client.call.counters.subtract;
 });
@@ -37,9 +44,17 @@ test("an async function can return the functions of a client", async () => {
 test.each<[string, unknown, RegExp]>([
   ["no options", undefined, /^the argument with the options must be an object, not undefined/],
   ["no endpoints", { endpoints: [] }, /^endpoints is empty/],
-  ["another protocol", { endpoints: ["ftp://a"] }, /^the endpoint "ftp:\/\/a" is no address of a node/],
+  [
+    "another protocol",
+    { endpoints: ["ftp://a"] },
+    /^the endpoint "ftp:\/\/a" is no address of a node/,
+  ],
   ["a path", { endpoints: ["http://a/v1"] }, /^the endpoint "http:\/\/a\/v1" has a path/],
-  ["a client port without a port", { endpoints: ["tcp://a"] }, /^the endpoint "tcp:\/\/a" has no port/],
+  [
+    "a client port without a port",
+    { endpoints: ["tcp://a"] },
+    /^the endpoint "tcp:\/\/a" has no port/,
+  ],
   ["a time of a wrong type", { endpoints: ["tcp://a:1"], timeoutMs: "1s" }, /^timeoutMs must be /],
 ])("%s: the options are refused with the remedy", (_, options, message) => {
   const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
@@ -57,11 +72,23 @@ test("where there are no sockets, calls reject with the reason", async () => {
 });
 
 /** The channel to a node that never answers. */
-const channel = { write: () => true, end() {}, destroy() {}, pause() {}, resume() {}, bufferedBytes: () => 0 };
+const channel = {
+  write: () => true,
+  end() {},
+  destroy() {},
+  pause() {},
+  resume() {},
+  bufferedBytes: () => 0,
+};
 
 test("a client has at most 20,000 calls under way", async () => {
-  const client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock: new VirtualClock() });
-  const read = () => client.read.counters.get("hits", { consistency: "stale" }).catch((error: unknown) => error);
+  const client = connect<Shop>({
+    endpoints: ["tcp://a:1"],
+    dial: () => channel,
+    clock: new VirtualClock(),
+  });
+  const read = () =>
+    client.read.counters.get("hits", { consistency: "stale" }).catch((error: unknown) => error);
   const calls = Array.from({ length: 20_000 }, read);
   expect(await read()).toMatchObject({ code: "QUORATE_BUSY", outcome: "none" });
   await client.close();
@@ -72,17 +99,25 @@ test("a command that waits for the session of an earlier one ends at its own dea
   const clock = new VirtualClock();
   await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
   client.call.counters.add({ name: "hits", by: 1 }).catch(() => {});
-  const hurried = clock.settle(client.call.counters.add({ name: "hits", by: 1 }, { timeoutMs: 100 }));
+  const hurried = clock.settle(
+    client.call.counters.add({ name: "hits", by: 1 }, { timeoutMs: 100 }),
+  );
   await expect(hurried).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE", outcome: "none" });
   await expect(hurried).rejects.toThrow("tcp://a:1 has not answered yet");
   expect(clock.now()).toBeLessThan(200);
 });
 
 test("a command is refused at once if there is no room for the call that opens its session", async () => {
-  await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, timeoutMs: 3000 });
+  await using client = connect<Shop>({
+    endpoints: ["tcp://a:1"],
+    dial: () => channel,
+    timeoutMs: 3000,
+  });
   for (let count = 1; count < 20_000; count += 1) client.read.counters.get("hits").catch(() => {});
   const startMs = performance.now();
-  await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject({ code: "QUORATE_BUSY" });
+  await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject({
+    code: "QUORATE_BUSY",
+  });
   expect(performance.now() - startMs).toBeLessThan(2000);
 });
 
@@ -112,9 +147,15 @@ async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>>
 }
 
 test("a client does not keep a watch that was aborted between two answers", async () => {
-  const piece = streamPiece(encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 }));
+  const piece = streamPiece(
+    encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 }),
+  );
   const fetch = async () => new Response(piece, { headers: { "content-type": contentType } });
-  await using client = connect<Shop>({ endpoints: ["http://a:1"], fetch, clock: new VirtualClock() });
+  await using client = connect<Shop>({
+    endpoints: ["http://a:1"],
+    fetch,
+    clock: new VirtualClock(),
+  });
   const input = await abortedInput(client);
   await nextTurn();
   setFlagsFromString("--expose-gc");

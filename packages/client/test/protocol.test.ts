@@ -19,13 +19,27 @@ const double = (value: number): string => {
   return hex(bytes);
 };
 const call = encodeCall({ path: "c.get" });
-const conditions = { consistency: "stale", forward: false, minIndex: 5, maxAgeMs: Infinity, timeoutMs: 1000 } as const;
+const conditions = {
+  consistency: "stale",
+  forward: false,
+  minIndex: 5,
+  maxAgeMs: Infinity,
+  timeoutMs: 1000,
+} as const;
 
 describe("requests", () => {
   test.each<[ClientRequest, number, string]>([
     [{ type: "entry", entry: Uint8Array.of(0x14) }, 1, "14"],
-    [{ type: "query", call, conditions }, 2, `02${double(5)}${double(Infinity)}${double(1000)}${hex(call)}`],
-    [{ type: "watch", call, minIndex: 5 }, 3, `02${double(5)}${double(Infinity)}${double(0)}${hex(call)}`],
+    [
+      { type: "query", call, conditions },
+      2,
+      `02${double(5)}${double(Infinity)}${double(1000)}${hex(call)}`,
+    ],
+    [
+      { type: "watch", call, minIndex: 5 },
+      3,
+      `02${double(5)}${double(Infinity)}${double(0)}${hex(call)}`,
+    ],
     [{ type: "cancel" }, 4, ""],
     [{ type: "status" }, 5, ""],
     [{ type: "transfer", to: "b" }, 6, "62"],
@@ -67,7 +81,11 @@ describe("messages", () => {
   });
 
   test("all messages are read as they were written, frame after frame", () => {
-    const message = fc.record({ id: fc.maxSafeNat(), kind: fc.nat(255), content: fc.uint8Array({ maxLength: 5000 }) });
+    const message = fc.record({
+      id: fc.maxSafeNat(),
+      kind: fc.nat(255),
+      content: fc.uint8Array({ maxLength: 5000 }),
+    });
     const writer = new MessageWriter("requests");
     fc.assert(
       fc.property(fc.array(message, { maxLength: 20 }), (messages) => {
@@ -80,10 +98,13 @@ describe("messages", () => {
     );
   });
 
-  test.each(["00", "0000000900", "00000008000000000000000000", "ffffffff"])("the payload %s is refused", (payload) => {
-    const refused = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
-    expect(() => new MessageReader(Buffer.from(payload, "hex")).next()).toThrow(refused);
-  });
+  test.each(["00", "0000000900", "00000008000000000000000000", "ffffffff"])(
+    "the payload %s is refused",
+    (payload) => {
+      const refused = expect.objectContaining({ code: "QUORATE_DECODE_FAILED" });
+      expect(() => new MessageReader(Buffer.from(payload, "hex")).next()).toThrow(refused);
+    },
+  );
 });
 
 describe("streams over HTTP", () => {

@@ -49,5 +49,7 @@ test.each(["http://node", "tcp://10.0.0.1:1", "http://127.0.0.1.example"])(
 );
 
 test("the error for a malformed token does not contain it", () => {
-  expect(() => connect({ endpoints: ["https://node"], token: "secret\n" })).toThrow(/^the token must have(?!.*secret)/);
+  expect(() => connect({ endpoints: ["https://node"], token: "secret\n" })).toThrow(
+    /^the token must have(?!.*secret)/,
+  );
 });

@@ -42,7 +42,8 @@ export class VirtualClock implements Clock {
     };
     void promise.then(onSettled, onSettled);
     while (!state.settled) {
-      for (let turn = 0; turn < quietTurns; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+      for (let turn = 0; turn < quietTurns; turn += 1)
+        await new Promise((resolve) => setImmediate(resolve));
       if (!state.settled) this.#fireNext();
     }
     return promise;

@@ -51,10 +51,15 @@ function write(envelope: Envelope): Uint8Array {
 
 function read(bytes: Uint8Array): unknown {
   // JSON allows space around a value. This format does not, so that additional bytes are rejected.
-  if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d) throw decodeFailed("does not begin with { and end with }");
+  if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d)
+    throw decodeFailed("does not begin with { and end with }");
   const envelope: Values = JSON.parse(utf8.decode(bytes));
-  if (envelope["v"] !== version) throw decodeFailed(`only version ${version} is known`, { field: "v" });
-  return { ...convert(envelope, envelopeFields, fromBase64), message: readMessage(envelope["message"]) };
+  if (envelope["v"] !== version)
+    throw decodeFailed(`only version ${version} is known`, { field: "v" });
+  return {
+    ...convert(envelope, envelopeFields, fromBase64),
+    message: readMessage(envelope["message"]),
+  };
 }
 
 function readMessage(message: unknown): unknown {
@@ -62,11 +67,19 @@ function readMessage(message: unknown): unknown {
   const type = String(message["type"]);
   const fields = Object.hasOwn(tables, type) ? tables[type] : undefined;
   if (fields === undefined) return message;
-  return { type, ...convert(message, headerFields, fromBase64), ...convert(message, fields, fromBase64) };
+  return {
+    type,
+    ...convert(message, headerFields, fromBase64),
+    ...convert(message, fields, fromBase64),
+  };
 }
 
 /** Copies the known fields and converts bytes. Other fields are skipped: a later minor version may add some. */
-function convert(source: object, fields: Fields, convertBytes: (value: unknown) => unknown): Values {
+function convert(
+  source: object,
+  fields: Fields,
+  convertBytes: (value: unknown) => unknown,
+): Values {
   // Any object can be read as a record of unknown values.
   const values = source as Values;
   const converted: Record<string, unknown> = {};
@@ -75,9 +88,15 @@ function convert(source: object, fields: Fields, convertBytes: (value: unknown) 
     if (kind === "entries" && Array.isArray(value)) {
       converted[field] = value.map((entry: unknown) => {
         if (!isObject(entry)) return entry;
-        return { index: entry["index"], term: entry["term"], kind: entry["kind"], data: convertBytes(entry["data"]) };
+        return {
+          index: entry["index"],
+          term: entry["term"],
+          kind: entry["kind"],
+          data: convertBytes(entry["data"]),
+        };
       });
-    } else if (value !== undefined) converted[field] = kind === "bytes" ? convertBytes(value) : value;
+    } else if (value !== undefined)
+      converted[field] = kind === "bytes" ? convertBytes(value) : value;
     return value;
   });
   return converted;

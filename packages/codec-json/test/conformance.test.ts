@@ -5,5 +5,9 @@ import { jsonCodec } from "../src/index.ts";
 
 codecConformance(
   { describe, test },
-  { name: "codec-json", makeCodec: () => jsonCodec(), makeLimited: (maxBytes) => jsonCodec({ maxBytes }) },
+  {
+    name: "codec-json",
+    makeCodec: () => jsonCodec(),
+    makeLimited: (maxBytes) => jsonCodec({ maxBytes }),
+  },
 );

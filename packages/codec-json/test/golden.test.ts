@@ -6,6 +6,8 @@ import { jsonCodec } from "../src/index.ts";
 
 test("writes the recorded text of every type of message", async () => {
   const codec = jsonCodec();
-  const lines = sampleEnvelopes().map((envelope) => `${new TextDecoder().decode(codec.encode(envelope))}\n`);
+  const lines = sampleEnvelopes().map(
+    (envelope) => `${new TextDecoder().decode(codec.encode(envelope))}\n`,
+  );
   await expect(lines.join("")).toMatchFileSnapshot("golden.txt");
 });

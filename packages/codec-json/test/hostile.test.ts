@@ -13,13 +13,28 @@ const entry = { index: 42, term: 6, kind: "command", data: Uint8Array.of(0) } as
 const messages: Readonly<Record<string, Message>> = {
   heartbeat: { type: "heartbeatRequest", ...header, commitIndex: 40, round: 12 },
   granted: { type: "preVoteResponse", ...header, campaignTerm: 8, granted: true },
-  refused: { type: "preVoteResponse", ...header, campaignTerm: 8, granted: false, reason: "hearsLeader" },
+  refused: {
+    type: "preVoteResponse",
+    ...header,
+    campaignTerm: 8,
+    granted: false,
+    reason: "hearsLeader",
+  },
   accepted: { type: "appendResponse", ...header, accepted: true, matchIndex: 44 },
-  append: { type: "appendRequest", ...header, prevLogIndex: 41, prevLogTerm: 6, entries: [entry], leaderCommit: 40 },
+  append: {
+    type: "appendRequest",
+    ...header,
+    prevLogIndex: 41,
+    prevLogTerm: 6,
+    entries: [entry],
+    leaderCommit: 40,
+  },
 };
 
 /** The written form of a message, as an object to be changed. */
-function looseEnvelope(name: string): { message: Record<string, unknown> } & Record<string, unknown> {
+function looseEnvelope(
+  name: string,
+): { message: Record<string, unknown> } & Record<string, unknown> {
   const message = messages[name];
   if (message === undefined) throw new Error(`no message ${name}`);
   const envelope = { clusterId: "c", groupId: 0, incarnation: "i", message };
@@ -108,7 +123,9 @@ test("refuses text that is not UTF-8", () => {
 
 test("refuses nesting that has no end without running out of stack", () => {
   expect(refusalOf(utf8(`{"v":${"[".repeat(1_000_000)}}`)).code).toBe("QUORATE_DECODE_FAILED");
-  expect(refusalOf(utf8(`{"v":${"[".repeat(500_000)}${"]".repeat(500_000)}}`)).code).toBe("QUORATE_DECODE_FAILED");
+  expect(refusalOf(utf8(`{"v":${"[".repeat(500_000)}${"]".repeat(500_000)}}`)).code).toBe(
+    "QUORATE_DECODE_FAILED",
+  );
 });
 
 test("a name of an object's ancestors is a field like any other, and changes nothing", () => {
@@ -124,7 +141,14 @@ test("a name of an object's ancestors is a field like any other, and changes not
 test("carries an entry as large as its limit allows", () => {
   const data = new Uint8Array(6_000_000).map((_byte, position) => position % 251);
   const large = { index: 1, term: 1, kind: "command", data } as const;
-  const message = { type: "appendRequest", from: "n1", to: "n2", term: 1, prevLogIndex: 0, prevLogTerm: 0 } as const;
+  const message = {
+    type: "appendRequest",
+    from: "n1",
+    to: "n2",
+    term: 1,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+  } as const;
   const envelope = {
     clusterId: "c",
     groupId: 0,
@@ -135,13 +159,21 @@ test("carries an entry as large as its limit allows", () => {
 });
 
 test.each([["\ud800"], ["x".repeat(257)]])("does not write the name %j", (from) => {
-  const envelope = { clusterId: "c", groupId: 0, incarnation: "i", message: { type: "timeoutNow", to: "n2", term: 1 } };
-  const attempt = () => codec.encode({ ...envelope, message: { ...envelope.message, type: "timeoutNow", from } });
+  const envelope = {
+    clusterId: "c",
+    groupId: 0,
+    incarnation: "i",
+    message: { type: "timeoutNow", to: "n2", term: 1 },
+  };
+  const attempt = () =>
+    codec.encode({ ...envelope, message: { ...envelope.message, type: "timeoutNow", from } });
   expect(attempt).toThrow(expect.objectContaining({ code: "QUORATE_ENCODE_FAILED" }));
 });
 
 test.each([[0], [1023], [1e9 + 0.5], [Number.NaN]])("does not take %j for a limit", (maxBytes) => {
-  expect(() => jsonCodec({ maxBytes })).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
+  expect(() => jsonCodec({ maxBytes })).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
+  );
 });
 
 test("skips fields that a newer minor version adds, wherever they are", () => {

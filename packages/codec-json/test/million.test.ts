@@ -6,7 +6,9 @@ import { fuzzCodec } from "@quorate/contracts/conformance";
 import { beforeAll, expect, test } from "vitest";
 import { jsonCodec } from "../src/index.ts";
 
-const runs = Number(process.env["QUORATE_FUZZ_RUNS"] ?? (process.env["CI"] === "true" ? 1_000_000 : 100_000));
+const runs = Number(
+  process.env["QUORATE_FUZZ_RUNS"] ?? (process.env["CI"] === "true" ? 1_000_000 : 100_000),
+);
 const seed = Number(process.env["QUORATE_SEED"]);
 const megabyte = 1024 * 1024;
 

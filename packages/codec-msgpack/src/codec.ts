@@ -42,7 +42,10 @@ const types = Object.keys(messageFields) as readonly Envelope["message"]["type"]
  */
 export function msgpackCodec(options: MsgpackCodecOptions = {}): Codec {
   const writer = new EnvelopeWriter();
-  return createCodec({ name: "msgpack", version, write: (envelope) => writer.write(envelope), read }, options);
+  return createCodec(
+    { name: "msgpack", version, write: (envelope) => writer.write(envelope), read },
+    options,
+  );
 }
 
 class EnvelopeWriter {
@@ -84,7 +87,8 @@ class EnvelopeWriter {
       else if (Array.isArray(value)) this.#writeEntries(value);
       else if (value === undefined) this.#out.nil();
       else this.#out.flag(value === true);
-      if (typeof kind === "object") this.#writeFields(values, value === true ? kind.true : kind.false);
+      if (typeof kind === "object")
+        this.#writeFields(values, value === true ? kind.true : kind.false);
     }
   }
 
@@ -115,9 +119,12 @@ function writeEntries(out: Writer, entries: readonly Entry[]): void {
 
 /** Returns the envelope that the bytes describe. Skips additional elements at the end: a later minor version may add some. */
 function read(bytes: Uint8Array): unknown {
-  if (bytes[0] !== magic) throw decodeFailed("does not begin with the byte 0x51 (Q)", { offset: 0 });
+  if (bytes[0] !== magic)
+    throw decodeFailed("does not begin with the byte 0x51 (Q)", { offset: 0 });
   if (bytes[1] !== version) {
-    throw decodeFailed(`format version ${bytes[1]}, but only version ${version} is known`, { offset: 1 });
+    throw decodeFailed(`format version ${bytes[1]}, but only version ${version} is known`, {
+      offset: 1,
+    });
   }
   const reader = new Reader(bytes, 2);
   let remaining = reader.array() ?? 0;
@@ -133,7 +140,8 @@ function read(bytes: Uint8Array): unknown {
   };
   const envelope = readFields(envelopeFields, {});
   const type = remaining === 0 ? undefined : reader.word(types);
-  if (type === undefined) throw decodeFailed("type is not a known type of message", { field: "type" });
+  if (type === undefined)
+    throw decodeFailed("type is not a known type of message", { field: "type" });
   remaining -= 1;
   envelope["message"] = readFields(messageFields[type], readFields(headerFields, { type }));
   reader.skip(remaining);
@@ -165,7 +173,12 @@ function readEntry(reader: Reader): unknown {
     reader.skip(length);
     return undefined;
   }
-  const entry = { index: reader.value(), term: reader.value(), kind: reader.word(entryKinds), data: reader.value() };
+  const entry = {
+    index: reader.value(),
+    term: reader.value(),
+    kind: reader.word(entryKinds),
+    data: reader.value(),
+  };
   reader.skip(length - 4);
   return entry;
 }

@@ -21,12 +21,15 @@ export class Reader {
   array(): number | undefined {
     const offset = this.#offset;
     const head = this.#bytes[offset];
-    if (head === undefined || head < 0x90 || (head > 0x9f && head !== 0xdc && head !== 0xdd)) return undefined;
+    if (head === undefined || head < 0x90 || (head > 0x9f && head !== 0xdc && head !== 0xdd))
+      return undefined;
     this.#offset += 1;
     const length = head <= 0x9f ? head & 0x0f : this.#unsigned(head === 0xdc ? 2 : 4);
     // Each element has at least one byte.
     if (length <= this.#bytes.length - this.#offset) return length;
-    throw decodeFailed(`an array declares ${length} elements, more than there are bytes`, { offset });
+    throw decodeFailed(`an array declares ${length} elements, more than there are bytes`, {
+      offset,
+    });
   }
 
   /** Skips nil and returns true, or stays and returns false. */
@@ -77,7 +80,9 @@ export class Reader {
       default:
         this.#offset = offset;
         if (this.array() === undefined) {
-          throw decodeFailed(`the byte 0x${head.toString(16)}, which this format does not use`, { offset });
+          throw decodeFailed(`the byte 0x${head.toString(16)}, which this format does not use`, {
+            offset,
+          });
         }
         this.#offset = offset;
         this.skip(1);
@@ -124,7 +129,8 @@ export class Reader {
   #unsigned(sizeBytes: number): number {
     const start = this.#take(sizeBytes);
     let value = 0;
-    for (let offset = start; offset < start + sizeBytes; offset += 1) value = value * 256 + (this.#bytes[offset] ?? 0);
+    for (let offset = start; offset < start + sizeBytes; offset += 1)
+      value = value * 256 + (this.#bytes[offset] ?? 0);
     return value;
   }
 

@@ -1,7 +1,11 @@
 // Writes MessagePack values one after the other.
 
 /** First bytes by size: values below `shortEnd` are part of the first byte, others follow it in one, two or four bytes. */
-type Heads = { readonly short: number; readonly shortEnd: number; readonly sized: readonly [number, number, number] };
+type Heads = {
+  readonly short: number;
+  readonly shortEnd: number;
+  readonly sized: readonly [number, number, number];
+};
 
 const integerHeads: Heads = { short: 0, shortEnd: 0x80, sized: [0xcc, 0xcd, 0xce] };
 const binaryHeads: Heads = { short: 0, shortEnd: 0, sized: [0xc4, 0xc5, 0xc6] };
@@ -104,7 +108,9 @@ export class Writer {
   }
 
   #joined(): Uint8Array {
-    const joined = new Uint8Array(this.#large.reduce((sum, { bytes }) => sum + bytes.length, this.#length));
+    const joined = new Uint8Array(
+      this.#large.reduce((sum, { bytes }) => sum + bytes.length, this.#length),
+    );
     let from = 0;
     let insertedBytes = 0;
     for (const { offset, bytes } of this.#large) {
@@ -127,7 +133,8 @@ export class Writer {
   }
 
   #unsigned(value: number, sizeBytes: number): void {
-    for (let shift = 8 * (sizeBytes - 1); shift >= 0; shift -= 8) this.#buffer[this.#length++] = value >>> shift;
+    for (let shift = 8 * (sizeBytes - 1); shift >= 0; shift -= 8)
+      this.#buffer[this.#length++] = value >>> shift;
   }
 
   #reserve(sizeBytes: number): void {

@@ -5,5 +5,9 @@ import { msgpackCodec } from "../src/index.ts";
 
 codecConformance(
   { describe, test },
-  { name: "codec-msgpack", makeCodec: () => msgpackCodec(), makeLimited: (maxBytes) => msgpackCodec({ maxBytes }) },
+  {
+    name: "codec-msgpack",
+    makeCodec: () => msgpackCodec(),
+    makeLimited: (maxBytes) => msgpackCodec({ maxBytes }),
+  },
 );

@@ -21,7 +21,9 @@ export function catchDecodeError(codec: Codec, bytes: Uint8Array): QuorateError 
   throw new Error("The bytes were accepted");
 }
 
-type AppendEnvelope = Envelope & { readonly message: Extract<Envelope["message"], { type: "appendRequest" }> };
+type AppendEnvelope = Envelope & {
+  readonly message: Extract<Envelope["message"], { type: "appendRequest" }>;
+};
 
 const data = Uint8Array.of(1, 2, 3);
 
@@ -31,12 +33,22 @@ const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envel
     clusterId: "c",
     groupId: 0,
     incarnation: "i",
-    message: { type: "heartbeatRequest", from: "n1", to: "n2", term: 7, commitIndex: 40, round: 12 },
+    message: {
+      type: "heartbeatRequest",
+      from: "n1",
+      to: "n2",
+      term: 7,
+      commitIndex: 40,
+      round: 12,
+    },
   },
 };
 
 const append: {
-  readonly fields: { readonly before: readonly unknown[]; readonly entries: readonly (readonly unknown[])[] };
+  readonly fields: {
+    readonly before: readonly unknown[];
+    readonly entries: readonly (readonly unknown[])[];
+  };
   readonly envelope: AppendEnvelope;
 } = {
   fields: {
@@ -67,4 +79,7 @@ const append: {
 };
 
 /** Two well-formed envelopes and the elements that they consist of on the wire. */
-export const fieldsOf: { readonly heartbeat: typeof heartbeat; readonly append: typeof append } = { heartbeat, append };
+export const fieldsOf: { readonly heartbeat: typeof heartbeat; readonly append: typeof append } = {
+  heartbeat,
+  append,
+};

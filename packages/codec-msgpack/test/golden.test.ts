@@ -7,7 +7,8 @@ import { msgpackCodec } from "../src/index.ts";
 test("writes the recorded bytes of every type of message", async () => {
   const codec = msgpackCodec();
   const lines = sampleEnvelopes().map(
-    (envelope) => `${envelope.message.type} ${Buffer.from(codec.encode(envelope)).toString("hex")}\n`,
+    (envelope) =>
+      `${envelope.message.type} ${Buffer.from(codec.encode(envelope)).toString("hex")}\n`,
   );
   await expect(lines.join("")).toMatchFileSnapshot("golden.txt");
 });

@@ -107,7 +107,9 @@ describe("shape", () => {
   });
 
   test("refuses a message without its last required field", () => {
-    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -2))).message).toMatch(/round is missing/);
+    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -2))).message).toMatch(
+      /round is missing/,
+    );
   });
 
   test("refuses a granted vote that carries a reason for refusal", () => {
@@ -142,25 +144,35 @@ describe("entries", () => {
 
 describe("size", () => {
   test("refuses a limit that no message fits into", () => {
-    expect(() => msgpackCodec({ maxBytes: 10 })).toThrow(/maxBytes must be a whole number of at least 1024, not 10/);
+    expect(() => msgpackCodec({ maxBytes: 10 })).toThrow(
+      /maxBytes must be a whole number of at least 1024, not 10/,
+    );
   });
 
   test("refuses to write a name that could not be read back", () => {
     const { envelope } = fieldsOf.heartbeat;
-    expect(() => codec.encode({ ...envelope, clusterId: "x".repeat(257) })).toThrow(/cannot be written: clusterId/);
-    expect(() => codec.encode({ ...envelope, incarnation: "\ud800" })).toThrow(/cannot be written: incarnation/);
+    expect(() => codec.encode({ ...envelope, clusterId: "x".repeat(257) })).toThrow(
+      /cannot be written: clusterId/,
+    );
+    expect(() => codec.encode({ ...envelope, incarnation: "\ud800" })).toThrow(
+      /cannot be written: incarnation/,
+    );
   });
 
   test("encodes the same list of entries once, whoever it goes to", () => {
     const { envelope } = fieldsOf.append;
     let reads = 0;
     const data = Uint8Array.of(1);
-    const entry = Object.defineProperty({ index: 42, term: 6, kind: "command" as const, data }, "data", {
-      get: () => {
-        reads += 1;
-        return data;
+    const entry = Object.defineProperty(
+      { index: 42, term: 6, kind: "command" as const, data },
+      "data",
+      {
+        get: () => {
+          reads += 1;
+          return data;
+        },
       },
-    });
+    );
     const message = { ...envelope.message, entries: [entry] };
     codec.encode({ ...envelope, message: { ...message, to: "n2" } });
     const readsOnce = reads;
@@ -187,7 +199,9 @@ describe("size", () => {
 
   test("needs nothing but plain MessagePack to be read by others", () => {
     const bytes = codec.encode(fieldsOf.heartbeat.envelope);
-    expect(new Packr({ useRecords: false }).unpack(bytes.subarray(2))).toEqual(fieldsOf.heartbeat.fields);
+    expect(new Packr({ useRecords: false }).unpack(bytes.subarray(2))).toEqual(
+      fieldsOf.heartbeat.fields,
+    );
   });
 });
 

@@ -10,7 +10,12 @@ test.each([
 ])("entries of mixed sizes reach each peer unchanged, list %#", ({ sizes }) => {
   const codec = msgpackCodec();
   const entries = sizes.map((size, at) => {
-    return { index: at + 1, term: 1, kind: "command", data: new Uint8Array(size).fill(at + 1) } as const;
+    return {
+      index: at + 1,
+      term: 1,
+      kind: "command",
+      data: new Uint8Array(size).fill(at + 1),
+    } as const;
   });
   const fields = {
     type: "appendRequest",
@@ -21,7 +26,12 @@ test.each([
     leaderCommit: 0,
   } as const;
   const envelopes = ["n2", "n3"].map((to) => {
-    return { clusterId: "orders", groupId: 0, incarnation: "5f1c", message: { ...fields, to, entries } };
+    return {
+      clusterId: "orders",
+      groupId: 0,
+      incarnation: "5f1c",
+      message: { ...fields, to, entries },
+    };
   });
   const encoded = envelopes.map((envelope) => codec.encode(envelope));
   expect(encoded.map((bytes) => codec.decode(bytes))).toEqual(envelopes);

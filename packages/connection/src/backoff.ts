@@ -5,9 +5,17 @@ import type { Random } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** The bounds of pauses, in ms. */
-export type PauseBounds = { readonly minMs: number; readonly maxMs: number; readonly random: Random };
+export type PauseBounds = {
+  readonly minMs: number;
+  readonly maxMs: number;
+  readonly random: Random;
+};
 
-const boundsShape = shape.object<PauseBounds>({ minMs: shape.number, maxMs: shape.number, random: shape.callback });
+const boundsShape = shape.object<PauseBounds>({
+  minMs: shape.number,
+  maxMs: shape.number,
+  random: shape.callback,
+});
 
 /** The pause after `failures` earlier failures in a row: between half of and all of `minMs * 2^failures`, at most `maxMs`. */
 export function pauseMs(failures: number, bounds: PauseBounds): number {

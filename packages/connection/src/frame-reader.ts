@@ -2,7 +2,14 @@
 // the received bytes, not with the length that a header declares.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { checkPayload, type FrameHeader, type FrameLimits, type FrameType, headerBytes, readHeader } from "./frame.ts";
+import {
+  checkPayload,
+  type FrameHeader,
+  type FrameLimits,
+  type FrameType,
+  headerBytes,
+  readHeader,
+} from "./frame.ts";
 
 const smallestBufferBytes = 1024;
 /** Pieces of this size wait in their chunks, so that a large frame is copied once and not whenever the buffer grows. */
@@ -50,7 +57,8 @@ export class FrameReader {
   push(chunk: Uint8Array): void {
     let offset = 0;
     while (offset < chunk.length && !this.#isStopped) {
-      offset = this.#filledBytes === 0 ? this.#readWhole(chunk, offset) : this.#readPart(chunk, offset);
+      offset =
+        this.#filledBytes === 0 ? this.#readWhole(chunk, offset) : this.#readPart(chunk, offset);
     }
   }
 
@@ -62,7 +70,10 @@ export class FrameReader {
     const frameBytes = headerBytes + header.payloadBytes;
     if (restBytes < frameBytes) return this.#readPart(chunk, offset);
     // A plain view: decoders hand parts of it to users, who expect no Buffer.
-    this.#handOut(header, new Uint8Array(chunk.buffer, chunk.byteOffset + offset + headerBytes, header.payloadBytes));
+    this.#handOut(
+      header,
+      new Uint8Array(chunk.buffer, chunk.byteOffset + offset + headerBytes, header.payloadBytes),
+    );
     return offset + frameBytes;
   }
 
@@ -72,7 +83,8 @@ export class FrameReader {
     const takenBytes = Math.min(wantedBytes - this.#filledBytes, chunk.length - offset);
     this.#pieces.push(chunk.subarray(offset, offset + takenBytes));
     this.#filledBytes += takenBytes;
-    if (takenBytes < largePieceBytes || this.#filledBytes === wantedBytes) this.#copyPieces(wantedBytes);
+    if (takenBytes < largePieceBytes || this.#filledBytes === wantedBytes)
+      this.#copyPieces(wantedBytes);
     if (this.#filledBytes === headerBytes) this.#header ??= readHeader(this.#partial, this.limits);
     const header = this.#header;
     if (header !== undefined && this.#filledBytes === headerBytes + header.payloadBytes) {
@@ -100,7 +112,10 @@ export class FrameReader {
 
   #copyPieces(wantedBytes: number): void {
     if (this.#filledBytes > this.#partial.length) {
-      const grownBytes = Math.min(Math.max(2 * this.#partial.length, smallestBufferBytes), wantedBytes);
+      const grownBytes = Math.min(
+        Math.max(2 * this.#partial.length, smallestBufferBytes),
+        wantedBytes,
+      );
       const larger = new Uint8Array(Math.max(this.#filledBytes, grownBytes));
       larger.set(this.#partial.subarray(0, this.#copiedBytes));
       this.#partial = larger;

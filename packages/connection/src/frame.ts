@@ -6,13 +6,27 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { BytePool, checkArgument, crc32 as portableCrc32, shape } from "@quorate/contracts/adapter-kit";
+import {
+  BytePool,
+  checkArgument,
+  crc32 as portableCrc32,
+  shape,
+} from "@quorate/contracts/adapter-kit";
 
 /** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
 export type FrameType = (typeof frameTypes)[number];
 
 /** The number of a type is its position plus one. */
-const frameTypes = ["hello", "welcome", "refusal", "message", "ping", "alive", "requests", "answers"] as const;
+const frameTypes = [
+  "hello",
+  "welcome",
+  "refusal",
+  "message",
+  "ping",
+  "alive",
+  "requests",
+  "answers",
+] as const;
 
 /** Version of the frame and of everything that is agreed on in the handshake. */
 export const protocolVersion = 1;
@@ -24,7 +38,8 @@ const empty = new Uint8Array(0);
 const pool = new BytePool();
 
 /** Node's own checksum is many times faster than the portable one, which browsers need. */
-const crc32: (bytes: Uint8Array) => number = globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
+const crc32: (bytes: Uint8Array) => number =
+  globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
 /** The header to send before a payload. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
@@ -56,7 +71,11 @@ export function writeHeader(frame: Uint8Array, type: FrameType): void {
 export type FrameLimits = Readonly<Partial<Record<FrameType, number>>>;
 
 /** The contents of a header. */
-export type FrameHeader = { readonly type: FrameType; readonly payloadBytes: number; readonly payloadCrc: number };
+export type FrameHeader = {
+  readonly type: FrameType;
+  readonly payloadBytes: number;
+  readonly payloadCrc: number;
+};
 
 /**
  * Reads a header and compares it with the limits, before anything is kept or allocated for its payload.
@@ -67,22 +86,29 @@ export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader 
   if (uint32(bytes, 0) !== magic) throw notAFrame("it does not begin with QRFT");
   const version = bytes[4];
   if (version !== protocolVersion) {
-    throw notAFrame(`frame version ${version}, expected ${protocolVersion}`, "QUORATE_VERSION_MISMATCH");
+    throw notAFrame(
+      `frame version ${version}, expected ${protocolVersion}`,
+      "QUORATE_VERSION_MISMATCH",
+    );
   }
-  if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16))) throw notAFrame("its header's checksum is wrong");
+  if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16)))
+    throw notAFrame("its header's checksum is wrong");
   const number = bytes[5] ?? 0;
   const type = frameTypes[number - 1];
   const limit = type === undefined ? undefined : limits[type];
-  if (type === undefined || limit === undefined) throw notAFrame(`type ${number} is not expected now`);
+  if (type === undefined || limit === undefined)
+    throw notAFrame(`type ${number} is not expected now`);
   if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes are set");
   const payloadBytes = uint32(bytes, 8);
-  if (payloadBytes > limit) throw notAFrame(`${type} declares ${payloadBytes} bytes, at most ${limit} are allowed`);
+  if (payloadBytes > limit)
+    throw notAFrame(`${type} declares ${payloadBytes} bytes, at most ${limit} are allowed`);
   return { type, payloadBytes, payloadCrc: uint32(bytes, 12) };
 }
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` unless the payload has the checksum in its header. */
 export function checkPayload(header: FrameHeader, payload: Uint8Array): void {
-  if (crc32(payload) !== header.payloadCrc) throw notAFrame(`the checksum of a ${header.type} is wrong`);
+  if (crc32(payload) !== header.payloadCrc)
+    throw notAFrame(`the checksum of a ${header.type} is wrong`);
 }
 
 function fillHeader(header: Uint8Array, type: FrameType, payload: Uint8Array): void {
@@ -108,6 +134,12 @@ function setUint32(bytes: Uint8Array, at: number, value: number): void {
 }
 
 function notAFrame(problem: string, code = "QUORATE_DECODE_FAILED"): QuorateError {
-  const hint = "Check that only servers and clients of this cluster, in compatible versions, connect to this port.";
-  return new QuorateError({ code, message: `Not a frame of this protocol: ${problem}.`, hint, details: { problem } });
+  const hint =
+    "Check that only servers and clients of this cluster, in compatible versions, connect to this port.";
+  return new QuorateError({
+    code,
+    message: `Not a frame of this protocol: ${problem}.`,
+    hint,
+    details: { problem },
+  });
 }

@@ -39,7 +39,10 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
 /** The frame that refuses; a detail that is too long for it is cut. */
 export function refusalFrame(refusal: Refusal): Uint8Array {
   checkArgument(shape.object({ code: shape.text, detail: shape.string }), "refusal", refusal);
-  return handshakeFrame("refusal", { ...refusal, detail: refusal.detail.slice(0, maxDetailLength) });
+  return handshakeFrame("refusal", {
+    ...refusal,
+    detail: refusal.detail.slice(0, maxDetailLength),
+  });
 }
 
 /**
@@ -67,13 +70,17 @@ export function readHandshake<Content>(
 
 /** Reads a refusal, with texts that are fit for a log. Throws as `readHandshake`. */
 export function readRefusal(payload: Uint8Array): Refusal {
-  const { code, detail, clusterId, nodeId, configurationIndex } = readHandshake<Refusal>("refusal", payload, {
-    code: shape.string,
-    detail: shape.string,
-    clusterId: shape.string,
-    nodeId: shape.string,
-    configurationIndex: shape.optional(shape.count),
-  });
+  const { code, detail, clusterId, nodeId, configurationIndex } = readHandshake<Refusal>(
+    "refusal",
+    payload,
+    {
+      code: shape.string,
+      detail: shape.string,
+      clusterId: shape.string,
+      nodeId: shape.string,
+      configurationIndex: shape.optional(shape.count),
+    },
+  );
   const sender = { clusterId: printable(clusterId), nodeId: printable(nodeId) };
   const refusal = { code: printable(code), detail: printable(detail), ...sender };
   return configurationIndex === undefined ? refusal : { ...refusal, configurationIndex };

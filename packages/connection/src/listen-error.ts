@@ -8,7 +8,11 @@ export type Address = { readonly host: string; readonly port: number };
 
 /** `HOST:PORT`, with brackets around IPv6 addresses. */
 export function describeAddress(address: Address): string {
-  checkArgument(shape.object<Address>({ host: shape.string, port: shape.number }), "address", address);
+  checkArgument(
+    shape.object<Address>({ host: shape.string, port: shape.number }),
+    "address",
+    address,
+  );
   const { host, port } = address;
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
@@ -23,10 +27,21 @@ export function listenError(cause: unknown, address: Address, option: string): Q
   if (code === "EADDRINUSE") {
     const message = `${at}: another process does.`;
     const hint = `Stop the other process, or choose another port in ${option}. Is this server running twice?`;
-    return new QuorateError({ code: "QUORATE_ADDRESS_IN_USE", message, hint, retryable: true, cause });
+    return new QuorateError({
+      code: "QUORATE_ADDRESS_IN_USE",
+      message,
+      hint,
+      retryable: true,
+      cause,
+    });
   }
   const unusable = (problem: string, hint = `Check ${option}.`) =>
-    new QuorateError({ code: "QUORATE_ADDRESS_UNUSABLE", message: `${at}: ${problem}.`, hint, cause });
+    new QuorateError({
+      code: "QUORATE_ADDRESS_UNUSABLE",
+      message: `${at}: ${problem}.`,
+      hint,
+      cause,
+    });
   if (code === "EACCES") return unusable("not permitted", "Choose a port of 1024 or above.");
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return unusable("the name was not found");
   if (code !== "EADDRNOTAVAIL") return unusable(code ?? String(cause));

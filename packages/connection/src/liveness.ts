@@ -49,7 +49,9 @@ export class Liveness {
     checkArgument(partsShape, "parts", parts);
     const { clock, timeouts } = parts;
     this.#parts = parts;
-    this.#cancel = clock.schedule(clock.now() + timeouts.handshakeMs, () => parts.onOverdue("handshake"));
+    this.#cancel = clock.schedule(clock.now() + timeouts.handshakeMs, () =>
+      parts.onOverdue("handshake"),
+    );
   }
 
   /** The handshake is complete. */
@@ -64,7 +66,8 @@ export class Liveness {
     const { isInsideFrame, framesRead } = this.#parts.reader;
     this.#heardMs = this.#parts.clock.now();
     if (!isInsideFrame) this.#frame = undefined;
-    else if (this.#frame?.number !== framesRead) this.#frame = { number: framesRead, sinceMs: this.#heardMs };
+    else if (this.#frame?.number !== framesRead)
+      this.#frame = { number: framesRead, sinceMs: this.#heardMs };
   }
 
   /** Idempotent. */
@@ -84,7 +87,8 @@ export class Liveness {
     // This process was paused itself: bytes that arrived meanwhile are still to be read, so silence proves nothing.
     if (nowMs - dueMs > keepAliveMs) this.#heardMs = nowMs;
     if (nowMs - this.#heardMs >= idleMs) return this.#parts.onOverdue("silence");
-    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs) return this.#parts.onOverdue("frame");
+    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs)
+      return this.#parts.onOverdue("frame");
     this.#parts.onCheck();
     if (!this.#isStopped) this.#checkLater();
   }

@@ -3,7 +3,8 @@
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
-const blockPattern = /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
+const blockPattern =
+  /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
 /** Text between the blocks is a comment, unless it looks like a part of a block. */
 const fragmentPattern = /-{4,}|^[A-Za-z0-9+/=]{60,}\s*$/m;
 const keyPattern = /PRIVATE KEY$/;
@@ -21,8 +22,11 @@ export function certificatesIn(text: string, source: string): readonly string[] 
   checkArgument(shape.string, "text", text);
   const blocks = blocksIn(text, source);
   const certificates = blocks.filter(({ label }) => label === "CERTIFICATE");
-  const unread = blocks.find(({ label }) => label !== "CERTIFICATE" && !companionPattern.test(label));
-  if (unread !== undefined) throw unusable(source, `it contains a block "${unread.label}", which is not read`);
+  const unread = blocks.find(
+    ({ label }) => label !== "CERTIFICATE" && !companionPattern.test(label),
+  );
+  if (unread !== undefined)
+    throw unusable(source, `it contains a block "${unread.label}", which is not read`);
   if (certificates.length === 0) throw unusable(source, "there is no certificate in it");
   return certificates.map(({ pem }) => pem);
 }
@@ -37,7 +41,8 @@ export function privateKeyIn(text: string, source: string): string {
   checkArgument(shape.string, "text", text);
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
   if (key === undefined) throw unusable(source, "there is no private key in it");
-  if (key.pem.includes("ENCRYPTED")) throw unusable(source, "its private key is encrypted; store it decrypted");
+  if (key.pem.includes("ENCRYPTED"))
+    throw unusable(source, "its private key is encrypted; store it decrypted");
   return key.pem;
 }
 

@@ -6,7 +6,9 @@ import { describe, expect, test } from "vitest";
 describe("backoff", () => {
   test("doubles up to its maximum and leaves out a random half", () => {
     const shortest = new Backoff({ minMs: 50, maxMs: 1000, random: () => 0 });
-    expect(Array.from({ length: 7 }, () => shortest.nextMs())).toEqual([25, 50, 100, 200, 400, 500, 500]);
+    expect(Array.from({ length: 7 }, () => shortest.nextMs())).toEqual([
+      25, 50, 100, 200, 400, 500, 500,
+    ]);
     const longest = new Backoff({ minMs: 50, maxMs: 1000, random: () => 0.999_999 });
     expect(longest.nextMs()).toBeCloseTo(50, 3);
   });

@@ -20,17 +20,22 @@ describe("a frame", () => {
   const bytes = frameOf("message", payload);
 
   test("has the recorded bytes", () => {
-    expect(Buffer.from(bytes).toString("hex")).toBe("515246540104000000000005470b99f42f849e0d0102030405");
+    expect(Buffer.from(bytes).toString("hex")).toBe(
+      "515246540104000000000005470b99f42f849e0d0102030405",
+    );
   });
 
   test("is read when cut at any byte", () => {
     for (let cut = 0; cut <= bytes.length; cut += 1) {
-      expect(read([bytes.subarray(0, cut), bytes.subarray(cut)])).toEqual([{ type: "message", payload }]);
+      expect(read([bytes.subarray(0, cut), bytes.subarray(cut)])).toEqual([
+        { type: "message", payload },
+      ]);
     }
   });
 
   test("is not handed out before its last byte", () => {
-    for (let cut = 0; cut < bytes.length; cut += 1) expect(read([bytes.subarray(0, cut)])).toEqual([]);
+    for (let cut = 0; cut < bytes.length; cut += 1)
+      expect(read([bytes.subarray(0, cut)])).toEqual([]);
   });
 
   test("hands its payload over: later frames do not write to it", () => {
@@ -46,21 +51,29 @@ describe("a frame", () => {
 
   test("is refused if any of its bits is flipped", () => {
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {
-      const flipped = Uint8Array.from(bytes, (byte, index) => (index === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
+      const flipped = Uint8Array.from(bytes, (byte, index) =>
+        index === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte,
+      );
       expect(() => read([flipped]), `bit ${bit}`).toThrow(/Not a frame/);
     }
   });
 });
 
 describe("a header", () => {
-  function header(changes: { readonly offset: number; readonly bytes: readonly number[] }): Uint8Array {
+  function header(changes: {
+    readonly offset: number;
+    readonly bytes: readonly number[];
+  }): Uint8Array {
     const frame = frameOf("message", new Uint8Array(8));
     frame.set(changes.bytes, changes.offset);
     return frame.subarray(0, 20);
   }
 
   /** The same with a header checksum that fits, as an attacker would write it. */
-  async function forged(changes: { readonly offset: number; readonly bytes: readonly number[] }): Promise<Uint8Array> {
+  async function forged(changes: {
+    readonly offset: number;
+    readonly bytes: readonly number[];
+  }): Promise<Uint8Array> {
     const { crc32 } = await import("node:zlib");
     const bytes = Buffer.from(header(changes));
     bytes.writeUInt32BE(crc32(bytes.subarray(0, 16)), 16);
@@ -79,9 +92,17 @@ describe("a header", () => {
     ["an unknown type", { offset: 5, bytes: [99] }, /type 99 is not expected/],
     ["a type that is not expected now", { offset: 5, bytes: [1] }, /type 1 is not expected/],
     ["reserved bytes", { offset: 6, bytes: [1] }, /reserved/],
-    ["a payload over the limit", { offset: 8, bytes: [0, 1, 0x86, 0xa1] }, /declares 100001 bytes, at most 100000/],
+    [
+      "a payload over the limit",
+      { offset: 8, bytes: [0, 1, 0x86, 0xa1] },
+      /declares 100001 bytes, at most 100000/,
+    ],
     ["a payload of 2^31 bytes", { offset: 8, bytes: [0x80, 0, 0, 0] }, /declares 2147483648 bytes/],
-    ["a payload of 2^32 - 1 bytes", { offset: 8, bytes: [0xff, 0xff, 0xff, 0xff] }, /declares 4294967295 bytes/],
+    [
+      "a payload of 2^32 - 1 bytes",
+      { offset: 8, bytes: [0xff, 0xff, 0xff, 0xff] },
+      /declares 4294967295 bytes/,
+    ],
   ])("with %s and a checksum that fits is refused", async (_what, changes, message) => {
     const bytes = await forged(changes);
     expect(() => read([bytes])).toThrow(message);
@@ -106,7 +127,11 @@ describe("a stream", () => {
     fc.assert(
       fc.property(payloads, cuts, (sent, positions) => {
         const stream = Buffer.concat(sent.map((payload) => frameOf("message", payload)));
-        const edges = [0, ...positions.map((at) => at % (stream.length + 1)).toSorted((a, b) => a - b), stream.length];
+        const edges = [
+          0,
+          ...positions.map((at) => at % (stream.length + 1)).toSorted((a, b) => a - b),
+          stream.length,
+        ];
         const chunks = edges.slice(1).map((end, index) => stream.subarray(edges[index], end));
         expect(read(chunks).map((frame) => frame.payload)).toEqual(sent);
       }),

@@ -1,6 +1,12 @@
 // The fields of a handshake: each that is missing or wrong is named, and no frame is larger than the other side accepts.
 
-import { handshakeFrame, headerBytes, readHandshake, readRefusal, refusalFrame } from "@quorate/connection";
+import {
+  handshakeFrame,
+  headerBytes,
+  readHandshake,
+  readRefusal,
+  refusalFrame,
+} from "@quorate/connection";
 import { shape } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 
@@ -15,7 +21,9 @@ test("a refusal is read as it was sent, with a long reason cut and without contr
 });
 
 test("names that are too long for a handshake are refused before anything is sent", () => {
-  expect(() => handshakeFrame("hello", { clusterId: "c".repeat(1024) })).toThrow(/a hello takes 1040 of 1024 bytes/);
+  expect(() => handshakeFrame("hello", { clusterId: "c".repeat(1024) })).toThrow(
+    /a hello takes 1040 of 1024 bytes/,
+  );
 });
 
 const encode = (text: string) => new TextEncoder().encode(text);

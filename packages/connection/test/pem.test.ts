@@ -13,8 +13,14 @@ describe("certificates are found", () => {
   test.each([
     ["one after the other", older + newer],
     ["without a line end between them", older.trimEnd() + newer],
-    ["with lines that end as on Windows", (older + newer).replaceAll("\r\n", "\n").replaceAll("\n", "\r\n")],
-    ["between comments", `subject=CN = Older\n${older}\n# since 2026 - replaces the older one\n${newer}`],
+    [
+      "with lines that end as on Windows",
+      (older + newer).replaceAll("\r\n", "\n").replaceAll("\n", "\r\n"),
+    ],
+    [
+      "between comments",
+      `subject=CN = Older\n${older}\n# since 2026 - replaces the older one\n${newer}`,
+    ],
     ["next to a private key", older + key + newer],
   ])("%s", (_where, text) => {
     expect(certificatesIn(text, "ca.pem").length).toBe(2);
@@ -29,8 +35,16 @@ describe("a text is refused", () => {
       /^ca\.pem cannot be used: line \d+ belongs to a PEM block that/,
     ],
     ["whose first certificate lacks its end", older.slice(0, 400) + newer, /line 1 belongs/],
-    ["with a certificate without its first and last line", `${newer}${body}`, /belongs to a PEM block/],
-    ["with a first line that is misspelt", older + newer.replace("-----BEGIN", "----BEGIN"), /belongs to a PEM block/],
+    [
+      "with a certificate without its first and last line",
+      `${newer}${body}`,
+      /belongs to a PEM block/,
+    ],
+    [
+      "with a first line that is misspelt",
+      older + newer.replace("-----BEGIN", "----BEGIN"),
+      /belongs to a PEM block/,
+    ],
     ["with something else in it", older + crl, /it contains a block "X509 CRL", which is not read/],
     ["without certificates", key, /there is no certificate in it/],
   ])("%s", (_what, text, message) => {

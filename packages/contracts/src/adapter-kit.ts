@@ -8,7 +8,11 @@ export { envelopeFields, isRaftMessage, messageFields } from "./message.ts";
 
 // Storages
 export { createLogStorage, type LogDisk } from "./create-log-storage.ts";
-export { createSnapshotStore, type SnapshotDisk, type SnapshotDraft } from "./create-snapshot-store.ts";
+export {
+  createSnapshotStore,
+  type SnapshotDisk,
+  type SnapshotDraft,
+} from "./create-snapshot-store.ts";
 export { StoreLifecycle } from "./store-lifecycle.ts";
 export {
   alreadyInitialised,

@@ -41,20 +41,29 @@ export function applyBatch<Result>(
   if (results instanceof Promise) {
     // Handle the rejection: otherwise it would end the process before the error is reported.
     results.catch(() => undefined);
-    const hint = "apply must be synchronous: return the results themselves, and do IO outside of the state machine";
+    const hint =
+      "apply must be synchronous: return the results themselves, and do IO outside of the state machine";
     throw applyFailed(batch, { problem: "returned a promise", hint });
   }
   if (!Array.isArray(results) || results.length !== batch.length) {
     const returned = Array.isArray(results) ? `${results.length} results` : typeof results;
-    const hint = "apply must return an array with one result for each command of the batch, undefined included";
-    throw applyFailed(batch, { problem: `returned ${returned} for ${batch.length} commands`, hint });
+    const hint =
+      "apply must return an array with one result for each command of the batch, undefined included";
+    throw applyFailed(batch, {
+      problem: `returned ${returned} for ${batch.length} commands`,
+      hint,
+    });
   }
   return results;
 }
 
 function applyFailed(
   batch: readonly CommittedCommand[],
-  { problem, hint = HINT, cause }: { readonly problem: string; readonly hint?: string; readonly cause?: unknown },
+  {
+    problem,
+    hint = HINT,
+    cause,
+  }: { readonly problem: string; readonly hint?: string; readonly cause?: unknown },
 ): QuorateError {
   const quoted = batch.slice(0, MAX_QUOTED).map(({ index, data }) => `${index} (${quote(data)})`);
   const more = batch.length > MAX_QUOTED ? ` and the ${batch.length - MAX_QUOTED} after them` : "";
@@ -77,7 +86,9 @@ function quote(data: Uint8Array): string {
   const shown = isText
     ? JSON.stringify(text.replace(/\uFFFD$/, ""))
     : `0x${hex(beginning.subarray(0, MAX_QUOTED_BYTES / 2))}`;
-  const isWhole = isText ? data.byteLength <= MAX_QUOTED_BYTES : data.byteLength <= MAX_QUOTED_BYTES / 2;
+  const isWhole = isText
+    ? data.byteLength <= MAX_QUOTED_BYTES
+    : data.byteLength <= MAX_QUOTED_BYTES / 2;
   return isWhole ? shown : `${shown}… of ${data.byteLength} bytes`;
 }
 

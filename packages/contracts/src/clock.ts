@@ -28,7 +28,10 @@ export const systemClock: Clock = {
   schedule(atMs, callback) {
     let timer: ReturnType<typeof setTimeout>;
     const arm = (): void => {
-      timer = setTimeout(onTimer, Math.min(Math.max(0, Math.ceil(atMs - performance.now())), MAX_TIMER_MS));
+      timer = setTimeout(
+        onTimer,
+        Math.min(Math.max(0, Math.ceil(atMs - performance.now())), MAX_TIMER_MS),
+      );
     };
     // The runtime measures whole milliseconds with a clock of its own, so a timer may fire before `now` has reached `atMs`.
     const onTimer = (): void => (performance.now() < atMs ? arm() : callback());

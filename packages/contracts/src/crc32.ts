@@ -6,7 +6,8 @@ import * as shape from "./shape.ts";
 const polynomial = 0xedb88320;
 const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;
-  for (let bit = 0; bit < 8; bit += 1) value = (value & 1) === 1 ? (value >>> 1) ^ polynomial : value >>> 1;
+  for (let bit = 0; bit < 8; bit += 1)
+    value = (value & 1) === 1 ? (value >>> 1) ^ polynomial : value >>> 1;
   return value;
 });
 

@@ -29,7 +29,9 @@ export type Format = {
 };
 
 const defaultMaxBytes = 8 * 1024 * 1024;
-const optionsShape: Shape = object<CodecOptions>({ maxBytes: optional(wholeNumber({ from: 1024 })) });
+const optionsShape: Shape = object<CodecOptions>({
+  maxBytes: optional(wholeNumber({ from: 1024 })),
+});
 
 /**
  * Makes a codec that keeps the contract of `Codec` if `format` does not modify its input and its results.
@@ -51,12 +53,15 @@ export function createCodec(format: Format, options: CodecOptions = {}): Codec {
     encode(envelope) {
       checkHeader(envelope);
       const bytes = format.write(envelope);
-      if (bytes.length > maxBytes) throw tooLarge(envelope.message.type, { sizeBytes: bytes.length, maxBytes });
+      if (bytes.length > maxBytes)
+        throw tooLarge(envelope.message.type, { sizeBytes: bytes.length, maxBytes });
       return bytes;
     },
     decode(bytes) {
       if (bytes.length > maxBytes) {
-        throw decodeFailed(`${bytes.length} bytes, more than the limit of ${maxBytes}`, { sizeBytes: bytes.length });
+        throw decodeFailed(`${bytes.length} bytes, more than the limit of ${maxBytes}`, {
+          sizeBytes: bytes.length,
+        });
       }
       const envelope = read(format, bytes);
       const malformed = findMalformed(envelope);
@@ -66,7 +71,12 @@ export function createCodec(format: Format, options: CodecOptions = {}): Codec {
   };
 }
 
-type DecodeFacts = Readonly<{ field?: string; offset?: number; sizeBytes?: number; cause?: unknown }>;
+type DecodeFacts = Readonly<{
+  field?: string;
+  offset?: number;
+  sizeBytes?: number;
+  cause?: unknown;
+}>;
 
 /** The error for bytes that are not a well-formed envelope. `problem` completes "Not a Raft message: …". */
 export function decodeFailed(problem: string, { cause, ...place }: DecodeFacts = {}): QuorateError {
@@ -101,7 +111,10 @@ function checkHeader(envelope: Envelope): void {
   });
 }
 
-function tooLarge(type: string, sizes: { readonly sizeBytes: number; readonly maxBytes: number }): QuorateError {
+function tooLarge(
+  type: string,
+  sizes: { readonly sizeBytes: number; readonly maxBytes: number },
+): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
     message: `A message of type ${type} has ${sizes.sizeBytes} bytes; the limit is ${sizes.maxBytes}.`,

@@ -1,7 +1,14 @@
 // Makes a log storage from two functions: one that loads the content and one that stores changes. The log is kept in memory
 // too, which suits logs that snapshots keep short.
 
-import { changeLog, emptyLog, type LogChange, type LogContent, readLog, storedStateOf } from "./log-content.ts";
+import {
+  changeLog,
+  emptyLog,
+  type LogChange,
+  type LogContent,
+  readLog,
+  storedStateOf,
+} from "./log-content.ts";
 import type { LogStorage, LogStorageSupports } from "./log-storage.ts";
 import * as shape from "./shape.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
@@ -21,7 +28,10 @@ export type LogDisk = {
 };
 
 /** Makes a log storage that keeps the contract of `LogStorage` if the disk keeps that of `LogDisk`. Joins waiting writes. */
-export function createLogStorage(disk: LogDisk, supports: LogStorageSupports = { durable: true }): LogStorage {
+export function createLogStorage(
+  disk: LogDisk,
+  supports: LogStorageSupports = { durable: true },
+): LogStorage {
   shape.checkArgument(shape.port("a disk", "load", "store"), "disk", disk);
   shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
   const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
@@ -57,6 +67,9 @@ export function createLogStorage(disk: LogDisk, supports: LogStorageSupports = {
     writeNotes: (notes) => change({ writeNotes: notes }),
     compact: (base) => change({ compact: base }),
     read: async (range) => readLog(lifecycle.use(), range),
-    close: () => (closing ??= lifecycle.close(() => lastStore.catch(() => undefined)).then(() => disk.close?.())),
+    close: () =>
+      (closing ??= lifecycle
+        .close(() => lastStore.catch(() => undefined))
+        .then(() => disk.close?.())),
   };
 }

@@ -46,7 +46,10 @@ export type SnapshotDraft = {
 };
 
 /** Makes a store that keeps the contract of `SnapshotStore` if the disk keeps that of `SnapshotDisk`. `path` names it in errors. */
-export function createSnapshotStore(path: string, load: () => Promise<SnapshotDisk>): SnapshotStore {
+export function createSnapshotStore(
+  path: string,
+  load: () => Promise<SnapshotDisk>,
+): SnapshotStore {
   shape.checkArgument(shape.string, "path", path);
   shape.checkArgument(shape.callback, "load", load);
   return new DiskSnapshotStore(path, load);
@@ -185,7 +188,11 @@ class DiskSnapshotStore implements SnapshotStore {
     const latestIndex = this.#latestIndex;
     if (index > latestIndex) return;
     const message = `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`;
-    throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { index, latestIndex } });
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_STALE",
+      message,
+      details: { index, latestIndex },
+    });
   }
 }
 

@@ -31,10 +31,22 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "An argument of a call has the wrong type",
     "Correct the argument in the message. The call had no effect.",
   ),
-  QUORATE_TIMEOUTS_UNSAFE: permanent("The timeouts are not valid", "Use the values in the message."),
-  QUORATE_CLOSED: permanent("It is closed", "Create a new one: what is closed cannot be used again."),
-  QUORATE_BUSY: retryable("Too much is waiting", "Retry after a moment, with fewer concurrent calls."),
-  QUORATE_TOO_LARGE: permanent("The data is too large", "Split it, or raise the limit in the message on every server."),
+  QUORATE_TIMEOUTS_UNSAFE: permanent(
+    "The timeouts are not valid",
+    "Use the values in the message.",
+  ),
+  QUORATE_CLOSED: permanent(
+    "It is closed",
+    "Create a new one: what is closed cannot be used again.",
+  ),
+  QUORATE_BUSY: retryable(
+    "Too much is waiting",
+    "Retry after a moment, with fewer concurrent calls.",
+  ),
+  QUORATE_TOO_LARGE: permanent(
+    "The data is too large",
+    "Split it, or raise the limit in the message on every server.",
+  ),
 
   // Access
   QUORATE_UNAUTHENTICATED: permanent(
@@ -59,9 +71,18 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A message cannot be encoded",
     "Choose short names for clusters and servers, and send only messages that the core created.",
   ),
-  QUORATE_VERSION_MISMATCH: permanent("The versions are not compatible", "Install compatible versions on both sides."),
-  QUORATE_ADDRESS_IN_USE: retryable("An address is in use", "Stop the other process, or choose another port."),
-  QUORATE_ADDRESS_UNUSABLE: permanent("An address cannot be used", "Listen on an address of this machine."),
+  QUORATE_VERSION_MISMATCH: permanent(
+    "The versions are not compatible",
+    "Install compatible versions on both sides.",
+  ),
+  QUORATE_ADDRESS_IN_USE: retryable(
+    "An address is in use",
+    "Stop the other process, or choose another port.",
+  ),
+  QUORATE_ADDRESS_UNUSABLE: permanent(
+    "An address cannot be used",
+    "Listen on an address of this machine.",
+  ),
   QUORATE_PEER_UNKNOWN: permanent(
     "A node is not a member of the cluster",
     "Add it to the members. If it was removed, stop it.",
@@ -70,7 +91,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A peer does not respond",
     "Check that it runs, and that its address is correct.",
   ),
-  QUORATE_PEER_MISMATCH: permanent("Another node uses the address of a peer", "Correct the addresses of the members."),
+  QUORATE_PEER_MISMATCH: permanent(
+    "Another node uses the address of a peer",
+    "Correct the addresses of the members.",
+  ),
   QUORATE_DUPLICATE_ID: permanent(
     "Two nodes have the same id",
     "Give each node an id of its own, and stop the second process.",
@@ -91,7 +115,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The certificates are unusable",
     "Use a PEM certificate and the key that belongs to it.",
   ),
-  QUORATE_TLS_REQUIRED: permanent("The connection would not be encrypted", "Configure certificates for all nodes."),
+  QUORATE_TLS_REQUIRED: permanent(
+    "The connection would not be encrypted",
+    "Configure certificates for all nodes.",
+  ),
   QUORATE_PLAIN_TEXT: permanent(
     "Connections are not encrypted",
     "Configure certificates, unless the network is trusted.",
@@ -104,7 +131,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A certificate was rejected",
     "Use certificates of the cluster's own authority.",
   ),
-  QUORATE_CERTIFICATE_EXPIRED: permanent("The certificate has expired", "Replace it. Running nodes load the new file."),
+  QUORATE_CERTIFICATE_EXPIRED: permanent(
+    "The certificate has expired",
+    "Replace it. Running nodes load the new file.",
+  ),
   QUORATE_CERTIFICATE_EXPIRING: permanent(
     "The certificate expires soon",
     "Replace it. Running nodes load the new file.",
@@ -113,16 +143,29 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The NATS server does not respond",
     "Check that it runs, and that its address is correct.",
   ),
-  QUORATE_NATS_REFUSED: permanent("The NATS server denies access", "Correct the credentials and permissions."),
+  QUORATE_NATS_REFUSED: permanent(
+    "The NATS server denies access",
+    "Correct the credentials and permissions.",
+  ),
   QUORATE_NATS_PAYLOAD_LIMIT: permanent(
     "The NATS server accepts only small messages",
     "Raise max_payload of the NATS server.",
   ),
-  QUORATE_NATS_SERVER_MISSING: permanent("The program nats-server cannot be started", "Install it, or set its path."),
+  QUORATE_NATS_SERVER_MISSING: permanent(
+    "The program nats-server cannot be started",
+    "Install it, or set its path.",
+  ),
 
   // Storage
-  QUORATE_STORAGE_FAILED: permanent("The storage failed", "Check the disk, then restart the node.", "unknown"),
-  QUORATE_STORAGE_FULL: retryable("The disk is almost full", "Free space on the disk; a restart is not necessary."),
+  QUORATE_STORAGE_FAILED: permanent(
+    "The storage failed",
+    "Check the disk, then restart the node.",
+    "unknown",
+  ),
+  QUORATE_STORAGE_FULL: retryable(
+    "The disk is almost full",
+    "Free space on the disk; a restart is not necessary.",
+  ),
   QUORATE_STORAGE_MISMATCH: permanent(
     "The data belongs to another storage",
     "Use the storage that wrote the directory, or an empty directory.",
@@ -159,7 +202,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The snapshot is damaged",
     "Do not restore from it. If it was being received, the leader sends it again. If the server needs it to start, start it with an empty directory: the other servers send it their data.",
   ),
-  QUORATE_SNAPSHOT_STALE: permanent("A later snapshot exists", "Use the latest snapshot. No action is necessary."),
+  QUORATE_SNAPSHOT_STALE: permanent(
+    "A later snapshot exists",
+    "Use the latest snapshot. No action is necessary.",
+  ),
   QUORATE_SNAPSHOT_FAILED: permanent(
     "No snapshot was taken",
     "Correct the cause in the message. The log grows until a snapshot succeeds.",
@@ -180,7 +226,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The write was discarded after a change of leader",
     "Retry: the write did not take effect.",
   ),
-  QUORATE_READ_TIMEOUT: retryable("The read was not confirmed in time", "Retry, or request a stale read."),
+  QUORATE_READ_TIMEOUT: retryable(
+    "The read was not confirmed in time",
+    "Retry, or request a stale read.",
+  ),
   QUORATE_INDEX_NOT_REACHED: retryable(
     "The node has not applied the requested index",
     "Use another node, or wait longer. If no node reaches the index, it is from another cluster.",
@@ -202,7 +251,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The chosen node did not take over in time",
     "The old leader continues. Check that the chosen node is running, or choose another one.",
   ),
-  QUORATE_CHANGE_IN_PROGRESS: retryable("Another change of the members is in progress", "Wait until it is committed."),
+  QUORATE_CHANGE_IN_PROGRESS: retryable(
+    "Another change of the members is in progress",
+    "Wait until it is committed.",
+  ),
   QUORATE_CHANGE_REFUSED: permanent(
     "This change of the members is not possible",
     "Compare the change with the list of members.",
@@ -211,9 +263,18 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The remaining voters that respond would not be a majority",
     "Start the other nodes first, or force the change if they are lost for good.",
   ),
-  QUORATE_COMMIT_STALLED: retryable("No majority stores new entries", "Check the disks and the network of the voters."),
-  QUORATE_MEMBER_BEHIND: retryable("A member has not caught up", "Wait. If it lasts, check its disk and its network."),
-  QUORATE_MEMBER_REPLACED: retryable("A member has another disk", "Wait, or readmit it if readmission is manual."),
+  QUORATE_COMMIT_STALLED: retryable(
+    "No majority stores new entries",
+    "Check the disks and the network of the voters.",
+  ),
+  QUORATE_MEMBER_BEHIND: retryable(
+    "A member has not caught up",
+    "Wait. If it lasts, check its disk and its network.",
+  ),
+  QUORATE_MEMBER_REPLACED: retryable(
+    "A member has another disk",
+    "Wait, or readmit it if readmission is manual.",
+  ),
   QUORATE_CLUSTER_EXISTS: permanent(
     "Another cluster of the same name exists",
     "Join the existing cluster. If all initial members lost their disks, start them with empty directories as new members.",
@@ -265,7 +326,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "There is no such query",
     "Use a query of the state's definition; start the latest version of the program on all servers.",
   ),
-  QUORATE_INPUT_INVALID: permanent("The input is not valid", "Correct the input. Nothing was changed."),
+  QUORATE_INPUT_INVALID: permanent(
+    "The input is not valid",
+    "Correct the input. Nothing was changed.",
+  ),
   QUORATE_DATA_INVALID: permanent(
     "A value is not plain data",
     "Use objects, arrays, text, numbers, booleans, null, 64-bit bigints and bytes.",
@@ -278,7 +342,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The definition of the state is not valid",
     "Correct the definition as described in the message.",
   ),
-  QUORATE_BATCH_FULL: permanent("The results of the batch are too large", "Send this call again in another batch."),
+  QUORATE_BATCH_FULL: permanent(
+    "The results of the batch are too large",
+    "Send this call again in another batch.",
+  ),
   QUORATE_STATE_FULL: permanent(
     "The state has reached its maximum size",
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",

@@ -35,7 +35,9 @@ export class QuorateError extends Error {
     super(facts.message, facts.cause === undefined ? undefined : { cause: facts.cause });
     this.name = "QuorateError";
     this.code = facts.code;
-    const description = Object.hasOwn(errorCatalogue, facts.code) ? errorCatalogue[facts.code] : undefined;
+    const description = Object.hasOwn(errorCatalogue, facts.code)
+      ? errorCatalogue[facts.code]
+      : undefined;
     this.hint = facts.hint ?? description?.hint ?? "";
     this.retryable = facts.retryable ?? description?.retryable ?? false;
     this.outcome = facts.outcome ?? description?.outcome ?? "none";

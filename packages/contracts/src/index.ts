@@ -15,7 +15,14 @@ export type {
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
 export * from "./error-catalogue.ts";
-export { codeOf, isQuorateError, QuorateError, rootCauseOf, type ErrorFacts, type Outcome } from "./errors.ts";
+export {
+  codeOf,
+  isQuorateError,
+  QuorateError,
+  rootCauseOf,
+  type ErrorFacts,
+  type Outcome,
+} from "./errors.ts";
 export type {
   CallRequest,
   CallResponse,

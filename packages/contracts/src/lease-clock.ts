@@ -20,7 +20,11 @@ export class LeaseClock {
   /** The margin is what leases leave unused: the share `maxClockDrift` of the minimum election timeout. */
   constructor(clock: Clock, options: Pick<CompleteOptions, "timing" | "reads">) {
     shape.checkArgument(shape.port("a clock", "now", "wallTime"), "clock", clock);
-    shape.checkArgument(shape.object({ timing: shape.anyObject, reads: shape.anyObject }), "options", options);
+    shape.checkArgument(
+      shape.object({ timing: shape.anyObject, reads: shape.anyObject }),
+      "options",
+      options,
+    );
     const { timing, reads } = options;
     const [minTimeoutMs] = timing.electionTimeoutMs;
     this.#clock = clock;
@@ -42,7 +46,9 @@ export class LeaseClock {
       this.#distrustedUntilMs = nowMs + this.#minTimeoutMs;
       this.#offsetMs = offsetOf(this.#clock);
     }
-    return nowMs < this.#distrustedUntilMs ? Number.POSITIVE_INFINITY : nowMs + Math.max(0, missedMs);
+    return nowMs < this.#distrustedUntilMs
+      ? Number.POSITIVE_INFINITY
+      : nowMs + Math.max(0, missedMs);
   }
 }
 

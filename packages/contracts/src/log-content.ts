@@ -29,7 +29,13 @@ export type LogChange =
 /** Returns the content of a new store. */
 export function emptyLog(): LogContent {
   const hardState = { term: 0, votedFor: undefined };
-  return { identity: undefined, hardState, base: { index: 0, term: 0 }, entries: [], notes: undefined };
+  return {
+    identity: undefined,
+    hardState,
+    base: { index: 0, term: 0 },
+    entries: [],
+    notes: undefined,
+  };
 }
 
 /**
@@ -97,10 +103,17 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
   shape.checkArgument(boundsShape, "log", log);
   shape.checkArgument(shape.anyObject, "write", write);
   const { hardState, entries, truncateFrom = log.lastIndex + 1 } = write;
-  if (!isCount(truncateFrom) || truncateFrom <= log.base.index || truncateFrom > log.lastIndex + 1) {
+  if (
+    !isCount(truncateFrom) ||
+    truncateFrom <= log.base.index ||
+    truncateFrom > log.lastIndex + 1
+  ) {
     throw writeRefused(`a truncation from ${truncateFrom} in ${describe(log)}`);
   }
-  let last: EntryId = { index: truncateFrom - 1, term: log.termAt(truncateFrom - 1) ?? log.base.term };
+  let last: EntryId = {
+    index: truncateFrom - 1,
+    term: log.termAt(truncateFrom - 1) ?? log.base.term,
+  };
   for (const entry of entries) {
     const { index, term } = entry;
     if (index !== last.index + 1) throw writeRefused(`entry ${index} after entry ${last.index}`);
@@ -118,7 +131,8 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
 export function checkBase(base: EntryId): void {
   shape.checkArgument(shape.anyObject, "base", base);
   const { index, term } = base;
-  if (!isCount(index) || !isCount(term)) throw writeRefused(`a base of index ${index} and term ${term}`);
+  if (!isCount(index) || !isCount(term))
+    throw writeRefused(`a base of index ${index} and term ${term}`);
 }
 
 /** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */
@@ -126,7 +140,8 @@ export function checkRange(log: LogBounds, range: LogRange): void {
   shape.checkArgument(boundsShape, "log", log);
   shape.checkArgument(shape.anyObject, "range", range);
   const { firstIndex, lastIndex } = range;
-  const isInside = firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;
+  const isInside =
+    firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;
   if (isInside && isCount(firstIndex) && isCount(lastIndex)) return;
   throw outOfRange(`entries ${firstIndex} to ${lastIndex} of ${describe(log)}`);
 }

@@ -46,7 +46,12 @@ export type StoreCheckResponse = Header & {
 };
 
 /** Everything that a server can receive from another one. */
-export type Message = RaftMessage | CallRequest | CallResponse | StoreCheckRequest | StoreCheckResponse;
+export type Message =
+  | RaftMessage
+  | CallRequest
+  | CallResponse
+  | StoreCheckRequest
+  | StoreCheckResponse;
 
 /** The discriminator of `Message`. */
 export type MessageType = Message["type"];
@@ -81,11 +86,13 @@ export const envelopeFields: FieldsOf<Envelope, "message"> = {
 
 /** Returns the first invalid field of an envelope, or undefined if it is well-formed. Accepts any value. */
 export function findMalformed(envelope: unknown): Malformed | undefined {
-  if (typeof envelope !== "object" || envelope === null) return { field: "envelope", problem: "is not an object" };
+  if (typeof envelope !== "object" || envelope === null)
+    return { field: "envelope", problem: "is not an object" };
   // Any object can be read as a record of unknown values.
   const values = envelope as Readonly<Record<string, unknown>>;
   const { message } = values;
-  if (typeof message !== "object" || message === null) return { field: "message", problem: "is not an object" };
+  if (typeof message !== "object" || message === null)
+    return { field: "message", problem: "is not an object" };
   return findMismatch(values, envelopeFields) ?? findMalformedField(message, messageFields);
 }
 

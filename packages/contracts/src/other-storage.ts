@@ -19,7 +19,11 @@ export function refuseOtherLogStorage(facts: {
   readonly names: readonly string[];
   readonly own?: string;
 }): void {
-  shape.checkArgument(shape.object({ directory: shape.text, names: shape.listOf(shape.text) }), "facts", facts);
+  shape.checkArgument(
+    shape.object({ directory: shape.text, names: shape.listOf(shape.text) }),
+    "facts",
+    facts,
+  );
   const { directory, names, own } = facts;
   const file = names.find((name) => name !== own && Object.hasOwn(logStorageFiles, name));
   if (file === undefined) return;

@@ -50,7 +50,9 @@ export class RecentMap<Value extends object> {
   entries(): (readonly [number, Value])[] {
     if (this.size === 0) return [];
     const entries = [...this.#displaced];
-    this.#values.forEach((value, place) => value && entries.push([this.#numbers[place] ?? 0, value]));
+    this.#values.forEach(
+      (value, place) => value && entries.push([this.#numbers[place] ?? 0, value]),
+    );
     return entries;
   }
 
@@ -76,7 +78,8 @@ export class RecentMap<Value extends object> {
     const before = this.#values[place];
     const numberBefore = this.#numbers[place];
     if (before === undefined) this.#inPlace += 1;
-    else if (numberBefore !== undefined && numberBefore !== number) this.#displaced.set(numberBefore, before);
+    else if (numberBefore !== undefined && numberBefore !== number)
+      this.#displaced.set(numberBefore, before);
     this.#values[place] = value;
     this.#numbers[place] = number;
   }

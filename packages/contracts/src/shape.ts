@@ -4,7 +4,11 @@
 import { QuorateError } from "./errors.ts";
 
 /** The part of a value that does not match its shape. */
-export type Mismatch = { readonly path: string; readonly expected: string; readonly value: unknown };
+export type Mismatch = {
+  readonly path: string;
+  readonly expected: string;
+  readonly value: unknown;
+};
 
 /** Returns the first part of the value that does not match, or undefined if the value is valid. */
 export type Shape = (value: unknown, path: string) => Mismatch | undefined;
@@ -21,7 +25,10 @@ export type Checked = {
 };
 
 /** @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the shape. */
-export function check(shape: Shape, { name, value, hint, code = "QUORATE_OPTIONS_INVALID" }: Checked): void {
+export function check(
+  shape: Shape,
+  { name, value, hint, code = "QUORATE_OPTIONS_INVALID" }: Checked,
+): void {
   const mismatch = shape(value, name);
   if (mismatch === undefined) return;
   const { path, expected } = mismatch;
@@ -39,7 +46,12 @@ export function check(shape: Shape, { name, value, hint, code = "QUORATE_OPTIONS
  */
 export function checkArgument(shape: Shape, name: string, value: unknown): void {
   if (shape(value, name) === undefined) return;
-  check(shape, { name, value, hint: "correct the call; it had no effect", code: "QUORATE_ARGUMENT_INVALID" });
+  check(shape, {
+    name,
+    value,
+    hint: "correct the call; it had no effect",
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
 }
 
 /** Creates a shape from a predicate, for example `is("an even number", (value) => value % 2 === 0)`. */
@@ -47,7 +59,10 @@ export function is(expected: string, accepts: (value: unknown) => boolean): Shap
   return (value, path) => (accepts(value) ? undefined : { path, expected, value });
 }
 
-export const text: Shape = is("a string that is not empty", (value) => typeof value === "string" && value !== "");
+export const text: Shape = is(
+  "a string that is not empty",
+  (value) => typeof value === "string" && value !== "",
+);
 
 export const string: Shape = is("a string", (value) => typeof value === "string");
 
@@ -77,7 +92,10 @@ export const duration: Shape = is(
 /** An `AbortSignal`. */
 export const signal: Shape = is(
   "an AbortSignal",
-  (value) => hasMethods(value, ["addEventListener"]) && "aborted" in value && typeof value.aborted === "boolean",
+  (value) =>
+    hasMethods(value, ["addEventListener"]) &&
+    "aborted" in value &&
+    typeof value.aborted === "boolean",
 );
 
 /** A whole number within bounds, both inclusive. */
@@ -85,7 +103,10 @@ export function wholeNumber({ from, to }: { readonly from: number; readonly to?:
   const bounds = to === undefined ? `of at least ${from}` : `from ${from} to ${to}`;
   return is(
     `a whole number ${bounds}`,
-    (value) => Number.isSafeInteger(value) && Number(value) >= from && Number(value) <= (to ?? Number.MAX_SAFE_INTEGER),
+    (value) =>
+      Number.isSafeInteger(value) &&
+      Number(value) >= from &&
+      Number(value) <= (to ?? Number.MAX_SAFE_INTEGER),
   );
 }
 
@@ -98,7 +119,9 @@ export function oneOf(...allowed: readonly string[]): Shape {
 
 /** An object that implements a port, recognised by its methods. */
 export function port(name: string, ...methods: readonly string[]): Shape {
-  return is(`${name} with the methods ${methods.join(", ")}`, (value) => hasMethods(value, methods));
+  return is(`${name} with the methods ${methods.join(", ")}`, (value) =>
+    hasMethods(value, methods),
+  );
 }
 
 /** Accepts undefined and every value that the shape accepts. */
@@ -132,7 +155,8 @@ export function object<T>(properties: { readonly [Key in keyof Required<T>]: Sha
     if (!isObject(value) || Array.isArray(value)) return { path, expected: "an object", value };
     for (const [key, shape] of entries) {
       const mismatch = shape(Reflect.get(value, key), key);
-      if (mismatch !== undefined) return path === "" ? mismatch : { ...mismatch, path: `${path}.${mismatch.path}` };
+      if (mismatch !== undefined)
+        return path === "" ? mismatch : { ...mismatch, path: `${path}.${mismatch.path}` };
     }
     return undefined;
   };
@@ -143,7 +167,9 @@ function isObject(value: unknown): value is object {
 }
 
 function hasMethods(value: unknown, methods: readonly string[]): value is object {
-  return isObject(value) && methods.every((method) => typeof Reflect.get(value, method) === "function");
+  return (
+    isObject(value) && methods.every((method) => typeof Reflect.get(value, method) === "function")
+  );
 }
 
 /** Describes a value briefly. Omits the contents of objects, which may be large or secret. */

@@ -32,7 +32,10 @@ export type SnapshotWriter = {
    * written data is deleted. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the written data does not match `expected`, and with
    * `QUORATE_SNAPSHOT_STALE` if another writer has meanwhile committed a snapshot with the same or a higher index.
    */
-  commit(expected?: { readonly sizeBytes: number; readonly checksum: number }): Promise<StoredSnapshot>;
+  commit(expected?: {
+    readonly sizeBytes: number;
+    readonly checksum: number;
+  }): Promise<StoredSnapshot>;
   /** Deletes the written data. Idempotent; does nothing after `commit`. */
   abort(): Promise<void>;
 };

@@ -5,14 +5,18 @@ import type { StoreIdentity } from "./log-storage.ts";
 
 /** Remedies by system error code. */
 const remedies: Readonly<Record<string, string>> = {
-  ENOSPC: "Free space on the disk that holds the directory, then restart the server. No acknowledged data is lost.",
+  ENOSPC:
+    "Free space on the disk that holds the directory, then restart the server. No acknowledged data is lost.",
   EDQUOT: "Raise the disk quota of the server's user or free space, then restart the server.",
-  EACCES: "Give the user that runs the server read and write permission on the directory and the files in it.",
-  EPERM: "Give the user that runs the server read and write permission on the directory and the files in it.",
+  EACCES:
+    "Give the user that runs the server read and write permission on the directory and the files in it.",
+  EPERM:
+    "Give the user that runs the server read and write permission on the directory and the files in it.",
   EROFS: "Mount the file system writable, or choose a directory on another one.",
   ENOTDIR: "Choose another directory: a part of this path is a file.",
   EISDIR: "Remove or rename the directory that has the name of this file.",
-  ERR_UNKNOWN_BUILTIN_MODULE: "Use Node 22.13 or later: earlier versions support SQLite only with a flag.",
+  ERR_UNKNOWN_BUILTIN_MODULE:
+    "Use Node 22.13 or later: earlier versions support SQLite only with a flag.",
   EMFILE: "Raise the limit of open files (ulimit -n), then restart the server.",
   ENFILE: "Raise the system's limit of open files, then restart the server.",
   EIO: "Check the disk: the system could not complete the operation. Replace the disk or the server if it is failing.",
@@ -41,12 +45,19 @@ export type DamageFacts = {
 export function storageFailed(facts: FailureFacts): QuorateError {
   const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = facts;
   const remedy =
-    remedies[reason] ?? "Repair the disk or the directory according to the cause, then restart the server.";
+    remedies[reason] ??
+    "Repair the disk or the directory according to the cause, then restart the server.";
   const hint = `${remedy} The store rejects all further calls until it is opened again.`;
   // An unknown code, such as that of a database, says too little alone.
   const isUnknownCode = reason === codeOf(cause) && remedies[reason] === undefined;
   const message = `Could not ${action} ${path}: ${reason}${isUnknownCode ? ` (${messageOf(cause)})` : ""}.`;
-  return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, hint, details: { action, path, reason }, cause });
+  return new QuorateError({
+    code: "QUORATE_STORAGE_FAILED",
+    message,
+    hint,
+    details: { action, path, reason },
+    cause,
+  });
 }
 
 /** Writing a new file failed. Without space this is only `QUORATE_STORAGE_FULL`, because the existing data is not affected. */
@@ -66,12 +77,20 @@ export function asStorageFailure(error: unknown, context: FailureFacts): Quorate
 
 /** Durable data of the log was lost, so the server must not vote or acknowledge with the remaining data. */
 export function logCorrupt(details: DamageFacts): QuorateError {
-  return new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: describeDamage(details), details });
+  return new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message: describeDamage(details),
+    details,
+  });
 }
 
 /** A snapshot is damaged, or does not match the expected size and checksum. */
 export function snapshotCorrupt(details: DamageFacts): QuorateError {
-  return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: describeDamage(details), details });
+  return new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: describeDamage(details),
+    details,
+  });
 }
 
 /** Another version of the adapter wrote the file. */
@@ -83,13 +102,20 @@ export function formatUnsupported(
 }
 
 /** Another process or store has the directory open. `holder` describes it as far as known. */
-export function dataLocked(details: { readonly directory: string; readonly holder: string }): QuorateError {
+export function dataLocked(details: {
+  readonly directory: string;
+  readonly holder: string;
+}): QuorateError {
   const message = `The directory ${details.directory} is in use by ${details.holder}.`;
   return new QuorateError({ code: "QUORATE_DATA_LOCKED", message, details });
 }
 
 /** `initialise` was called on a store with this identity. */
-export function alreadyInitialised({ clusterId, nodeId, incarnation }: StoreIdentity): QuorateError {
+export function alreadyInitialised({
+  clusterId,
+  nodeId,
+  incarnation,
+}: StoreIdentity): QuorateError {
   const message = `The store belongs to server ${nodeId} of cluster ${clusterId}.`;
   const details = { clusterId, nodeId, incarnation };
   return new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details });
@@ -97,20 +123,30 @@ export function alreadyInitialised({ clusterId, nodeId, incarnation }: StoreIden
 
 /** A write is invalid and had no effect. */
 export function writeRefused(reason: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_WRITE_REFUSED", message: `The write does not match the log: ${reason}.` });
+  return new QuorateError({
+    code: "QUORATE_WRITE_REFUSED",
+    message: `The write does not match the log: ${reason}.`,
+  });
 }
 
 /** One write exceeds a limit of the format. */
-export function writeTooLarge(details: { readonly bytes: number; readonly maxBytes: number }): QuorateError {
+export function writeTooLarge(details: {
+  readonly bytes: number;
+  readonly maxBytes: number;
+}): QuorateError {
   const message = `A write of ${details.bytes} bytes exceeds the limit of ${details.maxBytes} bytes.`;
   const hint = "Nothing was changed. Split the write.";
   return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint, details });
 }
 
 /** Writes arrive faster than the disk stores them. */
-export function queueFull(details: { readonly queuedBytes: number; readonly maxQueuedBytes: number }): QuorateError {
+export function queueFull(details: {
+  readonly queuedBytes: number;
+  readonly maxQueuedBytes: number;
+}): QuorateError {
   const message = `${details.queuedBytes} bytes are waiting to be written to disk; the limit is ${details.maxQueuedBytes}.`;
-  const hint = "Nothing was changed. Wait for writes in flight before sending more, or raise maxQueuedBytes.";
+  const hint =
+    "Nothing was changed. Wait for writes in flight before sending more, or raise maxQueuedBytes.";
   return new QuorateError({ code: "QUORATE_BUSY", message, hint, details });
 }
 

@@ -11,7 +11,8 @@ const maxKinds = 256;
 /** Counts occurrences by kind, and reports them: the first ones soon, then at most once per second. */
 export class Reports {
   readonly #clock: Clock;
-  readonly #kinds: Map<string, { count: number; readonly report: (count: number) => void }> = new Map();
+  readonly #kinds: Map<string, { count: number; readonly report: (count: number) => void }> =
+    new Map();
   #lastMs = -Infinity;
   #cancel: (() => void) | undefined;
 
@@ -25,7 +26,10 @@ export class Reports {
     const known = this.#kinds.get(kind);
     if (known !== undefined) known.count += 1;
     else if (this.#kinds.size < maxKinds) this.#kinds.set(kind, { count: 1, report });
-    this.#cancel ??= this.#clock.schedule(Math.max(this.#clock.now(), this.#lastMs + intervalMs), () => this.#flush());
+    this.#cancel ??= this.#clock.schedule(
+      Math.max(this.#clock.now(), this.#lastMs + intervalMs),
+      () => this.#flush(),
+    );
   }
 
   /** Cancels the pending reports. */
@@ -53,5 +57,9 @@ export function printable(text: string): string {
 /** The error of `start` for a transport that was started or closed before. `factory` names the function that makes one. */
 export function notStartable(factory: string): QuorateError {
   const hint = `Make a new one with ${factory} for every start.`;
-  return new QuorateError({ code: "QUORATE_CLOSED", message: "This transport was started or closed before.", hint });
+  return new QuorateError({
+    code: "QUORATE_CLOSED",
+    message: "This transport was started or closed before.",
+    hint,
+  });
 }

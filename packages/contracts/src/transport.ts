@@ -75,11 +75,26 @@ export type TransportEvent =
    * cannot detect which peers are connected, so they report no `peerConnected`.
    */
   | { readonly type: "brokerConnected"; readonly broker: string }
-  | { readonly type: "brokerDisconnected"; readonly broker: string; readonly code: string; readonly detail: string }
+  | {
+      readonly type: "brokerDisconnected";
+      readonly broker: string;
+      readonly code: string;
+      readonly detail: string;
+    }
   /** A connection attempt to the broker failed, or the broker denied a required permission. */
-  | { readonly type: "brokerUnreachable"; readonly broker: string; readonly code: string; readonly detail: string }
+  | {
+      readonly type: "brokerUnreachable";
+      readonly broker: string;
+      readonly code: string;
+      readonly detail: string;
+    }
   /** Received data that is not a message of this protocol. The data was discarded and its connection closed. */
-  | { readonly type: "garbageReceived"; readonly from: string; readonly code: string; readonly detail: string }
+  | {
+      readonly type: "garbageReceived";
+      readonly from: string;
+      readonly code: string;
+      readonly detail: string;
+    }
   /** Rejected an incoming connection of a server that uses this protocol: wrong cluster, wrong node id … */
   | {
       readonly type: "peerRefused";

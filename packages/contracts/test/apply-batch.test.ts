@@ -31,7 +31,8 @@ test("a machine that throws is reported with the command, its index and the erro
   expect(() => applyBatch(machine(apply), batchOf("{bad"))).toThrow(
     expect.objectContaining({
       code: "QUORATE_APPLY_FAILED",
-      message: 'apply of the state machine threw: cannot count; the batch was the command at index 7 ("{bad")',
+      message:
+        'apply of the state machine threw: cannot count; the batch was the command at index 7 ("{bad")',
       hint: expect.stringContaining("every server of the cluster stops"),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,
@@ -74,6 +75,10 @@ test("an error quotes a few commands of a large batch", () => {
 
 test("the error of a wrapper that applies commands one by one is kept, since it names the one that failed", () => {
   const inner = machine(() => []);
-  const wrapper = { apply: (batch: readonly CommittedCommand[]) => batch.flatMap((one) => applyBatch(inner, [one])) };
-  expect(() => applyBatch(wrapper, batchOf("a", "b"))).toThrow('the batch was the command at index 7 ("a")');
+  const wrapper = {
+    apply: (batch: readonly CommittedCommand[]) => batch.flatMap((one) => applyBatch(inner, [one])),
+  };
+  expect(() => applyBatch(wrapper, batchOf("a", "b"))).toThrow(
+    'the batch was the command at index 7 ("a")',
+  );
 });

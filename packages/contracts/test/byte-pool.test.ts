@@ -11,12 +11,15 @@ test("arrays of any size begin as zeros, and keep their contents", () => {
   expect(parts).toEqual(sizes.map((sizeBytes, at) => new Uint8Array(sizeBytes).fill(at)));
 });
 
-test.each([3, 3000])("a copy of a Buffer of %i bytes is a plain array that does not change with it", (sizeBytes) => {
-  const source = Buffer.alloc(sizeBytes, 1);
-  const copy = new BytePool().copy(source);
-  source.fill(2);
-  expect(copy).toStrictEqual(new Uint8Array(sizeBytes).fill(1));
-});
+test.each([3, 3000])(
+  "a copy of a Buffer of %i bytes is a plain array that does not change with it",
+  (sizeBytes) => {
+    const source = Buffer.alloc(sizeBytes, 1);
+    const copy = new BytePool().copy(source);
+    source.fill(2);
+    expect(copy).toStrictEqual(new Uint8Array(sizeBytes).fill(1));
+  },
+);
 
 test("short arrays share a buffer, until it is transferred", () => {
   const pool = new BytePool();

@@ -41,11 +41,13 @@ export class CheckedSnapshots implements SnapshotStore {
 
   async load(): Promise<StoredSnapshot | undefined> {
     if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
-    if (this.#place.isOpen && this.#mistake !== "has no lock") throw this.#refusal("QUORATE_DATA_LOCKED");
+    if (this.#place.isOpen && this.#mistake !== "has no lock")
+      throw this.#refusal("QUORATE_DATA_LOCKED");
     const latest = this.#read();
     this.#place.isOpen = true;
     this.#isLoaded = true;
-    if (this.#mistake === "deletes files that it does not know") this.#place.files.delete("unrelated-note");
+    if (this.#mistake === "deletes files that it does not know")
+      this.#place.files.delete("unrelated-note");
     return latest?.stored;
   }
 
@@ -64,7 +66,8 @@ export class CheckedSnapshots implements SnapshotStore {
       },
       commit: async () => {
         const stored = { stored: describe(), content };
-        if (this.#mistake === "resolves before it has stored") setTimeout(() => this.#store(stored), 0);
+        if (this.#mistake === "resolves before it has stored")
+          setTimeout(() => this.#store(stored), 0);
         else this.#store(stored);
         return stored.stored;
       },
@@ -106,7 +109,8 @@ export class CheckedSnapshots implements SnapshotStore {
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
     if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return undefined;
-    if (!isWhole && this.#mistake !== "ignores the checksum") throw this.#refusal("QUORATE_SNAPSHOT_CORRUPT");
+    if (!isWhole && this.#mistake !== "ignores the checksum")
+      throw this.#refusal("QUORATE_SNAPSHOT_CORRUPT");
     return JSON.parse(text) as Stored;
   }
 

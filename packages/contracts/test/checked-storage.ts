@@ -44,7 +44,11 @@ type Content = {
 };
 
 const fileName = "store.json";
-const fresh: Content = { hardState: { term: 0, votedFor: undefined }, base: { index: 0, term: 0 }, entries: [] };
+const fresh: Content = {
+  hardState: { term: 0, votedFor: undefined },
+  base: { index: 0, term: 0 },
+  entries: [],
+};
 
 export const newPlace = (): Place => ({
   files: new Map(),
@@ -70,11 +74,13 @@ export class CheckedStorage implements LogStorage {
   async load(): Promise<StoredState> {
     if (this.#isClosed) throw this.#refusal("QUORATE_CLOSED");
     if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
-    if (this.#place.isOpen && this.#mistake !== "has no lock") throw this.#refusal("QUORATE_DATA_LOCKED");
+    if (this.#place.isOpen && this.#mistake !== "has no lock")
+      throw this.#refusal("QUORATE_DATA_LOCKED");
     this.#content = this.#stored();
     this.#place.isOpen = true;
     this.#isLoaded = true;
-    if (this.#mistake === "deletes files that it does not know") this.#place.files.delete("unrelated-note");
+    if (this.#mistake === "deletes files that it does not know")
+      this.#place.files.delete("unrelated-note");
     const { identity, hardState, base, entries, notes } = this.#content;
     const termRuns = entries
       .filter(({ term }, position) => term !== entries[position - 1]?.term)
@@ -90,9 +96,17 @@ export class CheckedStorage implements LogStorage {
 
   write({ hardState, truncateFrom, entries }: LogWrite): Promise<void> {
     const { base } = this.#content;
-    const kept = this.#content.entries.slice(0, truncateFrom === undefined ? undefined : truncateFrom - base.index - 1);
-    const next = { ...this.#content, entries: [...kept, ...entries], hardState: hardState ?? this.#content.hardState };
-    if (this.#mistake === "stores half a write first") this.#store({ ...next, hardState: this.#content.hardState });
+    const kept = this.#content.entries.slice(
+      0,
+      truncateFrom === undefined ? undefined : truncateFrom - base.index - 1,
+    );
+    const next = {
+      ...this.#content,
+      entries: [...kept, ...entries],
+      hardState: hardState ?? this.#content.hardState,
+    };
+    if (this.#mistake === "stores half a write first")
+      this.#store({ ...next, hardState: this.#content.hardState });
     return this.#change(next);
   }
 
@@ -123,12 +137,15 @@ export class CheckedStorage implements LogStorage {
   async #change(content: Content): Promise<void> {
     if (this.#hasFailed) throw this.#refusal("QUORATE_STORAGE_FAILED");
     this.#content = content;
-    if (this.#mistake === "resolves before it has stored") setTimeout(() => this.#store(content), 0);
+    if (this.#mistake === "resolves before it has stored")
+      setTimeout(() => this.#store(content), 0);
     else this.#store(content);
   }
 
   #store(content: Content): void {
-    const text = JSON.stringify(content, (_, value: unknown) => (value instanceof Uint8Array ? [...value] : value));
+    const text = JSON.stringify(content, (_, value: unknown) =>
+      value instanceof Uint8Array ? [...value] : value,
+    );
     const bytes = new TextEncoder().encode(`${crc32(new TextEncoder().encode(text))} ${text}`);
     if (bytes.length > this.#place.roomBytes) {
       if (this.#mistake !== "goes on after a failed write") this.#hasFailed = true;
@@ -144,10 +161,18 @@ export class CheckedStorage implements LogStorage {
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
     if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return fresh;
-    if (!isWhole && this.#mistake !== "ignores the checksum") throw this.#refusal("QUORATE_LOG_CORRUPT");
+    if (!isWhole && this.#mistake !== "ignores the checksum")
+      throw this.#refusal("QUORATE_LOG_CORRUPT");
     const content = JSON.parse(text) as Content;
-    const entries = content.entries.map((entry) => ({ ...entry, data: Uint8Array.from(entry.data) }));
-    return { ...content, hardState: { term: content.hardState.term, votedFor: content.hardState.votedFor }, entries };
+    const entries = content.entries.map((entry) => ({
+      ...entry,
+      data: Uint8Array.from(entry.data),
+    }));
+    return {
+      ...content,
+      hardState: { term: content.hardState.term, votedFor: content.hardState.votedFor },
+      entries,
+    };
   }
 
   #refusal(code: string): QuorateError {

@@ -23,6 +23,8 @@ test("the suite detects a clock that calls back early", async () => {
     schedule: (_atMs, callback) => systemClock.schedule(0, callback),
     defer: (callback) => systemClock.defer(callback),
   };
-  const laws = collectLaws((framework) => clockConformance(framework, { name: "early", clock: early }));
+  const laws = collectLaws((framework) =>
+    clockConformance(framework, { name: "early", clock: early }),
+  );
   expect(await brokenLaws(laws)).toEqual(["a callback is never called early"]);
 });

@@ -22,7 +22,8 @@ export type ReservingMistake =
   | "stops reading while it waits"
   | "never settles delayed writes";
 
-const sizeOf = (entries: readonly Entry[]): number => entries.reduce((sum, { data }) => sum + 4 * data.length, 0);
+const sizeOf = (entries: readonly Entry[]): number =>
+  entries.reduce((sum, { data }) => sum + 4 * data.length, 0);
 
 export class ReservingStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: true };
@@ -40,7 +41,10 @@ export class ReservingStorage implements LogStorage {
 
   get isShortOfSpace(): boolean {
     if (this.#mistake === "never reports a lack of space") return false;
-    return this.#mistake === "always reports a lack of space" || this.#usedBytes > this.#place.roomBytes / 2;
+    return (
+      this.#mistake === "always reports a lack of space" ||
+      this.#usedBytes > this.#place.roomBytes / 2
+    );
   }
 
   load(): Promise<StoredState> {
@@ -66,7 +70,8 @@ export class ReservingStorage implements LogStorage {
   }
 
   read(range: LogRange): Promise<readonly Entry[]> {
-    if (this.#mistake === "stops reading while it waits" && this.#waiting.length > 0) return Promise.reject(failure());
+    if (this.#mistake === "stops reading while it waits" && this.#waiting.length > 0)
+      return Promise.reject(failure());
     return this.#inner.read(range);
   }
 
@@ -75,11 +80,16 @@ export class ReservingStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    if (this.#mistake !== "never settles delayed writes") for (const reject of this.#waiting) reject(failure());
+    if (this.#mistake !== "never settles delayed writes")
+      for (const reject of this.#waiting) reject(failure());
     return this.#inner.close();
   }
 }
 
 function failure(): QuorateError {
-  return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "no space", hint: "Free space on the disk." });
+  return new QuorateError({
+    code: "QUORATE_STORAGE_FAILED",
+    message: "no space",
+    hint: "Free space on the disk.",
+  });
 }

@@ -9,7 +9,11 @@ const accepted: readonly [string, shape.Shape, readonly unknown[]][] = [
   ["text", shape.text, ["a"]],
   ["flag", shape.flag, [true, false]],
   ["callback", shape.callback, [() => {}]],
-  ["bytes", shape.bytes, [new Uint8Array(), Buffer.from("a"), new Uint8Array(new SharedArrayBuffer(1))]],
+  [
+    "bytes",
+    shape.bytes,
+    [new Uint8Array(), Buffer.from("a"), new Uint8Array(new SharedArrayBuffer(1))],
+  ],
   ["duration", shape.duration, [0, 0.5, Number.POSITIVE_INFINITY]],
   ["signal", shape.signal, [new AbortController().signal]],
   ["wholeNumber", shape.wholeNumber({ from: 1, to: 10 }), [1, 2, 10]],
@@ -18,7 +22,11 @@ const accepted: readonly [string, shape.Shape, readonly unknown[]][] = [
   ["port", shape.port("a store", "load"), [{ load() {} }]],
   ["optional", shape.optional(shape.text), [undefined, "a"]],
   ["listOf", shape.listOf(shape.text), [[], ["a"]]],
-  ["object", shape.object<{ a?: string }>({ a: shape.optional(shape.text) }), [{}, { a: "a", b: 1 }]],
+  [
+    "object",
+    shape.object<{ a?: string }>({ a: shape.optional(shape.text) }),
+    [{}, { a: "a", b: 1 }],
+  ],
 ];
 
 test.each(accepted)("%s accepts matching values", (_name, one, values) => {
@@ -33,10 +41,18 @@ const refused: readonly [string, shape.Shape, unknown][] = [
   ["it must be a Uint8Array, not an object of type Uint16Array.", shape.bytes, new Uint16Array(1)],
   ["it must be a Uint8Array, not an object of type Promise.", shape.bytes, Promise.resolve()],
   ["it must be a number of milliseconds, 0 or more, not NaN.", shape.duration, Number.NaN],
-  ["it must be an AbortSignal, not an object of type AbortController.", shape.signal, new AbortController()],
+  [
+    "it must be an AbortSignal, not an object of type AbortController.",
+    shape.signal,
+    new AbortController(),
+  ],
   ["it must be a whole number from 1 to 10, not 11.", shape.wholeNumber({ from: 1, to: 10 }), 11],
   ['it must be a whole number of at least 64, not "64".', shape.wholeNumber({ from: 64 }), "64"],
-  ["it must be a whole number of at least 64, not 9007199254740992.", shape.wholeNumber({ from: 64 }), 2 ** 53],
+  [
+    "it must be a whole number of at least 64, not 9007199254740992.",
+    shape.wholeNumber({ from: 64 }),
+    2 ** 53,
+  ],
   ['it must be "a" or "b", not "c".', shape.oneOf("a", "b"), "c"],
   [
     "it must be a store with the methods load, close, not an object.",
@@ -45,7 +61,11 @@ const refused: readonly [string, shape.Shape, unknown][] = [
   ],
   ["it must be an array, not 5.", shape.listOf(shape.text), 5],
   ["it[1] must be a string that is not empty, not 5.", shape.listOf(shape.text), ["a", 5]],
-  ["it.a must be true or false, not undefined.", shape.object<{ a: boolean }>({ a: shape.flag }), {}],
+  [
+    "it.a must be true or false, not undefined.",
+    shape.object<{ a: boolean }>({ a: shape.flag }),
+    {},
+  ],
   ["it must be an object, not an array of 0.", shape.object({}), []],
 ];
 
@@ -65,7 +85,8 @@ test("options are named without the object that they are in", () => {
 });
 
 test("a single whole number is checked by its bounds", () => {
-  const checkWait = (value: number) => check(shape.wholeNumber({ from: 1, to: 10 }), { name: "waitMs", value, hint });
+  const checkWait = (value: number) =>
+    check(shape.wholeNumber({ from: 1, to: 10 }), { name: "waitMs", value, hint });
   expect(() => checkWait(10)).not.toThrow();
   expect(() => checkWait(11)).toThrow("waitMs must be a whole number from 1 to 10, not 11.");
 });

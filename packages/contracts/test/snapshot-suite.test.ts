@@ -37,7 +37,8 @@ type Mistake =
   | "goes on after close"
   | "fails the second close";
 
-const refuse = (code: string): QuorateError => new QuorateError({ code, message: code, hint: code });
+const refuse = (code: string): QuorateError =>
+  new QuorateError({ code, message: code, hint: code });
 
 class ArraySnapshotStore implements SnapshotStore {
   readonly #disk: Disk;
@@ -73,15 +74,18 @@ class ArraySnapshotStore implements SnapshotStore {
       write: async (chunk) => {
         check();
         for (const byte of chunk) content.push(byte);
-        if (mistake === "shows what is not committed") this.#disk.latest = { stored: describeContent(), content };
+        if (mistake === "shows what is not committed")
+          this.#disk.latest = { stored: describeContent(), content };
       },
       commit: async (expected) => {
         check();
         isOver = true;
         const stored = describeContent();
-        const fits = stored.sizeBytes === expected?.sizeBytes && stored.checksum === expected.checksum;
+        const fits =
+          stored.sizeBytes === expected?.sizeBytes && stored.checksum === expected.checksum;
         if (expected !== undefined && !fits && mistake !== "takes whatever was expected") {
-          if (mistake === "drops the old one when it refuses the new one") this.#disk.latest = undefined;
+          if (mistake === "drops the old one when it refuses the new one")
+            this.#disk.latest = undefined;
           throw refuse("QUORATE_SNAPSHOT_CORRUPT");
         }
         this.#refuseStale(position, "lets the slower one win");
@@ -102,7 +106,8 @@ class ArraySnapshotStore implements SnapshotStore {
       read: async (offsetBytes, lengthBytes) => {
         this.#check();
         if (isClosed) throw refuse("QUORATE_CLOSED");
-        const { content } = this.#mistake === "reads the newer one" ? (this.#disk.latest ?? opened) : opened;
+        const { content } =
+          this.#mistake === "reads the newer one" ? (this.#disk.latest ?? opened) : opened;
         const found = Uint8Array.from(content.slice(offsetBytes, offsetBytes + lengthBytes));
         if (this.#mistake !== "reads over the end" || found.length === 0) return found;
         const padded = new Uint8Array(lengthBytes);
@@ -114,7 +119,8 @@ class ArraySnapshotStore implements SnapshotStore {
   }
 
   async close(): Promise<void> {
-    if (this.#isClosed && this.#mistake === "fails the second close") throw refuse("QUORATE_CLOSED");
+    if (this.#isClosed && this.#mistake === "fails the second close")
+      throw refuse("QUORATE_CLOSED");
     this.#isClosed = true;
     if (this.#mistake === "forgets the latest on restart") this.#disk.latest = undefined;
   }
@@ -132,8 +138,13 @@ class ArraySnapshotStore implements SnapshotStore {
     if (this.#mistake === "loses the last byte") content.pop();
     const { voters, learners } = position.configuration;
     const configuration =
-      this.#mistake === "forgets the outgoing voters" ? { voters, learners } : position.configuration;
-    const checksum = this.#mistake === "computes another checksum" ? content.length : crc32(Uint8Array.from(content));
+      this.#mistake === "forgets the outgoing voters"
+        ? { voters, learners }
+        : position.configuration;
+    const checksum =
+      this.#mistake === "computes another checksum"
+        ? content.length
+        : crc32(Uint8Array.from(content));
     return { ...position, configuration, sizeBytes: content.length, checksum };
   }
 }
@@ -178,13 +189,22 @@ describe("the snapshot suite", () => {
       law: "of two snapshots that are written concurrently, the one with the higher index is kept",
     },
     { mistake: "writes on after commit", law: "ends the writer" },
-    { mistake: "mixes two writers", law: "two snapshots at the same index are written independently" },
+    {
+      mistake: "mixes two writers",
+      law: "two snapshots at the same index are written independently",
+    },
     {
       mistake: "counts no bytes",
       law: "continues at the writer's size, also with chunks that are views of a larger buffer",
     },
-    { mistake: "reads over the end", law: "return any range, fewer bytes at the end and none after it" },
-    { mistake: "reads the newer one", law: "keep reading their snapshot after a newer one has replaced it" },
+    {
+      mistake: "reads over the end",
+      law: "return any range, fewer bytes at the end and none after it",
+    },
+    {
+      mistake: "reads the newer one",
+      law: "keep reading their snapshot after a newer one has replaced it",
+    },
     {
       mistake: "goes on after close",
       law: "every call after close is rejected, also on writers and readers",

@@ -45,12 +45,17 @@ class Counts implements StateMachine<number, number, number> {
     if (this.#isBeingRead) return Uint8Array.of(0);
     if (this.#mistake === "changes in a snapshot") this.#add(0);
     const counts = this.#counts;
-    return this.#pieces(() => (this.#mistake === "makes snapshot pieces of the current state" ? this.#counts : counts));
+    return this.#pieces(() =>
+      this.#mistake === "makes snapshot pieces of the current state" ? this.#counts : counts,
+    );
   }
 
   restore(snapshot: Uint8Array): void {
     const earlier = this.#mistake === "keeps its old state in restore" ? this.#counts : [];
-    this.#counts = Array.from({ length: KEYS }, (_, key) => (snapshot[key] ?? 0) + (earlier[key] ?? 0));
+    this.#counts = Array.from(
+      { length: KEYS },
+      (_, key) => (snapshot[key] ?? 0) + (earlier[key] ?? 0),
+    );
   }
 
   *#pieces(counts: () => readonly number[]): Generator<Uint8Array> {
@@ -84,8 +89,14 @@ describe("the state machine suite", () => {
 
   test.each<{ mistake: Mistake; law: string }>([
     { mistake: "uses randomness", law: "the same log gives the same results and the same bytes" },
-    { mistake: "counts batches", law: "results and state do not depend on how the log is cut into batches" },
-    { mistake: "returns too many results", law: "returns one result for each command, and none for an empty batch" },
+    {
+      mistake: "counts batches",
+      law: "results and state do not depend on how the log is cut into batches",
+    },
+    {
+      mistake: "returns too many results",
+      law: "returns one result for each command, and none for an empty batch",
+    },
     { mistake: "changes in a query", law: "queries and snapshots change nothing" },
     { mistake: "changes in a snapshot", law: "queries and snapshots change nothing" },
     {

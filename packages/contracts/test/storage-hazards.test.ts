@@ -2,7 +2,12 @@
 // that a failing random history is shrunk.
 
 import { describe, expect, test } from "vitest";
-import { callStorage, storageConformance, type StorageCall, type StorageCrash } from "../src/conformance/index.ts";
+import {
+  callStorage,
+  storageConformance,
+  type StorageCall,
+  type StorageCrash,
+} from "../src/conformance/index.ts";
 import { CheckedStorage, type Mistake, newPlace, type Place } from "./checked-storage.ts";
 import { type ReservingMistake, ReservingStorage } from "./reserving-storage.ts";
 import { brokenLaws, collectLaws, failureOf } from "./suite-runner.ts";
@@ -34,7 +39,10 @@ const lawsOf = (mistake: Mistake) =>
   );
 
 /** The file after every change of it. */
-async function* crashesOf(calls: readonly StorageCall[], mistake: Mistake): AsyncGenerator<StorageCrash<Place>> {
+async function* crashesOf(
+  calls: readonly StorageCall[],
+  mistake: Mistake,
+): AsyncGenerator<StorageCrash<Place>> {
   const place = newPlace();
   const changes: ReadonlyMap<string, Uint8Array>[] = [];
   const set = place.files.set.bind(place.files);
@@ -50,14 +58,21 @@ async function* crashesOf(calls: readonly StorageCall[], mistake: Mistake): Asyn
       const location = { ...newPlace(), files: new Map(files) };
       yield { location, acknowledged: position, begun: position + 1, moment: "within the call" };
     }
-    yield { location: copyOf(place), acknowledged: position + 1, begun: position + 1, moment: "after the call" };
+    yield {
+      location: copyOf(place),
+      acknowledged: position + 1,
+      begun: position + 1,
+      moment: "after the call",
+    };
   }
   await storage.close();
 }
 
-const crash = "after a crash at any time, the store has everything acknowledged, and no call in part";
+const crash =
+  "after a crash at any time, the store has everything acknowledged, and no call in part";
 const bits = "a flipped bit in a closed store is rejected or harmless";
-const full = "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept";
+const full =
+  "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept";
 
 describe("the fault tests of log storages", () => {
   test.each([
@@ -80,7 +95,11 @@ describe("the fault tests of log storages", () => {
       law: "a truncated or replaced file is rejected or harmless",
       reports: "store.json truncated to half",
     },
-    { mistake: "resolves before it has stored", law: crash, reports: 'after "initialise" was acknowledged' },
+    {
+      mistake: "resolves before it has stored",
+      law: crash,
+      reports: 'after "initialise" was acknowledged',
+    },
     { mistake: "stores half a write first", law: crash, reports: "hard state" },
     {
       mistake: "deletes files that it does not know",
@@ -151,10 +170,16 @@ describe("the test of stores that reserve space", () => {
 
   test.each<{ mistake: ReservingMistake; reports: string }>([
     { mistake: "never reports a lack of space", reports: "does not report that space runs short" },
-    { mistake: "always reports a lack of space", reports: "isShortOfSpace of a store that has space" },
+    {
+      mistake: "always reports a lack of space",
+      reports: "isShortOfSpace of a store that has space",
+    },
     { mistake: "fails instead of waiting", reports: "waits for space" },
     { mistake: "stops reading while it waits", reports: "no space" },
-    { mistake: "never settles delayed writes", reports: "a write that waited for space when the store was closed" },
+    {
+      mistake: "never settles delayed writes",
+      reports: "a write that waited for space when the store was closed",
+    },
   ])("catches a store that $mistake", async ({ mistake, reports }) => {
     expect(await failureWith(mistake)).toContain(reports);
   });
@@ -164,7 +189,9 @@ test("a random history that fails is shrunk before it is reported", async () => 
   const law = "random histories leave the same log as an array";
   // This store ignores maxBytes, so some entries and one read suffice to fail.
   const failure = await failureOf(lawsOf("none"), law);
-  expect(failure).toMatch(/^Failed with seed \d+\. entries \d+ to \d+: got \d+ elements, expected \d+/);
+  expect(failure).toMatch(
+    /^Failed with seed \d+\. entries \d+ to \d+: got \d+ elements, expected \d+/,
+  );
   expect(failure).toMatch(
     /The shortest history found that fails:(\n {2}[1-3]\. write [^\n]*){1,3}\n {2}[2-4]\. read entries [^\n]*$/,
   );
@@ -174,5 +201,10 @@ test("the suite also declares all other tests for such a store", async () => {
   const { bodies, skipped } = lawsOf("none");
   expect(skipped).toEqual([]);
   expect(bodies.size).toBeGreaterThan(80);
-  expect(await brokenLaws(lawsOf("none"), "an identity is found again, with everything else still empty")).toEqual([]);
+  expect(
+    await brokenLaws(
+      lawsOf("none"),
+      "an identity is found again, with everything else still empty",
+    ),
+  ).toEqual([]);
 });

@@ -56,7 +56,8 @@ type Mistake =
   | "resolves a compaction late"
   | "takes a compaction's base for an entry of term 0";
 
-const refuse = (code: string): QuorateError => new QuorateError({ code, message: code, hint: code });
+const refuse = (code: string): QuorateError =>
+  new QuorateError({ code, message: code, hint: code });
 
 class ArrayStorage implements LogStorage {
   readonly supports: { readonly durable: boolean };
@@ -77,7 +78,8 @@ class ArrayStorage implements LogStorage {
     this.#checkOpen();
     const { identity, hardState, base, entries } = this.#disk;
     const isRunStart = (entry: Entry, position: number): boolean =>
-      this.#mistake === "begins a term run at every write" || entry.term !== entries[position - 1]?.term;
+      this.#mistake === "begins a term run at every write" ||
+      entry.term !== entries[position - 1]?.term;
     const configurations = entries.filter(({ kind }) => kind === "configuration");
     return {
       identity: this.#mistake === "forgets the identity" ? undefined : identity,
@@ -85,10 +87,14 @@ class ArrayStorage implements LogStorage {
       log: {
         base,
         lastIndex: base.index + entries.length,
-        termRuns: entries.filter(isRunStart).map(({ index, term }) => ({ firstIndex: index, term })),
+        termRuns: entries
+          .filter(isRunStart)
+          .map(({ index, term }) => ({ firstIndex: index, term })),
       },
       configurations:
-        this.#mistake === "keeps configurations that were truncated" ? this.#configurations : configurations,
+        this.#mistake === "keeps configurations that were truncated"
+          ? this.#configurations
+          : configurations,
       notes: this.#mistake === "forgets the notes" ? undefined : this.#disk.notes,
     };
   }
@@ -110,7 +116,8 @@ class ArrayStorage implements LogStorage {
     this.#checkOpen();
     if (this.#mistake === "applies a write late") await Promise.resolve();
     const disk = this.#disk;
-    const kept = (write.truncateFrom ?? disk.base.index + disk.entries.length + 1) - disk.base.index - 1;
+    const kept =
+      (write.truncateFrom ?? disk.base.index + disk.entries.length + 1) - disk.base.index - 1;
     const keptEntries = disk.entries.slice(
       0,
       Math.max(0, this.#mistake === "truncates one entry too many" ? kept - 1 : kept),
@@ -119,13 +126,16 @@ class ArrayStorage implements LogStorage {
       ...(this.#mistake === "keeps what a truncation removes" ? disk.entries : keptEntries),
       ...write.entries,
     ];
-    if (this.#mistake === "takes a hard state although it refuses the entries") this.#takeHardState(write.hardState);
+    if (this.#mistake === "takes a hard state although it refuses the entries")
+      this.#takeHardState(write.hardState);
     if (kept < 0 || kept > disk.entries.length) throw refuse("QUORATE_WRITE_REFUSED");
     const isGap = log.some(
       (entry, position) =>
-        entry.index !== disk.base.index + position + 1 || entry.term < (log[position - 1] ?? disk.base).term,
+        entry.index !== disk.base.index + position + 1 ||
+        entry.term < (log[position - 1] ?? disk.base).term,
     );
-    if (isGap && this.#mistake !== "takes entries that leave a gap") throw refuse("QUORATE_WRITE_REFUSED");
+    if (isGap && this.#mistake !== "takes entries that leave a gap")
+      throw refuse("QUORATE_WRITE_REFUSED");
     this.#takeHardState(write.hardState);
     disk.entries = log;
     this.#configurations.push(...write.entries.filter(({ kind }) => kind === "configuration"));
@@ -135,36 +145,53 @@ class ArrayStorage implements LogStorage {
   async read({ firstIndex, lastIndex, maxBytes }: LogRange): Promise<readonly Entry[]> {
     this.#checkOpen();
     const { base, entries } = this.#disk;
-    const isOutside = firstIndex <= base.index || lastIndex < firstIndex || lastIndex > base.index + entries.length;
-    if (isOutside && this.#mistake !== "reads outside of the log") throw refuse("QUORATE_OUT_OF_RANGE");
-    if (this.#mistake === "reads what is there later") for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    const isOutside =
+      firstIndex <= base.index || lastIndex < firstIndex || lastIndex > base.index + entries.length;
+    if (isOutside && this.#mistake !== "reads outside of the log")
+      throw refuse("QUORATE_OUT_OF_RANGE");
+    if (this.#mistake === "reads what is there later")
+      for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
     const found: Entry[] = [];
     let bytes = this.#mistake === "reads one byte too many" ? -1 : 0;
-    for (const entry of this.#disk.entries.slice(Math.max(0, firstIndex - base.index - 1), lastIndex - base.index)) {
+    for (const entry of this.#disk.entries.slice(
+      Math.max(0, firstIndex - base.index - 1),
+      lastIndex - base.index,
+    )) {
       bytes += entry.data.length;
       const isFirst = found.length === 0 && this.#mistake !== "returns nothing over maxBytes";
       if (bytes > maxBytes && !isFirst) break;
-      found.push(this.#mistake === "hands out bytes that it goes on using" ? this.#reusing(entry) : entry);
+      found.push(
+        this.#mistake === "hands out bytes that it goes on using" ? this.#reusing(entry) : entry,
+      );
     }
     return found;
   }
 
   async compact(base: EntryId): Promise<void> {
     this.#checkOpen();
-    if (this.#mistake === "compacts late") for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    if (this.#mistake === "compacts late")
+      for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
     const disk = this.#disk;
     const position = base.index - disk.base.index - 1;
     if (position < 0) {
       if (this.#mistake === "moves the base back") disk.base = base;
       return;
     }
-    if (position >= disk.entries.length && this.#mistake === "ignores a base behind the end") return;
-    const hasTerm = disk.entries[position]?.term === base.term || this.#mistake === "keeps the log of another term";
+    if (position >= disk.entries.length && this.#mistake === "ignores a base behind the end")
+      return;
+    const hasTerm =
+      disk.entries[position]?.term === base.term ||
+      this.#mistake === "keeps the log of another term";
     const dropped = this.#mistake === "keeps the base among the entries" ? position : position + 1;
     disk.entries = hasTerm ? disk.entries.slice(dropped) : [];
-    disk.base = this.#mistake === "takes a compaction's base for an entry of term 0" ? { ...base, term: 0 } : base;
-    if (this.#mistake === "forgets the vote when it compacts") disk.hardState = { term: 0, votedFor: undefined };
-    if (this.#mistake === "resolves a compaction late") for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    disk.base =
+      this.#mistake === "takes a compaction's base for an entry of term 0"
+        ? { ...base, term: 0 }
+        : base;
+    if (this.#mistake === "forgets the vote when it compacts")
+      disk.hardState = { term: 0, votedFor: undefined };
+    if (this.#mistake === "resolves a compaction late")
+      for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
   }
 
   async close(): Promise<void> {
@@ -180,7 +207,8 @@ class ArrayStorage implements LogStorage {
 
   #takeHardState(hardState: HardState | undefined): void {
     if (hardState === undefined) return;
-    this.#disk.hardState = this.#mistake === "forgets the vote" ? { ...hardState, votedFor: undefined } : hardState;
+    this.#disk.hardState =
+      this.#mistake === "forgets the vote" ? { ...hardState, votedFor: undefined } : hardState;
   }
 
   #reusing(entry: Entry): Entry {
@@ -202,9 +230,12 @@ class ArrayStorage implements LogStorage {
 /** Runs the suite on a store that makes this mistake; returns the titles of the laws that it broke. */
 async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
   const bodies = new Map<string, () => Promise<void> | void>();
-  const collect = Object.assign((title: string, body: () => Promise<void> | void) => void bodies.set(title, body), {
-    skip: () => {},
-  });
+  const collect = Object.assign(
+    (title: string, body: () => Promise<void> | void) => void bodies.set(title, body),
+    {
+      skip: () => {},
+    },
+  );
   const framework: TestFramework = { describe: (_title, body) => body(), test: collect };
   storageConformance(framework, {
     name: "array",
@@ -238,18 +269,36 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
     mistake: "forgets the notes",
     law: "notes are found again, the latest alone, and leave log, term and vote as they are",
   },
-  { mistake: "drops notes in flight when it closes", law: "close waits for the notes that were written before it" },
-  { mistake: "forgets the identity", law: "an identity is found again, with everything else still empty" },
+  {
+    mistake: "drops notes in flight when it closes",
+    law: "close waits for the notes that were written before it",
+  },
+  {
+    mistake: "forgets the identity",
+    law: "an identity is found again, with everything else still empty",
+  },
   { mistake: "forgets the vote", law: "the latest term and vote are kept" },
-  { mistake: "keeps what a truncation removes", law: "a truncation deletes the entry at its index and all after it" },
-  { mistake: "truncates one entry too many", law: "a truncation deletes the entry at its index and all after it" },
-  { mistake: "takes entries that leave a gap", law: "a refusal does not disturb the writes in flight around it" },
+  {
+    mistake: "keeps what a truncation removes",
+    law: "a truncation deletes the entry at its index and all after it",
+  },
+  {
+    mistake: "truncates one entry too many",
+    law: "a truncation deletes the entry at its index and all after it",
+  },
+  {
+    mistake: "takes entries that leave a gap",
+    law: "a refusal does not disturb the writes in flight around it",
+  },
   {
     mistake: "takes a hard state although it refuses the entries",
     law: "rejects the whole write, and stays usable: entries that overlap the log",
   },
   { mistake: "loses the last write", law: "entries of many writes make one log" },
-  { mistake: "resolves writes in reverse", law: "of several writes in flight each resolves after all before it" },
+  {
+    mistake: "resolves writes in reverse",
+    law: "of several writes in flight each resolves after all before it",
+  },
   {
     mistake: "applies a write late",
     law: "a read sees the writes that were called before it and are still in flight",
@@ -293,7 +342,10 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
     law: "a compaction leaves identity, term and vote as they were",
   },
   { mistake: "compacts late", law: "compactions and writes in flight take effect in call order" },
-  { mistake: "resolves a compaction late", law: "compactions and writes in flight resolve in call order" },
+  {
+    mistake: "resolves a compaction late",
+    law: "compactions and writes in flight resolve in call order",
+  },
   {
     mistake: "takes a compaction's base for an entry of term 0",
     law: "rejects the whole write, and stays usable: an entry whose term is lower than the base's",

@@ -47,7 +47,12 @@ type Member = {
   peers: Set<string> | undefined;
   configurationIndex: number | undefined;
 };
-type Network = { readonly members: Map<string, Member>; readonly kept: Message[]; underWay: number; count: number };
+type Network = {
+  readonly members: Map<string, Member>;
+  readonly kept: Message[];
+  underWay: number;
+  count: number;
+};
 
 const maxMessageBytes = 100_000;
 const maxUnderWay = 1000;
@@ -81,7 +86,12 @@ class HandOver implements Transport {
       this.#self?.receiver.onMessage({ type: "timeoutNow", from: "n1", to: nodeId, term: 1 }, "i");
     }
     if (this.#mistake === "does not report invalid data") return;
-    this.#self?.receiver.onEvent({ type: "garbageReceived", from: "x", code: "QUORATE_DECODE_FAILED", detail });
+    this.#self?.receiver.onEvent({
+      type: "garbageReceived",
+      from: "x",
+      code: "QUORATE_DECODE_FAILED",
+      detail,
+    });
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
@@ -99,17 +109,22 @@ class HandOver implements Transport {
   setPeers(peers: PeerDirectory, configurationIndex?: number): void {
     this.#configurationIndex = configurationIndex;
     const forgives = this.#mistake !== "never accepts a peer again";
-    this.#peers = new Set([...peers.keys()].filter((peer) => forgives || this.#peers?.has(peer) !== false));
-    if (this.#self !== undefined) Object.assign(this.#self, { peers: this.#peers, configurationIndex });
+    this.#peers = new Set(
+      [...peers.keys()].filter((peer) => forgives || this.#peers?.has(peer) !== false),
+    );
+    if (this.#self !== undefined)
+      Object.assign(this.#self, { peers: this.#peers, configurationIndex });
   }
 
   send(message: Message): void {
-    if (this.#self === undefined && this.#mistake === "keeps what is sent before start") this.#early.push(message);
+    if (this.#self === undefined && this.#mistake === "keeps what is sent before start")
+      this.#early.push(message);
     if (this.#self?.isOpen !== true) return;
     if (message.to === this.#nodeId && this.#mistake !== "delivers to itself") return;
     this.#network.count += 1;
     const bytes = message.type === "appendRequest" ? (message.entries[0]?.data.length ?? 0) : 0;
-    const limit = this.#mistake === "cannot carry its largest message" ? maxMessageBytes / 2 : maxMessageBytes;
+    const limit =
+      this.#mistake === "cannot carry its largest message" ? maxMessageBytes / 2 : maxMessageBytes;
     if (bytes > limit && this.#mistake !== "carries what is too large") {
       this.#tellDrop(message, "tooLarge");
       return;
@@ -119,27 +134,32 @@ class HandOver implements Transport {
       return;
     }
     if (this.#mistake === "loses one in a hundred" && this.#network.count % 100 === 0) return;
-    if (this.#mistake === "repeats one in a hundred" && this.#network.count % 100 === 0) this.#hand(message);
+    if (this.#mistake === "repeats one in a hundred" && this.#network.count % 100 === 0)
+      this.#hand(message);
     this.#hand(message);
   }
 
   close(): Promise<void> {
     this.#closes += 1;
-    if (this.#closes === 1 && this.#self !== undefined && this.#mistake !== "leaks a handle") openCount -= 1;
+    if (this.#closes === 1 && this.#self !== undefined && this.#mistake !== "leaks a handle")
+      openCount -= 1;
     if (this.#self !== undefined) this.#self.isOpen = this.#mistake === "delivers after close";
     const hangs =
       (this.#mistake === "hangs in a second close" && this.#closes === 2) ||
-      (this.#mistake === "hangs in close while messages are under way" && this.#network.underWay > 0);
+      (this.#mistake === "hangs in close while messages are under way" &&
+        this.#network.underWay > 0);
     return hangs ? new Promise(() => {}) : Promise.resolve();
   }
 
   #hand(message: Message): void {
     const { members, kept } = this.#network;
-    const stranger = this.#mistake === "delivers messages of unknown servers" ? members.get("n2") : undefined;
+    const stranger =
+      this.#mistake === "delivers messages of unknown servers" ? members.get("n2") : undefined;
     const target = members.get(message.to) ?? stranger;
     const self = this.#self;
     if (self === undefined) return;
-    if (target === undefined && this.#mistake === "keeps everything for a peer that is down") kept.push(message);
+    if (target === undefined && this.#mistake === "keeps everything for a peer that is down")
+      kept.push(message);
     if (target === undefined || !this.#mayTalk(target)) return;
     if (this.#mistake === "delivers nothing to n1" && message.to === "n1") return;
     if (this.#mistake === "delivers once per peer and turn" && this.#isBusy) return;
@@ -151,7 +171,10 @@ class HandOver implements Transport {
       if (!target.isOpen) return;
       const speaker = this.#mistake === "names the store of the receiver" ? target : self;
       const { incarnation } = speaker.receiver.identity;
-      target.receiver.onMessage(this.#mistake === "alters entries" ? altered(message) : message, incarnation);
+      target.receiver.onMessage(
+        this.#mistake === "alters entries" ? altered(message) : message,
+        incarnation,
+      );
     };
     if (this.#mistake === "delivers inside send") deliver();
     else setImmediate(deliver);
@@ -159,21 +182,36 @@ class HandOver implements Transport {
 
   #tellDrop(message: Message, reason: "queueFull" | "tooLarge" = "queueFull"): void {
     const lane = laneOf[message.type];
-    this.#self?.receiver.onEvent({ type: "messagesDropped", peer: message.to, lane, count: 1, reason });
+    this.#self?.receiver.onEvent({
+      type: "messagesDropped",
+      peer: message.to,
+      lane,
+      count: 1,
+      reason,
+    });
   }
 
   #tellRefusal(peer: string, configurationIndex: number | undefined): void {
     if (configurationIndex === undefined || this.#refusedAsOf === configurationIndex) return;
     this.#refusedAsOf = configurationIndex;
     if (this.#mistake === "does not report refusals") return;
-    const failure = { peer, code: "QUORATE_PEER_UNKNOWN", detail: "not a peer", configurationIndex };
+    const failure = {
+      peer,
+      code: "QUORATE_PEER_UNKNOWN",
+      detail: "not a peer",
+      configurationIndex,
+    };
     this.#self?.receiver.onEvent({ type: "peerUnreachable", ...failure });
   }
 
   #mayTalk(target: Member): boolean {
     const [self, other] = [this.#nodeId, target.receiver.identity.nodeId];
-    if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers") return false;
-    if (target.peers?.has(self) === false && this.#mistake !== "accepts messages of removed peers") {
+    if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers")
+      return false;
+    if (
+      target.peers?.has(self) === false &&
+      this.#mistake !== "accepts messages of removed peers"
+    ) {
       this.#tellRefusal(other, target.configurationIndex);
       return false;
     }
@@ -184,7 +222,10 @@ class HandOver implements Transport {
 
 function altered(message: Message): Message {
   if (message.type !== "appendRequest") return message;
-  return { ...message, entries: message.entries.map((entry) => ({ ...entry, data: entry.data.slice().fill(0) })) };
+  return {
+    ...message,
+    entries: message.entries.map((entry) => ({ ...entry, data: entry.data.slice().fill(0) })),
+  };
 }
 
 function lawsOf(mistake: Mistake): ReturnType<typeof collectLaws> {
@@ -208,9 +249,18 @@ const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
     mistake: "does not report dropped messages",
     law: "drops and counts messages that exceed its queue, and continues",
   },
-  { mistake: "keeps whatever is sent", law: "drops and counts messages that exceed its queue, and continues" },
-  { mistake: "delivers invalid data", law: "reports invalid data, delivers nothing of it, and continues" },
-  { mistake: "does not report invalid data", law: "reports invalid data, delivers nothing of it, and continues" },
+  {
+    mistake: "keeps whatever is sent",
+    law: "drops and counts messages that exceed its queue, and continues",
+  },
+  {
+    mistake: "delivers invalid data",
+    law: "reports invalid data, delivers nothing of it, and continues",
+  },
+  {
+    mistake: "does not report invalid data",
+    law: "reports invalid data, delivers nothing of it, and continues",
+  },
 ];
 
 const membershipMistakes: readonly { mistake: Mistake; law: string }[] = [
@@ -279,8 +329,14 @@ describe("the transport suite", () => {
       mistake: "hangs in a second close",
       law: "can be closed twice, at the same time, and without having been started",
     },
-    { mistake: "hangs in close while messages are under way", law: "can be closed while messages are under way" },
-    { mistake: "does not notice a restart", law: "reaches a peer that starts later, and one that was restarted" },
+    {
+      mistake: "hangs in close while messages are under way",
+      law: "can be closed while messages are under way",
+    },
+    {
+      mistake: "does not notice a restart",
+      law: "reaches a peer that starts later, and one that was restarted",
+    },
     {
       mistake: "delivers messages of unknown servers",
       law: "ignores a message to an unknown server",
@@ -308,7 +364,9 @@ describe("the transport suite", () => {
     const { skipped } = collectLaws((framework) =>
       transportConformance(framework, {
         name: "hand over",
-        newNetwork: () => ({ transport: () => Promise.reject(new Error("not made here")) as never }),
+        newNetwork: () => ({
+          transport: () => Promise.reject(new Error("not made here")) as never,
+        }),
         hasNoSizeLimit: "it measures nothing",
       }),
     );

@@ -29,7 +29,10 @@ export function storedByMajority(server: Server, leader: Leader): number {
 /** Raises the commit index; it never falls and never passes the end of the log. */
 export function commitUpTo(server: Server, index: number): void {
   if (index <= server.commitIndex) return;
-  assert(index <= server.log.lastIndex, () => `commit of ${index}, but the log ends at ${server.log.lastIndex}`);
+  assert(
+    index <= server.log.lastIndex,
+    () => `commit of ${index}, but the log ends at ${server.log.lastIndex}`,
+  );
   const previous = server.commitIndex;
   server.commitIndex = index;
   server.emit({ type: "commitAdvanced", commitIndex: index });
@@ -38,7 +41,10 @@ export function commitUpTo(server: Server, index: number): void {
 
 function releaseUncommittedBytes(server: Server, leader: Leader, upTo: number): void {
   const firstOwn = Math.max(server.commitIndex + 1, leader.firstOwnIndex);
-  for (const entry of required(server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY), "an uncommitted entry")) {
+  for (const entry of required(
+    server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY),
+    "an uncommitted entry",
+  )) {
     leader.uncommittedBytes -= entry.kind === "command" ? sizeOf(entry) : 0;
   }
 }
@@ -56,7 +62,8 @@ export function takeCommitted(server: Server): readonly Entry[] {
   const fetched = server.fetchedForApply;
   const entries = fetched.length > 0 ? fetched : server.log.slice(firstIndex, lastIndex, maxBytes);
   if (entries === undefined) {
-    if (!isReadingForApply(server)) requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
+    if (!isReadingForApply(server))
+      requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
     return [];
   }
   server.fetchedForApply = [];
@@ -85,7 +92,9 @@ function noteMembership(server: Server): void {
   const { id, configurations, commitIndex, isRemoved } = server;
   const { index, configuration } = configurations.asOf(commitIndex);
   // Compaction may have dropped the configurations that contained this server.
-  const hasLeft = !membersOf(configuration).includes(id) && (isRemoved || configurations.hasRemoved(id, commitIndex));
+  const hasLeft =
+    !membersOf(configuration).includes(id) &&
+    (isRemoved || configurations.hasRemoved(id, commitIndex));
   server.removal = hasLeft ? "committed" : undefined;
   if (hasLeft && !isRemoved) server.emit({ type: "removed", index });
 }

@@ -34,7 +34,8 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 
 /** Decodes the configuration in an entry. Returns undefined if the data is not a valid configuration. */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
-  if (!ArrayBuffer.isView(entry?.data)) throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
+  if (!ArrayBuffer.isView(entry?.data))
+    throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
   try {
     const parsed: unknown = JSON.parse(textOf(entry.data));
     return isConfiguration(parsed) ? parsed : undefined;
@@ -49,7 +50,11 @@ const TEXT_BYTES = 4096;
 function textOf(ascii: Uint8Array): string {
   let text = "";
   for (let from = 0; from < ascii.byteLength; from += TEXT_BYTES) {
-    const piece: string = Reflect.apply(String.fromCharCode, undefined, ascii.subarray(from, from + TEXT_BYTES));
+    const piece: string = Reflect.apply(
+      String.fromCharCode,
+      undefined,
+      ascii.subarray(from, from + TEXT_BYTES),
+    );
     text += piece;
   }
   return text;
@@ -58,7 +63,11 @@ function textOf(ascii: Uint8Array): string {
 export function isConfiguration(value: unknown): value is Configuration {
   const { voters, learners, outgoing = voters, records = [] } = fieldsOf(value);
   if (!isIdList(voters) || !isIdList(learners) || !isIdList(outgoing)) return false;
-  return voters.length > 0 && outgoing.length > 0 && areRecords(records, [...voters, ...learners, ...outgoing]);
+  return (
+    voters.length > 0 &&
+    outgoing.length > 0 &&
+    areRecords(records, [...voters, ...learners, ...outgoing])
+  );
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
@@ -105,12 +114,16 @@ export function isFormed({ records = [] }: Configuration): boolean {
   return records.some(({ incarnation }) => incarnation !== undefined);
 }
 
-type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undefined } & { readonly id: NodeId };
+type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undefined } & {
+  readonly id: NodeId;
+};
 
 /** Returns the configuration with these facts about one member replaced; undefined removes a fact. */
 export function withRecord(configuration: Configuration, { id, ...facts }: Facts): Configuration {
   const merged = { ...recordOf(configuration, id), ...facts };
-  const known = Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== undefined));
+  const known = Object.fromEntries(
+    Object.entries(merged).filter(([, value]) => value !== undefined),
+  );
   const others = (configuration.records ?? []).filter((record) => record.id !== id);
   const hasFacts = Object.keys(known).some((fact) => fact !== "id");
   const records = hasFacts ? [...others, { ...known, id }] : others;
@@ -129,7 +142,9 @@ export function withoutStaleRecords({ records = [], ...rest }: Configuration): C
 function areRecords(value: unknown, members: readonly NodeId[]): value is readonly ServerRecord[] {
   if (!Array.isArray(value)) return false;
   const ids = value.map((record: unknown) => (isRecord(record) ? record.id : undefined));
-  return ids.every((id, position) => id !== undefined && members.includes(id) && ids.indexOf(id) === position);
+  return ids.every(
+    (id, position) => id !== undefined && members.includes(id) && ids.indexOf(id) === position,
+  );
 }
 
 /** True if a configuration can store these facts about a member. */
@@ -187,13 +202,16 @@ export class ConfigurationHistory {
   /** True if the configurations up to `commitIndex` contain a member, but the latest of them does not. */
   hasRemoved(id: NodeId, commitIndex: number): boolean {
     const committed = this.#placed.filter(({ index }) => index <= commitIndex);
-    const last = committed.findLastIndex(({ configuration }) => membersOf(configuration).includes(id));
+    const last = committed.findLastIndex(({ configuration }) =>
+      membersOf(configuration).includes(id),
+    );
     return last !== -1 && last < committed.length - 1;
   }
 
   /** Returns the index of the latest configuration with this member; undefined if there is none. */
   lastIndexWith(id: NodeId): number | undefined {
-    return this.#placed.findLast(({ configuration }) => membersOf(configuration).includes(id))?.index;
+    return this.#placed.findLast(({ configuration }) => membersOf(configuration).includes(id))
+      ?.index;
   }
 
   /** Adds a configuration, which is in use from now on. */
@@ -203,7 +221,10 @@ export class ConfigurationHistory {
 
   /** Makes `first` the initial configuration. Keeps later ones only if their entries were kept. */
   rebase(first: PlacedConfiguration, { keepsTail }: { readonly keepsTail: boolean }): void {
-    this.#placed = [first, ...(keepsTail ? this.#placed.filter(({ index }) => index > first.index) : [])];
+    this.#placed = [
+      first,
+      ...(keepsTail ? this.#placed.filter(({ index }) => index > first.index) : []),
+    ];
   }
 
   /** Removes the configurations from `index` on. */
@@ -214,6 +235,9 @@ export class ConfigurationHistory {
 
 function placed(entry: Entry): PlacedConfiguration {
   const configuration = decodeConfiguration(entry);
-  assert(configuration !== undefined, () => `entry ${entry.index} of kind configuration does not contain one`);
+  assert(
+    configuration !== undefined,
+    () => `entry ${entry.index} of kind configuration does not contain one`,
+  );
   return { index: entry.index, configuration };
 }

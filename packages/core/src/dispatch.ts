@@ -2,7 +2,13 @@
 // but a transport in memory delivers objects unchecked.
 
 import { decodeConfiguration } from "./configuration.ts";
-import { moveToTerm, onPreVoteRequest, onPreVoteResponse, onVoteRequest, onVoteResponse } from "./election.ts";
+import {
+  moveToTerm,
+  onPreVoteRequest,
+  onPreVoteResponse,
+  onVoteRequest,
+  onVoteResponse,
+} from "./election.ts";
 import { onAppendRequest, onHeartbeatRequest } from "./follower.ts";
 import { type FollowerResponse, progressFor } from "./incarnation.ts";
 import { onHeartbeatResponse, onPeerContact } from "./leader.ts";
@@ -59,7 +65,8 @@ function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredR
   if (typeof progress === "string") return progress;
   onPeerContact(server, leader, progress);
   if (message.type === "snapshotResponse") return onSnapshotResponse(server, progress, message);
-  if (message.type === "heartbeatResponse") return onHeartbeatResponse(server, leader, progress, message);
+  if (message.type === "heartbeatResponse")
+    return onHeartbeatResponse(server, leader, progress, message);
   return onAppendResponse(server, leader, progress, message);
 }
 
@@ -73,7 +80,9 @@ function isWellFormed(message: Message): boolean {
 /** True if no entry is of a later term than the leader's, and all configurations can be decoded. */
 function areOfLeader({ term, prevLogTerm, entries }: AppendRequest): boolean {
   if ((entries.at(-1)?.term ?? prevLogTerm) > term) return false;
-  return entries.every((entry) => entry.kind !== "configuration" || decodeConfiguration(entry) !== undefined);
+  return entries.every(
+    (entry) => entry.kind !== "configuration" || decodeConfiguration(entry) !== undefined,
+  );
 }
 
 /** True if the chunk lies within the snapshot, and the snapshot's last term does not exceed the leader's. */

@@ -77,7 +77,8 @@ export class Durability {
    * if it does not contain that entry, so a pending truncation at or before it is no longer needed.
    */
   rebased(index: number, { keepsTail }: { readonly keepsTail: boolean }): void {
-    for (const write of this.#inFlight) write.lastIndex = keepsTail ? Math.max(write.lastIndex, index) : index;
+    for (const write of this.#inFlight)
+      write.lastIndex = keepsTail ? Math.max(write.lastIndex, index) : index;
     this.#durableIndex = keepsTail ? Math.max(this.#durableIndex, index) : index;
     this.#unwrittenFrom = keepsTail ? Math.max(this.#unwrittenFrom, index + 1) : index + 1;
     if (!keepsTail || (this.#truncateFrom ?? index + 1) <= index) this.#truncateFrom = undefined;
@@ -89,7 +90,10 @@ export class Durability {
     const entries =
       this.#unwrittenFrom > log.lastIndex
         ? []
-        : required(log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY), "an unwritten entry");
+        : required(
+            log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY),
+            "an unwritten entry",
+          );
     this.#lastSequence += 1;
     const write = {
       sequence: this.#lastSequence,
@@ -136,6 +140,10 @@ export class Durability {
   }
 
   #isDirty(log: RaftLog): boolean {
-    return this.#hardState !== undefined || this.#truncateFrom !== undefined || this.#unwrittenFrom <= log.lastIndex;
+    return (
+      this.#hardState !== undefined ||
+      this.#truncateFrom !== undefined ||
+      this.#unwrittenFrom <= log.lastIndex
+    );
   }
 }

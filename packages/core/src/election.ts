@@ -3,7 +3,13 @@
 
 import { isCurrentIncarnation, votersOf } from "./configuration.ts";
 import { becomeLeader, quorumSilentSince, wake } from "./leader.ts";
-import type { PreVoteRequest, PreVoteResponse, VoteRefusal, VoteRequest, VoteResponse } from "./message.ts";
+import type {
+  PreVoteRequest,
+  PreVoteResponse,
+  VoteRefusal,
+  VoteRequest,
+  VoteResponse,
+} from "./message.ts";
 import { tally, type Tally, tallyOfAll } from "./quorum.ts";
 import type { IgnoredReason } from "./ready.ts";
 import type { Candidate, Server } from "./server.ts";
@@ -12,7 +18,8 @@ import type { Candidate, Server } from "./server.ts";
 export function onElectionTimer(server: Server, lateMs: number): void {
   const { pace, leaderId, options } = server;
   const wasPaused = options.timing.adaptive && lateMs > options.timing.heartbeatMs;
-  if (!wasPaused || leaderId === undefined || pace.hasResumed || pace.isDisconnected) return onElectionTimeout(server);
+  if (!wasPaused || leaderId === undefined || pace.hasResumed || pace.isDisconnected)
+    return onElectionTimeout(server);
   pace.hasResumed = true;
   server.restartElectionTimer();
 }
@@ -25,9 +32,12 @@ export function onLeaderDisconnected(server: Server): void {
   const { adaptive, heartbeatMs } = server.options.timing;
   if (!adaptive || server.pace.isDisconnected) return;
   server.pace.isDisconnected = true;
-  const rank = votersOf(server.configuration).filter((voter) => voter !== server.leaderId && voter < server.id).length;
+  const rank = votersOf(server.configuration).filter(
+    (voter) => voter !== server.leaderId && voter < server.id,
+  ).length;
   // The first one waits a little too, because the promises of the others may end slightly later.
-  server.electionDeadline = Math.max(promiseEnd(server), server.now + 2 * heartbeatMs) + (rank + 0.2) * heartbeatMs;
+  server.electionDeadline =
+    Math.max(promiseEnd(server), server.now + 2 * heartbeatMs) + (rank + 0.2) * heartbeatMs;
 }
 
 /** Starts an election after an election timeout without contact with a leader. Thesis 3.4. */
@@ -62,16 +72,26 @@ function startPreVote(server: Server): void {
 }
 
 /** Increments the term, votes for this server and requests votes from all other voters. Thesis 3.4. */
-export function startElection(server: Server, { isTransfer }: { readonly isTransfer: boolean }): void {
+export function startElection(
+  server: Server,
+  { isTransfer }: { readonly isTransfer: boolean },
+): void {
   announceElection(server, false);
   server.enterTerm(server.term + 1);
   server.voteFor(server.id);
   const voteSequence = server.durability.sequenceOfNow(server.log);
-  server.becomeRole({ name: "candidate", votes: new Map(), incarnations: new Map(), voteSequence, hasYielded: false });
+  server.becomeRole({
+    name: "candidate",
+    votes: new Map(),
+    incarnations: new Map(),
+    voteSequence,
+    hasYielded: false,
+  });
   server.restartElectionTimer();
   // The log position in the request must survive a crash. Otherwise votes could count for a log that is shorter than the
   // one that the voters compared with theirs.
-  for (const request of candidacies(server)) server.sendWhenDurable({ type: "voteRequest", ...request, isTransfer });
+  for (const request of candidacies(server))
+    server.sendWhenDurable({ type: "voteRequest", ...request, isTransfer });
 }
 
 /** Returns, for each other voter, the fields that requests for pre-votes and votes share. */
@@ -87,17 +107,27 @@ export function onCandidateDurable(server: Server): void {
   if (candidate.name !== "candidate" || candidate.votes.has(server.id)) return;
   if (!server.durability.isDurable(candidate.voteSequence)) return;
   candidate.votes.set(server.id, true);
-  if (server.options.incarnation !== undefined) candidate.incarnations.set(server.id, server.options.incarnation);
+  if (server.options.incarnation !== undefined)
+    candidate.incarnations.set(server.id, server.options.incarnation);
   countVotes(server);
 }
 
 /** Answers whether this server would vote for the sender. Changes no state. Thesis 9.6. */
-export function onPreVoteRequest(server: Server, message: PreVoteRequest): IgnoredReason | undefined {
-  if (server.role.name === "leader" && server.role.peers.has(message.from)) wake(server, server.role);
+export function onPreVoteRequest(
+  server: Server,
+  message: PreVoteRequest,
+): IgnoredReason | undefined {
+  if (server.role.name === "leader" && server.role.peers.has(message.from))
+    wake(server, server.role);
   const reason = preVoteRefusal(server, message);
   const { from, campaignTerm } = message;
   reportVote(server, from, campaignTerm, true, reason);
-  server.send({ type: "preVoteResponse", ...server.headerTo(from), campaignTerm, ...verdict(reason) });
+  server.send({
+    type: "preVoteResponse",
+    ...server.headerTo(from),
+    campaignTerm,
+    ...verdict(reason),
+  });
   return undefined;
 }
 
@@ -139,13 +169,18 @@ function voteRefusal(server: Server, message: VoteRequest): VoteRefusal | undefi
   if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";
   // While the cluster is being formed, no incarnations are in the log yet. If the first leader loses its store, it must not
   // win the same term again, because it would write a different first entry. So the voter compares the incarnations itself.
-  const isOtherIncarnation = server.votedFor !== undefined && server.votedForIncarnation !== message.incarnation;
+  const isOtherIncarnation =
+    server.votedFor !== undefined && server.votedForIncarnation !== message.incarnation;
   if (server.isForming && isOtherIncarnation) return "alreadyVoted";
   return logRefusal(server, message);
 }
 
 /** Responds as soon as term and vote are durable. Without a `reason` to refuse, the vote is granted. */
-function answerVote(server: Server, { from, term }: VoteRequest, reason: VoteRefusal | undefined): void {
+function answerVote(
+  server: Server,
+  { from, term }: VoteRequest,
+  reason: VoteRefusal | undefined,
+): void {
   reportVote(server, from, term, false, reason);
   server.sendWhenDurable({ type: "voteResponse", ...server.headerTo(from), ...verdict(reason) });
 }
@@ -158,21 +193,29 @@ function verdict(reason: VoteRefusal | undefined): Pick<VoteResponse, "granted" 
  * Refuses a candidate whose log is less up-to-date than this server's. Thesis 3.6.1. Refuses every candidate if a cluster exists
  * already: that cluster would not count the vote of an empty server, so only a new cluster could be the result.
  */
-function logRefusal(server: Server, message: PreVoteRequest | VoteRequest): VoteRefusal | undefined {
+function logRefusal(
+  server: Server,
+  message: PreVoteRequest | VoteRequest,
+): VoteRefusal | undefined {
   if (server.isPreventedFromForming) return "logBehind";
   const candidateLog = { index: message.lastLogIndex, term: message.lastLogTerm };
   return server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind";
 }
 
 /** Counts a response to {@link startPreVote}. */
-export function onPreVoteResponse(server: Server, message: PreVoteResponse): IgnoredReason | undefined {
+export function onPreVoteResponse(
+  server: Server,
+  message: PreVoteResponse,
+): IgnoredReason | undefined {
   if (!message.granted && message.term > server.term) {
     // The voter is in a later term and would refuse every campaign below it.
     moveToTerm(server, message.term);
     return undefined;
   }
-  if (server.role.name !== "preCandidate" || message.campaignTerm !== server.term + 1) return "staleResponse";
-  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation)) return "incarnationMismatch";
+  if (server.role.name !== "preCandidate" || message.campaignTerm !== server.term + 1)
+    return "staleResponse";
+  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation))
+    return "incarnationMismatch";
   reportAnswer(server, message, message.campaignTerm, true);
   server.role.votes.set(message.from, message.granted);
   countPreVotes(server);
@@ -191,8 +234,10 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
     return "staleResponse";
   }
   if (server.role.name !== "candidate") return "staleResponse";
-  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation)) return "incarnationMismatch";
-  if (message.incarnation !== undefined) server.role.incarnations.set(message.from, message.incarnation);
+  if (!isCurrentIncarnation(server.configuration, message.from, message.incarnation))
+    return "incarnationMismatch";
+  if (message.incarnation !== undefined)
+    server.role.incarnations.set(message.from, message.incarnation);
   reportAnswer(server, message, message.term, false);
   if (message.reason === "logBehind") yieldToBetterLogs(server, server.role);
   server.role.votes.set(message.from, message.granted);
@@ -213,7 +258,8 @@ function yieldToBetterLogs(server: Server, candidate: Candidate): void {
 
 function countPreVotes(server: Server): void {
   if (server.role.name !== "preCandidate") return;
-  if (electionTally(server, server.role.votes) === "won") startElection(server, { isTransfer: false });
+  if (electionTally(server, server.role.votes) === "won")
+    startElection(server, { isTransfer: false });
 }
 
 function countVotes(server: Server): void {
@@ -230,7 +276,9 @@ function countVotes(server: Server): void {
  */
 export function electionTally(server: Server, votes: ReadonlyMap<string, boolean>): Tally {
   if (server.isPreventedFromForming) return "lost";
-  return server.isForming ? tallyOfAll(server.configuration, votes) : tally(server.configuration, votes);
+  return server.isForming
+    ? tallyOfAll(server.configuration, votes)
+    : tally(server.configuration, votes);
 }
 
 /**
@@ -266,19 +314,38 @@ function promiseEnd({ leaderContactAt = Number.NEGATIVE_INFINITY, minTimeoutMs }
 
 function announceElection(server: Server, preVote: boolean): void {
   const term = server.term + 1;
-  const cause = server.pace.isDisconnected && server.leaderId !== undefined && { isDisconnected: true };
-  server.emit({ type: "electionStarted", term, preVote, waitedMs: server.now - server.electionTimerStarted, ...cause });
+  const cause = server.pace.isDisconnected &&
+    server.leaderId !== undefined && { isDisconnected: true };
+  server.emit({
+    type: "electionStarted",
+    term,
+    preVote,
+    waitedMs: server.now - server.electionTimerStarted,
+    ...cause,
+  });
 }
 
-function reportVote(server: Server, to: string, term: number, preVote: boolean, reason: VoteRefusal | undefined): void {
+function reportVote(
+  server: Server,
+  to: string,
+  term: number,
+  preVote: boolean,
+  reason: VoteRefusal | undefined,
+): void {
   if (reason === undefined) return server.emit({ type: "voteGranted", to, term, preVote });
   const { role, leaderId, leaderContactAt, now } = server;
-  const heardMsAgo = role.name === "leader" || leaderContactAt === undefined ? undefined : now - leaderContactAt;
+  const heardMsAgo =
+    role.name === "leader" || leaderContactAt === undefined ? undefined : now - leaderContactAt;
   const heard = reason === "hearsLeader" ? { leaderId, heardMsAgo } : {};
   server.emit({ type: "voteRefused", to, term, preVote, reason, ...heard });
 }
 
-function reportAnswer(server: Server, message: PreVoteResponse | VoteResponse, term: number, preVote: boolean): void {
+function reportAnswer(
+  server: Server,
+  message: PreVoteResponse | VoteResponse,
+  term: number,
+  preVote: boolean,
+): void {
   const { from, granted, reason } = message;
   server.emit({ type: "voteReceived", from, term, preVote, granted, reason });
 }

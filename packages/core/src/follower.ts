@@ -10,7 +10,10 @@ import type { Server } from "./server.ts";
 import type { Entry, NodeId } from "./types.ts";
 
 /** Handles a heartbeat: follows the leader, responds, and advances the commit index. Thesis 3.4. */
-export function onHeartbeatRequest(server: Server, message: HeartbeatRequest): IgnoredReason | undefined {
+export function onHeartbeatRequest(
+  server: Server,
+  message: HeartbeatRequest,
+): IgnoredReason | undefined {
   const { from, term, round, graceMs = 0 } = message;
   const refusal = recognizeLeader(server, { from, term, graceMs: round > 0 ? graceMs : undefined });
   const isNotice = refusal === undefined && round === 0;
@@ -18,12 +21,19 @@ export function onHeartbeatRequest(server: Server, message: HeartbeatRequest): I
     // The response carries this server's term, so an old leader steps down. It must not confirm a round of the old term: the
     // same server may lead again in this term and count its rounds from 1.
     const answered = refusal === undefined ? round : 0;
-    server.send({ type: "heartbeatResponse", from: server.id, to: from, term: server.term, round: answered });
+    server.send({
+      type: "heartbeatResponse",
+      from: server.id,
+      to: from,
+      term: server.term,
+      round: answered,
+    });
   }
   if (refusal !== undefined) return refusal;
   repeatReadRequest(server);
   const { incarnation } = server.options;
-  const isKnown = incarnation !== undefined && incarnationOf(server.configuration, server.id) === incarnation;
+  const isKnown =
+    incarnation !== undefined && incarnationOf(server.configuration, server.id) === incarnation;
   if (isKnown && message.commitIndex > server.log.lastIndex) {
     // The commit index in a heartbeat never exceeds what this incarnation has acknowledged.
     return "lostEntries";
@@ -43,14 +53,21 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
   // Compacted entries were committed, so a position before the base always matches.
   if (prev.index >= server.log.base.index && !server.log.contains(prev)) {
     const { from: leaderId, prevLogIndex, prevLogTerm } = message;
-    server.emit({ type: "appendRefused", leaderId, prevLogIndex, prevLogTerm, ownTerm: server.log.termAt(prev.index) });
+    server.emit({
+      type: "appendRefused",
+      leaderId,
+      prevLogIndex,
+      prevLogTerm,
+      ownTerm: server.log.termAt(prev.index),
+    });
     reject(server, message);
     return undefined;
   }
   const news = entriesToStore(server, message.entries);
   const first = news[0];
   if (first !== undefined && first.index <= server.commitIndex) return "contradictsCommitted";
-  if (first !== undefined && first.index <= server.log.lastIndex) truncate(server, first.index, message.from);
+  if (first !== undefined && first.index <= server.log.lastIndex)
+    truncate(server, first.index, message.from);
   server.append(news);
 
   const verifiedIndex = prev.index + message.entries.length;
@@ -62,7 +79,11 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
 /** Follows the sender if its term is current. Returns why not otherwise. Thesis 3.4. */
 export function recognizeLeader(
   server: Server,
-  { from, term, graceMs }: { readonly from: NodeId; readonly term: number; readonly graceMs?: number | undefined },
+  {
+    from,
+    term,
+    graceMs,
+  }: { readonly from: NodeId; readonly term: number; readonly graceMs?: number | undefined },
 ): IgnoredReason | undefined {
   if (term < server.term) return "olderTerm";
   if (term > server.term) moveToTerm(server, term);
@@ -83,7 +104,8 @@ export function recognizeLeader(
  */
 function entriesToStore(server: Server, entries: readonly Entry[]): readonly Entry[] {
   const firstNew = entries.findIndex(
-    (entry) => entry.index >= server.log.base.index && server.log.termAt(entry.index) !== entry.term,
+    (entry) =>
+      entry.index >= server.log.base.index && server.log.termAt(entry.index) !== entry.term,
   );
   return firstNew === -1 ? [] : entries.slice(firstNew);
 }
@@ -94,7 +116,11 @@ function truncate(server: Server, fromIndex: number, leaderId: string): void {
 }
 
 /** Acknowledges the leader's log up to `matchIndex` as soon as that is durable here. */
-export function accept(server: Server, message: { readonly from: NodeId }, matchIndex: number): void {
+export function accept(
+  server: Server,
+  message: { readonly from: NodeId },
+  matchIndex: number,
+): void {
   server.sendWhenDurable({
     type: "appendResponse",
     from: server.id,
@@ -108,6 +134,11 @@ export function accept(server: Server, message: { readonly from: NodeId }, match
 /** Refuses with the last position that may match. Thesis 3.5, last paragraph. */
 function reject(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
   const hint = server.log.lastPositionAtMost({ index: prevLogIndex, term: prevLogTerm });
-  const refusal = { accepted: false, prevLogIndex, hintIndex: hint.index, hintTerm: hint.term } as const;
+  const refusal = {
+    accepted: false,
+    prevLogIndex,
+    hintIndex: hint.index,
+    hintTerm: hint.term,
+  } as const;
   server.sendWhenDurable({ type: "appendResponse", ...server.headerTo(from), ...refusal });
 }

@@ -2,7 +2,12 @@
 // not be combined with earlier ones. The first entry of a cluster records the incarnations of all initial members. Servers that lost
 // their disks look like new ones, so a member of an existing cluster of the same name prevents them from forming another.
 
-import { encodeConfiguration, incarnationOf, isCurrentIncarnation, withRecord } from "./configuration.ts";
+import {
+  encodeConfiguration,
+  incarnationOf,
+  isCurrentIncarnation,
+  withRecord,
+} from "./configuration.ts";
 import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "./message.ts";
 import { Progress } from "./progress.ts";
 import type { IgnoredReason } from "./ready.ts";
@@ -15,7 +20,11 @@ export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResp
  * Returns the progress that a response updates, or the reason to ignore it. A peer that was removed and added again may have
  * lost its disk in between, so responses to its earlier membership are ignored.
  */
-export function progressFor(server: Server, leader: Leader, message: FollowerResponse): Progress | IgnoredReason {
+export function progressFor(
+  server: Server,
+  leader: Leader,
+  message: FollowerResponse,
+): Progress | IgnoredReason {
   const { from: peer, incarnation } = message;
   const progress = leader.peers.get(peer);
   if (progress === undefined) return "unknownSender";
@@ -23,9 +32,13 @@ export function progressFor(server: Server, leader: Leader, message: FollowerRes
     recordMismatch(server, progress, message);
     return "incarnationMismatch";
   }
-  if (message.type === "heartbeatResponse" && message.round <= progress.sinceRound) return "staleResponse";
-  const isKnown = progress.incarnation === incarnation || incarnationOf(server.configuration, peer) !== undefined;
-  const current = isKnown ? progress : progressOfNewIncarnation(server, leader, { message, progress });
+  if (message.type === "heartbeatResponse" && message.round <= progress.sinceRound)
+    return "staleResponse";
+  const isKnown =
+    progress.incarnation === incarnation || incarnationOf(server.configuration, peer) !== undefined;
+  const current = isKnown
+    ? progress
+    : progressOfNewIncarnation(server, leader, { message, progress });
   if (current === undefined) return "staleResponse";
   current.incarnation = incarnation;
   // The new incarnation was readmitted: clear the mismatch.
@@ -43,22 +56,36 @@ function progressOfNewIncarnation(
   leader: Leader,
   { message, progress }: { readonly message: FollowerResponse; readonly progress: Progress },
 ): Progress | undefined {
-  if (message.type !== "heartbeatResponse" || message.round <= progress.confirmedRound) return undefined;
+  if (message.type !== "heartbeatResponse" || message.round <= progress.confirmedRound)
+    return undefined;
   if (message.round > leader.reads.lastRound) return undefined;
   if (progress.incarnation === undefined) return progress;
-  return new Progress({ nextIndex: server.log.lastIndex + 1, now: server.now, sinceRound: progress.confirmedRound });
+  return new Progress({
+    nextIndex: server.log.lastIndex + 1,
+    now: server.now,
+    sinceRound: progress.confirmedRound,
+  });
 }
 
 /**
  * Records a response with another incarnation than expected. It comes from the peer's new incarnation or is a delayed one from an
  * earlier incarnation, so the progress of the expected incarnation is kept until the new one is readmitted.
  */
-function recordMismatch(server: Server, progress: Progress, { from: peer, incarnation }: FollowerResponse): void {
+function recordMismatch(
+  server: Server,
+  progress: Progress,
+  { from: peer, incarnation }: FollowerResponse,
+): void {
   if (incarnation === undefined) return;
   progress.mismatchSeenAt = server.now;
   if (progress.mismatchedIncarnation === incarnation) return;
   progress.mismatchedIncarnation = incarnation;
-  server.emit({ type: "incarnationChanged", peer, incarnation, expected: incarnationOf(server.configuration, peer) });
+  server.emit({
+    type: "incarnationChanged",
+    peer,
+    incarnation,
+    expected: incarnationOf(server.configuration, peer),
+  });
 }
 
 /** The data of the first entry: the initial configuration with the incarnations of the servers that voted for it. */
@@ -72,7 +99,10 @@ export function formedConfiguration(
 }
 
 /** Handles the report that `member` belongs to an existing cluster. Returns what it changed, or undefined. */
-export function reportExistingCluster(server: Server, member: NodeId): "prevented" | "tooLate" | undefined {
+export function reportExistingCluster(
+  server: Server,
+  member: NodeId,
+): "prevented" | "tooLate" | undefined {
   if (server.existingMember !== undefined) return undefined;
   // This cluster has removed it.
   if (server.configurations.lastIndexWith(member) !== undefined) return undefined;
@@ -84,7 +114,11 @@ export function reportExistingCluster(server: Server, member: NodeId): "prevente
   server.existingMember = member;
   if (!isUnused) return "tooLate";
   if (role.name === "leader") {
-    server.stepDown(role, "clusterExists", `${member} is a member of an existing cluster of the same name`);
+    server.stepDown(
+      role,
+      "clusterExists",
+      `${member} is a member of an existing cluster of the same name`,
+    );
   }
   return "prevented";
 }

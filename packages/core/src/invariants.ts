@@ -8,14 +8,25 @@ import type { Leader, Server } from "./server.ts";
 import type { Role } from "./types.ts";
 
 /** The part of a server's state that is compared before and after an input. */
-type Observation = Pick<Server, "term" | "votedFor" | "leaderId" | "commitIndex" | "lastApplied"> & {
+type Observation = Pick<
+  Server,
+  "term" | "votedFor" | "leaderId" | "commitIndex" | "lastApplied"
+> & {
   readonly role: Role;
   readonly commitTerm: number | undefined;
   readonly lastIndex: number;
 };
 
 /** Returns the current observation. */
-export function observe({ term, votedFor, leaderId, commitIndex, lastApplied, role, log }: Server): Observation {
+export function observe({
+  term,
+  votedFor,
+  leaderId,
+  commitIndex,
+  lastApplied,
+  role,
+  log,
+}: Server): Observation {
   const ofLog = { commitTerm: log.termAt(commitIndex), lastIndex: log.lastIndex };
   return { term, votedFor, leaderId, commitIndex, lastApplied, role: role.name, ...ofLog };
 }
@@ -23,7 +34,10 @@ export function observe({ term, votedFor, leaderId, commitIndex, lastApplied, ro
 /** Checks the invariants of the current state. */
 export function checkState(server: Server): void {
   checkOrderOfIndexes(server);
-  assert(server.log.lastTerm <= server.term, () => `log ends in term ${server.log.lastTerm}, term is ${server.term}`);
+  assert(
+    server.log.lastTerm <= server.term,
+    () => `log ends in term ${server.log.lastTerm}, term is ${server.term}`,
+  );
   checkRole(server);
   checkConfiguration(server);
   if (server.role.name === "leader") checkCommit(server, server.role);
@@ -34,24 +48,46 @@ function checkConfiguration({ configurations, log }: Server): void {
   const { index } = configurations.current;
   const last = log.cached.findLast(({ kind }) => kind === "configuration")?.index;
   const isLast = last === undefined ? index <= log.lastIndex - log.cached.length : index === last;
-  assert(isLast, () => `the configuration of index ${index} is in use, the last one in the log is ${last ?? "older"}`);
+  assert(
+    isLast,
+    () =>
+      `the configuration of index ${index} is in use, the last one in the log is ${last ?? "older"}`,
+  );
 }
 
 /** A leader has advanced the commit index wherever it could. */
 function checkCommit(server: Server, leader: Leader): void {
   const stored = storedByMajority(server, leader);
   const isDue = stored > server.commitIndex && stored >= leader.firstOwnIndex;
-  assert(!isDue, () => `a majority has stored entry ${stored}, committed up to ${server.commitIndex}`);
+  assert(
+    !isDue,
+    () => `a majority has stored entry ${stored}, committed up to ${server.commitIndex}`,
+  );
 }
 
 function checkOrderOfIndexes(server: Server): void {
   const { commitIndex, lastApplied, handedOver, log, durability } = server;
-  assert(log.base.index <= lastApplied, () => `compacted up to ${log.base.index}, applied up to ${lastApplied}`);
-  assert(lastApplied <= handedOver, () => `applied up to ${lastApplied}, handed over up to ${handedOver}`);
-  assert(handedOver <= commitIndex, () => `handed over up to ${handedOver}, committed up to ${commitIndex}`);
-  assert(commitIndex <= log.lastIndex, () => `committed up to ${commitIndex}, log ends at ${log.lastIndex}`);
+  assert(
+    log.base.index <= lastApplied,
+    () => `compacted up to ${log.base.index}, applied up to ${lastApplied}`,
+  );
+  assert(
+    lastApplied <= handedOver,
+    () => `applied up to ${lastApplied}, handed over up to ${handedOver}`,
+  );
+  assert(
+    handedOver <= commitIndex,
+    () => `handed over up to ${handedOver}, committed up to ${commitIndex}`,
+  );
+  assert(
+    commitIndex <= log.lastIndex,
+    () => `committed up to ${commitIndex}, log ends at ${log.lastIndex}`,
+  );
   const { durableIndex } = durability;
-  assert(durableIndex <= log.lastIndex, () => `durable up to ${durableIndex}, log ends at ${log.lastIndex}`);
+  assert(
+    durableIndex <= log.lastIndex,
+    () => `durable up to ${durableIndex}, log ends at ${log.lastIndex}`,
+  );
 }
 
 function checkRole({ id, role, votedFor, log }: Server): void {
@@ -59,8 +95,14 @@ function checkRole({ id, role, votedFor, log }: Server): void {
   assert(votedFor === id, () => `${role.name} ${id} has voted for ${votedFor}`);
   if (role.name !== "leader") return;
   for (const [peer, { matchIndex, nextIndex }] of role.peers) {
-    assert(matchIndex < nextIndex, () => `${peer}: matchIndex ${matchIndex}, nextIndex ${nextIndex}`);
-    assert(matchIndex <= log.lastIndex, () => `${peer}: matchIndex ${matchIndex}, log ends at ${log.lastIndex}`);
+    assert(
+      matchIndex < nextIndex,
+      () => `${peer}: matchIndex ${matchIndex}, nextIndex ${nextIndex}`,
+    );
+    assert(
+      matchIndex <= log.lastIndex,
+      () => `${peer}: matchIndex ${matchIndex}, log ends at ${log.lastIndex}`,
+    );
   }
 }
 
@@ -72,17 +114,32 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
     assert(before.votedFor === votedFor, () => `vote of term ${term} moved to ${votedFor}`);
   }
   if (before.term === term && before.leaderId !== undefined && leaderId !== undefined) {
-    assert(before.leaderId === leaderId, () => `${before.leaderId} and ${leaderId} lead term ${term}`);
+    assert(
+      before.leaderId === leaderId,
+      () => `${before.leaderId} and ${leaderId} lead term ${term}`,
+    );
   }
-  assert(before.commitIndex <= commitIndex, () => `commit index fell from ${before.commitIndex} to ${commitIndex}`);
-  assert(before.lastApplied <= after.lastApplied, () => `applied index fell to ${after.lastApplied}`);
+  assert(
+    before.commitIndex <= commitIndex,
+    () => `commit index fell from ${before.commitIndex} to ${commitIndex}`,
+  );
+  assert(
+    before.lastApplied <= after.lastApplied,
+    () => `applied index fell to ${after.lastApplied}`,
+  );
   // A committed entry never changes. State Machine Safety depends on it.
   if (before.commitIndex >= log.base.index) {
     const now = log.termAt(before.commitIndex);
-    assert(now === before.commitTerm, () => `committed entry ${before.commitIndex} changed its term to ${now}`);
+    assert(
+      now === before.commitTerm,
+      () => `committed entry ${before.commitIndex} changed its term to ${now}`,
+    );
   }
   // Leader Append-Only. Thesis figure 3.2.
   if (before.role === "leader" && after.role === "leader" && before.term === term) {
-    assert(before.lastIndex <= after.lastIndex, () => `leader removed entries from ${after.lastIndex + 1}`);
+    assert(
+      before.lastIndex <= after.lastIndex,
+      () => `leader removed entries from ${after.lastIndex + 1}`,
+    );
   }
 }

@@ -27,7 +27,12 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
   const nextIndex = server.log.lastIndex + 1;
   const leader: Leader = {
     name: "leader",
-    peers: new Map(server.peers.map((peer) => [peer, new Progress({ nextIndex, now: server.now, sinceRound: 0 })])),
+    peers: new Map(
+      server.peers.map((peer) => [
+        peer,
+        new Progress({ nextIndex, now: server.now, sinceRound: 0 }),
+      ]),
+    ),
     leaving: new Map(),
     firstOwnIndex: nextIndex,
     reads: new ReadQueue(),
@@ -43,7 +48,9 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
   server.becomeRole(leader);
   // The first entry records the incarnations of all members, so that nothing is committed before they are known.
   const data = isForming ? formedConfiguration(server.configuration, incarnations) : NO_DATA;
-  server.append([{ index: nextIndex, term: server.term, kind: isForming ? "configuration" : "empty", data }]);
+  server.append([
+    { index: nextIndex, term: server.term, kind: isForming ? "configuration" : "empty", data },
+  ]);
   sendHeartbeats(server, leader);
 }
 
@@ -51,18 +58,29 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
 export function onLeaderTick(server: Server, leader: Leader): void {
   if (server.now >= quorumDeadline(server, leader)) {
     const silentMs = server.now - quorumContact(server, leader);
-    server.stepDown(leader, "quorumLost", `no contact with a majority for ${Math.round(silentMs)} ms`);
+    server.stepDown(
+      leader,
+      "quorumLost",
+      `no contact with a majority for ${Math.round(silentMs)} ms`,
+    );
     return;
   }
   if (server.now >= server.diskDeadline) {
-    server.stepDown(leader, "diskStalled", `no write completed for ${server.options.timing.diskStallMs} ms`);
+    server.stepDown(
+      leader,
+      "diskStalled",
+      `no write completed for ${server.options.timing.diskStallMs} ms`,
+    );
     return;
   }
   if (server.now < leader.heartbeatDue) return;
   // An idle leader rests only if every peer has confirmed the announcement. Otherwise it repeats it at the usual rate.
   const restUntil = leader.idleAt + server.pace.idleMs;
   const isConfirmed = ({ confirmedRound }: Progress) => confirmedRound === leader.reads.lastRound;
-  const mayRest = server.now < restUntil && isIdle(server, leader) && [...leader.peers.values()].every(isConfirmed);
+  const mayRest =
+    server.now < restUntil &&
+    isIdle(server, leader) &&
+    [...leader.peers.values()].every(isConfirmed);
   if (mayRest) leader.heartbeatDue = restUntil;
   else sendHeartbeats(server, leader);
 }
@@ -99,7 +117,8 @@ export function onPeerContact(server: Server, leader: Leader, progress: Progress
 export function leaderDeadline(server: Server, leader: Leader): number {
   const transferDeadline = leader.transfer?.deadline ?? Number.POSITIVE_INFINITY;
   const { announceAt } = server.pace;
-  const sendAt = announceAt > server.now ? Math.min(announceAt, leader.heartbeatDue) : leader.heartbeatDue;
+  const sendAt =
+    announceAt > server.now ? Math.min(announceAt, leader.heartbeatDue) : leader.heartbeatDue;
   return Math.min(sendAt, quorumDeadline(server, leader), server.diskDeadline, transferDeadline);
 }
 
@@ -122,7 +141,9 @@ function quorumDeadline(server: Server, leader: Leader): number {
   if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
   const contact = quorumSilentSince(server, leader);
   // This server's own contact is always now, so a single voter never loses its majority.
-  return contact === server.now ? Number.POSITIVE_INFINITY : contact + server.maxTimeoutMs + server.extensionMs;
+  return contact === server.now
+    ? Number.POSITIVE_INFINITY
+    : contact + server.maxTimeoutMs + server.extensionMs;
 }
 
 /** Sends a heartbeat with the commit index to every peer. Peers echo the number of the round. */
@@ -137,9 +158,18 @@ function sendHeartbeats(server: Server, leader: Leader): void {
   for (const [to, progress] of leader.peers) {
     if (server.options.timing.adaptive) progress.awaitedSince ??= server.now;
     // A peer must not commit entries beyond its known match: it may lack them or have conflicting ones.
-    const commitIndex = progress.replacedForMs > 0 ? 0 : Math.min(server.commitIndex, progress.matchIndex);
+    const commitIndex =
+      progress.replacedForMs > 0 ? 0 : Math.min(server.commitIndex, progress.matchIndex);
     progress.sentCommit = Math.max(progress.sentCommit, commitIndex);
-    server.send({ type: "heartbeatRequest", from: server.id, to, term: server.term, commitIndex, round, ...grace });
+    server.send({
+      type: "heartbeatRequest",
+      from: server.id,
+      to,
+      term: server.term,
+      commitIndex,
+      round,
+      ...grace,
+    });
   }
   confirmReads(server, leader);
 }
@@ -165,5 +195,6 @@ export function onHeartbeatResponse(
 
 /** Starts a heartbeat round for all reads that have arrived since the last one; called once per turn. */
 export function serveWaitingReads(server: Server, leader: Leader): void {
-  if (leader.reads.needsRound && readIndex(server, leader) !== undefined) sendHeartbeats(server, leader);
+  if (leader.reads.needsRound && readIndex(server, leader) !== undefined)
+    sendHeartbeats(server, leader);
 }

@@ -15,7 +15,10 @@ const SPARE_BYTES = 64 * 1024;
 export function forgetEntries(server: Server): void {
   const { maxCachedBytes } = server.options.limits;
   const unneededHere = Math.min(server.lastApplied, server.durability.durableIndex);
-  server.log.evict(Math.min(unneededHere, lowestMatchIndex(server)), Math.min(SPARE_BYTES, maxCachedBytes));
+  server.log.evict(
+    Math.min(unneededHere, lowestMatchIndex(server)),
+    Math.min(SPARE_BYTES, maxCachedBytes),
+  );
   server.log.evict(unneededHere, maxCachedBytes);
 }
 
@@ -28,7 +31,11 @@ function lowestMatchIndex({ role }: Server): number {
 }
 
 /** Requests the entries from `firstIndex` to `lastIndex` (inclusive) from the driver. */
-export function requestLogRead(server: Server, purpose: LogReadPurpose, range: Omit<LogRead, "logReadId">): void {
+export function requestLogRead(
+  server: Server,
+  purpose: LogReadPurpose,
+  range: Omit<LogRead, "logReadId">,
+): void {
   server.lastLogReadId += 1;
   server.logReadPurposes.set(server.lastLogReadId, purpose);
   server.output.logReads.push({ logReadId: server.lastLogReadId, ...range });
@@ -44,5 +51,7 @@ export function isReadingForApply(server: Server): boolean {
  * machine, even if the storage is faulty.
  */
 export function areInLog(server: Server, entries: readonly Entry[]): boolean {
-  return entries.every((entry, place) => entry.index - place === entries[0]?.index && server.log.contains(entry));
+  return entries.every(
+    (entry, place) => entry.index - place === entries[0]?.index && server.log.contains(entry),
+  );
 }

@@ -90,9 +90,16 @@ export class RaftLog {
   /** Adds entries right after the last one. */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      assert(entry.index === this.#lastIndex + 1, () => `append of index ${entry.index} after ${this.#lastIndex}`);
-      assert(entry.term >= this.lastTerm, () => `append of term ${entry.term} after term ${this.lastTerm}`);
-      if (entry.term !== this.#runs.at(-1)?.term) this.#runs.push({ firstIndex: entry.index, term: entry.term });
+      assert(
+        entry.index === this.#lastIndex + 1,
+        () => `append of index ${entry.index} after ${this.#lastIndex}`,
+      );
+      assert(
+        entry.term >= this.lastTerm,
+        () => `append of term ${entry.term} after term ${this.lastTerm}`,
+      );
+      if (entry.term !== this.#runs.at(-1)?.term)
+        this.#runs.push({ firstIndex: entry.index, term: entry.term });
       this.#cache.push(entry);
       this.#cacheBytes += sizeOf(entry);
       this.#lastIndex = entry.index;
@@ -101,7 +108,10 @@ export class RaftLog {
 
   /** Removes the entry at `index` and all after it. */
   truncateFrom(index: number): void {
-    assert(index > this.#base.index, () => `truncation from ${index}, but the log begins at ${this.firstIndex}`);
+    assert(
+      index > this.#base.index,
+      () => `truncation from ${index}, but the log begins at ${this.firstIndex}`,
+    );
     const kept = Math.max(0, this.#cache.length - (this.#lastIndex - index + 1));
     for (const entry of this.#cache.splice(kept)) this.#cacheBytes -= sizeOf(entry);
     this.#runs = this.#runs.filter(({ firstIndex }) => firstIndex < index);
@@ -162,7 +172,8 @@ export class RaftLog {
 
   #share(start: number, end: number): readonly Entry[] {
     const shared = this.#sharedSlice;
-    const isSame = shared.length === end - start && shared.length > 0 && shared[0] === this.#cache[start];
+    const isSame =
+      shared.length === end - start && shared.length > 0 && shared[0] === this.#cache[start];
     if (!isSame) this.#sharedSlice = this.#cache.slice(start, end);
     return this.#sharedSlice;
   }

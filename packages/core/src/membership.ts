@@ -29,7 +29,12 @@ export type MembershipChange =
    * Sends the log to a new server, without giving it a vote. `promotes`: it gets one as soon as it has caught up. Thesis
    * 4.2.1.
    */
-  | { readonly type: "addLearner"; readonly id: NodeId; readonly address?: string; readonly promotes?: boolean }
+  | {
+      readonly type: "addLearner";
+      readonly id: NodeId;
+      readonly address?: string;
+      readonly promotes?: boolean;
+    }
   /** Gives a learner that has caught up a vote. */
   | { readonly type: "promote"; readonly id: NodeId }
   /** Turns a voter into a learner, which still receives the log. */
@@ -56,8 +61,12 @@ export type ChangeRequest = {
 /** Appends the changed configuration to the log, or returns why the change is refused. Thesis 4.1, 4.3. */
 export function proposeChange(server: Server, request: ChangeRequest): ChangeResult {
   const leader = server.role;
-  if (leader.name !== "leader") return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
-  const refuse = (reason: Extract<ChangeResult, { accepted: false }>["reason"], id?: NodeId): ChangeResult => ({
+  if (leader.name !== "leader")
+    return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
+  const refuse = (
+    reason: Extract<ChangeResult, { accepted: false }>["reason"],
+    id?: NodeId,
+  ): ChangeResult => ({
     accepted: false,
     reason,
     leaderId: server.id,
@@ -68,8 +77,11 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
   // Until then, this leader does not know whether its predecessor's last change is committed.
   if (server.commitIndex < leader.firstOwnIndex) return refuse("notYetCommitted");
   if (index > server.commitIndex || isJoint(configuration)) return refuse("changeInProgress");
-  if (request.expectedIndex !== undefined && request.expectedIndex !== index) return refuse("configurationChanged");
-  const target = changed(configuration, request.changes, (id) => lastIncarnationOf(server, leader, id));
+  if (request.expectedIndex !== undefined && request.expectedIndex !== index)
+    return refuse("configurationChanged");
+  const target = changed(configuration, request.changes, (id) =>
+    lastIncarnationOf(server, leader, id),
+  );
   if ("invalid" in target) return refuse(target.invalid, target.id);
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
@@ -92,12 +104,18 @@ function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
   const progress = leader.peers.get(voter);
   const isNew = !server.configuration.voters.includes(voter);
   // A server that is added and promoted in one request has no entries yet.
-  return isNew && (progress?.matchIndex ?? 0) + server.options.limits.maxPromotionLag < server.log.lastIndex;
+  return (
+    isNew &&
+    (progress?.matchIndex ?? 0) + server.options.limits.maxPromotionLag < server.log.lastIndex
+  );
 }
 
 function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
-  const isConnected = (peer: NodeId) => isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
-  return voters.filter((voter) => voter === server.id || isConnected(voter)).length >= majorityOf(voters);
+  const isConnected = (peer: NodeId) =>
+    isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
+  return (
+    voters.filter((voter) => voter === server.id || isConnected(voter)).length >= majorityOf(voters)
+  );
 }
 
 /** Appends a configuration and uses it at once. Thesis 4.1. */
@@ -118,11 +136,16 @@ function followConfiguration(server: Server, leader: Leader): void {
   for (const [peer, progress] of leader.peers) {
     const { mismatchedIncarnation } = progress;
     const isReadmitted =
-      mismatchedIncarnation !== undefined && incarnationOf(server.configuration, peer) === mismatchedIncarnation;
+      mismatchedIncarnation !== undefined &&
+      incarnationOf(server.configuration, peer) === mismatchedIncarnation;
     if (isReadmitted || !members.includes(peer)) leader.peers.delete(peer);
     if (!members.includes(peer)) leader.leaving.set(peer, progress);
   }
-  const beginning = { nextIndex: server.log.lastIndex, now: server.now, sinceRound: leader.reads.lastRound };
+  const beginning = {
+    nextIndex: server.log.lastIndex,
+    now: server.now,
+    sinceRound: leader.reads.lastRound,
+  };
   for (const peer of members) {
     if (!leader.peers.has(peer)) leader.peers.set(peer, new Progress(beginning));
     leader.leaving.delete(peer);
@@ -138,14 +161,19 @@ export function concludeChange(server: Server, leader: Leader): void {
   if (index > server.commitIndex) return;
   if (isJoint(configuration)) {
     // A predecessor's joint configuration counts as committed only after an entry of this leader's own term.
-    if (server.commitIndex >= leader.firstOwnIndex) appendConfiguration(server, leader, withoutOutgoing(configuration));
+    if (server.commitIndex >= leader.firstOwnIndex)
+      appendConfiguration(server, leader, withoutOutgoing(configuration));
     return;
   }
   dismissLeaving(server, leader);
   if (configuration.voters.includes(server.id)) return;
   const successor = mostUpToDateVoter(server, leader);
   if (successor !== undefined) server.send({ type: "timeoutNow", ...server.headerTo(successor) });
-  server.stepDown(leader, "removed", `${server.id} is not a voter of the configuration at index ${index}`);
+  server.stepDown(
+    leader,
+    "removed",
+    `${server.id} is not a voter of the configuration at index ${index}`,
+  );
 }
 
 /** Proposes the next change that is due; called once per turn. A refused change is proposed again later. */
@@ -172,7 +200,9 @@ function duePromotion(server: Server, leader: Leader): MembershipChange | undefi
   const { records = [], learners } = server.configuration;
   const promised = records.filter(({ id, promotes }) => promotes === true && learners.includes(id));
   // `proposeChange` checks the lag.
-  const live = promised.find(({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id));
+  const live = promised.find(
+    ({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id),
+  );
   return live && { type: "promote", id: live.id };
 }
 
@@ -208,7 +238,9 @@ export function changed(
   changes: readonly MembershipChange[],
   lastIncarnation: (id: NodeId) => string | undefined = () => undefined,
 ): Configuration | InvalidChange {
-  const sorted = changes.toSorted((a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1));
+  const sorted = changes.toSorted(
+    (a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1),
+  );
   const contradicted = sorted.find((change, position) =>
     sorted.some((other, place) => place !== position && contradicts(change, other)),
   );
@@ -221,11 +253,15 @@ export function changed(
     result = next;
   }
   const last = sorted.at(-1);
-  return result.voters.length === 0 && last !== undefined ? { invalid: "noVotersLeft", id: last.id } : result;
+  return result.voters.length === 0 && last !== undefined
+    ? { invalid: "noVotersLeft", id: last.id }
+    : result;
 }
 
 function contradicts(one: MembershipChange, other: MembershipChange): boolean {
-  return one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact));
+  return (
+    one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact))
+  );
 }
 
 /** Returns why no server could read a configuration with the values of this change. */
@@ -250,13 +286,21 @@ function applied(
     case "addLearner": {
       if (isMember) return "alreadyMember";
       const promotes = change.promotes === true || undefined;
-      return withRecord(moved(configuration, id, "learners"), { id, address: change.address, promotes });
+      return withRecord(moved(configuration, id, "learners"), {
+        id,
+        address: change.address,
+        promotes,
+      });
     }
     case "promote":
       if (!isLearner) return "notALearner";
       // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
       if (isFormed(configuration) && incarnation === undefined) return "noContactYet";
-      return withRecord(moved(configuration, id, "voters"), { id, incarnation, promotes: undefined });
+      return withRecord(moved(configuration, id, "voters"), {
+        id,
+        incarnation,
+        promotes: undefined,
+      });
     case "demote":
       return isVoter ? moved(configuration, id, "learners") : "notAVoter";
     case "remove":
@@ -265,18 +309,31 @@ function applied(
       if (!isMember) return "unknownServer";
       if (incarnationOf(configuration, id) === change.incarnation) return "alreadyMember";
       const promotes = isVoter || recordOf(configuration, id)?.promotes;
-      return withRecord(moved(configuration, id, "learners"), { id, incarnation: change.incarnation, promotes });
+      return withRecord(moved(configuration, id, "learners"), {
+        id,
+        incarnation: change.incarnation,
+        promotes,
+      });
     }
     case "move":
-      return isMember ? withRecord(configuration, { id, address: change.address }) : "unknownServer";
+      return isMember
+        ? withRecord(configuration, { id, address: change.address })
+        : "unknownServer";
     case "prioritize":
       if (!isMember) return "unknownServer";
-      return withRecord(configuration, { id, priority: change.priority === 0 ? undefined : change.priority });
+      return withRecord(configuration, {
+        id,
+        priority: change.priority === 0 ? undefined : change.priority,
+      });
   }
 }
 
 /** Returns the configuration with `id` only in the list `to`, or in neither list if `to` is undefined. */
-function moved(configuration: Configuration, id: NodeId, to: "voters" | "learners" | undefined): Configuration {
+function moved(
+  configuration: Configuration,
+  id: NodeId,
+  to: "voters" | "learners" | undefined,
+): Configuration {
   const voters = configuration.voters.filter((voter) => voter !== id);
   const learners = configuration.learners.filter((learner) => learner !== id);
   if (to === "voters") voters.push(id);
@@ -293,7 +350,9 @@ export function firstStep(from: Configuration, to: Configuration): Configuration
   const removed = from.voters.filter((voter) => !to.voters.includes(voter));
   if (added.length + removed.length <= 1) return to;
   // Outgoing voters still count, so the joint configuration keeps their incarnations.
-  const leaving = (from.records ?? []).filter(({ id }) => removed.includes(id) && recordOf(to, id) === undefined);
+  const leaving = (from.records ?? []).filter(
+    ({ id }) => removed.includes(id) && recordOf(to, id) === undefined,
+  );
   const records = [...(to.records ?? []), ...leaving];
   return { ...to, outgoing: from.voters, ...(records.length > 0 && { records }) };
 }
@@ -308,6 +367,9 @@ function countedTwice(from: Configuration, step: Configuration): NodeId | undefi
 }
 
 /** Returns the configuration that follows a joint one. Thesis 4.3. */
-export function withoutOutgoing({ outgoing: _left, ...configuration }: Configuration): Configuration {
+export function withoutOutgoing({
+  outgoing: _left,
+  ...configuration
+}: Configuration): Configuration {
   return withoutStaleRecords(configuration);
 }

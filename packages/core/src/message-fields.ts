@@ -38,9 +38,13 @@ export type FieldsOf<Variant, Known> = {
     ? FlagOf<Variant, Field, Known>
     : KindOf<Variant[Field]>;
 };
-type KindOf<Value> = { [Kind in FieldKind]: Equal<Values[Kind], Value> extends true ? Kind : never }[FieldKind];
+type KindOf<Value> = {
+  [Kind in FieldKind]: Equal<Values[Kind], Value> extends true ? Kind : never;
+}[FieldKind];
 type Equal<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
-type FlagOf<Variant, Field extends keyof Variant, Known> = [Extract<Variant, Record<Field, true>>] extends [never]
+type FlagOf<Variant, Field extends keyof Variant, Known> = [
+  Extract<Variant, Record<Field, true>>,
+] extends [never]
   ? "flag"
   : {
       readonly [Value in "true" | "false"]: FieldsOf<
@@ -58,7 +62,12 @@ export const raftMessageFields: FieldsByType<Message> = {
   preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "refusal?" },
   voteRequest: { lastLogIndex: "count", lastLogTerm: "count", isTransfer: "flag" },
   voteResponse: { granted: "flag", reason: "refusal?" },
-  appendRequest: { prevLogIndex: "count", prevLogTerm: "count", leaderCommit: "count", entries: "entries" },
+  appendRequest: {
+    prevLogIndex: "count",
+    prevLogTerm: "count",
+    leaderCommit: "count",
+    entries: "entries",
+  },
   appendResponse: {
     accepted: {
       true: { matchIndex: "count" },
@@ -83,7 +92,12 @@ export const raftMessageFields: FieldsByType<Message> = {
 };
 
 /** All refusals. Binary formats write their positions. */
-export const voteRefusals: readonly VoteRefusal[] = ["olderTerm", "logBehind", "alreadyVoted", "hearsLeader"];
+export const voteRefusals: readonly VoteRefusal[] = [
+  "olderTerm",
+  "logBehind",
+  "alreadyVoted",
+  "hearsLeader",
+];
 /** All kinds of entries. Binary formats write their positions. */
 export const entryKinds: readonly EntryKind[] = ["empty", "command", "configuration"];
 
@@ -91,7 +105,10 @@ export const entryKinds: readonly EntryKind[] = ["empty", "command", "configurat
  * Calls `visit` for each field, in the order of the binary format. `visit` reads or writes the field and returns its value,
  * because a flag may decide which fields follow.
  */
-export function visitFields(fields: Fields, visit: (field: string, kind: FieldKind) => unknown): void {
+export function visitFields(
+  fields: Fields,
+  visit: (field: string, kind: FieldKind) => unknown,
+): void {
   for (const field in fields) {
     const kind = fields[field] ?? "flag";
     if (typeof kind === "string") visit(field, kind);
@@ -118,7 +135,10 @@ const expectations: Readonly<Record<FieldKind, string>> = {
  * Returns the first field of a message that no correct server sends, or undefined if there is none. Never throws, whatever the
  * message contains. `table` has the known types of messages.
  */
-export function findMalformedField(message: object, table: Readonly<Record<string, Fields>>): Malformed | undefined {
+export function findMalformedField(
+  message: object,
+  table: Readonly<Record<string, Fields>>,
+): Malformed | undefined {
   // Any object can be read as a record of unknown values.
   const values = message as Readonly<Record<string, unknown>>;
   const { type } = values;
@@ -129,11 +149,16 @@ export function findMalformedField(message: object, table: Readonly<Record<strin
   // The fields have just been found to be those of these types.
   if (type === "appendRequest") return findMalformedEntry(message as AppendRequest);
   const isContradiction = values["granted"] === true && values["reason"] !== undefined;
-  return isContradiction ? { field: "reason", problem: "is set although the vote is granted" } : undefined;
+  return isContradiction
+    ? { field: "reason", problem: "is set although the vote is granted" }
+    : undefined;
 }
 
 /** Returns the first field whose value is not of its kind. */
-export function findMismatch(values: Readonly<Record<string, unknown>>, fields: Fields): Malformed | undefined {
+export function findMismatch(
+  values: Readonly<Record<string, unknown>>,
+  fields: Fields,
+): Malformed | undefined {
   for (const field in fields) {
     const kind = fields[field] ?? "flag";
     const value = values[field];
@@ -173,29 +198,47 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
 
 /** True for the id of a server, cluster or incarnation that fits in a message. */
 export function isId(value: unknown): value is string {
-  return typeof value === "string" && value !== "" && value.length <= maxNameLength && value.isWellFormed();
+  return (
+    typeof value === "string" &&
+    value !== "" &&
+    value.length <= maxNameLength &&
+    value.isWellFormed()
+  );
 }
 
 function isCount(value: unknown): value is number {
-  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && !Object.is(value, -0);
+  return (
+    typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && !Object.is(value, -0)
+  );
 }
 
-function findMalformedEntry({ prevLogIndex, prevLogTerm, entries }: AppendRequest): Malformed | undefined {
+function findMalformedEntry({
+  prevLogIndex,
+  prevLogTerm,
+  entries,
+}: AppendRequest): Malformed | undefined {
   let previousTerm = prevLogTerm;
   for (let position = 0; position < entries.length; position += 1) {
     const entry: Partial<Entry> | null | undefined = entries[position];
-    if (typeof entry !== "object" || entry === null) return malformedEntry(position, "", "is not an entry");
+    if (typeof entry !== "object" || entry === null)
+      return malformedEntry(position, "", "is not an entry");
     const { index, term, kind, data } = entry;
     const expected = prevLogIndex + 1 + position;
     if (index !== expected || !isCount(index)) {
-      return malformedEntry(position, ".index", `is ${String(index)} where ${expected} must follow`);
+      return malformedEntry(
+        position,
+        ".index",
+        `is ${String(index)} where ${expected} must follow`,
+      );
     }
     if (!isCount(term)) return malformedEntry(position, ".term", `is not ${expectations.count}`);
-    if (term < previousTerm) return malformedEntry(position, ".term", `is ${term} after term ${previousTerm}`);
+    if (term < previousTerm)
+      return malformedEntry(position, ".term", `is ${term} after term ${previousTerm}`);
     if (kind === undefined || !entryKinds.includes(kind)) {
       return malformedEntry(position, ".kind", `is not one of ${entryKinds.join(", ")}`);
     }
-    if (!(data instanceof Uint8Array)) return malformedEntry(position, ".data", `is not ${expectations.bytes}`);
+    if (!(data instanceof Uint8Array))
+      return malformedEntry(position, ".data", `is not ${expectations.bytes}`);
     if (kind === "empty" && data.length > 0) {
       return malformedEntry(position, ".data", `has ${data.length} bytes in an empty entry`);
     }

@@ -141,7 +141,11 @@ export function completeOptions(options: RaftOptions): CompleteOptions {
     diskStallMs: 1_000,
     adaptive: false,
   });
-  const protection = withDefaults(options.protection, { preVote: true, leaderLease: true, checkQuorum: true });
+  const protection = withDefaults(options.protection, {
+    preVote: true,
+    leaderLease: true,
+    checkQuorum: true,
+  });
   const reads = withDefaults(options.reads, { lease: false, maxClockDrift: 0.1 });
   const membership = withDefaults(options.membership, { readmission: "automatic" });
   const limits = withDefaults(options.limits, defaultLimits);
@@ -149,11 +153,25 @@ export function completeOptions(options: RaftOptions): CompleteOptions {
   checkReads(reads, protection);
   checkLimits(limits);
   checkConfiguration(configuration);
-  return { id, incarnation, configuration, random, timing, protection, reads, membership, limits, checkInvariants };
+  return {
+    id,
+    incarnation,
+    configuration,
+    random,
+    timing,
+    protection,
+    reads,
+    membership,
+    limits,
+    checkInvariants,
+  };
 }
 
 /** Returns each option of a group with its given value, or its default if that is undefined. Ignores other properties. */
-function withDefaults<Group extends object>(given: Partial<Group> | undefined, defaults: NoInfer<Group>): Group {
+function withDefaults<Group extends object>(
+  given: Partial<Group> | undefined,
+  defaults: NoInfer<Group>,
+): Group {
   const group = { ...defaults };
   for (const name in group) if (given?.[name] !== undefined) group[name] = given[name];
   return group;
@@ -161,12 +179,19 @@ function withDefaults<Group extends object>(given: Partial<Group> | undefined, d
 
 function checkTiming({ electionTimeoutMs, heartbeatMs, diskStallMs }: TimingOptions): void {
   if (!Array.isArray(electionTimeoutMs)) {
-    throw invalid(`electionTimeoutMs is ${String(electionTimeoutMs)}`, "use [minimum, maximum], such as [150, 300]");
+    throw invalid(
+      `electionTimeoutMs is ${String(electionTimeoutMs)}`,
+      "use [minimum, maximum], such as [150, 300]",
+    );
   }
   const [min, max] = electionTimeoutMs;
-  if (!(diskStallMs > 0)) throw invalid(`diskStallMs is ${diskStallMs}`, "use a positive number of milliseconds");
+  if (!(diskStallMs > 0))
+    throw invalid(`diskStallMs is ${diskStallMs}`, "use a positive number of milliseconds");
   if (!(heartbeatMs > 0 && Number.isFinite(heartbeatMs))) {
-    throw invalid(`heartbeatMs is ${heartbeatMs}`, "use a positive number of milliseconds, for example 50");
+    throw invalid(
+      `heartbeatMs is ${heartbeatMs}`,
+      "use a positive number of milliseconds, for example 50",
+    );
   }
   if (!(min > 0 && min < max && Number.isFinite(max))) {
     throw invalid(
@@ -183,9 +208,15 @@ function checkTiming({ electionTimeoutMs, heartbeatMs, diskStallMs }: TimingOpti
   }
 }
 
-function checkReads({ lease, maxClockDrift }: ReadOptions, { leaderLease }: ProtectionOptions): void {
+function checkReads(
+  { lease, maxClockDrift }: ReadOptions,
+  { leaderLease }: ProtectionOptions,
+): void {
   if (!(maxClockDrift >= 0 && maxClockDrift < 1)) {
-    throw invalid(`maxClockDrift is ${maxClockDrift}`, "use a share of elapsed time from 0 to below 1, such as 0.1");
+    throw invalid(
+      `maxClockDrift is ${maxClockDrift}`,
+      "use a share of elapsed time from 0 to below 1, such as 0.1",
+    );
   }
   if (lease && !leaderLease) {
     throw invalid(
@@ -205,22 +236,30 @@ function checkLimits(limits: LimitOptions): void {
 
 function checkRequired(options: Partial<RaftOptions> | undefined): void {
   const { id, incarnation = id, configuration, random } = options ?? {};
-  if (!isId(id) || !isId(incarnation)) throw invalid("the id or incarnation is invalid", "use 1 to 256 characters");
+  if (!isId(id) || !isId(incarnation))
+    throw invalid("the id or incarnation is invalid", "use 1 to 256 characters");
   if (typeof random !== "function") throw invalid("random is not a function", "pass Math.random");
-  if (!configuration) throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
+  if (!configuration)
+    throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
 }
 
 function checkConfiguration({ voters, learners, outgoing, records = [] }: Configuration): void {
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
-    throw invalid("the configuration has no lists of voters and learners", 'use { voters: ["n1"], learners: [] }');
+    throw invalid(
+      "the configuration has no lists of voters and learners",
+      'use { voters: ["n1"], learners: [] }',
+    );
   }
   if (outgoing !== undefined)
     throw invalid("the configuration is a joint one", "form a cluster with voters and learners");
-  if (voters.length === 0) throw invalid("the configuration has no voters", "name at least one voter");
+  if (voters.length === 0)
+    throw invalid("the configuration has no voters", "name at least one voter");
   const all = [...voters, ...learners];
   const twice = all.find((id, position) => all.indexOf(id) !== position);
-  if (twice !== undefined) throw invalid(`"${twice}" is named twice in the configuration`, "name each server once");
-  if (all.includes("")) throw invalid("the configuration has a server with an empty id", "give each server a name");
+  if (twice !== undefined)
+    throw invalid(`"${twice}" is named twice in the configuration`, "name each server once");
+  if (all.includes(""))
+    throw invalid("the configuration has a server with an empty id", "give each server a name");
   // It becomes the first entry of the log, which every server must be able to read.
   if (isConfiguration({ voters, learners, records })) return;
   throw invalid(

@@ -15,7 +15,11 @@ const IDLE_HEARTBEATS = 10;
 /** Commits that are less than this share of a heartbeat apart form a stream. */
 const STREAM_SHARE = 0.1;
 
-type LeaderContact = { readonly sinceMs: number; readonly term: number; readonly graceMs: number | undefined };
+type LeaderContact = {
+  readonly sinceMs: number;
+  readonly term: number;
+  readonly graceMs: number | undefined;
+};
 
 /** The delays that one server has measured, and the time that it adds to its timeouts. */
 export class Pace {
@@ -62,7 +66,8 @@ export class Pace {
   /** Records a message of the leader of `term`, `sinceMs` after the previous one. Only heartbeats set the grace. */
   onLeaderContact({ sinceMs, term, graceMs = this.graceMs }: LeaderContact, now: number): void {
     // The time between two leaders is no delay.
-    if (term === this.#contactTerm) this.observe(sinceMs - this.options.heartbeatMs - this.graceMs, now);
+    if (term === this.#contactTerm)
+      this.observe(sinceMs - this.options.heartbeatMs - this.graceMs, now);
     if (this.options.adaptive) this.#contactTerm = term;
     // A faulty leader must not prevent its replacement.
     this.graceMs = Math.min(graceMs, this.idleMs + MAX_EXTENSION_MS);

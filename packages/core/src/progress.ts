@@ -65,7 +65,10 @@ export class Progress {
   isPaused(limits: LimitOptions): boolean {
     if (this.logReadPending || this.mode === "snapshot") return true;
     if (this.mode === "probe") return this.#probeOutstanding;
-    return this.#inflight.length >= limits.maxInflightMessages || this.#inflightBytes >= limits.maxInflightBytes;
+    return (
+      this.#inflight.length >= limits.maxInflightMessages ||
+      this.#inflightBytes >= limits.maxInflightBytes
+    );
   }
 
   /** Records that entries up to `lastIndex` were sent (`bytes` 0 and `lastIndex` = nextIndex - 1 for an empty append). */
@@ -87,7 +90,8 @@ export class Progress {
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     this.#freeUpTo(this.matchIndex);
     // A response below matchIndex is a delayed one, not the response to the current probe.
-    if (this.mode !== "replicate" && matchIndex >= this.matchIndex) this.#enter("replicate", this.matchIndex + 1);
+    if (this.mode !== "replicate" && matchIndex >= this.matchIndex)
+      this.#enter("replicate", this.matchIndex + 1);
     return rose;
   }
 
@@ -115,7 +119,10 @@ export class Progress {
 
   /** Changes the mode, and forgets the messages that are under way. */
   #enter(mode: ReplicationMode, nextIndex: number): void {
-    assert(nextIndex > this.matchIndex, () => `nextIndex ${nextIndex} is not above matchIndex ${this.matchIndex}`);
+    assert(
+      nextIndex > this.matchIndex,
+      () => `nextIndex ${nextIndex} is not above matchIndex ${this.matchIndex}`,
+    );
     this.mode = mode;
     this.nextIndex = nextIndex;
     this.#probeOutstanding = false;

@@ -9,7 +9,10 @@ export function majorityOf(voters: readonly NodeId[]): number {
 }
 
 /** Returns the largest value that a majority has reached; in a joint configuration, both majorities. Thesis 4.3. */
-export function reachedByMajority({ voters, outgoing }: Configuration, valueOf: (voter: NodeId) => number): number {
+export function reachedByMajority(
+  { voters, outgoing }: Configuration,
+  valueOf: (voter: NodeId) => number,
+): number {
   const reached = reachedBy(voters, valueOf);
   return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));
 }
@@ -31,7 +34,10 @@ function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number
 export type Tally = "won" | "open" | "lost";
 
 /** Counts the votes of voters only. A joint configuration requires both majorities. Thesis 3.4, 4.3. */
-export function tally({ voters, outgoing }: Configuration, votes: ReadonlyMap<NodeId, boolean>): Tally {
+export function tally(
+  { voters, outgoing }: Configuration,
+  votes: ReadonlyMap<NodeId, boolean>,
+): Tally {
   const verdict = tallyOf(voters, votes);
   if (outgoing === undefined || verdict === "lost") return verdict;
   const other = tallyOf(outgoing, votes);
@@ -43,7 +49,11 @@ export function tallyOfAll({ voters }: Configuration, votes: ReadonlyMap<NodeId,
   return tallyOf(voters, votes, voters.length);
 }
 
-function tallyOf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>, needed = majorityOf(voters)): Tally {
+function tallyOf(
+  voters: readonly NodeId[],
+  votes: ReadonlyMap<NodeId, boolean>,
+  needed = majorityOf(voters),
+): Tally {
   const granted = voters.filter((voter) => votes.get(voter) === true).length;
   const refused = voters.filter((voter) => votes.get(voter) === false).length;
   if (granted >= needed) return "won";

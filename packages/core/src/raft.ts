@@ -4,13 +4,29 @@
 import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
 import type { PlacedConfiguration } from "./configuration.ts";
 import { dispatch } from "./dispatch.ts";
-import { campaignEarly, onCandidateDurable, onElectionTimer, onLeaderDisconnected } from "./election.ts";
+import {
+  campaignEarly,
+  onCandidateDurable,
+  onElectionTimer,
+  onLeaderDisconnected,
+} from "./election.ts";
 import { invalid } from "./errors.ts";
 import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads, wake } from "./leader.ts";
+import {
+  leaderDeadline,
+  onLeaderTick,
+  onPeerDisconnected,
+  serveWaitingReads,
+  wake,
+} from "./leader.ts";
 import { areInLog, forgetEntries } from "./log-reads.ts";
-import { type ChangeRequest, concludeChange, maintainMembership, proposeChange } from "./membership.ts";
+import {
+  type ChangeRequest,
+  concludeChange,
+  maintainMembership,
+  proposeChange,
+} from "./membership.ts";
 import type { Message } from "./message.ts";
 import { completeOptions, type CompleteOptions, type RaftOptions } from "./options.ts";
 import { forwardReads, leaseReadIndex, requestRead } from "./reads.ts";
@@ -57,7 +73,8 @@ export class Raft {
         server.pace.observe(server.now - server.role.heartbeatDue, server.now);
         onTransferTick(server, server.role);
         onLeaderTick(server, server.role);
-      } else if (server.now >= electionDeadline) onElectionTimer(server, server.now - electionDeadline);
+      } else if (server.now >= electionDeadline)
+        onElectionTimer(server, server.now - electionDeadline);
     });
   }
 
@@ -75,13 +92,19 @@ export class Raft {
   step(message: Message, now: number): StepResult {
     const reason = this.#input(now, (server) => dispatch(server, message));
     if (reason === undefined) return { handled: true };
-    this.#server.emit({ type: "messageIgnored", from: message.from, messageType: message.type, reason });
+    this.#server.emit({
+      type: "messageIgnored",
+      from: message.from,
+      messageType: message.type,
+      reason,
+    });
     return { handled: false, reason };
   }
 
   /** Appends a command to the log if this server leads. It is committed when `Ready.committed` contains it. */
   propose(data: Uint8Array): ProposeResult {
-    if (!ArrayBuffer.isView(data)) throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
+    if (!ArrayBuffer.isView(data))
+      throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
     return this.#input(undefined, (server) => proposeCommand(server, data));
   }
 
@@ -226,7 +249,8 @@ export class Raft {
       if (server.role.name === "leader") {
         maintainMembership(server, server.role);
         offerLeadership(server, server.role);
-        if (server.lastApplied < server.log.lastIndex || server.role.reads.size > 0) wake(server, server.role);
+        if (server.lastApplied < server.log.lastIndex || server.role.reads.size > 0)
+          wake(server, server.role);
         serveWaitingReads(server, server.role);
         replicate(server, server.role);
         announceCommit(server, server.role);
@@ -269,7 +293,8 @@ export class Raft {
     const server = this.#server;
     if (now === undefined) return;
     // No deadline would ever expire after such a time.
-    if (!Number.isFinite(now)) throw invalid(`now is ${String(now)}`, "give monotonic milliseconds");
+    if (!Number.isFinite(now))
+      throw invalid(`now is ${String(now)}`, "give monotonic milliseconds");
     server.now = Math.max(server.now, now);
     if (server.options.reads.lease) server.leaderContactAt ??= server.now;
   }

@@ -41,7 +41,8 @@ export class ReadQueue {
   startRound(readIndex: number | undefined): number {
     this.#lastRound += 1;
     if (readIndex !== undefined) {
-      for (const read of this.#waiting) this.#asked.push({ ...read, round: this.#lastRound, index: readIndex });
+      for (const read of this.#waiting)
+        this.#asked.push({ ...read, round: this.#lastRound, index: readIndex });
       this.#waiting = [];
     }
     return this.#lastRound;

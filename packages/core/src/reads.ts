@@ -19,7 +19,8 @@ export function requestRead(
   const { maxPendingReads } = server.options.limits;
   const leader = server.role;
   if (leader.name === "leader") {
-    if (leader.reads.size >= maxPendingReads) return { accepted: false, reason: "busy", leaderId: server.id };
+    if (leader.reads.size >= maxPendingReads)
+      return { accepted: false, reason: "busy", leaderId: server.id };
     leader.reads.add({ readId });
     return { accepted: true, readId };
   }
@@ -37,7 +38,8 @@ export function requestRead(
  */
 export function leaseReadIndex(server: Server, now: number): number | undefined {
   const leader = server.role;
-  if (!server.options.reads.lease || leader.name !== "leader" || !leader.lease.isValid(now)) return undefined;
+  if (!server.options.reads.lease || leader.name !== "leader" || !leader.lease.isValid(now))
+    return undefined;
   return readIndex(server, leader);
 }
 
@@ -73,7 +75,12 @@ export function forwardReads(server: Server): void {
   }
   if (reads.waiting.length === 0) return;
   reads.lastRequestId = (reads.lastRequestId ?? Math.floor(server.options.random() * 2 ** 48)) + 1;
-  reads.request = { requestId: reads.lastRequestId, readIds: reads.waiting.splice(0), askedAt: now, sentAt: now };
+  reads.request = {
+    requestId: reads.lastRequestId,
+    readIds: reads.waiting.splice(0),
+    askedAt: now,
+    sentAt: now,
+  };
   send(server, leaderId, reads.lastRequestId);
 }
 
@@ -87,10 +94,14 @@ export function repeatReadRequest(server: Server): void {
 }
 
 /** Queues a follower's request for a read index. */
-export function onReadIndexRequest(server: Server, message: ReadIndexRequest): IgnoredReason | undefined {
+export function onReadIndexRequest(
+  server: Server,
+  message: ReadIndexRequest,
+): IgnoredReason | undefined {
   const { from, requestId } = message;
   const leader = server.role;
-  const isFull = leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads;
+  const isFull =
+    leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads;
   if (isFull) {
     respond(server, from, { requestId });
     return leader.name === "leader" ? undefined : "staleResponse";
@@ -103,7 +114,10 @@ export function onReadIndexRequest(server: Server, message: ReadIndexRequest): I
 /**
  * Confirms the reads of a request. The response is valid in any term: the sender was the leader after the request was sent.
  */
-export function onReadIndexResponse(server: Server, message: ReadIndexResponse): IgnoredReason | undefined {
+export function onReadIndexResponse(
+  server: Server,
+  message: ReadIndexResponse,
+): IgnoredReason | undefined {
   const { requestId, index } = message;
   if (server.forwardedReads.request?.requestId !== requestId) return "staleResponse";
   const readIds = server.forwardedReads.closeRequest();
@@ -120,6 +134,10 @@ function send(server: Server, to: NodeId, requestId: number): void {
   server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, requestId });
 }
 
-function respond(server: Server, to: NodeId, answer: Pick<ReadIndexResponse, "requestId" | "index">): void {
+function respond(
+  server: Server,
+  to: NodeId,
+  answer: Pick<ReadIndexResponse, "requestId" | "index">,
+): void {
   server.send({ type: "readIndexResponse", from: server.id, to, term: server.term, ...answer });
 }

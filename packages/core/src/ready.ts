@@ -1,7 +1,13 @@
 // The outputs of the core: the work that the driver has to perform, the results of methods, and events for logs and metrics.
 
 import type { LogWrite } from "./durability.ts";
-import type { Message, MessageType, SnapshotRequest, SnapshotResponse, VoteRefusal } from "./message.ts";
+import type {
+  Message,
+  MessageType,
+  SnapshotRequest,
+  SnapshotResponse,
+  VoteRefusal,
+} from "./message.ts";
 import type { Configuration, Entry, EntryId, NodeId, Role } from "./types.ts";
 
 /** A read that may be answered once the state machine has applied `index`. Thesis 6.4. */
@@ -57,7 +63,11 @@ export type Ready = {
 };
 
 /** A request that had no effect, with the leader as far as this server knows it. */
-type Refused<Reason> = { readonly accepted: false; readonly reason: Reason; readonly leaderId: NodeId | undefined };
+type Refused<Reason> = {
+  readonly accepted: false;
+  readonly reason: Reason;
+  readonly leaderId: NodeId | undefined;
+};
 
 /** The result of a proposal. An accepted command is committed once an entry with this index and term is applied. */
 export type ProposeResult =
@@ -66,7 +76,9 @@ export type ProposeResult =
   | Refused<"notLeader" | "tooLarge" | "busy" | "transferring">;
 
 /** The result of a read request. A later {@link Ready} confirms or rejects an accepted one. */
-export type ReadIndexResult = { readonly accepted: true; readonly readId: number } | Refused<"notLeader" | "busy">;
+export type ReadIndexResult =
+  | { readonly accepted: true; readonly readId: number }
+  | Refused<"notLeader" | "busy">;
 
 /** The result of a membership change. An accepted one is complete when the configuration in use is committed and not joint. */
 export type ChangeResult =
@@ -96,7 +108,9 @@ export type TransferResult =
   | Refused<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
 
 /** The result of a message: handled, or ignored with a reason. */
-export type StepResult = { readonly handled: true } | { readonly handled: false; readonly reason: IgnoredReason };
+export type StepResult =
+  | { readonly handled: true }
+  | { readonly handled: false; readonly reason: IgnoredReason };
 
 /** The outcome of a proposal. `indeterminate`: removed from this log, but another server may still commit it. */
 export type ProposalOutcome = "pending" | "committed" | "lost" | "indeterminate";
@@ -153,7 +167,12 @@ export type IgnoredReason =
 
 /** Everything the core reports besides its outputs. */
 export type RaftEvent =
-  | { readonly type: "roleChanged"; readonly role: Role; readonly previousRole: Role; readonly term: number }
+  | {
+      readonly type: "roleChanged";
+      readonly role: Role;
+      readonly previousRole: Role;
+      readonly term: number;
+    }
   | { readonly type: "termChanged"; readonly term: number; readonly previousTerm: number }
   | { readonly type: "leaderChanged"; readonly leaderId: NodeId | undefined; readonly term: number }
   | {
@@ -165,7 +184,12 @@ export type RaftEvent =
       /** Set if the wait ended early because the connection to the leader had closed. */
       readonly isDisconnected?: boolean;
     }
-  | { readonly type: "voteGranted"; readonly to: NodeId; readonly term: number; readonly preVote: boolean }
+  | {
+      readonly type: "voteGranted";
+      readonly to: NodeId;
+      readonly term: number;
+      readonly preVote: boolean;
+    }
   | {
       readonly type: "voteRefused";
       readonly to: NodeId;
@@ -185,7 +209,12 @@ export type RaftEvent =
       readonly reason?: VoteRefusal | undefined;
     }
   | { readonly type: "electionWon"; readonly term: number; readonly votes: readonly NodeId[] }
-  | { readonly type: "steppedDown"; readonly term: number; readonly reason: StepDownReason; readonly detail: string }
+  | {
+      readonly type: "steppedDown";
+      readonly term: number;
+      readonly reason: StepDownReason;
+      readonly detail: string;
+    }
   /** A member responds with another incarnation than `expected`. Its responses do not count until it is readmitted. */
   | {
       readonly type: "incarnationChanged";
@@ -193,7 +222,11 @@ export type RaftEvent =
       readonly incarnation: string;
       readonly expected: string | undefined;
     }
-  | { readonly type: "configurationChanged"; readonly index: number; readonly configuration: Configuration }
+  | {
+      readonly type: "configurationChanged";
+      readonly index: number;
+      readonly configuration: Configuration;
+    }
   /** The committed configuration as of `index` no longer contains this server. */
   | { readonly type: "removed"; readonly index: number }
   | { readonly type: "snapshotInstalled"; readonly index: number; readonly term: number }
@@ -217,7 +250,12 @@ export type RaftEvent =
       /** This server's term at `prevLogIndex`; undefined if its log is shorter. */
       readonly ownTerm: number | undefined;
     }
-  | { readonly type: "peerBehindLog"; readonly peer: NodeId; readonly nextIndex: number; readonly firstIndex: number }
+  | {
+      readonly type: "peerBehindLog";
+      readonly peer: NodeId;
+      readonly nextIndex: number;
+      readonly firstIndex: number;
+    }
   | {
       readonly type: "messageIgnored";
       readonly from: NodeId;

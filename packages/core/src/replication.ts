@@ -12,11 +12,19 @@ import type { Entry, NodeId } from "./types.ts";
 /** Appends a command to the leader's log. A refused command is never applied. */
 export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {
   const leader = server.role;
-  if (leader.name !== "leader") return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
+  if (leader.name !== "leader")
+    return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
   const { maxCommandBytes, maxUncommittedBytes } = server.options.limits;
-  if (data.byteLength > maxCommandBytes) return { accepted: false, reason: "tooLarge", leaderId: server.id };
-  if (leader.transfer !== undefined) return { accepted: false, reason: "transferring", leaderId: leader.transfer.to };
-  const entry: Entry = { index: server.log.lastIndex + 1, term: server.term, kind: "command", data };
+  if (data.byteLength > maxCommandBytes)
+    return { accepted: false, reason: "tooLarge", leaderId: server.id };
+  if (leader.transfer !== undefined)
+    return { accepted: false, reason: "transferring", leaderId: leader.transfer.to };
+  const entry: Entry = {
+    index: server.log.lastIndex + 1,
+    term: server.term,
+    kind: "command",
+    data,
+  };
   if (leader.uncommittedBytes + sizeOf(entry) > maxUncommittedBytes) {
     return { accepted: false, reason: "busy", leaderId: server.id };
   }
@@ -28,7 +36,10 @@ export function proposeCommand(server: Server, data: Uint8Array): ProposeResult 
 /** Sends missing entries to every peer, as far as its window allows. Called once per turn, which batches proposals. */
 export function replicate(server: Server, leader: Leader): void {
   for (const [peer, progress] of leader.peers) {
-    while (progress.nextIndex <= server.log.lastIndex && !progress.isPaused(server.options.limits)) {
+    while (
+      progress.nextIndex <= server.log.lastIndex &&
+      !progress.isPaused(server.options.limits)
+    ) {
       sendEntries(server, peer, progress);
     }
   }
@@ -42,9 +53,21 @@ export function announceCommit(server: Server, leader: Leader): void {
   const { commitIndex } = server;
   if (commitIndex < server.log.lastIndex || server.now < server.pace.announceAt) return;
   for (const [to, progress] of leader.peers) {
-    if (progress.sentCommit >= commitIndex || progress.matchIndex < commitIndex || progress.replacedForMs > 0) continue;
+    if (
+      progress.sentCommit >= commitIndex ||
+      progress.matchIndex < commitIndex ||
+      progress.replacedForMs > 0
+    )
+      continue;
     progress.sentCommit = commitIndex;
-    server.send({ type: "heartbeatRequest", from: server.id, to, term: server.term, commitIndex, round: 0 });
+    server.send({
+      type: "heartbeatRequest",
+      from: server.id,
+      to,
+      term: server.term,
+      commitIndex,
+      round: 0,
+    });
   }
 }
 
@@ -57,7 +80,8 @@ export function dismissLeaving(server: Server, leader: Leader): void {
   for (const [peer, progress] of leader.leaving) {
     const { maxAppendBytes } = server.options.limits;
     const entries = server.log.slice(progress.nextIndex, server.commitIndex, maxAppendBytes);
-    if (progress.mode === "replicate" && entries !== undefined) sendAppend(server, peer, progress, entries);
+    if (progress.mode === "replicate" && entries !== undefined)
+      sendAppend(server, peer, progress, entries);
   }
   leader.leaving.clear();
 }
@@ -72,7 +96,8 @@ function sendEntries(server: Server, peer: NodeId, progress: Progress): void {
 
 /** Probes whether the position before nextIndex matches, without sending entries. */
 export function sendEmptyAppend(server: Server, peer: NodeId, progress: Progress): void {
-  if (progress.mode !== "snapshot" && !needsSnapshot(server, peer, progress)) sendAppend(server, peer, progress, []);
+  if (progress.mode !== "snapshot" && !needsSnapshot(server, peer, progress))
+    sendAppend(server, peer, progress, []);
 }
 
 /** Returns true if the peer needs compacted entries, and requests a snapshot for it. Thesis 5.3. */
@@ -85,7 +110,12 @@ function needsSnapshot(server: Server, peer: NodeId, progress: Progress): boolea
   return true;
 }
 
-function sendAppend(server: Server, peer: NodeId, progress: Progress, entries: readonly Entry[]): void {
+function sendAppend(
+  server: Server,
+  peer: NodeId,
+  progress: Progress,
+  entries: readonly Entry[],
+): void {
   const prevLogIndex = progress.nextIndex - 1;
   const prevLogTerm = server.log.termAt(prevLogIndex);
   if (prevLogTerm === undefined) return;
@@ -100,7 +130,10 @@ function sendAppend(server: Server, peer: NodeId, progress: Progress, entries: r
     leaderCommit: server.commitIndex,
   });
   const bytes = entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
-  progress.sentCommit = Math.max(progress.sentCommit, Math.min(server.commitIndex, prevLogIndex + entries.length));
+  progress.sentCommit = Math.max(
+    progress.sentCommit,
+    Math.min(server.commitIndex, prevLogIndex + entries.length),
+  );
   progress.onSent(prevLogIndex + entries.length, bytes);
 }
 
@@ -113,13 +146,19 @@ function requestFromStorage(server: Server, peer: NodeId, progress: Progress): v
 }
 
 /** Sends entries that were read from storage, if the peer still needs them. */
-export function onEntriesForPeer(server: Server, peer: NodeId, term: number, entries: readonly Entry[]): void {
+export function onEntriesForPeer(
+  server: Server,
+  peer: NodeId,
+  term: number,
+  entries: readonly Entry[],
+): void {
   if (server.role.name !== "leader" || server.term !== term) return;
   const progress = server.role.peers.get(peer);
   if (progress === undefined) return;
   progress.logReadPending = false;
   const isNext = entries[0]?.index === progress.nextIndex;
-  if (isNext && !progress.isPaused(server.options.limits)) sendAppend(server, peer, progress, entries);
+  if (isNext && !progress.isPaused(server.options.limits))
+    sendAppend(server, peer, progress, entries);
 }
 
 /** Handles the response to an append request. Thesis 3.5. */

@@ -1,7 +1,13 @@
 // The state of one server (thesis figure 3.1), with the transitions of role and term. The rules of Raft are functions over
 // this state, in the files named after them.
 
-import { ConfigurationHistory, isCurrentIncarnation, isFormed, membersOf, votersOf } from "./configuration.ts";
+import {
+  ConfigurationHistory,
+  isCurrentIncarnation,
+  isFormed,
+  membersOf,
+  votersOf,
+} from "./configuration.ts";
 import { Durability } from "./durability.ts";
 import { required } from "./errors.ts";
 import { RaftLog } from "./log.ts";
@@ -101,7 +107,9 @@ export type LogReadPurpose =
   | { readonly for: "peer"; readonly peer: NodeId; readonly term: number };
 
 /** The outputs since the last call of `ready()`: a {@link Ready} to which the rules add. */
-type Output = { -readonly [Part in keyof Ready]: Part extends "committed" ? Ready[Part] : Growing<Ready[Part]> };
+type Output = {
+  -readonly [Part in keyof Ready]: Part extends "committed" ? Ready[Part] : Growing<Ready[Part]>;
+};
 type Growing<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 
 /** The state of one server. */
@@ -163,13 +171,18 @@ export class Server {
     this.term = restored.hardState.term;
     this.votedFor = restored.hardState.votedFor;
     this.log = new RaftLog(restored.log);
-    const first = { index: restored.log.base.index, configuration: restored.configuration ?? options.configuration };
+    const first = {
+      index: restored.log.base.index,
+      configuration: restored.configuration ?? options.configuration,
+    };
     this.configurations = new ConfigurationHistory(first, restored.configurations);
     this.durability = new Durability(restored.log.lastIndex);
     this.commitIndex = Math.max(restored.applied, restored.log.base.index);
     this.lastApplied = this.commitIndex;
     this.handedOver = this.commitIndex;
-    this.removal = this.configurations.hasRemoved(this.id, this.commitIndex) ? "committed" : undefined;
+    this.removal = this.configurations.hasRemoved(this.id, this.commitIndex)
+      ? "committed"
+      : undefined;
     this.isUnused = this.isForming;
   }
 
@@ -186,7 +199,11 @@ export class Server {
 
   /** True while a new cluster is being formed: the log is empty, and no incarnations are recorded yet. */
   get isForming(): boolean {
-    return this.options.incarnation !== undefined && this.log.lastIndex === 0 && !isFormed(this.configuration);
+    return (
+      this.options.incarnation !== undefined &&
+      this.log.lastIndex === 0 &&
+      !isFormed(this.configuration)
+    );
   }
 
   /** True if the new cluster must not go on without a member of an existing one. Its configuration may still arrive. */
@@ -225,7 +242,8 @@ export class Server {
   append(entries: readonly Entry[]): void {
     this.log.append(entries);
     if (this.isUnused) this.isUnused = entries.every(({ kind }) => kind !== "command");
-    for (const entry of entries) if (entry.kind === "configuration") this.configurations.append(entry);
+    for (const entry of entries)
+      if (entry.kind === "configuration") this.configurations.append(entry);
     this.#reportConfiguration(entries.some(({ kind }) => kind === "configuration"));
   }
 
@@ -241,7 +259,9 @@ export class Server {
   /** When a pending write will have taken too long; Infinity if none is pending. */
   get diskDeadline(): number {
     const since = this.durability.waitingSince;
-    return since === undefined ? Number.POSITIVE_INFINITY : since + this.options.timing.diskStallMs + this.extensionMs;
+    return since === undefined
+      ? Number.POSITIVE_INFINITY
+      : since + this.options.timing.diskStallMs + this.extensionMs;
   }
 
   /** The time that is added to timeouts now. There is none after the leader's connection has closed, or between pre-votes. */

@@ -12,11 +12,19 @@ import type { Configuration, EntryId } from "./types.ts";
 export type SnapshotPosition = EntryId & { readonly configuration: Configuration };
 
 /** Handles a snapshot chunk: follows the leader, and passes a useful chunk on to the driver. */
-export function onSnapshotRequest(server: Server, message: SnapshotRequest): IgnoredReason | undefined {
+export function onSnapshotRequest(
+  server: Server,
+  message: SnapshotRequest,
+): IgnoredReason | undefined {
   const refusal = recognizeLeader(server, message);
   const { from, lastIncludedIndex } = message;
   if (refusal === "olderTerm") {
-    server.send({ type: "snapshotResponse", ...server.headerTo(from), lastIncludedIndex, receivedBytes: 0 });
+    server.send({
+      type: "snapshotResponse",
+      ...server.headerTo(from),
+      lastIncludedIndex,
+      receivedBytes: 0,
+    });
   }
   if (refusal !== undefined) return refusal;
   if (message.lastIncludedIndex <= server.commitIndex) {
@@ -48,7 +56,10 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   const keepsTail = server.log.contains(position);
   server.durability.rebased(position.index, { keepsTail });
   server.log.rebase({ index: position.index, term: position.term });
-  server.configurations.rebase({ index: position.index, configuration: position.configuration }, { keepsTail });
+  server.configurations.rebase(
+    { index: position.index, configuration: position.configuration },
+    { keepsTail },
+  );
   server.output.compactTo = server.log.base;
   server.commitIndex = position.index;
   server.lastApplied = position.index;

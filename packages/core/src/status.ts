@@ -78,7 +78,8 @@ export function statusOf(server: Server): RaftStatus {
     firstIndex: log.firstIndex,
     durableIndex: server.durability.durableIndex,
     leaderHeardMsAgo: leaderHeardMsAgo(server),
-    stateAgeMs: role.name === "leader" ? server.now - quorumContact(server, role) : leaderHeardMsAgo(server),
+    stateAgeMs:
+      role.name === "leader" ? server.now - quorumContact(server, role) : leaderHeardMsAgo(server),
     contactTimeoutMs: contactTimeoutOf(server),
     transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
     peers: role.name === "leader" ? peersOf(server, role) : [],
@@ -92,7 +93,9 @@ function contactTimeoutOf({ role, pace, now, maxTimeoutMs, extensionMs }: Server
 }
 
 function leaderHeardMsAgo({ role, now, leaderContactAt = now }: Server): number | undefined {
-  return role.name === "follower" && role.leaderId !== undefined ? now - leaderContactAt : undefined;
+  return role.name === "follower" && role.leaderId !== undefined
+    ? now - leaderContactAt
+    : undefined;
 }
 
 function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
@@ -116,7 +119,8 @@ export function explain(server: Server): string {
       `${server.id} does not form a new one. If no leader contacts it, restart it as a server that joins.`,
     ].join("\n");
   }
-  if (server.isRemoved) return `${server.id} was removed from the cluster. Stop it, or add it again.`;
+  if (server.isRemoved)
+    return `${server.id} was removed from the cluster. Stop it, or add it again.`;
   switch (server.role.name) {
     case "leader":
       return explainLeader(server, server.role).join("\n");
@@ -137,12 +141,16 @@ function explainLeader(server: Server, leader: Leader): readonly string[] {
   }
   if (commitIndex === log.lastIndex) return lines;
   const needed = majorityOf(configuration.voters);
-  lines.push(`Entry ${commitIndex + 1} must be durable on ${needed} of ${configuration.voters.length} voters.`);
+  lines.push(
+    `Entry ${commitIndex + 1} must be durable on ${needed} of ${configuration.voters.length} voters.`,
+  );
   if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
   for (const [peer, progress] of leader.peers) {
     if (progress.matchIndex > commitIndex) continue;
     const silent = Math.round(server.now - progress.lastContact);
-    lines.push(`${peer} has entries up to ${progress.matchIndex} (${progress.mode}), last response ${silent} ms ago.`);
+    lines.push(
+      `${peer} has entries up to ${progress.matchIndex} (${progress.mode}), last response ${silent} ms ago.`,
+    );
   }
   return lines;
 }
@@ -156,15 +164,21 @@ function explainFollower(server: Server): string {
   if (!server.hasCurrentIncarnation) {
     return `${id} restarted with another store than the one it voted with, and waits for a leader to readmit it.`;
   }
-  if (!server.mayCampaign) return `${id} has no vote and waits for a leader of term ${term} or later.`;
+  if (!server.mayCampaign)
+    return `${id} has no vote and waits for a leader of term ${term} or later.`;
   const patience = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
   return `${id} knows no leader in term ${term} and starts an election in ${patience} ms.`;
 }
 
-function explainCandidate(server: Server, role: "preCandidate" | "candidate", votes: Map<string, boolean>): string {
+function explainCandidate(
+  server: Server,
+  role: "preCandidate" | "candidate",
+  votes: Map<string, boolean>,
+): string {
   const { id, term } = server;
   const { voters } = server.configuration;
-  const request = role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
+  const request =
+    role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
   const needed = server.isForming
     ? `forming a cluster requires all ${voters.length} voters`
     : `needs ${majorityOf(voters)} of ${voters.length} votes`;

@@ -12,7 +12,8 @@ import type { NodeId } from "./types.ts";
 /** Starts a transfer to `to`, or to the most up-to-date voter. */
 export function beginTransfer(server: Server, to: NodeId | undefined): TransferResult {
   const leader = server.role;
-  if (leader.name !== "leader") return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
+  if (leader.name !== "leader")
+    return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
   const target = to ?? mostUpToDateVoter(server, leader);
   const refused = { accepted: false, leaderId: server.id } as const;
   if (leader.transfer !== undefined) return { ...refused, reason: "inProgress" };
@@ -28,7 +29,9 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
 /** Returns the voter with the highest matchIndex; among equals, the one that responded last. */
 export function mostUpToDateVoter(server: Server, leader: Leader): NodeId | undefined {
   const voters = [...leader.peers].filter(([peer]) => server.configuration.voters.includes(peer));
-  const best = voters.toSorted(([, a], [, b]) => b.matchIndex - a.matchIndex || b.lastContact - a.lastContact);
+  const best = voters.toSorted(
+    ([, a], [, b]) => b.matchIndex - a.matchIndex || b.lastContact - a.lastContact,
+  );
   return best[0]?.[0];
 }
 
@@ -85,7 +88,9 @@ function expectFailure(server: Server, to: NodeId): void {
   const configurationIndex = server.configurations.current.index;
   const before = server.failedOffers.get(to);
   const count = before?.configurationIndex === configurationIndex ? before.count + 1 : 1;
-  const retryAt = server.now + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs * 2 ** Math.min(count, MAX_DOUBLINGS);
+  const retryAt =
+    server.now +
+    TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs * 2 ** Math.min(count, MAX_DOUBLINGS);
   server.failedOffers.set(to, { count, retryAt, configurationIndex });
 }
 
@@ -111,5 +116,9 @@ function isReady(server: Server, leader: Leader, voter: NodeId): boolean {
 
 function isBackingOff({ failedOffers, configurations, now }: Server, voter: NodeId): boolean {
   const failed = failedOffers.get(voter);
-  return failed !== undefined && failed.configurationIndex === configurations.current.index && now < failed.retryAt;
+  return (
+    failed !== undefined &&
+    failed.configurationIndex === configurations.current.index &&
+    now < failed.retryAt
+  );
 }

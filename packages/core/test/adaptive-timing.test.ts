@@ -5,7 +5,13 @@ import { bytes, LoneServer } from "./support/lone-server.ts";
 type Options = ConstructorParameters<typeof LoneServer>[0];
 
 const timing = { adaptive: true };
-const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 } as const;
+const heartbeat = {
+  type: "heartbeatRequest",
+  from: "n2",
+  term: 1,
+  commitIndex: 0,
+  round: 1,
+} as const;
 const preVote = {
   type: "preVoteRequest",
   from: "n3",
@@ -28,14 +34,24 @@ function follower(gapsMs: readonly number[], options: Options = {}): LoneServer 
 const timeoutOf = (server: LoneServer) => server.raft.nextDeadline() - server.now;
 
 /** Runs a leader whose `peers` respond at once. Returns the grace of each heartbeat to n2. */
-function lead(server: LoneServer, ms: number, peers = ["n2", "n3"]): readonly (number | undefined)[] {
+function lead(
+  server: LoneServer,
+  ms: number,
+  peers = ["n2", "n3"],
+): readonly (number | undefined)[] {
   const graces = [];
   for (let passed = 0; passed < ms; passed++) {
     for (const message of server.wait(1)) {
-      if (message.type !== "heartbeatRequest" || message.round === 0 || !peers.includes(message.to)) continue;
+      if (message.type !== "heartbeatRequest" || message.round === 0 || !peers.includes(message.to))
+        continue;
       const header = { from: message.to, term: 1 };
       if (message.to === "n2") graces.push(message.graceMs);
-      server.tell({ type: "appendResponse", ...header, accepted: true, matchIndex: server.disk.length });
+      server.tell({
+        type: "appendResponse",
+        ...header,
+        accepted: true,
+        matchIndex: server.disk.length,
+      });
       server.tell({ type: "heartbeatResponse", ...header, round: message.round });
     }
   }
@@ -58,7 +74,11 @@ describe("a follower", () => {
     ["keeps its timeout after a single pause", [50, 3000, 50], 225],
     ["extends its timeout after two delays", [150, 150], 875],
     ["extends its timeout by at most two seconds", [3000, 3000], 2225],
-    ["returns to its timeout ten seconds after the delays", [150, 150, ...Array.from({ length: 200 }, () => 50)], 225],
+    [
+      "returns to its timeout ten seconds after the delays",
+      [150, 150, ...Array.from({ length: 200 }, () => 50)],
+      225,
+    ],
   ])("%s", (_, gapsMs, expected) => {
     expect(timeoutOf(follower(gapsMs))).toBe(expected);
   });
@@ -147,7 +167,9 @@ describe("an idle leader", () => {
   test("counts its peers as live between two heartbeats", () => {
     const server = idleLeader();
     expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
-    expect(server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] }).accepted).toBe(true);
+    expect(
+      server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] }).accepted,
+    ).toBe(true);
   });
 
   test("steps down without a majority", () => {
@@ -163,18 +185,32 @@ test("a leader that is paused repeatedly stays the leader and requests a grace, 
   expect(lead(server, 1)).toEqual([undefined]);
   server.now += 400;
   expect(lead(server, 1)).toEqual([2000]);
-  expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([1, undefined]);
+  expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([
+    1,
+    undefined,
+  ]);
 });
 
-test.each([true, false])("a leader announces a single commit at once, a stream at its end: adaptive %s", (adaptive) => {
-  const server = idleLeader({ timing: { adaptive } });
-  const commit = () => {
-    server.raft.propose(bytes("x"));
-    server.wait(1);
-    return server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: server.disk.length });
-  };
-  expect(commit()).toContainEqual(expect.objectContaining({ to: "n2", commitIndex: 2, round: 0 }));
-  expect([...commit(), ...commit()]).toEqual([]);
-  expect(timeoutOf(server)).toBe(5);
-  expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 4, round: 0 }]);
-});
+test.each([true, false])(
+  "a leader announces a single commit at once, a stream at its end: adaptive %s",
+  (adaptive) => {
+    const server = idleLeader({ timing: { adaptive } });
+    const commit = () => {
+      server.raft.propose(bytes("x"));
+      server.wait(1);
+      return server.tell({
+        type: "appendResponse",
+        from: "n2",
+        term: 1,
+        accepted: true,
+        matchIndex: server.disk.length,
+      });
+    };
+    expect(commit()).toContainEqual(
+      expect.objectContaining({ to: "n2", commitIndex: 2, round: 0 }),
+    );
+    expect([...commit(), ...commit()]).toEqual([]);
+    expect(timeoutOf(server)).toBe(5);
+    expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 4, round: 0 }]);
+  },
+);

@@ -32,17 +32,20 @@ function sum(one: ChaosReport, other: ChaosReport): ChaosReport {
 }
 
 describe("P77 loss, repetition, reordering, partitions, slow disks, crashes, lost disks, membership changes and snapshots break no law", () => {
-  test.each([3, 5])(`P77 %i nodes and two spare ones, ${seedCount} seeds of 8 s each, then convergence`, (size) => {
-    const seen = runAll(size);
-    const { committed, leaders, crashes, truncations, configurations, joint, installed } = seen;
-    expect(committed, "entries were committed").toBeGreaterThan(seedCount * 50);
-    expect(leaders, "leaders changed").toBeGreaterThan(seedCount * 3);
-    expect(crashes, "servers crashed").toBeGreaterThan(seedCount * 3);
-    expect(truncations, "logs diverged and were repaired").toBeGreaterThan(seedCount / 2);
-    expect(configurations, "the membership changed").toBeGreaterThan(seedCount * 10);
-    expect(installed, "snapshots were installed").toBeGreaterThan(seedCount);
-    expect(seen.wiped, "disks were lost").toBeGreaterThan(seedCount / 4);
-    expect(seen.forwarded, "followers' reads were confirmed").toBeGreaterThan(seedCount);
-    expect(joint, "through joint configurations").toBeGreaterThan(seedCount / 2);
-  });
+  test.each([3, 5])(
+    `P77 %i nodes and two spare ones, ${seedCount} seeds of 8 s each, then convergence`,
+    (size) => {
+      const seen = runAll(size);
+      const { committed, leaders, crashes, truncations, configurations, joint, installed } = seen;
+      expect(committed, "entries were committed").toBeGreaterThan(seedCount * 50);
+      expect(leaders, "leaders changed").toBeGreaterThan(seedCount * 3);
+      expect(crashes, "servers crashed").toBeGreaterThan(seedCount * 3);
+      expect(truncations, "logs diverged and were repaired").toBeGreaterThan(seedCount / 2);
+      expect(configurations, "the membership changed").toBeGreaterThan(seedCount * 10);
+      expect(installed, "snapshots were installed").toBeGreaterThan(seedCount);
+      expect(seen.wiped, "disks were lost").toBeGreaterThan(seedCount / 4);
+      expect(seen.forwarded, "followers' reads were confirmed").toBeGreaterThan(seedCount);
+      expect(joint, "through joint configurations").toBeGreaterThan(seedCount / 2);
+    },
+  );
 });

@@ -30,9 +30,16 @@ function leader(limits: { readonly maxPendingReads?: number } = {}): LoneServer 
 describe("at a follower", () => {
   test("a read is refused unless it may be forwarded, and without a leader in any case", () => {
     const server = new LoneServer();
-    expect(server.raft.readIndex({ forward: true })).toMatchObject({ accepted: false, reason: "notLeader" });
+    expect(server.raft.readIndex({ forward: true })).toMatchObject({
+      accepted: false,
+      reason: "notLeader",
+    });
     heartbeat(server);
-    expect(server.raft.readIndex()).toMatchObject({ accepted: false, reason: "notLeader", leaderId: "n2" });
+    expect(server.raft.readIndex()).toMatchObject({
+      accepted: false,
+      reason: "notLeader",
+      leaderId: "n2",
+    });
     expect(server.raft.readIndex({ forward: true })).toMatchObject({ accepted: true });
   });
 
@@ -43,7 +50,9 @@ describe("at a follower", () => {
     expect(asked).toHaveLength(1);
     server.raft.step({ ...answerTo(asked), index: 7 }, server.now);
     const readIds = reads.flatMap((read) => (read.accepted ? [read.readId] : []));
-    expect(server.raft.ready().confirmedReads).toEqual(readIds.map((readId) => ({ readId, index: 7 })));
+    expect(server.raft.ready().confirmedReads).toEqual(
+      readIds.map((readId) => ({ readId, index: 7 })),
+    );
   });
 
   test("reads that come later wait for a question of their own: an index from before them may be too low", () => {
@@ -63,7 +72,10 @@ describe("at a follower", () => {
     server.raft.readIndex({ forward: true });
     const asked = questions(server.messages());
     const other = { ...answerTo(asked), requestId: 1, index: 9 };
-    expect(server.raft.step(other, server.now)).toEqual({ handled: false, reason: "staleResponse" });
+    expect(server.raft.step(other, server.now)).toEqual({
+      handled: false,
+      reason: "staleResponse",
+    });
     expect(server.raft.ready().confirmedReads).toEqual([]);
   });
 
@@ -86,7 +98,10 @@ describe("at a follower", () => {
     }
     expect(server.raft.ready().rejectedReads).toEqual([]);
     server.now += 50;
-    server.raft.step({ type: "heartbeatRequest", from: "n2", to: "n1", term: 1, commitIndex: 0, round: 1 }, server.now);
+    server.raft.step(
+      { type: "heartbeatRequest", from: "n2", to: "n1", term: 1, commitIndex: 0, round: 1 },
+      server.now,
+    );
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "unanswered" }]);
   });
 
@@ -94,7 +109,10 @@ describe("at a follower", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     server.messages();
-    server.raft.step({ type: "heartbeatRequest", from: "n3", to: "n1", term: 2, commitIndex: 0, round: 1 }, server.now);
+    server.raft.step(
+      { type: "heartbeatRequest", from: "n3", to: "n1", term: 2, commitIndex: 0, round: 1 },
+      server.now,
+    );
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "leaderChanged" }]);
   });
 
@@ -110,7 +128,10 @@ describe("at a follower", () => {
     const server = follower({ maxPendingReads: 2 });
     server.raft.readIndex({ forward: true });
     server.raft.readIndex({ forward: true });
-    expect(server.raft.readIndex({ forward: true })).toMatchObject({ accepted: false, reason: "busy" });
+    expect(server.raft.readIndex({ forward: true })).toMatchObject({
+      accepted: false,
+      reason: "busy",
+    });
   });
 });
 
@@ -155,7 +176,9 @@ describe("at the leader", () => {
 
   test("a server that does not lead answers without an index", () => {
     const server = follower();
-    expect(server.tell(question)).toMatchObject([{ type: "readIndexResponse", to: "n3", requestId: 77 }]);
+    expect(server.tell(question)).toMatchObject([
+      { type: "readIndexResponse", to: "n3", requestId: 77 },
+    ]);
   });
 });
 

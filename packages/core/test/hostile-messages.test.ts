@@ -13,9 +13,23 @@ const samples: readonly Message[] = [
   { type: "preVoteResponse", ...header, campaignTerm: 10, granted: false, reason: "logBehind" },
   { type: "voteRequest", ...header, lastLogIndex: 3, lastLogTerm: 2, isTransfer: true },
   { type: "voteResponse", ...header, granted: false, reason: "logBehind" },
-  { type: "appendRequest", ...header, prevLogIndex: 3, prevLogTerm: 2, entries: [entryOf(4, 9)], leaderCommit: 3 },
+  {
+    type: "appendRequest",
+    ...header,
+    prevLogIndex: 3,
+    prevLogTerm: 2,
+    entries: [entryOf(4, 9)],
+    leaderCommit: 3,
+  },
   { type: "appendResponse", ...header, accepted: true, matchIndex: 3 },
-  { type: "appendResponse", ...header, accepted: false, prevLogIndex: 3, hintIndex: 2, hintTerm: 1 },
+  {
+    type: "appendResponse",
+    ...header,
+    accepted: false,
+    prevLogIndex: 3,
+    hintIndex: 2,
+    hintTerm: 1,
+  },
   { type: "heartbeatRequest", ...header, commitIndex: 3, round: 1 },
   { type: "heartbeatResponse", ...header, round: 1 },
   { type: "timeoutNow", ...header },
@@ -35,7 +49,17 @@ const samples: readonly Message[] = [
   { type: "readIndexResponse", ...header, requestId: 1, index: 3 },
 ];
 
-const wrongValues = [Number.NaN, 0.5, -1, 2 ** 53, Number.POSITIVE_INFINITY, "", null, {}, Symbol("x")];
+const wrongValues = [
+  Number.NaN,
+  0.5,
+  -1,
+  2 ** 53,
+  Number.POSITIVE_INFINITY,
+  "",
+  null,
+  {},
+  Symbol("x"),
+];
 const sampleFields = samples.flatMap((sample) =>
   Object.keys(sample).map((field) => ({ type: sample.type, field, sample })),
 );
@@ -75,7 +99,10 @@ describe("a message with a wrong field is refused as malformed and changes nothi
       for (const wrong of wrongValues) {
         // The compiler would refuse what this test is about.
         const message = { ...sample, [field]: wrong } as Message;
-        expect(server.raft.step(message, server.now)).toEqual({ handled: false, reason: "malformed" });
+        expect(server.raft.step(message, server.now)).toEqual({
+          handled: false,
+          reason: "malformed",
+        });
       }
       expect(server.raft.status()).toEqual(before);
     }
@@ -84,9 +111,21 @@ describe("a message with a wrong field is refused as malformed and changes nothi
   test.each(["index", "term", "kind", "data"])("appendRequest: %s of an entry", (field) => {
     const server = follower();
     for (const wrong of wrongValues) {
-      const entries = [{ ...entryOf(4, 9), [field]: wrong }, null] as unknown as readonly ReturnType<typeof entryOf>[];
-      const append = { type: "appendRequest", ...header, prevLogIndex: 3, prevLogTerm: 2, leaderCommit: 3 } as const;
-      expect(server.raft.step({ ...append, entries }, 0)).toEqual({ handled: false, reason: "malformed" });
+      const entries = [
+        { ...entryOf(4, 9), [field]: wrong },
+        null,
+      ] as unknown as readonly ReturnType<typeof entryOf>[];
+      const append = {
+        type: "appendRequest",
+        ...header,
+        prevLogIndex: 3,
+        prevLogTerm: 2,
+        leaderCommit: 3,
+      } as const;
+      expect(server.raft.step({ ...append, entries }, 0)).toEqual({
+        handled: false,
+        reason: "malformed",
+      });
     }
     expect(server.raft.status()).toMatchObject({ term: 2, lastIndex: 3 });
   });
@@ -101,8 +140,13 @@ test.each([1, 2, 3, 4])(
       const server = (roles[run % roles.length] ?? follower)();
       for (let count = 0; count < 12; count++) {
         const sample = samples[Math.floor(random() * samples.length)] ?? samples[0];
-        const numbers = Object.entries(sample ?? {}).filter(([, value]) => typeof value === "number");
-        const message = { ...sample, ...Object.fromEntries(numbers.map(([field]) => [field, small()])) } as Message;
+        const numbers = Object.entries(sample ?? {}).filter(
+          ([, value]) => typeof value === "number",
+        );
+        const message = {
+          ...sample,
+          ...Object.fromEntries(numbers.map(([field]) => [field, small()])),
+        } as Message;
         const isAppend = message.type === "appendRequest";
         const complete = isAppend ? { ...message, entries: entriesAfter(message, small) } : message;
         expect(() => server.tell(complete)).not.toThrow();
@@ -113,6 +157,8 @@ test.each([1, 2, 3, 4])(
 
 /** Up to three entries that follow the position, with terms that do not fall. */
 function entriesAfter({ prevLogIndex, prevLogTerm }: AppendRequest, small: () => number) {
-  const terms = [small(), small(), small()].toSorted((a, b) => a - b).filter((term) => term >= prevLogTerm);
+  const terms = [small(), small(), small()]
+    .toSorted((a, b) => a - b)
+    .filter((term) => term >= prevLogTerm);
   return terms.map((term, position) => entryOf(prevLogIndex + 1 + position, term));
 }

@@ -41,15 +41,31 @@ describe("a server is stopped that", () => {
       (broken) => (broken.lastApplied = 3),
       /applied up to 3, handed over up to 2/,
     ],
-    ["gave away more than is committed", (broken) => (broken.handedOver = 3), /handed over up to 3, committed up to 2/],
-    ["has committed what it does not have", (broken) => (broken.commitIndex = 4), /committed up to 4, log ends at 3/],
-    ["has entries of a later term than its own", (broken) => (broken.term = 1), /log ends in term 2, term is 1/],
+    [
+      "gave away more than is committed",
+      (broken) => (broken.handedOver = 3),
+      /handed over up to 3, committed up to 2/,
+    ],
+    [
+      "has committed what it does not have",
+      (broken) => (broken.commitIndex = 4),
+      /committed up to 4, log ends at 3/,
+    ],
+    [
+      "has entries of a later term than its own",
+      (broken) => (broken.term = 1),
+      /log ends in term 2, term is 1/,
+    ],
     [
       "has compacted what it has not applied",
       (broken) => broken.log.rebase({ index: 3, term: 2 }),
       /compacted up to 3/,
     ],
-    ["has more on disk than in its log", (broken) => broken.log.truncateFrom(3), /durable up to 3, log ends at 2/],
+    [
+      "has more on disk than in its log",
+      (broken) => broken.log.truncateFrom(3),
+      /durable up to 3, log ends at 2/,
+    ],
     [
       "campaigns with its vote elsewhere",
       (broken) => {
@@ -72,17 +88,25 @@ describe("a server is stopped that", () => {
   });
 
   test("uses another configuration than the last one in its log", () => {
-    const entry = { index: 4, term: 2, kind: "configuration", data: encodeConfiguration(configuration) } as const;
+    const entry = {
+      index: 4,
+      term: 2,
+      kind: "configuration",
+      data: encodeConfiguration(configuration),
+    } as const;
     const [older, truncated] = [server(), server()];
     older.log.append([entry]);
     truncated.configurations.append(entry);
     expect(() => checkState(older)).toThrow(/index 0 is in use, the last one in the log is 4/);
-    expect(() => checkState(truncated)).toThrow(/index 4 is in use, the last one in the log is older/);
+    expect(() => checkState(truncated)).toThrow(
+      /index 4 is in use, the last one in the log is older/,
+    );
   });
 
   test("leads and has not committed what a majority has stored", () => {
     const broken = leader();
-    if (broken.role.name === "leader") for (const progress of broken.role.peers.values()) progress.onAccepted(4);
+    if (broken.role.name === "leader")
+      for (const progress of broken.role.peers.values()) progress.onAccepted(4);
     expect(() => checkState(broken)).toThrow(/a majority has stored entry 4, committed up to 2/);
   });
 
@@ -93,8 +117,16 @@ describe("a server is stopped that", () => {
   });
 
   test.each<[string, { matchIndex: number; nextIndex: number }, RegExp]>([
-    ["sends again what it knows to be there", { matchIndex: 2, nextIndex: 2 }, /n2: matchIndex 2, nextIndex 2/],
-    ["believes that a peer has more than itself", { matchIndex: 9, nextIndex: 10 }, /n2: matchIndex 9, log ends at 4/],
+    [
+      "sends again what it knows to be there",
+      { matchIndex: 2, nextIndex: 2 },
+      /n2: matchIndex 2, nextIndex 2/,
+    ],
+    [
+      "believes that a peer has more than itself",
+      { matchIndex: 9, nextIndex: 10 },
+      /n2: matchIndex 9, log ends at 4/,
+    ],
   ])("%s", (_, progress, facts) => {
     const broken = leader();
     if (broken.role.name === "leader") Object.assign(broken.role.peers.get("n2") ?? {}, progress);
@@ -115,12 +147,16 @@ describe("a step is refused that", () => {
 
   test("votes for somebody else in the same term", () => {
     const voted = { ...before, votedFor: "n2" };
-    expect(() => checkStep(voted, { ...voted, votedFor: "n3" }, server().log)).toThrow(/vote of term 2 moved to n3/);
+    expect(() => checkStep(voted, { ...voted, votedFor: "n3" }, server().log)).toThrow(
+      /vote of term 2 moved to n3/,
+    );
   });
 
   test("follows a second leader of the same term", () => {
     const led = { ...before, leaderId: "n2" };
-    expect(() => checkStep(led, { ...led, leaderId: "n3" }, server().log)).toThrow(/n2 and n3 lead term 2/);
+    expect(() => checkStep(led, { ...led, leaderId: "n3" }, server().log)).toThrow(
+      /n2 and n3 lead term 2/,
+    );
   });
 
   test("changes a committed entry", () => {
@@ -165,7 +201,8 @@ test("a log whose configuration makes no sense is not started from", () => {
     kind: "configuration",
     data: encodeConfiguration({ voters: [], learners: [] }),
   } as const;
-  const start = () => new Raft({ id: "n1", configuration, random: () => 0.5 }, restoredFrom([broken], 1));
+  const start = () =>
+    new Raft({ id: "n1", configuration, random: () => 0.5 }, restoredFrom([broken], 1));
   expect(start).toThrow(/entry 1 of kind configuration does not contain one/);
 });
 

@@ -11,21 +11,32 @@ function leader(limits: Parameters<typeof limited>[0] = {}): LoneServer {
   return server;
 }
 
-function limited(limits: NonNullable<ConstructorParameters<typeof LoneServer>[0]>["limits"] & object): LoneServer {
+function limited(
+  limits: NonNullable<ConstructorParameters<typeof LoneServer>[0]>["limits"] & object,
+): LoneServer {
   return new LoneServer({ limits });
 }
 
 describe("a leader refuses", () => {
   test("a command that is too large, and takes one that just fits", () => {
     const server = leader({ maxCommandBytes: 8 });
-    expect(server.raft.propose(new Uint8Array(9))).toEqual({ accepted: false, reason: "tooLarge", leaderId: "n1" });
+    expect(server.raft.propose(new Uint8Array(9))).toEqual({
+      accepted: false,
+      reason: "tooLarge",
+      leaderId: "n1",
+    });
     expect(server.raft.propose(new Uint8Array(8))).toMatchObject({ accepted: true });
   });
 
   test("commands while too many bytes are uncommitted, until some are committed", () => {
     const server = leader({ maxUncommittedBytes: 3 * (64 + 8) });
-    for (let count = 0; count < 3; count++) expect(server.raft.propose(new Uint8Array(8)).accepted).toBe(true);
-    expect(server.raft.propose(new Uint8Array(8))).toEqual({ accepted: false, reason: "busy", leaderId: "n1" });
+    for (let count = 0; count < 3; count++)
+      expect(server.raft.propose(new Uint8Array(8)).accepted).toBe(true);
+    expect(server.raft.propose(new Uint8Array(8))).toEqual({
+      accepted: false,
+      reason: "busy",
+      leaderId: "n1",
+    });
     server.messages();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 2 });
     expect(server.raft.propose(new Uint8Array(8)).accepted).toBe(true);
@@ -43,13 +54,24 @@ describe("a batch ends before its limit", () => {
   test("for one message, but has one entry at least", () => {
     const server = leader({ maxAppendBytes: 2 * (64 + 8) });
     for (const size of [8, 8, 8, 500]) server.raft.propose(new Uint8Array(size));
-    const appends = server.messages().filter((message) => message.type === "appendRequest" && message.to === "n2");
-    expect(appends.map((append) => append.type === "appendRequest" && append.entries.length)).toEqual([2, 1, 1]);
+    const appends = server
+      .messages()
+      .filter((message) => message.type === "appendRequest" && message.to === "n2");
+    expect(
+      appends.map((append) => append.type === "appendRequest" && append.entries.length),
+    ).toEqual([2, 1, 1]);
   });
 
   test("for the state machine, which gets the next one when it has applied this one", () => {
     const server = limited({ maxApplyBytes: 2 * (64 + 3) });
-    const append = { type: "appendRequest", from: "n2", to: "n1", term: 1, prevLogIndex: 0, prevLogTerm: 0 } as const;
+    const append = {
+      type: "appendRequest",
+      from: "n2",
+      to: "n1",
+      term: 1,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+    } as const;
     server.raft.step({ ...append, entries: logOf(1, 1, 1, 1, 1), leaderCommit: 5 }, 0);
     const { write } = server.raft.ready();
     server.raft.persisted(write?.sequence ?? 0);
@@ -80,7 +102,13 @@ describe("what is no longer in memory", () => {
     for (let count = 0; count < 50; count++) server.raft.propose(new Uint8Array(8));
     server.messages();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 51 });
-    const refusal = { type: "appendResponse", from: "n3", to: "n1", term: 1, accepted: false } as const;
+    const refusal = {
+      type: "appendResponse",
+      from: "n3",
+      to: "n1",
+      term: 1,
+      accepted: false,
+    } as const;
     server.raft.step({ ...refusal, prevLogIndex: 50, hintIndex: 1, hintTerm: 1 }, server.now);
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 2 }]);
   });
@@ -121,7 +149,14 @@ describe("what is no longer in memory", () => {
 
   test("is not applied if it comes back after the snapshot that replaced it", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
-    const append = { type: "appendRequest", from: "n2", to: "n1", term: 1, prevLogIndex: 3, prevLogTerm: 1 } as const;
+    const append = {
+      type: "appendRequest",
+      from: "n2",
+      to: "n1",
+      term: 1,
+      prevLogIndex: 3,
+      prevLogTerm: 1,
+    } as const;
     server.raft.step({ ...append, entries: [], leaderCommit: 1 }, 0);
     const [logRead] = server.raft.ready().logReads;
     const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
@@ -148,7 +183,9 @@ describe("what is no longer in memory", () => {
       const [logRead] = server.raft.ready().logReads;
       loseInterest(server);
       server.raft.logRead(logRead?.logReadId ?? 0, logOf(1, 1, 1));
-      const appends = server.raft.ready().messages.filter((message) => message.type === "appendRequest");
+      const appends = server.raft
+        .ready()
+        .messages.filter((message) => message.type === "appendRequest");
       expect(appends.filter(({ to }) => to === "n2")).toEqual([]);
     }
   });
@@ -159,7 +196,10 @@ function removeN2(server: LoneServer): void {
 }
 
 function hearOfALaterTerm(server: LoneServer): void {
-  server.raft.step({ type: "heartbeatResponse", from: "n3", to: "n1", term: 9, round: 1 }, server.now);
+  server.raft.step(
+    { type: "heartbeatResponse", from: "n3", to: "n1", term: 9, round: 1 },
+    server.now,
+  );
 }
 
 test("what a snapshot's receiver has is told to the driver, but only while a snapshot is being sent", () => {
@@ -175,9 +215,19 @@ test("what a snapshot's receiver has is told to the driver, but only while a sna
     lastIncludedIndex: 5,
     receivedBytes: 7,
   } as const;
-  expect(server.raft.step(progress, server.now)).toEqual({ handled: false, reason: "staleResponse" });
+  expect(server.raft.step(progress, server.now)).toEqual({
+    handled: false,
+    reason: "staleResponse",
+  });
   server.raft.compact(5);
-  const refusal = { type: "appendResponse", from: "n3", to: "n1", term: 1, accepted: false, prevLogIndex: 4 } as const;
+  const refusal = {
+    type: "appendResponse",
+    from: "n3",
+    to: "n1",
+    term: 1,
+    accepted: false,
+    prevLogIndex: 4,
+  } as const;
   server.raft.step({ ...refusal, hintIndex: 1, hintTerm: 1 }, server.now);
   expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   expect(server.raft.step(progress, server.now)).toEqual({ handled: true });
@@ -187,8 +237,14 @@ test("what a snapshot's receiver has is told to the driver, but only while a sna
 test("messages for somebody else, or in one's own name, are left alone", () => {
   const server = new LoneServer();
   const heartbeat = { type: "heartbeatRequest", term: 1, commitIndex: 0, round: 1 } as const;
-  expect(server.raft.step({ ...heartbeat, from: "n2", to: "n3" }, 0)).toEqual({ handled: false, reason: "notForMe" });
-  expect(server.raft.step({ ...heartbeat, from: "n1", to: "n1" }, 0)).toEqual({ handled: false, reason: "notForMe" });
+  expect(server.raft.step({ ...heartbeat, from: "n2", to: "n3" }, 0)).toEqual({
+    handled: false,
+    reason: "notForMe",
+  });
+  expect(server.raft.step({ ...heartbeat, from: "n1", to: "n1" }, 0)).toEqual({
+    handled: false,
+    reason: "notForMe",
+  });
   expect(server.raft.status().term).toBe(0);
 });
 
@@ -197,7 +253,13 @@ test("configurations do not count as proposals that wait for their commit", () =
   server.elect();
   const acknowledge = () => {
     const { lastIndex } = server.raft.status();
-    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: lastIndex });
+    server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: lastIndex,
+    });
   };
   acknowledge();
   for (const id of ["n4", "n5", "n6"]) {
@@ -206,5 +268,8 @@ test("configurations do not count as proposals that wait for their commit", () =
     acknowledge();
   }
   expect(server.raft.propose(new Uint8Array(700))).toMatchObject({ accepted: true });
-  expect(server.raft.propose(new Uint8Array(400))).toMatchObject({ accepted: false, reason: "busy" });
+  expect(server.raft.propose(new Uint8Array(400))).toMatchObject({
+    accepted: false,
+    reason: "busy",
+  });
 });

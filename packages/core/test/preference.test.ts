@@ -10,7 +10,9 @@ function prefers(priority: number): { cluster: Cluster; leader: string; preferre
   const leader = cluster.elect();
   const preferred = cluster.ids.find((id) => id !== leader) ?? "";
   expect(
-    cluster.proposeConfiguration(leader, { changes: [{ type: "prioritize", id: preferred, priority }] }),
+    cluster.proposeConfiguration(leader, {
+      changes: [{ type: "prioritize", id: preferred, priority }],
+    }),
   ).toMatchObject({ accepted: true });
   return { cluster, leader, preferred };
 }
@@ -52,14 +54,17 @@ describe("a leader", () => {
     ] as const;
     cluster.proposeConfiguration(leader, { changes });
     cluster.runUntil(() => cluster.leader() === better);
-    expect(cluster.events(leader).filter(({ type }) => type === "transferStarted")).toMatchObject([{ to: better }]);
+    expect(cluster.events(leader).filter(({ type }) => type === "transferStarted")).toMatchObject([
+      { to: better },
+    ]);
   });
 
   test("waits twice as long after each offer that did not make the other one leader", () => {
     const { cluster, leader, preferred } = prefers(5);
     // Orders to campaign get lost, everything else arrives.
     cluster.loseMessages((message) => message.type === "timeoutNow");
-    const offers = () => cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
+    const offers = () =>
+      cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
     const counts = [2, 2, 4, 4, 4, 4].map((intervals) => {
       cluster.run(intervals * tenTimeoutsMs);
       return offers();
@@ -70,11 +75,14 @@ describe("a leader", () => {
 
   test("offers again soon when the configuration has changed or the other one was away, and forgets failures after a success", () => {
     const { cluster, leader, preferred } = prefers(5);
-    const offers = () => cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
+    const offers = () =>
+      cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
     cluster.loseMessages((message) => message.type === "timeoutNow");
     cluster.run(7.5 * tenTimeoutsMs);
     expect(offers()).toBe(3);
-    cluster.proposeConfiguration(leader, { changes: [{ type: "prioritize", id: preferred, priority: 6 }] });
+    cluster.proposeConfiguration(leader, {
+      changes: [{ type: "prioritize", id: preferred, priority: 6 }],
+    });
     cluster.run(tenTimeoutsMs);
     expect(offers(), "a new configuration").toBe(4);
     cluster.isolate(preferred);
@@ -98,6 +106,8 @@ describe("a leader", () => {
 test.each([-1, 0.5, 101, Number.NaN])("%s is no priority", (priority) => {
   const cluster = new Cluster({ size: 1 });
   const leader = cluster.elect();
-  const result = cluster.proposeConfiguration(leader, { changes: [{ type: "prioritize", id: leader, priority }] });
+  const result = cluster.proposeConfiguration(leader, {
+    changes: [{ type: "prioritize", id: leader, priority }],
+  });
   expect(result).toMatchObject({ accepted: false, reason: "notAPriority" });
 });

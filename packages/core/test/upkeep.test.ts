@@ -15,7 +15,11 @@ function withPromise(): LoneServer {
   return server;
 }
 
-function acknowledge(server: LoneServer, from: string, matchIndex = server.raft.status().lastIndex): void {
+function acknowledge(
+  server: LoneServer,
+  from: string,
+  matchIndex = server.raft.status().lastIndex,
+): void {
   server.messages();
   server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex });
 }
@@ -47,7 +51,8 @@ describe("a learner that was promised a vote", () => {
     acknowledge(server, "n4");
     for (let round = 1; round < 8; round++) {
       server.wait(50);
-      for (const from of ["n2", "n3"]) server.tell({ type: "heartbeatResponse", from, term: 1, round });
+      for (const from of ["n2", "n3"])
+        server.tell({ type: "heartbeatResponse", from, term: 1, round });
     }
     acknowledge(server, "n2");
     expect(voters(server)).not.toContain("n4");

@@ -12,7 +12,11 @@ export const templates: Readonly<Record<string, string>> = {
   codec: "A codec for Quorate.",
 };
 
-export type NewPackage = { readonly folder: string; readonly template: string; readonly name?: string | undefined };
+export type NewPackage = {
+  readonly folder: string;
+  readonly template: string;
+  readonly name?: string | undefined;
+};
 
 type File = { readonly path: string; readonly text: string };
 
@@ -25,15 +29,25 @@ const renamedFiles: Readonly<Record<string, string>> = {
 };
 
 /** Throws `QUORATE_OPTIONS_INVALID`, before it writes anything, for an unknown template, an invalid name or a folder in use. */
-export function createPackage({ folder, template, name = basename(resolve(folder)) }: NewPackage): void {
+export function createPackage({
+  folder,
+  template,
+  name = basename(resolve(folder)),
+}: NewPackage): void {
   if (!Object.hasOwn(templates, template)) {
-    refuse(`There is no template "${template}".`, `Choose one of ${Object.keys(templates).join(", ")}.`);
+    refuse(
+      `There is no template "${template}".`,
+      `Choose one of ${Object.keys(templates).join(", ")}.`,
+    );
   }
   if (!/^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/.test(name) || name.length > 214) {
     const hint = "Set --name to at most 214 lowercase letters, digits and hyphens.";
     refuse(`"${name}" is not a valid package name.`, hint);
   }
-  if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((file) => file !== ".git"))) {
+  if (
+    existsSync(folder) &&
+    (!statSync(folder).isDirectory() || readdirSync(folder).some((file) => file !== ".git"))
+  ) {
     refuse(`${folder} exists and is not an empty folder.`, "Choose another folder.");
   }
   const files = [...filesOf("common"), ...filesOf(template)];
@@ -84,8 +98,12 @@ function importsOf(files: readonly File[]): readonly string[] {
 
 /** Returns the versions with which the templates were tested: those in the manifest of this package. */
 function rangesOf(names: readonly string[]): object {
-  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(ownFolder, "package.json"), "utf8"));
-  return Object.fromEntries(names.toSorted().map((name) => [name, dependencies[name] ?? devDependencies[name]]));
+  const { dependencies, devDependencies } = JSON.parse(
+    readFileSync(join(ownFolder, "package.json"), "utf8"),
+  );
+  return Object.fromEntries(
+    names.toSorted().map((name) => [name, dependencies[name] ?? devDependencies[name]]),
+  );
 }
 
 export function refuse(message: string, hint: string): never {

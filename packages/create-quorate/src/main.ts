@@ -19,10 +19,17 @@ ${templateList}`;
 try {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { template: { type: "string" }, name: { type: "string" }, help: { type: "boolean", short: "h" } },
+    options: {
+      template: { type: "string" },
+      name: { type: "string" },
+      help: { type: "boolean", short: "h" },
+    },
   });
   if (positionals.length > 1) {
-    refuse(`Expected one folder, but got ${positionals.join(" and ")}.`, 'With npm, write "--" before the options.');
+    refuse(
+      `Expected one folder, but got ${positionals.join(" and ")}.`,
+      'With npm, write "--" before the options.',
+    );
   }
   if (values.help === true) console.log(help);
   else {
@@ -34,7 +41,9 @@ try {
 } catch (error) {
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) throw error;
-  console.error(`${error.message} (${code})\n${error instanceof QuorateError ? error.hint : "See --help."}`);
+  console.error(
+    `${error.message} (${code})\n${error instanceof QuorateError ? error.hint : "See --help."}`,
+  );
   process.exitCode = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code) ? 2 : 1;
 }
 
@@ -42,6 +51,8 @@ try {
 async function ask(question: string, byDefault: string): Promise<string> {
   if (!process.stdin.isTTY) return byDefault;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const answer = await terminal.question(`${question} (${byDefault}): `).finally(() => terminal.close());
+  const answer = await terminal
+    .question(`${question} (${byDefault}): `)
+    .finally(() => terminal.close());
   return answer.trim() === "" ? byDefault : answer.trim();
 }

@@ -19,13 +19,17 @@ const read = (path: string) => readFileSync(join(cwd, path), "utf8");
 
 test("without arguments it creates an application", () => {
   expect(create().stdout).toContain("cd my-quorate-app");
-  expect(Object.keys(JSON.parse(read("my-quorate-app/package.json")).dependencies)).toContain("@quorate/node");
+  expect(Object.keys(JSON.parse(read("my-quorate-app/package.json")).dependencies)).toContain(
+    "@quorate/node",
+  );
   expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
 });
 
 test("an adapter gets its name, and the contracts as its only peer", () => {
   create(".", "--template", "transport", "--name", "@you/udp");
-  expect(Object.keys(JSON.parse(read("package.json")).peerDependencies)).toEqual(["@quorate/contracts"]);
+  expect(Object.keys(JSON.parse(read("package.json")).peerDependencies)).toEqual([
+    "@quorate/contracts",
+  ]);
   expect(read("README.md")).toContain('from "@you/udp"');
 });
 
@@ -47,11 +51,16 @@ test.each([
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 7\d$/, 7],
   ["transport", /^# pass 2\d$/, 1],
-])("the template %s passes every test of its suite that applies to it", (template, passed, skipped) => {
-  const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");
-  const { stdout } = node("--test-reporter=tap", suite);
-  const lines = stdout.split("\n");
-  expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped ${skipped}\n# todo 0`);
-  expect(lines).toContainEqual(expect.stringMatching(passed));
-  expect(lines.filter((line) => line.includes("# SKIP") && !line.includes("(skipped: "))).toEqual([]);
-});
+])(
+  "the template %s passes every test of its suite that applies to it",
+  (template, passed, skipped) => {
+    const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");
+    const { stdout } = node("--test-reporter=tap", suite);
+    const lines = stdout.split("\n");
+    expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped ${skipped}\n# todo 0`);
+    expect(lines).toContainEqual(expect.stringMatching(passed));
+    expect(lines.filter((line) => line.includes("# SKIP") && !line.includes("(skipped: "))).toEqual(
+      [],
+    );
+  },
+);

@@ -10,7 +10,8 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><path 
  */
 export async function pageResponse(source: "node" | "demo" = "node"): Promise<Response> {
   const { script, style } = await import("./bundle.ts");
-  const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+  const hashOf = (text: string): string =>
+    `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const allowed = `script-src ${hashOf(script)}; style-src ${hashOf(style)}; img-src data:; connect-src 'self'`;
   const html = `<!doctype html>
 <html lang="en">

@@ -32,7 +32,11 @@ export function headlineOf(picture: Picture): Headline {
     return { title: "The proof held", detail, tone: "good" };
   }
   if (demo?.actions.length === 0) {
-    return { title: "Proving …", detail: "The demo reads every write back from each node.", tone: "good" };
+    return {
+      title: "Proving …",
+      detail: "The demo reads every write back from each node.",
+      tone: "good",
+    };
   }
   const leader = leaderOf(picture);
   const troubles = troublesOf(picture);
@@ -41,11 +45,19 @@ export function headlineOf(picture: Picture): Headline {
   const detailWith = (last: string): string => [...troubles, last].join(" ");
   if (tolerates !== undefined && tolerates < 0) {
     const detail = detailWith(`Writes need ${majorityOf(picture)} nodes that reach each other.`);
-    return { title: leader === undefined ? noLeader : `${leader.id} has no majority`, detail, tone: "bad" };
+    return {
+      title: leader === undefined ? noLeader : `${leader.id} has no majority`,
+      detail,
+      tone: "bad",
+    };
   }
   if (leader === undefined) {
     const title = members.some(({ role }) => role === "candidate") ? "Electing a leader" : noLeader;
-    return { title, detail: detailWith("Writes wait until a node wins an election."), tone: "warning" };
+    return {
+      title,
+      detail: detailWith("Writes wait until a node wins an election."),
+      tone: "warning",
+    };
   }
   const tone = troubles.length + problems.length > 0 || tolerates === 0 ? "warning" : "good";
   const detail = detailWith(reserveOf(picture, troubles.length > 0));
@@ -55,7 +67,8 @@ export function headlineOf(picture: Picture): Headline {
 function troublesOf({ members, links }: Picture): readonly string[] {
   const troubled = members.filter(({ trouble }) => trouble !== undefined);
   const troubles = [...Map.groupBy(troubled, ({ trouble }) => trouble)].map(
-    ([trouble, group]) => `${listOf(group.map(({ id }) => id))} ${group.length > 1 ? "are" : "is"} ${trouble}.`,
+    ([trouble, group]) =>
+      `${listOf(group.map(({ id }) => id))} ${group.length > 1 ? "are" : "is"} ${trouble}.`,
   );
   return troubles.length === 0 && links.length > 0 ? ["The network has faults."] : troubles;
 }
@@ -83,19 +96,26 @@ function majorityOf({ members, viewer }: Picture): string {
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   const waiting = picture.members.flatMap(({ id, role }): Step[] => {
     if (role === "candidate")
-      return [{ text: `${id} asks for votes`, note: "It tries again after each election timeout." }];
+      return [
+        { text: `${id} asks for votes`, note: "It tries again after each election timeout." },
+      ];
     return role === "follower" ? [{ text: `${id} waits for a leader` }] : [];
   });
-  const troubles = troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" }));
+  const troubles = troublesOf(picture).map(
+    (text): Step => ({ text: text.slice(0, -1), kind: "bad" }),
+  );
   const note = "Two majorities always overlap, so a term never has two leaders.";
   return [...troubles, ...waiting, { text: `A leader needs ${majorityOf(picture)} votes`, note }];
 }
 
 const causeNotes: Readonly<Record<Election["reason"], string>> = {
   start: "Every node starts as a follower.",
-  leaderSilent: "Its election timer ran out. Timers are random, so one node usually starts before the others.",
-  leaderDisconnected: "The connection had closed. Followers then start elections early, in the order of their names.",
-  steppedDown: "A leader does that when it loses its majority, its disk stalls, or a later term begins.",
+  leaderSilent:
+    "Its election timer ran out. Timers are random, so one node usually starts before the others.",
+  leaderDisconnected:
+    "The connection had closed. Followers then start elections early, in the order of their names.",
+  steppedDown:
+    "A leader does that when it loses its majority, its disk stalls, or a later term begins.",
   transfer: "A planned change does not wait for a timer.",
 };
 
@@ -108,9 +128,22 @@ const refusalWords: Readonly<Record<string, string>> = {
 
 /** Returns the steps from the loss of the old leader to the first write of the new one. */
 export function stepsOf(election: Election): readonly Step[] {
-  const { leaderId, previousLeaderId, term, reason, asked, votes, rounds, startedAtMs, wonAtMs, writes } = election;
+  const {
+    leaderId,
+    previousLeaderId,
+    term,
+    reason,
+    asked,
+    votes,
+    rounds,
+    startedAtMs,
+    wonAtMs,
+    writes,
+  } = election;
   const { incidents = [] } = election;
-  const steps = incidents.map(({ atMs, text, isFault }): Step => ({ atMs, text, ...(isFault && { kind: "bad" }) }));
+  const steps = incidents.map(
+    ({ atMs, text, isFault }): Step => ({ atMs, text, ...(isFault && { kind: "bad" }) }),
+  );
   if (reason === "leaderSilent" || reason === "leaderDisconnected") {
     const text = `The last message of ${previousLeaderId} arrived`;
     steps.push({ atMs: startedAtMs - election.silentMs, text });
@@ -118,11 +151,19 @@ export function stepsOf(election: Election): readonly Step[] {
   steps.push({ atMs: startedAtMs, text: causeOf(election), note: causeNotes[reason] });
   if (asked.length > 0) {
     const text = `${leaderId} asked ${listOf(asked)} for votes`;
-    steps.push({ atMs: startedAtMs, text, ...(rounds > 1 && { note: `It needed ${rounds} attempts.` }) });
+    steps.push({
+      atMs: startedAtMs,
+      text,
+      ...(rounds > 1 && { note: `It needed ${rounds} attempts.` }),
+    });
     const others = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
     const majority = `With its own vote, ${leaderId} had ${votes.length} of ${asked.length + 1}: a majority.`;
     const log = "Its log was at least as new as each voter's.";
-    steps.push({ atMs: wonAtMs, text: votesOf(election), note: [majority, log, ...others].join(" ") });
+    steps.push({
+      atMs: wonAtMs,
+      text: votesOf(election),
+      note: [majority, log, ...others].join(" "),
+    });
   }
   steps.push({ atMs: wonAtMs, text: `${leaderId} became leader of term ${term}`, kind: "won" });
   const last =
@@ -138,7 +179,12 @@ function whyNoVote(id: string, { refusals }: Election): string {
   return `${id} refused: ${refusalWords[refusal.reason ?? ""] ?? "no reason given"}.`;
 }
 
-export function causeOf({ reason, leaderId, previousLeaderId = "the old leader", silentMs }: Election): string {
+export function causeOf({
+  reason,
+  leaderId,
+  previousLeaderId = "the old leader",
+  silentMs,
+}: Election): string {
   switch (reason) {
     case "start":
       return `${leaderId} started and found no leader`;
@@ -154,13 +200,17 @@ export function causeOf({ reason, leaderId, previousLeaderId = "the old leader",
 
 function votesOf({ leaderId, votes }: Election): string {
   const others = votes.filter((id) => id !== leaderId);
-  return others.length === 0 ? `${leaderId} is the only voter` : `${listOf(others)} voted for ${leaderId}`;
+  return others.length === 0
+    ? `${leaderId} is the only voter`
+    : `${listOf(others)} voted for ${leaderId}`;
 }
 
 /** Returns the time without writes; undefined if there were none before the election. */
 export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): Period | undefined {
   if (writes !== undefined) return writes ?? undefined;
-  return reason === "start" ? undefined : { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
+  return reason === "start"
+    ? undefined
+    : { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
 }
 
 /** Only clients can count lost writes, so the page of a node reports the pause alone. */
@@ -169,11 +219,18 @@ export function outcomeOf(election: Election): string | undefined {
   if (pause === undefined) return undefined;
   const paused = `writes paused for ${durationOf(pause.untilMs - pause.fromMs)}`;
   const lost = election.writes?.lost;
-  return lost === undefined ? paused : `${paused}, ${lost === 0 ? "none was" : countOf(lost, "was", "were")} lost`;
+  return lost === undefined
+    ? paused
+    : `${paused}, ${lost === 0 ? "none was" : countOf(lost, "was", "were")} lost`;
 }
 
 /** Returns an election in one line: its cause, the votes, and the pause of writes. */
 export function whyLine(election: Election): string {
-  const asked = election.asked.length === 0 ? undefined : `${election.leaderId} asked ${listOf(election.asked)}`;
-  return [causeOf(election), asked, votesOf(election), outcomeOf(election)].filter(Boolean).join("; ");
+  const asked =
+    election.asked.length === 0
+      ? undefined
+      : `${election.leaderId} asked ${listOf(election.asked)}`;
+  return [causeOf(election), asked, votesOf(election), outcomeOf(election)]
+    .filter(Boolean)
+    .join("; ");
 }

@@ -20,23 +20,34 @@ export class History {
     const wasInterrupted = atMs - this.#sampledAtMs > MAX_SAMPLE_GAP_MS;
     this.lanes = members.map(({ id, role, term }) => {
       const changes = [...(this.lanes.find((lane) => lane.id === id)?.changes ?? [])];
-      if (wasInterrupted && changes.length > 0) changes.push({ atMs: this.#sampledAtMs, role: "unknown", term });
+      if (wasInterrupted && changes.length > 0)
+        changes.push({ atMs: this.#sampledAtMs, role: "unknown", term });
       const last = changes.at(-1);
-      if (last?.role !== role || (role === "leader" && last.term !== term)) changes.push({ atMs, role, term });
-      return { id, changes: changes.filter((_, at) => (changes[at + 1]?.atMs ?? atMs) > atMs - WINDOW_MS) };
+      if (last?.role !== role || (role === "leader" && last.term !== term))
+        changes.push({ atMs, role, term });
+      return {
+        id,
+        changes: changes.filter((_, at) => (changes[at + 1]?.atMs ?? atMs) > atMs - WINDOW_MS),
+      };
     });
     this.#sampledAtMs = atMs;
-    if (wasInterrupted || this.#bar === undefined || total < this.#bar.total) this.#bar = { atMs, total };
+    if (wasInterrupted || this.#bar === undefined || total < this.#bar.total)
+      this.#bar = { atMs, total };
     const second = Math.floor(atMs / 1000) * 1000;
     if (second <= this.#bar.atMs) return;
     const count = Math.round(((total - this.#bar.total) * 1000) / (atMs - this.#bar.atMs));
-    this.bars = [...this.bars.filter((bar) => bar.atMs > atMs - WINDOW_MS), { atMs: second - 1000, count }];
+    this.bars = [
+      ...this.bars.filter((bar) => bar.atMs > atMs - WINDOW_MS),
+      { atMs: second - 1000, count },
+    ];
     this.#bar = { atMs, total };
   }
 
   /** Adds an election, or replaces the one of its term. Keeps the latest 20. */
   addElection(election: Election): void {
     const others = this.elections.filter(({ term }) => term !== election.term);
-    this.elections = [...others, election].toSorted((a, b) => a.term - b.term).slice(-KEPT_ELECTIONS);
+    this.elections = [...others, election]
+      .toSorted((a, b) => a.term - b.term)
+      .slice(-KEPT_ELECTIONS);
   }
 }

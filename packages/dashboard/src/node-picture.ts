@@ -7,7 +7,9 @@ import { countOf } from "./words.ts";
 /** Adds a status to the history, and returns that node's view. */
 export function pictureOf(status: NodeStatus, history: History): Picture {
   const { id, timeMs, commitIndex, lastElection } = status;
-  const members = status.members.map((member) => memberOf(member, status)).toSorted((a, b) => a.id.localeCompare(b.id));
+  const members = status.members
+    .map((member) => memberOf(member, status))
+    .toSorted((a, b) => a.id.localeCompare(b.id));
   history.sample(timeMs, members, commitIndex);
   if (lastElection !== undefined) history.addElection(lastElection);
   const silent = members.filter(({ role }) => role === "away");
@@ -20,7 +22,10 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
     members,
     links: silent.map((member) => ({ from: id, to: member.id, isCut: true, label: "no response" })),
     tolerates: status.tolerates ?? (hasMajority || status.leader !== null ? undefined : -1),
-    problems: [...status.problems, ...(status.diagnosis === undefined ? [] : [{ detail: status.diagnosis }])],
+    problems: [
+      ...status.problems,
+      ...(status.diagnosis === undefined ? [] : [{ detail: status.diagnosis }]),
+    ],
     elections: history.elections,
     lanes: history.lanes,
     bars: history.bars,
@@ -29,10 +34,19 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
 }
 
 /** Returns a node as its own status describes it. */
-export function nodeOf({ id, role, term, leader, leaderContactMs, electionTimeoutMs }: NodeStatus): Member {
+export function nodeOf({
+  id,
+  role,
+  term,
+  leader,
+  leaderContactMs,
+  electionTimeoutMs,
+}: NodeStatus): Member {
   if (role === "leader") return { id, role, term };
   const timer =
-    leaderContactMs === undefined ? undefined : { elapsedMs: leaderContactMs, timeoutMs: electionTimeoutMs[1] };
+    leaderContactMs === undefined
+      ? undefined
+      : { elapsedMs: leaderContactMs, timeoutMs: electionTimeoutMs[1] };
   return { id, role: role === "follower" ? role : "candidate", term, follows: leader?.id, timer };
 }
 

@@ -52,12 +52,21 @@ export type Period = { readonly fromMs: number; readonly untilMs: number };
 export type Role = "leader" | "candidate" | "follower" | "away" | "unknown";
 
 /** One direction between two members, and its fault in a few words. */
-export type Link = { readonly from: string; readonly to: string; readonly isCut: boolean; readonly label: string };
+export type Link = {
+  readonly from: string;
+  readonly to: string;
+  readonly isCut: boolean;
+  readonly label: string;
+};
 
 /** The roles of a member, oldest first. Each lasts until the next one. */
 export type Lane = {
   readonly id: string;
-  readonly changes: readonly { readonly atMs: number; readonly role: Role; readonly term: number }[];
+  readonly changes: readonly {
+    readonly atMs: number;
+    readonly role: Role;
+    readonly term: number;
+  }[];
 };
 
 /** A fault that the demo injected, or its repair. */

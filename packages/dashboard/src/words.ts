@@ -11,4 +11,5 @@ export function durationOf(ms: number): string {
 }
 
 /** Returns "n1, n2 and n3". */
-export const listOf = (names: readonly string[]): string => new Intl.ListFormat("en-GB").format(names);
+export const listOf = (names: readonly string[]): string =>
+  new Intl.ListFormat("en-GB").format(names);

@@ -15,7 +15,10 @@ test.each([
     { ...calm, problems: [{ detail: "its disk is full", refusesWrites: true }] },
   ],
   ["Electing a leader: n3 is unreachable. Writes wait until a node wins an election.", electing],
-  ["n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes that reach each other.", alone],
+  [
+    "n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes that reach each other.",
+    alone,
+  ],
 ])("the headline reads %s", (text, status) => {
   const { title, detail } = headlineOf(pictureOf(status, new History()));
   expect(`${title}: ${detail}`).toBe(text);
@@ -57,7 +60,12 @@ test("the history keeps one minute and 20 elections", () => {
 
 test("a time without samples stays empty", () => {
   const history = new History();
-  for (const atMs of [1000, 30_000]) history.sample(atMs, [{ id: "n1", role: "leader", term: 1 }], atMs);
-  expect(history.lanes[0]?.changes.map(({ role }) => role)).toEqual(["leader", "unknown", "leader"]);
+  for (const atMs of [1000, 30_000])
+    history.sample(atMs, [{ id: "n1", role: "leader", term: 1 }], atMs);
+  expect(history.lanes[0]?.changes.map(({ role }) => role)).toEqual([
+    "leader",
+    "unknown",
+    "leader",
+  ]);
   expect(history.bars).toEqual([]);
 });

@@ -17,8 +17,15 @@ export const election: Election = {
   pauseMs: 900,
 };
 
-export const membersOf = (...states: NodeStatus["members"][number]["state"][]): NodeStatus["members"] =>
-  states.map((state, at) => ({ id: `n${at + 1}`, voter: true, http: `http://n${at + 1}.example`, state }));
+export const membersOf = (
+  ...states: NodeStatus["members"][number]["state"][]
+): NodeStatus["members"] =>
+  states.map((state, at) => ({
+    id: `n${at + 1}`,
+    voter: true,
+    http: `http://n${at + 1}.example`,
+    state,
+  }));
 
 export const calm: NodeStatus = {
   cluster: "shop",
@@ -34,7 +41,11 @@ export const calm: NodeStatus = {
   lastElection: election,
   members: membersOf("ok", "ok", "ok"),
 };
-export const degraded: NodeStatus = { ...calm, tolerates: 0, members: membersOf("ok", "silent", "ok") };
+export const degraded: NodeStatus = {
+  ...calm,
+  tolerates: 0,
+  members: membersOf("ok", "silent", "ok"),
+};
 export const following: NodeStatus = {
   ...degraded,
   id: "n1",

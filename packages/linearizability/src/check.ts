@@ -56,14 +56,19 @@ export function checkHistory<State>(
   model: Model<State>,
   options: CheckOptions = {},
 ): CheckResult {
-  if (!Array.isArray(history)) throw new HistoryError(1, `the history is ${typeof history}, not an array of events`);
+  if (!Array.isArray(history))
+    throw new HistoryError(1, `the history is ${typeof history}, not an array of events`);
   checkArgument(typeof model?.step === "function", "model must be a model, such as register()");
   checkArgument(isObject(options), "options must be an object");
   const now = options.now ?? (() => performance.now());
   const startedAt = now();
   const operations = pairOperations(history, model);
   const parts = partsOf(operations, model);
-  const facts = () => ({ operations: operations.length, keys: parts.length, ms: Math.round(now() - startedAt) });
+  const facts = () => ({
+    operations: operations.length,
+    keys: parts.length,
+    ms: Math.round(now() - startedAt),
+  });
   const deadline = startedAt + limitOf("maxMs", options.maxMs ?? 60_000, 0);
   const outcome = searchInTurns(parts, model, {
     maxSteps: limitOf("maxSteps", options.maxSteps ?? Infinity, 1),
@@ -76,13 +81,22 @@ export function checkHistory<State>(
   return { verdict: outcome.verdict, ...facts(), counterexample };
 }
 
-type Limits = { readonly maxSteps: number; readonly maxBytes: number; readonly hasTime: () => boolean };
+type Limits = {
+  readonly maxSteps: number;
+  readonly maxBytes: number;
+  readonly hasTime: () => boolean;
+};
 
-function searchInTurns<State>(parts: readonly Part[], model: Model<State>, { maxSteps, maxBytes, hasTime }: Limits) {
+function searchInTurns<State>(
+  parts: readonly Part[],
+  model: Model<State>,
+  { maxSteps, maxBytes, hasTime }: Limits,
+) {
   const running = new Map<Part, Decision>();
   let undecidedKeys = parts.length;
   let steps = 0;
-  const undecided = (limit: "steps" | "time" | "memory") => ({ verdict: "undecided", limit, undecidedKeys }) as const;
+  const undecided = (limit: "steps" | "time" | "memory") =>
+    ({ verdict: "undecided", limit, undecidedKeys }) as const;
   for (let slice = firstSliceSteps; ; slice = Math.min(longestSliceSteps, slice * 2)) {
     for (const part of slice === firstSliceSteps ? parts : running.keys()) {
       if (steps >= maxSteps) return undecided("steps");
@@ -108,11 +122,16 @@ function searchInTurns<State>(parts: readonly Part[], model: Model<State>, { max
 /** Over the limit, the largest search ends undecided; the others go on, because they may still find a violation. */
 function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {
   if ([...running.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= maxBytes) return;
-  const [largest] = [...running].reduce((one, other) => (other[1].sizeBytes > one[1].sizeBytes ? other : one));
+  const [largest] = [...running].reduce((one, other) =>
+    other[1].sizeBytes > one[1].sizeBytes ? other : one,
+  );
   running.delete(largest);
 }
 
 function limitOf(name: string, value: number, least: number): number {
-  checkArgument(typeof value === "number" && value >= least, `${name} is ${value}: give at least ${least}`);
+  checkArgument(
+    typeof value === "number" && value >= least,
+    `${name} is ${value}: give at least ${least}`,
+  );
   return value;
 }

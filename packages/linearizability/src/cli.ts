@@ -51,7 +51,9 @@ try {
   process.exitCode = run();
 } catch (error) {
   if (!(error instanceof Error)) throw error;
-  const isUsage = error instanceof UsageError || ("code" in error && String(error.code).startsWith("ERR_PARSE_ARGS_"));
+  const isUsage =
+    error instanceof UsageError ||
+    ("code" in error && String(error.code).startsWith("ERR_PARSE_ARGS_"));
   if (!isUsage && !(error instanceof HistoryError) && !("syscall" in error)) throw error;
   process.stderr.write(`linearizability: ${error.message}\n${isUsage ? `\n${usage}` : ""}`);
   process.exitCode = exitCodes.badInput;
@@ -75,12 +77,15 @@ function run(): number {
     return 0;
   }
   const [command, file, ...others] = positionals;
-  if (command !== "check") throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
+  if (command !== "check")
+    throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
   if (file === undefined) throw new UsageError("no FILE");
-  if (others.length > 0) throw new UsageError(`one FILE at a time, not also "${others.join('", "')}"`);
+  if (others.length > 0)
+    throw new UsageError(`one FILE at a time, not also "${others.join('", "')}"`);
   const { model, independent, html, output, "max-seconds": seconds } = values;
   const check = checkers.get(model ?? "");
-  if (check === undefined) throw new UsageError(model === undefined ? "no --model" : `unknown model "${model}"`);
+  if (check === undefined)
+    throw new UsageError(model === undefined ? "no --model" : `unknown model "${model}"`);
   const maxSeconds = Number(seconds);
   if (seconds.trim() === "" || !Number.isFinite(maxSeconds) || maxSeconds < 0) {
     throw new UsageError(`--max-seconds is "${seconds}": give a number of seconds`);
@@ -98,15 +103,22 @@ function run(): number {
   }
   if (result.verdict === "undecided") {
     const limit = result.limit === "time" ? `${maxSeconds} s` : `the limit of ${result.limit}`;
-    process.stderr.write(`Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. This is not a pass.\n`);
+    process.stderr.write(
+      `Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. This is not a pass.\n`,
+    );
   }
   const summary = `${verdict}: ${operations} operations on ${keys} ${keys === 1 ? "key" : "keys"}, ${ms} ms`;
-  process.stdout.write(`${output === "json" ? JSON.stringify({ verdict, operations, keys, ms }) : summary}\n`);
+  process.stdout.write(
+    `${output === "json" ? JSON.stringify({ verdict, operations, keys, ms }) : summary}\n`,
+  );
   return exitCodes[verdict];
 }
 
-function checkerOf<State>(model: Model<State>): (text: string, independent: boolean, maxMs: number) => CheckResult {
-  return (text, independent, maxMs) => checkHistory(parseHistory(text, model, { independent }), model, { maxMs });
+function checkerOf<State>(
+  model: Model<State>,
+): (text: string, independent: boolean, maxMs: number) => CheckResult {
+  return (text, independent, maxMs) =>
+    checkHistory(parseHistory(text, model, { independent }), model, { maxMs });
 }
 
 /** File descriptor 0 is standard input. */
@@ -115,7 +127,10 @@ function readText(file: string): string {
   if (isUtf8(bytes)) return bytes.toString();
   // No byte of a longer character is a newline, so lines can be checked one by one. Latin-1 keeps every byte.
   const lines = bytes.toString("latin1").split("\n");
-  throw new HistoryError(1 + lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1"))), "not UTF-8");
+  throw new HistoryError(
+    1 + lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1"))),
+    "not UTF-8",
+  );
 }
 
 /**
@@ -128,7 +143,10 @@ function writeOutputFile(path: string, text: string): void {
   const target = followLinks(path);
   const partial = `${target}.${process.pid}.partial`;
   try {
-    writeFileSync(partial, text, { flush: true, ...(found === undefined ? {} : { mode: found.mode & 0o777 }) });
+    writeFileSync(partial, text, {
+      flush: true,
+      ...(found === undefined ? {} : { mode: found.mode & 0o777 }),
+    });
     renameSync(partial, target);
   } finally {
     rmSync(partial, { force: true });

@@ -52,7 +52,11 @@ const stepsForLongest = 10_000;
 const mostShown = 12;
 
 /** Finds the counterexample in a part that is not linearizable. */
-export function explain<State>(model: Model<State>, part: Part, hasTime: () => boolean): Counterexample {
+export function explain<State>(
+  model: Model<State>,
+  part: Part,
+  hasTime: () => boolean,
+): Counterexample {
   const { core, optional, isMinimal } = shrink(model, part.relevant, hasTime);
   const whole = new Map(part.relevant.map((each) => [each.called, each]));
   const used = usedOptional(model, core, optional).flatMap(({ called }) => whole.get(called) ?? []);
@@ -62,7 +66,10 @@ export function explain<State>(model: Model<State>, part: Part, hasTime: () => b
   const order = longestOrder(model, shown);
   const inOrder = new Set(order);
   const pending = shown.filter((each) => !inOrder.has(each));
-  const firstReturn = pending.reduce((least, each) => Math.min(least, each.returned ?? Infinity), Infinity);
+  const firstReturn = pending.reduce(
+    (least, each) => Math.min(least, each.returned ?? Infinity),
+    Infinity,
+  );
   return {
     model: model.name,
     key: part.key,
@@ -72,7 +79,9 @@ export function explain<State>(model: Model<State>, part: Part, hasTime: () => b
     initialState: describeState(model, model.initial),
     order: stepsAlong(model, order, shown),
     stuckAt: shown.findIndex((each) => each.returned === firstReturn),
-    candidates: pending.filter((each) => each.called < firstReturn).map((each) => shown.indexOf(each)),
+    candidates: pending
+      .filter((each) => each.called < firstReturn)
+      .map((each) => shown.indexOf(each)),
   };
 }
 
@@ -96,14 +105,20 @@ function withSources<State>(
 }
 
 /** The optional operations without which the longest order would be shorter; none if they are too many to help. */
-function usedOptional<State>(model: Model<State>, core: readonly Operation[], optional: readonly Searched[]) {
-  const countKnown = (order: readonly Searched[]): number => order.filter((each) => each.returned !== undefined).length;
+function usedOptional<State>(
+  model: Model<State>,
+  core: readonly Operation[],
+  optional: readonly Searched[],
+) {
+  const countKnown = (order: readonly Searched[]): number =>
+    order.filter((each) => each.returned !== undefined).length;
   const longest = longestOrder(model, [...core, ...optional]);
   let used = longest.filter((each) => each.returned === undefined);
   for (let chunk = used.length; chunk > 0; chunk = Math.floor(chunk / 2)) {
     for (let end = used.length; end > 0; end -= chunk) {
       const others = [...used.slice(0, Math.max(0, end - chunk)), ...used.slice(end)];
-      if (countKnown(longestOrder(model, [...core, ...others])) >= countKnown(longest)) used = others;
+      if (countKnown(longestOrder(model, [...core, ...others])) >= countKnown(longest))
+        used = others;
     }
     if (used.length > chunk * mostShown) return [];
   }
@@ -111,18 +126,26 @@ function usedOptional<State>(model: Model<State>, core: readonly Operation[], op
 }
 
 /** Most hints are not followed: they give up early, and the longer the order, the better it explains. */
-function longestOrder<State>(model: Model<State>, operations: readonly Searched[]): readonly Searched[] {
+function longestOrder<State>(
+  model: Model<State>,
+  operations: readonly Searched[],
+): readonly Searched[] {
   const problem = buildProblem(model, operations, "only-unseen");
   const search = new Search(problem);
   search.run(stepsForLongest);
   return search.longest.map((number) => itemAt(problem.operations, number).given);
 }
 
-function stepsAlong<State>(model: Model<State>, order: readonly Operation[], shown: readonly Operation[]): OrderStep[] {
+function stepsAlong<State>(
+  model: Model<State>,
+  order: readonly Operation[],
+  shown: readonly Operation[],
+): OrderStep[] {
   let state = model.initial;
   return order.map((operation) => {
     const next = model.step(state, operation);
-    if (next === undefined) throw new Error(`${actionText(operation)} does not fit an order that was found to work`);
+    if (next === undefined)
+      throw new Error(`${actionText(operation)} does not fit an order that was found to work`);
     state = next;
     return { operation: shown.indexOf(operation), state: describeState(model, state) };
   });

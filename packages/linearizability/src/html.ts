@@ -11,13 +11,20 @@ const top = 40;
 
 /** A complete HTML page without scripts or outside resources. */
 export function drawCounterexample(counterexample: Counterexample): string {
-  checkArgument(Array.isArray(counterexample?.operations), "pass the counterexample of a result of checkHistory");
+  checkArgument(
+    Array.isArray(counterexample?.operations),
+    "pass the counterexample of a result of checkHistory",
+  );
   const { key, model, operations, order, stuckAt } = counterexample;
   const title = `Not linearizable: ${model}${key === undefined ? "" : `, key ${JSON.stringify(key)}`}`;
   const processes = ascending(operations.map(({ operation }) => operation.process));
   // Calls and returns get columns of equal width: times that lie far apart would leave nothing to see.
-  const positions = ascending(operations.flatMap(({ operation: { called, returned = called } }) => [called, returned]));
-  const columns = new Map(positions.map((position, column) => [position, left + column * columnWidth]));
+  const positions = ascending(
+    operations.flatMap(({ operation: { called, returned = called } }) => [called, returned]),
+  );
+  const columns = new Map(
+    positions.map((position, column) => [position, left + column * columnWidth]),
+  );
   const width = left + (positions.length + 1) * columnWidth;
   const height = top + processes.length * laneHeight + 20;
   const xOf = (position = Infinity): number => columns.get(position) ?? width - 10;
@@ -25,7 +32,11 @@ export function drawCounterexample(counterexample: Counterexample): string {
     const { called, returned, process } = operation;
     const place = 1 + order.findIndex((step) => step.operation === index);
     const [x, y] = [xOf(called), top + processes.indexOf(process) * laneHeight + 6];
-    const marks = [returned === undefined && "open", place > 0 && "placed", index === stuckAt && "stuck"];
+    const marks = [
+      returned === undefined && "open",
+      place > 0 && "placed",
+      index === stuckAt && "stuck",
+    ];
     const classes = ["operation", ...marks].filter(Boolean).join(" ");
     return [
       `<g class="${classes}"><title>${escape(`${describeCall(operation)}: ${text}`)}</title>`,
@@ -80,6 +91,12 @@ function shorten(text: string): string {
 }
 
 function escape(text: string): string {
-  const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
+  const entities: Record<string, string> = {
+    "&": "&amp;",
+    "<": "&lt;",
+    ">": "&gt;",
+    '"': "&quot;",
+    "'": "&#39;",
+  };
   return text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? character);
 }

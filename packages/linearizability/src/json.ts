@@ -1,7 +1,13 @@
 // The values of histories: JSON, compared by content.
 
 /** A JSON value, as inputs and results of operations carry it. */
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [name: string]: Json };
 
 /** A text that two values share exactly if they are deeply equal: names of objects are sorted, `-0` is `0`. */
 export function canonicalText(value: Json | undefined): string {

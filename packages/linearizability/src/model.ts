@@ -28,7 +28,11 @@ export type Model<State> = {
   /** Returns the problem with a call's function or input, if there is one. Default: none. */
   readonly problemWithCall?: (f: string, input: Json | undefined) => string | undefined;
   /** Returns the problem with the value of an `ok`, if there is one. Default: none. */
-  readonly problemWithResult?: (f: string, input: Json | undefined, result: Json | undefined) => string | undefined;
+  readonly problemWithResult?: (
+    f: string,
+    input: Json | undefined,
+    result: Json | undefined,
+  ) => string | undefined;
   /** An action for people, such as `write 1`. Default: function, input and result as JSON. */
   readonly describeAction?: (action: Action) => string;
   /** A state for people. Default: the state as JSON. */
@@ -75,7 +79,11 @@ export function problemWithReadInput(f: string, input: Json | undefined): string
 }
 
 /** The complaint about a result that repeats its input wrongly; such results may also be left out. */
-export function problemWithEcho(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
+export function problemWithEcho(
+  f: string,
+  input: Json | undefined,
+  result: Json | undefined,
+): string | undefined {
   if (result === undefined || canonicalText(result) === canonicalText(input)) return undefined;
   return `ok of ${f} carries ${canonicalText(result)}, but ${canonicalText(input)} was invoked`;
 }

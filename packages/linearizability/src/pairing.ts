@@ -1,7 +1,13 @@
 // Converts events to operations: assigns each completion to its invocation, and rejects impossible events with their line.
 // Splits the operations into parts: a history is linearizable exactly if each part is (locality, Herlihy and Wing).
 
-import { type Action, type HistoryEvent, HistoryError, type HistoryKey, type Operation } from "./history.ts";
+import {
+  type Action,
+  type HistoryEvent,
+  HistoryError,
+  type HistoryKey,
+  type Operation,
+} from "./history.ts";
 import { hasExactNumbers, isNestedAtMost } from "./json.ts";
 import type { Model } from "./model.ts";
 
@@ -33,7 +39,15 @@ export class Pairing {
     this.#position += 1;
     if (open === undefined) {
       const outcome = { kind: "unknown" } as const;
-      const operation = { process, f, key, input: value, outcome, called: this.#position, returned: undefined };
+      const operation = {
+        process,
+        f,
+        key,
+        input: value,
+        outcome,
+        called: this.#position,
+        returned: undefined,
+      };
       this.#open.set(process, { operation, place: this.operations.push(operation) - 1, line });
       return;
     }
@@ -43,7 +57,10 @@ export class Pairing {
     this.operations[open.place] = { ...open.operation, outcome, returned: this.#position };
   }
 
-  #problemWithOrder({ process, type, f, key, value }: HistoryEvent, open: Open | undefined): string | undefined {
+  #problemWithOrder(
+    { process, type, f, key, value }: HistoryEvent,
+    open: Open | undefined,
+  ): string | undefined {
     if (open === undefined) {
       if (type === "invoke") return this.#shapes.problemWithCall?.(f, value);
       return `process ${process} completes ${f} (${type}) without an invoke`;
@@ -51,9 +68,11 @@ export class Pairing {
     const { operation, line } = open;
     if (type === "invoke")
       return `process ${process} invokes ${f} while its ${operation.f} of line ${line} is still open`;
-    if (f !== operation.f) return `process ${process} completes ${f}, but line ${line} invoked ${operation.f}`;
+    if (f !== operation.f)
+      return `process ${process} completes ${f}, but line ${line} invoked ${operation.f}`;
     if (key !== undefined && key !== operation.key) {
-      const invoked = operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
+      const invoked =
+        operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
       return `key is ${JSON.stringify(key)}, but line ${line} invoked with ${invoked}`;
     }
     return type === "ok" ? this.#shapes.problemWithResult?.(f, operation.input, value) : undefined;
@@ -67,7 +86,10 @@ function problemWithValue({ type, value }: HistoryEvent): string | undefined {
 }
 
 /** The operations of a history; throws `HistoryError` with the position of the first event that does not fit. */
-export function pairOperations(events: readonly HistoryEvent[], shapes: Shapes): readonly Operation[] {
+export function pairOperations(
+  events: readonly HistoryEvent[],
+  shapes: Shapes,
+): readonly Operation[] {
   const pairing = new Pairing(shapes);
   for (const [index, event] of events.entries()) pairing.add(event, index + 1);
   return pairing.operations;
@@ -83,9 +105,18 @@ export type Part = {
 };
 
 /** Splits operations by the model's partition; parts come in the order of their first calls. */
-export function partsOf<State>(operations: readonly Operation[], model: Model<State>): readonly Part[] {
-  const byKey = Map.groupBy(operations, (each) => (model.partition === undefined ? each.key : model.partition(each)));
-  return [...byKey].map(([key, all]) => ({ key, all, relevant: all.filter((each) => !isIgnored(model, each)) }));
+export function partsOf<State>(
+  operations: readonly Operation[],
+  model: Model<State>,
+): readonly Part[] {
+  const byKey = Map.groupBy(operations, (each) =>
+    model.partition === undefined ? each.key : model.partition(each),
+  );
+  return [...byKey].map(([key, all]) => ({
+    key,
+    all,
+    relevant: all.filter((each) => !isIgnored(model, each)),
+  }));
 }
 
 /** Whether the model ignores an operation; see `Model.ignores`. */

@@ -29,7 +29,8 @@ export function parseHistory(
   model: Pick<Model<never>, "problemWithCall" | "problemWithResult"> = {},
   options: ParseOptions = {},
 ): readonly HistoryEvent[] {
-  if (typeof text !== "string") throw new HistoryError(1, `the history is ${typeof text}, not text`);
+  if (typeof text !== "string")
+    throw new HistoryError(1, `the history is ${typeof text}, not text`);
   checkArgument(isObject(model) && isObject(options), "model and options must be objects");
   const { independent = false } = options;
   const pairing = new Pairing(model);
@@ -71,10 +72,15 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
   }
   if (type === undefined) return complain("type", `write one of ${eventTypes.join(", ")}`);
   if (typeof f !== "string" || f === "") return complain("f", "write the function's name");
-  if (time !== undefined && time !== null && typeof time !== "number") return complain("time", "write nanoseconds");
+  if (time !== undefined && time !== null && typeof time !== "number")
+    return complain("time", "write nanoseconds");
   const { key, value } = independent ? splitValue(fields, complain) : fields;
   const keyField = independent ? "value" : "key";
-  if (!isKey(key)) return complain(keyField, "the key must be a text, a whole number, or null for a single object");
+  if (!isKey(key))
+    return complain(
+      keyField,
+      "the key must be a text, a whole number, or null for a single object",
+    );
   return {
     process,
     type,
@@ -88,7 +94,8 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
 /** Takes `[key, value]` apart. Only an `invoke` must have it: a completion is on the key of its invocation. */
 function splitValue({ type, value: pair }: Fields, complain: Complain): Fields {
   if (isList(pair) && pair.length === 2) return { key: pair[0], value: pair[1] };
-  if (type === "invoke" || (type === "ok" && pair !== undefined)) return complain("value", "write [key, value]");
+  if (type === "invoke" || (type === "ok" && pair !== undefined))
+    return complain("value", "write [key, value]");
   return {};
 }
 
@@ -100,6 +107,9 @@ function parseJson(text: string, line: number): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new HistoryError(line, `not JSON: ${error instanceof Error ? error.message : String(error)}`);
+    throw new HistoryError(
+      line,
+      `not JSON: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
 }

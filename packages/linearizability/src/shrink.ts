@@ -21,7 +21,11 @@ type Shrunk = {
 };
 
 /** Shrinks operations that are not linearizable, while there is time. */
-export function shrink<State>(model: Model<State>, operations: readonly Operation[], hasTime: () => boolean): Shrunk {
+export function shrink<State>(
+  model: Model<State>,
+  operations: readonly Operation[],
+  hasTime: () => boolean,
+): Shrunk {
   let core = operations.filter((each) => each.outcome.kind !== "unknown");
   const fails = (attempt: readonly Operation[]): boolean => {
     const weakened = [...attempt, ...optionalBeside(model, operations, attempt)];

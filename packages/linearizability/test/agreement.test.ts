@@ -14,15 +14,32 @@ import { pairOperations, partsOf } from "../src/pairing.ts";
 import { decide } from "../src/search/decision.ts";
 import { buildProblem, type HintUse, type Searched } from "../src/search/problem.ts";
 import { Search } from "../src/search/search.ts";
-import { counterRule, isLinearizable, registerRule, type Rule, stringRule } from "./support/brute-force.ts";
-import { type Simulated, simulatedCounter, simulatedRegister, simulatedString } from "./support/objects.ts";
+import {
+  counterRule,
+  isLinearizable,
+  registerRule,
+  type Rule,
+  stringRule,
+} from "./support/brute-force.ts";
+import {
+  type Simulated,
+  simulatedCounter,
+  simulatedRegister,
+  simulatedString,
+} from "./support/objects.ts";
 import { seeded } from "./support/random.ts";
 import { randomSmall, simulate, smallValues } from "./support/simulate.ts";
 
 const mapValues = [{ a: 1, b: [2] }, { a: 1, b: [3] }, [1], "1", 1];
 
 test.each([
-  ["registers of few values", verdictWith(register()), simulatedRegister(smallValues(3)), registerRule, 30_000],
+  [
+    "registers of few values",
+    verdictWith(register()),
+    simulatedRegister(smallValues(3)),
+    registerRule,
+    30_000,
+  ],
   [
     "registers of structured values",
     verdictWith(register()),
@@ -30,9 +47,27 @@ test.each([
     registerRule,
     5000,
   ],
-  ["registers without cas", verdictWith(register()), simulatedRegister(smallValues(9), 0), registerRule, 10_000],
-  ["counters that grow", verdictWith(counter()), simulatedCounter(smallValues(3)), counterRule, 25_000],
-  ["counters of equal deltas", verdictWith(counter()), simulatedCounter(() => 1), counterRule, 10_000],
+  [
+    "registers without cas",
+    verdictWith(register()),
+    simulatedRegister(smallValues(9), 0),
+    registerRule,
+    10_000,
+  ],
+  [
+    "counters that grow",
+    verdictWith(counter()),
+    simulatedCounter(smallValues(3)),
+    counterRule,
+    25_000,
+  ],
+  [
+    "counters of equal deltas",
+    verdictWith(counter()),
+    simulatedCounter(() => 1),
+    counterRule,
+    10_000,
+  ],
   [
     "counters that grow and shrink",
     verdictWith(counter()),
@@ -75,7 +110,12 @@ test.each([
 test("what is linearizable stays so when operations are made optional", () => {
   for (let seed = 1; seed <= 8000; seed += 1) {
     const random = seeded(seed);
-    const history = simulate({ seed, object: simulatedRegister(smallValues(3)), clients: 4, operations: 12 });
+    const history = simulate({
+      seed,
+      object: simulatedRegister(smallValues(3)),
+      clients: 4,
+      operations: 12,
+    });
     const weakened = pairOperations(history, register()).flatMap((each): readonly Searched[] => {
       if (random.chance(0.5)) return [each];
       if (register().isReadOnly?.(each) === true || each.returned === undefined) return [];
@@ -99,7 +139,9 @@ test("the search that uses unknown operations again never refuses what is linear
   expect(refused).toBeGreaterThan(500);
 });
 
-function verdictWith<State>(model: Model<State>): (history: readonly HistoryEvent[]) => CheckResult["verdict"] {
+function verdictWith<State>(
+  model: Model<State>,
+): (history: readonly HistoryEvent[]) => CheckResult["verdict"] {
   return (history) => checkHistory(history, model, { shrinkMs: 0 }).verdict;
 }
 
@@ -110,7 +152,9 @@ function searchVerdict<State>(
   reusesUnknown = false,
 ): string {
   const [part] = partsOf(pairOperations(history, model), model);
-  return new Search(buildProblem(model, part?.relevant ?? [], hintUse), { reusesUnknown }).run(1_000_000);
+  return new Search(buildProblem(model, part?.relevant ?? [], hintUse), { reusesUnknown }).run(
+    1_000_000,
+  );
 }
 
 function bruteForce(history: readonly HistoryEvent[], object: Simulated, rule: Rule): string {

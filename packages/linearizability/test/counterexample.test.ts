@@ -58,12 +58,20 @@ test("a write of unknown outcome is shown if it explains what was read", () => {
     "2 ok 1",
   );
   const { operations, order } = counterexampleOf(history, register());
-  expect(operations.map(({ text }) => text)).toEqual(["write 1", "write 2 -> unknown", "read -> 2", "read -> 1"]);
+  expect(operations.map(({ text }) => text)).toEqual([
+    "write 1",
+    "write 2 -> unknown",
+    "read -> 2",
+    "read -> 1",
+  ]);
   expect(order.map(({ state }) => state)).toEqual(["1", "2", "2"]);
 });
 
 test("two adds with one result are shown without the adds around them", () => {
-  const adds = Array.from({ length: 30 }, (_, index) => ["0 invoke add 1", `0 ok [1,${index + 1}]`]).flat();
+  const adds = Array.from({ length: 30 }, (_, index) => [
+    "0 invoke add 1",
+    `0 ok [1,${index + 1}]`,
+  ]).flat();
   const history = story(...adds, "1 invoke add 1", "2 invoke add 1", "1 ok [1,31]", "2 ok [1,31]");
   const { operations, omitted } = counterexampleOf(history, counter());
   expect(operations.map(({ text }) => text)).toEqual(["add 1 -> 30", "add 1 -> 31", "add 1 -> 31"]);
@@ -78,7 +86,9 @@ test("what is shown contradicts itself whether or not any of the operations left
     if (isLinearizable(history, null, registerRule)) continue;
     checked += 1;
     const shown = positionsOf(counterexampleOf(history, register()));
-    const calls = [...history.keys()].filter((at) => history[at]?.type === "invoke" && !shown.has(at));
+    const calls = [...history.keys()].filter(
+      (at) => history[at]?.type === "invoke" && !shown.has(at),
+    );
     const subsets = Array.from({ length: 2 ** calls.length }, (_, bits) =>
       calls.filter((__, at) => (bits >> at) % 2 === 1),
     );
@@ -100,13 +110,17 @@ test("what is shown of a large history is not linearizable by itself", () => {
   const found = [1, 2, 3, 4, 5, 6].flatMap((seed) => {
     const history = simulate({ seed, object, clients: 5, operations: 200, inventedShare: 0.02 });
     const result = checkHistory(history, register());
-    return result.verdict === "not-linearizable" ? [{ history, counterexample: result.counterexample }] : [];
+    return result.verdict === "not-linearizable"
+      ? [{ history, counterexample: result.counterexample }]
+      : [];
   });
   expect(found.length).toBeGreaterThan(3);
   for (const { history, counterexample } of found) {
     expect(counterexample.isMinimal).toBe(true);
     expect(counterexample.operations.length).toBeLessThan(25);
-    expect(checkHistory(eventsOf(counterexample, history), register()).verdict).toBe("not-linearizable");
+    expect(checkHistory(eventsOf(counterexample, history), register()).verdict).toBe(
+      "not-linearizable",
+    );
   }
 });
 
@@ -136,10 +150,12 @@ test("the description lists the operations, the longest order and where it is st
 });
 
 test("the picture has a bar per operation, marks where it is stuck, and takes no value for markup", () => {
-  const history = story('0 invoke write "<script>&"', "0 ok", "1 invoke read", "1 ok null").map((event) => ({
-    ...event,
-    key: '"><img>',
-  }));
+  const history = story('0 invoke write "<script>&"', "0 ok", "1 invoke read", "1 ok null").map(
+    (event) => ({
+      ...event,
+      key: '"><img>',
+    }),
+  );
   const html = drawCounterexample(counterexampleOf(history, register()));
   expect(html.match(/class="bar"/g)).toHaveLength(2);
   expect(html).toContain("stuck here");
@@ -150,23 +166,34 @@ test("the picture has a bar per operation, marks where it is stuck, and takes no
 
 test("without time for shrinking, the counterexample is whole and says so", () => {
   const result = checkHistory(stale, register(), { shrinkMs: 0 });
-  expect(result).toMatchObject({ verdict: "not-linearizable", counterexample: { isMinimal: false, omitted: 1 } });
+  expect(result).toMatchObject({
+    verdict: "not-linearizable",
+    counterexample: { isMinimal: false, omitted: 1 },
+  });
 });
 
-function counterexampleOf<State>(history: readonly HistoryEvent[], model: Model<State>): Counterexample {
+function counterexampleOf<State>(
+  history: readonly HistoryEvent[],
+  model: Model<State>,
+): Counterexample {
   const result = checkHistory(history, model);
   if (result.verdict !== "not-linearizable") throw new Error(`it is ${result.verdict}`);
   return result.counterexample;
 }
 
-function eventsOf(counterexample: Counterexample, history: readonly HistoryEvent[]): readonly HistoryEvent[] {
+function eventsOf(
+  counterexample: Counterexample,
+  history: readonly HistoryEvent[],
+): readonly HistoryEvent[] {
   const positions = positionsOf(counterexample);
   return history.filter((_, at) => positions.has(at));
 }
 
 /** Indexes of calls and returns in the history. */
 function positionsOf({ operations }: Counterexample): ReadonlySet<number> {
-  return new Set(operations.flatMap(({ operation: { called, returned = 0 } }) => [called - 1, returned - 1]));
+  return new Set(
+    operations.flatMap(({ operation: { called, returned = 0 } }) => [called - 1, returned - 1]),
+  );
 }
 
 /** The completion of a call, or -1. */

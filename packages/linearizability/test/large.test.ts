@@ -1,7 +1,14 @@
 // Histories as large as real ones, linearizable by construction, and the same with one result altered.
 
 import { expect, test } from "vitest";
-import { checkHistory, counter, type HistoryEvent, type Model, register, stringMap } from "../src/index.ts";
+import {
+  checkHistory,
+  counter,
+  type HistoryEvent,
+  type Model,
+  register,
+  stringMap,
+} from "../src/index.ts";
 import { simulatedCounter, simulatedRegister, simulatedString } from "./support/objects.ts";
 import { type Plan, simulate, smallValues } from "./support/simulate.ts";
 
@@ -23,8 +30,16 @@ const cases: readonly Case[] = [
     verdictWith(register()),
     { ...many, object: simulatedRegister(nextPiece), unknownShare: 0.03 },
   ],
-  ["strings", verdictWith(stringMap()), { ...many, object: simulatedString(nextPiece), unknownShare: 0.02 }],
-  ["counters", verdictWith(counter()), { ...many, object: simulatedCounter(smallValues(5)), unknownShare: 0.05 }],
+  [
+    "strings",
+    verdictWith(stringMap()),
+    { ...many, object: simulatedString(nextPiece), unknownShare: 0.02 },
+  ],
+  [
+    "counters",
+    verdictWith(counter()),
+    { ...many, object: simulatedCounter(smallValues(5)), unknownShare: 0.05 },
+  ],
   [
     "one counter",
     verdictWith(counter()),
@@ -58,14 +73,21 @@ test.each(cases.filter(([name]) => !name.startsWith("one")))(
   (_, verdictOf, plan) => {
     for (const seed of [1, 2, 3]) {
       const history = simulate({ ...plan, seed });
-      expect(verdictOf(alterRead(history, Math.floor(history.length * 0.7))), `seed ${seed}`).toBe("not-linearizable");
+      expect(verdictOf(alterRead(history, Math.floor(history.length * 0.7))), `seed ${seed}`).toBe(
+        "not-linearizable",
+      );
     }
   },
 );
 
 test("a long chain of compare-and-sets by one client after the other is decided at once", () => {
   const history = Array.from({ length: 5000 }, (_, index): readonly HistoryEvent[] => [
-    { process: index % 7, type: "invoke", f: "cas", value: [index === 0 ? null : index, index + 1] },
+    {
+      process: index % 7,
+      type: "invoke",
+      f: "cas",
+      value: [index === 0 ? null : index, index + 1],
+    },
     { process: index % 7, type: "ok", f: "cas", value: [index === 0 ? null : index, index + 1] },
   ]).flat();
   expect(checkHistory(history, register(), { maxSteps: 20_000 }).verdict).toBe("linearizable");

@@ -6,8 +6,17 @@ import { simulatedRegister } from "./support/objects.ts";
 import { simulate, smallValues } from "./support/simulate.ts";
 import { story } from "./support/story.ts";
 
-const long = simulate({ seed: 5, object: simulatedRegister(smallValues(4)), clients: 20, operations: 2000, keys: 4 });
-const wrong = story("0 invoke write 1", "0 ok", "0 invoke read", "0 ok 2").map((event) => ({ ...event, key: "wrong" }));
+const long = simulate({
+  seed: 5,
+  object: simulatedRegister(smallValues(4)),
+  clients: 20,
+  operations: 2000,
+  keys: 4,
+});
+const wrong = story("0 invoke write 1", "0 ok", "0 invoke read", "0 ok 2").map((event) => ({
+  ...event,
+  key: "wrong",
+}));
 
 test("too few steps leave a history undecided", () => {
   expect(checkHistory(long, register(), { maxSteps: 10 })).toMatchObject({
@@ -22,11 +31,19 @@ test("too few steps leave a history undecided", () => {
 test("too little time leaves a history undecided", () => {
   let time = 0;
   const now = (): number => (time += 10);
-  expect(checkHistory(long, register(), { maxMs: 25, now })).toMatchObject({ verdict: "undecided", limit: "time" });
+  expect(checkHistory(long, register(), { maxMs: 25, now })).toMatchObject({
+    verdict: "undecided",
+    limit: "time",
+  });
 });
 
 test("too little memory leaves a history undecided", () => {
-  const history = simulate({ seed: 5, object: simulatedRegister(smallValues(4)), clients: 30, operations: 2000 });
+  const history = simulate({
+    seed: 5,
+    object: simulatedRegister(smallValues(4)),
+    clients: 30,
+    operations: 2000,
+  });
   expect(checkHistory(history, register(), { maxBytes: 1000 })).toMatchObject({
     verdict: "undecided",
     limit: "memory",
@@ -44,7 +61,10 @@ test("a violation on one key is found although another takes long", () => {
 
 test("limits that cannot be meant are refused", () => {
   expect(() => checkHistory([], register(), { maxSteps: 0 })).toThrow(
-    expect.objectContaining({ code: "QUORATE_ARGUMENT_INVALID", message: "maxSteps is 0: give at least 1" }),
+    expect.objectContaining({
+      code: "QUORATE_ARGUMENT_INVALID",
+      message: "maxSteps is 0: give at least 1",
+    }),
   );
   expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow("maxMs is NaN");
 });
@@ -52,5 +72,7 @@ test("limits that cannot be meant are refused", () => {
 test("a history that is no array of events is refused", () => {
   // As a program without types may call it.
   const text = "0 invoke read" as unknown as readonly HistoryEvent[];
-  expect(() => checkHistory(text, register())).toThrow("the history is string, not an array of events");
+  expect(() => checkHistory(text, register())).toThrow(
+    "the history is string, not an array of events",
+  );
 });

@@ -24,6 +24,8 @@ test.each([
   ["acquire a ok 1, release a, check a", false, false],
   ["acquire a ok 2, release a, acquire b ok 2", false, false],
 ])("%s is linearizable: %s, and with expiry: %s", (story, ...expected) => {
-  const verdicts = [false, true].map((expires) => checkHistory(historyOf(story), lock({ expires })).verdict);
+  const verdicts = [false, true].map(
+    (expires) => checkHistory(historyOf(story), lock({ expires })).verdict,
+  );
   expect(verdicts).toEqual(expected.map((is) => (is ? "linearizable" : "not-linearizable")));
 });

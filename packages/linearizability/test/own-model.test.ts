@@ -17,14 +17,24 @@ const lock: Model<Lock> = {
 };
 
 test("a model of one's own needs no more than a first state and a step", () => {
-  const history = story('0 invoke acquire "a"', "0 ok", '1 invoke acquire "b"', '0 invoke release "a"', "0 ok", "1 ok");
+  const history = story(
+    '0 invoke acquire "a"',
+    "0 ok",
+    '1 invoke acquire "b"',
+    '0 invoke release "a"',
+    "0 ok",
+    "1 ok",
+  );
   expect(checkHistory(history, lock).verdict).toBe("linearizable");
 });
 
 test("its counterexamples are described with functions, values and states as JSON", () => {
   const history = story('0 invoke acquire "a"', "0 ok", '1 invoke acquire "b"', "1 ok");
   const result = checkHistory(history, lock);
-  const text = result.verdict === "not-linearizable" ? describeCounterexample(result.counterexample) : result.verdict;
+  const text =
+    result.verdict === "not-linearizable"
+      ? describeCounterexample(result.counterexample)
+      : result.verdict;
   expect(text).toContain('1. acquire("a") -> "a"  =>  {"holder":"a"}');
 });
 

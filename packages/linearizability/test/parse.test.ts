@@ -1,7 +1,14 @@
 // What a history file may say, and how it is refused if it says something else.
 
 import { expect, test } from "vitest";
-import { checkHistory, counter, HistoryError, parseHistory, register, stringMap } from "../src/index.ts";
+import {
+  checkHistory,
+  counter,
+  HistoryError,
+  parseHistory,
+  register,
+  stringMap,
+} from "../src/index.ts";
 
 const call = '{"process":0,"type":"invoke","f":"write","value":1}';
 
@@ -17,20 +24,45 @@ test.each([
   ["broken JSON", [call, '{"process":'], 2, "not JSON"],
   ["a line that is no object", ["[1]"], 1, "not a JSON object"],
   ["a missing process", ['{"type":"invoke","f":"read"}'], 1, '"process" is missing'],
-  ["a process that is no number", ['{"process":"a","type":"invoke","f":"read"}'], 1, '"process" is "a"'],
+  [
+    "a process that is no number",
+    ['{"process":"a","type":"invoke","f":"read"}'],
+    1,
+    '"process" is "a"',
+  ],
   ["an unknown type", ['{"process":0,"type":"done","f":"read"}'], 1, '"type" is "done"'],
   ["a missing function", ['{"process":0,"type":"invoke"}'], 1, '"f" is missing'],
-  ["a key that is a fraction", ['{"process":0,"type":"invoke","f":"read","key":0.5}'], 1, '"key" is 0.5'],
-  ["a number that is rounded", ['{"process":0,"type":"invoke","f":"write","value":[9007199254740993]}'], 1, "2^53"],
+  [
+    "a key that is a fraction",
+    ['{"process":0,"type":"invoke","f":"read","key":0.5}'],
+    1,
+    '"key" is 0.5',
+  ],
+  [
+    "a number that is rounded",
+    ['{"process":0,"type":"invoke","f":"write","value":[9007199254740993]}'],
+    1,
+    "2^53",
+  ],
   [
     "a read that is invoked with a key",
     ['{"process":0,"type":"invoke","f":"read","value":[3,null]}'],
     1,
     "--independent",
   ],
-  ["a time that is no number", ['{"process":0,"type":"invoke","f":"read","time":"now"}'], 1, '"time" is "now"'],
+  [
+    "a time that is no number",
+    ['{"process":0,"type":"invoke","f":"read","time":"now"}'],
+    1,
+    '"time" is "now"',
+  ],
   ["an unknown function", ['{"process":0,"type":"invoke","f":"erase"}'], 1, 'unknown f "erase"'],
-  ["a completion without an invoke", ['{"process":0,"type":"ok","f":"read","value":1}'], 1, "without an invoke"],
+  [
+    "a completion without an invoke",
+    ['{"process":0,"type":"ok","f":"read","value":1}'],
+    1,
+    "without an invoke",
+  ],
   [
     "a second completion",
     [call, '{"process":0,"type":"info","f":"write"}', '{"process":0,"type":"ok","f":"write"}'],
@@ -44,10 +76,30 @@ test.each([
     2,
     "line 1 invoked write",
   ],
-  ["a completion on another key", [call, '{"process":0,"type":"ok","f":"write","key":"x"}'], 2, "no key"],
-  ["a write without a value", ['{"process":0,"type":"invoke","f":"write"}'], 1, "write has no value"],
-  ["an ok of another value", [call, '{"process":0,"type":"ok","f":"write","value":2}'], 2, "carries 2, but 1"],
-  ["a cas that is no pair", ['{"process":0,"type":"invoke","f":"cas","value":[1]}'], 1, "[expected, new]"],
+  [
+    "a completion on another key",
+    [call, '{"process":0,"type":"ok","f":"write","key":"x"}'],
+    2,
+    "no key",
+  ],
+  [
+    "a write without a value",
+    ['{"process":0,"type":"invoke","f":"write"}'],
+    1,
+    "write has no value",
+  ],
+  [
+    "an ok of another value",
+    [call, '{"process":0,"type":"ok","f":"write","value":2}'],
+    2,
+    "carries 2, but 1",
+  ],
+  [
+    "a cas that is no pair",
+    ['{"process":0,"type":"invoke","f":"cas","value":[1]}'],
+    1,
+    "[expected, new]",
+  ],
   [
     "a read that carries nothing",
     ['{"process":0,"type":"invoke","f":"read"}', '{"process":0,"type":"ok","f":"read"}'],
@@ -69,20 +121,33 @@ test.each([
 });
 
 test.each([
-  ["a delta that is no whole number", ['{"process":0,"type":"invoke","f":"add","value":0.5}'], "its delta"],
+  [
+    "a delta that is no whole number",
+    ['{"process":0,"type":"invoke","f":"add","value":0.5}'],
+    "its delta",
+  ],
   [
     "an add that returns no pair",
-    ['{"process":0,"type":"invoke","f":"add","value":1}', '{"process":0,"type":"ok","f":"add","value":1}'],
+    [
+      '{"process":0,"type":"invoke","f":"add","value":1}',
+      '{"process":0,"type":"ok","f":"add","value":1}',
+    ],
     "[delta, valueAfter]",
   ],
   [
     "an add that returns another delta",
-    ['{"process":0,"type":"invoke","f":"add","value":1}', '{"process":0,"type":"ok","f":"add","value":[2,2]}'],
+    [
+      '{"process":0,"type":"invoke","f":"add","value":1}',
+      '{"process":0,"type":"ok","f":"add","value":[2,2]}',
+    ],
     "delta 2, but 1",
   ],
   [
     "a read of a text",
-    ['{"process":0,"type":"invoke","f":"read"}', '{"process":0,"type":"ok","f":"read","value":"1"}'],
+    [
+      '{"process":0,"type":"invoke","f":"read"}',
+      '{"process":0,"type":"ok","f":"read","value":"1"}',
+    ],
     "whole number",
   ],
 ])("a counter's history with %s is refused", (_, lines, reason) => {
@@ -144,24 +209,33 @@ test("independent keys are read from the values, and errors without a pair are a
 
 test("an independent value that is no pair is refused", () => {
   const text = '{"process":0,"type":"invoke","f":"write","value":1}';
-  expect(refusal(() => parseHistory(text, register(), { independent: true })).reason).toContain("[key, value]");
+  expect(refusal(() => parseHistory(text, register(), { independent: true })).reason).toContain(
+    "[key, value]",
+  );
 });
 
 test("events may come as one list; an error names the position of the event", () => {
   const events = [{ process: 0, type: "invoke", f: "write", value: 1 }];
   expect(parseHistory(JSON.stringify(events, undefined, 2), register())).toEqual(events);
-  expect(refusal(() => parseHistory(JSON.stringify([...events, ...events]), register())).line).toBe(2);
+  expect(refusal(() => parseHistory(JSON.stringify([...events, ...events]), register())).line).toBe(
+    2,
+  );
 });
 
 function toLines(events: readonly object[]): string {
   return events.map((event) => JSON.stringify(event)).join("\n");
 }
 
-function refusal(run: () => unknown): { readonly code: string; readonly line: number; readonly reason: string } {
+function refusal(run: () => unknown): {
+  readonly code: string;
+  readonly line: number;
+  readonly reason: string;
+} {
   try {
     run();
   } catch (error) {
-    if (error instanceof HistoryError) return { code: error.code, line: error.line, reason: error.reason };
+    if (error instanceof HistoryError)
+      return { code: error.code, line: error.line, reason: error.reason };
     throw error;
   }
   throw new Error("it was not refused");

@@ -5,17 +5,38 @@ import { checkHistory, counter, type HistoryEvent, register, stringMap } from ".
 import { story } from "./support/story.ts";
 
 test("a stale read is not linearizable", () => {
-  const history = story("0 invoke write 1", "0 ok", "0 invoke write 2", "0 ok", "1 invoke read", "1 ok 1");
+  const history = story(
+    "0 invoke write 1",
+    "0 ok",
+    "0 invoke write 2",
+    "0 ok",
+    "1 invoke read",
+    "1 ok 1",
+  );
   expect(checkHistory(history, register()).verdict).toBe("not-linearizable");
 });
 
 test("a new value followed by the old one is not linearizable, even while the write is open", () => {
-  const history = story("0 invoke write 1", "1 invoke read", "1 ok 1", "2 invoke read", "2 ok null", "0 ok");
+  const history = story(
+    "0 invoke write 1",
+    "1 invoke read",
+    "1 ok 1",
+    "2 invoke read",
+    "2 ok null",
+    "0 ok",
+  );
   expect(checkHistory(history, register()).verdict).toBe("not-linearizable");
 });
 
 test("reads that overlap a write may see either value, in the order old, new", () => {
-  const history = story("0 invoke write 1", "1 invoke read", "1 ok null", "2 invoke read", "2 ok 1", "0 ok");
+  const history = story(
+    "0 invoke write 1",
+    "1 invoke read",
+    "1 ok null",
+    "2 invoke read",
+    "2 ok 1",
+    "0 ok",
+  );
   expect(checkHistory(history, register()).verdict).toBe("linearizable");
 });
 
@@ -61,7 +82,14 @@ test("a failed cas needs a moment at which the value differed", () => {
 });
 
 test("a lost update is not linearizable: two compare-and-sets of one value cannot both succeed", () => {
-  const history = story("0 invoke write 0", "0 ok", "1 invoke cas [0,1]", "2 invoke cas [0,2]", "1 ok", "2 ok");
+  const history = story(
+    "0 invoke write 0",
+    "0 ok",
+    "1 invoke cas [0,1]",
+    "2 invoke cas [0,2]",
+    "1 ok",
+    "2 ok",
+  );
   expect(checkHistory(history, register()).verdict).toBe("not-linearizable");
 });
 
@@ -106,7 +134,9 @@ test("five hundred unknown adds on a counter are decided in few steps", () => {
   const passes = story(...unknown, "0 invoke read", "0 ok 250", "0 invoke add 1", "0 ok [1,400]");
   const fails = story(...unknown, "0 invoke read", "0 ok 250", "0 invoke add 1", "0 ok [1,250]");
   expect(checkHistory(passes, counter(), { maxSteps: 5000 }).verdict).toBe("linearizable");
-  expect(checkHistory(fails, counter(), { maxSteps: 5000, shrinkMs: 0 }).verdict).toBe("not-linearizable");
+  expect(checkHistory(fails, counter(), { maxSteps: 5000, shrinkMs: 0 }).verdict).toBe(
+    "not-linearizable",
+  );
 });
 
 test("unknown adds of distinct powers of two are told apart by the value that was read", () => {
@@ -121,9 +151,17 @@ test("unknown adds of distinct powers of two are told apart by the value that wa
     "0 invoke read",
     `0 ok ${2 ** 40 - 1}`,
   );
-  const fails = story(...unknown, "0 invoke read", `0 ok ${2 ** 39 + 1}`, "0 invoke read", `0 ok ${2 ** 39 + 2}`);
+  const fails = story(
+    ...unknown,
+    "0 invoke read",
+    `0 ok ${2 ** 39 + 1}`,
+    "0 invoke read",
+    `0 ok ${2 ** 39 + 2}`,
+  );
   expect(checkHistory(passes, counter(), { maxSteps: 5000 }).verdict).toBe("linearizable");
-  expect(checkHistory(fails, counter(), { maxSteps: 5000, shrinkMs: 0 }).verdict).toBe("not-linearizable");
+  expect(checkHistory(fails, counter(), { maxSteps: 5000, shrinkMs: 0 }).verdict).toBe(
+    "not-linearizable",
+  );
 });
 
 test("a counter that falls back is refused without trying every sum of the unknown adds", () => {
@@ -132,7 +170,9 @@ test("a counter that falls back is refused without trying every sum of the unkno
     `${index + 10} info`,
   ]).flat();
   const history = story(...unknown, "0 invoke read", "0 ok 100", "0 invoke read", "0 ok 99");
-  expect(checkHistory(history, counter(), { maxSteps: 50_000, shrinkMs: 0 }).verdict).toBe("not-linearizable");
+  expect(checkHistory(history, counter(), { maxSteps: 50_000, shrinkMs: 0 }).verdict).toBe(
+    "not-linearizable",
+  );
 });
 
 test("twenty unknown appends do not make a search of every order", () => {
@@ -143,16 +183,29 @@ test("twenty unknown appends do not make a search of every order", () => {
   const passes = story(...unknown, "0 invoke get", '0 ok "7.3.19."');
   const fails = story(...unknown, "0 invoke get", '0 ok "7.3.7."');
   expect(checkHistory(passes, stringMap(), { maxSteps: 5000 }).verdict).toBe("linearizable");
-  expect(checkHistory(fails, stringMap(), { maxSteps: 50_000, shrinkMs: 0 }).verdict).toBe("not-linearizable");
+  expect(checkHistory(fails, stringMap(), { maxSteps: 50_000, shrinkMs: 0 }).verdict).toBe(
+    "not-linearizable",
+  );
 });
 
 test("a string map tells appends that were lost from appends that were ordered otherwise", () => {
   const read = (value: string): readonly HistoryEvent[] =>
-    story('0 invoke append "a"', '1 invoke append "b"', "0 ok", "1 ok", "2 invoke get", `2 ok "${value}"`);
+    story(
+      '0 invoke append "a"',
+      '1 invoke append "b"',
+      "0 ok",
+      "1 ok",
+      "2 invoke get",
+      `2 ok "${value}"`,
+    );
   expect(checkHistory(read("ba"), stringMap()).verdict).toBe("linearizable");
   expect(checkHistory(read("b"), stringMap()).verdict).toBe("not-linearizable");
 });
 
 test("an empty history is linearizable", () => {
-  expect(checkHistory([], register())).toMatchObject({ verdict: "linearizable", operations: 0, keys: 0 });
+  expect(checkHistory([], register())).toMatchObject({
+    verdict: "linearizable",
+    operations: 0,
+    keys: 0,
+  });
 });

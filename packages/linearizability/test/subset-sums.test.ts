@@ -8,7 +8,9 @@ import { seeded } from "./support/random.ts";
 test("every choice of deltas is found once, whatever their signs", () => {
   for (let seed = 1; seed <= 500; seed += 1) {
     const random = seeded(seed);
-    const deltas = Array.from({ length: random.below(8) }, () => random.below(9) - 3).filter((delta) => delta !== 0);
+    const deltas = Array.from({ length: random.below(8) }, () => random.below(9) - 3).filter(
+      (delta) => delta !== 0,
+    );
     const sum = random.below(12) - 2;
     expect(choices(sum, deltas), `seed ${seed}`).toEqual(choicesByTryingAll(sum, deltas));
   }
@@ -24,12 +26,18 @@ test("equal deltas are counted, not permuted", () => {
 });
 
 test("a sum out of reach is refused without trying every subset", () => {
-  const ways = subsetsWithSum(1001, adds(Array.from({ length: 60 }, (_, index) => 2 * (index + 1))), deltaOf);
+  const ways = subsetsWithSum(
+    1001,
+    adds(Array.from({ length: 60 }, (_, index) => 2 * (index + 1))),
+    deltaOf,
+  );
   expect([...ways].filter((way) => way !== undefined)).toEqual([]);
 });
 
 function choices(sum: number, deltas: readonly number[]): readonly string[] {
-  const ways = [...subsetsWithSum(sum, adds(deltas), deltaOf)].flatMap((way) => (way === undefined ? [] : [way]));
+  const ways = [...subsetsWithSum(sum, adds(deltas), deltaOf)].flatMap((way) =>
+    way === undefined ? [] : [way],
+  );
   return ways.map((way) => nameOf(way.map(deltaOf))).toSorted();
 }
 
@@ -37,7 +45,9 @@ function choicesByTryingAll(sum: number, deltas: readonly number[]): readonly st
   const subsets = Array.from({ length: 2 ** deltas.length }, (_, bits) =>
     deltas.filter((__, at) => (bits >> at) % 2 === 1),
   );
-  const fitting = subsets.filter((subset) => subset.reduce((total, each) => total + each, 0) === sum);
+  const fitting = subsets.filter(
+    (subset) => subset.reduce((total, each) => total + each, 0) === sum,
+  );
   return [...new Set(fitting.map(nameOf))].toSorted();
 }
 

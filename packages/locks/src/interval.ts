@@ -33,6 +33,8 @@ export function oncePer(locks: Locks, options: PeriodOptions, work: Work): () =>
     const dueAt = Math.floor((locks.clock.wallTime() + EARLY_MS) / everyMs) * everyMs;
     if (dueAt === latestDueAt) return;
     latestDueAt = dueAt;
-    await locks.runOnce(name, { ...job, dueAt, previousDueAt: dueAt - everyMs }, work).catch(onError);
+    await locks
+      .runOnce(name, { ...job, dueAt, previousDueAt: dueAt - everyMs }, work)
+      .catch(onError);
   };
 }

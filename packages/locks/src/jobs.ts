@@ -1,7 +1,13 @@
 // The rules of jobs that run once. A job stores its latest due time and starts only later ones. Each run holds a lock of its own:
 // if that lock ends before the run has finished, the run was interrupted.
 
-import { type Context, type ReadableTables, refusal, table, type WritableTables } from "@quorate/state";
+import {
+  type Context,
+  type ReadableTables,
+  refusal,
+  table,
+  type WritableTables,
+} from "@quorate/state";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueOf, queueTables, release } from "./queue.ts";
 
@@ -15,7 +21,11 @@ export type IncompleteRun =
 /** A row of the table of jobs. */
 export type Job = {
   readonly latestDueAt: number;
-  readonly running: readonly { readonly dueAt: number; readonly owner: string; readonly id: string }[];
+  readonly running: readonly {
+    readonly dueAt: number;
+    readonly owner: string;
+    readonly id: string;
+  }[];
   /** `foundAt` is the due time of the run that detected it. */
   readonly incomplete: readonly { readonly run: IncompleteRun; readonly foundAt: number }[];
   /** The latest due time that has finished. Its owner has reported everything that was detected until then. */
@@ -41,12 +51,19 @@ export function lockOfRun(name: string, dueAt: number): string {
 /** Grants a due time to its first caller, who may repeat the call. Also returns the incomplete runs that the caller must report. */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
   const { name, id, dueAt } = input;
-  if (dueAt > context.now + MAX_AHEAD_MS) throw refusal("QUORATE_CLOCK_AHEAD", { dueAt, now: context.now });
+  if (dueAt > context.now + MAX_AHEAD_MS)
+    throw refusal("QUORATE_CLOCK_AHEAD", { dueAt, now: context.now });
   const known = tables.lockJobs.get(name);
-  const job = known === undefined || dueAt > known.latestDueAt ? addRun(tables, input, context) : known;
+  const job =
+    known === undefined || dueAt > known.latestDueAt ? addRun(tables, input, context) : known;
   if (!job.running.some((run) => run.id === id && run.dueAt === dueAt)) return {};
-  const incomplete = job.incomplete.filter(({ foundAt }) => foundAt > job.finishedDueAt).map(({ run }) => run);
-  return { ...acquire(tables, { ...input, name: lockOfRun(name, dueAt), waits: false }, context), incomplete };
+  const incomplete = job.incomplete
+    .filter(({ foundAt }) => foundAt > job.finishedDueAt)
+    .map(({ run }) => run);
+  return {
+    ...acquire(tables, { ...input, name: lockOfRun(name, dueAt), waits: false }, context),
+    incomplete,
+  };
 }
 
 /** Records the end of a run and releases its lock. */
@@ -55,29 +72,46 @@ export function finishRun(tables: Writable, { name, id }: ClaimName, context: Co
   const run = job?.running.find((each) => each.id === id);
   if (job === undefined || run === undefined) return;
   const running = job.running.filter((each) => each !== run);
-  tables.lockJobs.set(name, { ...job, running, finishedDueAt: Math.max(job.finishedDueAt, run.dueAt) });
+  tables.lockJobs.set(name, {
+    ...job,
+    running,
+    finishedDueAt: Math.max(job.finishedDueAt, run.dueAt),
+  });
   release(tables, { name: lockOfRun(name, run.dueAt), id }, context);
 }
 
 /** Separates the unfinished runs that still hold their lock from the others. */
 export function runsOf(tables: Readable, name: string, context: Context) {
   const all = tables.lockJobs.get(name)?.running ?? [];
-  const running = all.filter(({ id, dueAt }) => queueOf(tables, lockOfRun(name, dueAt), context)[0]?.id === id);
+  const running = all.filter(
+    ({ id, dueAt }) => queueOf(tables, lockOfRun(name, dueAt), context)[0]?.id === id,
+  );
   const interrupted = all
     .filter((run) => !running.includes(run))
     .map(({ dueAt, owner }): IncompleteRun => ({ reason: "interrupted", dueAt, owner }));
   return { running, interrupted };
 }
 
-function addRun(tables: Writable, { name, id, owner, dueAt, previousDueAt }: StartInput, context: Context): Job {
-  const { latestDueAt = dueAt, incomplete = [], finishedDueAt = 0 } = tables.lockJobs.get(name) ?? {};
+function addRun(
+  tables: Writable,
+  { name, id, owner, dueAt, previousDueAt }: StartInput,
+  context: Context,
+): Job {
+  const {
+    latestDueAt = dueAt,
+    incomplete = [],
+    finishedDueAt = 0,
+  } = tables.lockJobs.get(name) ?? {};
   const { running, interrupted: found } = runsOf(tables, name, context);
   if (running.length >= MAX_RUNNING) throw refusal("QUORATE_BUSY", { maxRunning: MAX_RUNNING });
-  if (previousDueAt > latestDueAt) found.push({ reason: "missed", dueAt: previousDueAt, after: latestDueAt });
+  if (previousDueAt > latestDueAt)
+    found.push({ reason: "missed", dueAt: previousDueAt, after: latestDueAt });
   const job = {
     latestDueAt: dueAt,
     running: [...running, { dueAt, owner, id }],
-    incomplete: [...incomplete, ...found.map((run) => ({ run, foundAt: dueAt }))].slice(-MAX_INCOMPLETE),
+    incomplete: [...incomplete, ...found.map((run) => ({ run, foundAt: dueAt }))].slice(
+      -MAX_INCOMPLETE,
+    ),
     finishedDueAt,
   };
   tables.lockJobs.set(name, job);

@@ -21,7 +21,11 @@ export type LocksCaller = {
   readonly id?: string;
 };
 
-export type LeaseParts = { readonly caller: LocksCaller; readonly clock: Clock; readonly maxClockDrift: number };
+export type LeaseParts = {
+  readonly caller: LocksCaller;
+  readonly clock: Clock;
+  readonly maxClockDrift: number;
+};
 
 const RENEWALS_PER_TTL = 3;
 /** Most locks are released sooner, and need no watch. */
@@ -89,7 +93,9 @@ export class Lease {
     this.#cancelExpiry();
     this.#wake();
     const { name } = this.claim;
-    this.#ending.abort(new QuorateError({ code, message: `lock "${name}": ${reason}`, details: { name }, cause }));
+    this.#ending.abort(
+      new QuorateError({ code, message: `lock "${name}": ${reason}`, details: { name }, cause }),
+    );
   }
 
   /** Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires. */
@@ -97,12 +103,17 @@ export class Lease {
     this.end("QUORATE_LOCK_LOST", "released");
     const { call, signal } = this.#parts.caller;
     const { name, id } = this.claim;
-    this.#released ??= signal.aborted ? Promise.resolve() : call.locks.release({ name, id }).catch(() => {});
+    this.#released ??= signal.aborted
+      ? Promise.resolve()
+      : call.locks.release({ name, id }).catch(() => {});
     return this.#released;
   }
 
   /** Asks until the lock is granted or denied. Tolerates temporary failures for `patienceMs`. */
-  async obtain<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
+  async obtain<G extends Grant>(
+    ask: (bounds: Bounds) => Promise<G>,
+    patienceMs: number,
+  ): Promise<G> {
     const { ttlMs } = this.claim;
     for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
       const { answer, leftMs } = await this.send(ask, patienceMs);
@@ -114,11 +125,16 @@ export class Lease {
         return answer;
       } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
         this.#extend(leftMs);
-        this.#keep(answer.token).catch((error: unknown) => this.end("QUORATE_LOCK_LOST", "its renewal failed", error));
+        this.#keep(answer.token).catch((error: unknown) =>
+          this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
+        );
         return answer;
       } else lateGrants += 1;
     }
-    this.end("QUORATE_LOCK_LOST", `the cluster answers too slowly for a time to live of ${ttlMs} ms`);
+    this.end(
+      "QUORATE_LOCK_LOST",
+      `the cluster answers too slowly for a time to live of ${ttlMs} ms`,
+    );
     throw this.signal.reason;
   }
 
@@ -127,7 +143,11 @@ export class Lease {
     const { clock, maxClockDrift } = this.#parts;
     const { signal, claim } = this;
     const giveUpMs = clock.now() + patienceMs;
-    for (let pauseMs = MIN_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS)) {
+    for (
+      let pauseMs = MIN_PAUSE_MS;
+      ;
+      pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS)
+    ) {
       signal.throwIfAborted();
       this.#hasNews = false;
       const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
@@ -138,7 +158,8 @@ export class Lease {
         return { answer, leftMs };
       } catch (error) {
         signal.throwIfAborted();
-        const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
+        const isTemporary =
+          isQuorateError(error) && (error.retryable || error.outcome === "unknown");
         if (!isTemporary || clock.now() >= giveUpMs) throw error;
         this.#lastError = error;
       }
@@ -149,12 +170,15 @@ export class Lease {
   async #keep(token: number): Promise<void> {
     const { caller, maxClockDrift } = this.#parts;
     const { name, id, ttlMs } = this.claim;
-    const untilRenewalMs = () => (this.#leftMs?.() ?? 0) - ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
+    const untilRenewalMs = () =>
+      (this.#leftMs?.() ?? 0) - ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
     await this.#pause(Math.min(WATCH_AFTER_MS, untilRenewalMs()));
     while (this.check()) {
       void this.#watch();
       await this.#pauseUnlessNews(untilRenewalMs());
-      const { answer, leftMs } = await this.send((bounds) => caller.call.locks.renew({ name, id, token }, bounds));
+      const { answer, leftMs } = await this.send((bounds) =>
+        caller.call.locks.renew({ name, id, token }, bounds),
+      );
       if (answer) this.#extend(leftMs);
       else this.end("QUORATE_LOCK_LOST", "revoked");
     }
@@ -178,7 +202,10 @@ export class Lease {
     this.#isWatching = true;
     const { name, id } = this.claim;
     try {
-      for await (const isFirst of this.#parts.caller.watch.locks.isFirst({ name, id }, { signal: this.signal })) {
+      for await (const isFirst of this.#parts.caller.watch.locks.isFirst(
+        { name, id },
+        { signal: this.signal },
+      )) {
         if (isFirst === (this.#leftMs !== undefined)) continue;
         this.#hasNews = true;
         this.#wake();
@@ -209,5 +236,7 @@ function countdown(clock: Clock, ms: number): () => number {
 }
 
 function randomId(): string {
-  return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) => part.toString(36).padStart(7, "0")).join("");
+  return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) =>
+    part.toString(36).padStart(7, "0"),
+  ).join("");
 }

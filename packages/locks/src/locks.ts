@@ -63,7 +63,9 @@ const shapes = {
   }),
   locks: object<LocksOptions>({
     owner: optional(inputs.text),
-    maxClockDrift: optional(is("from 0 to 0.5", (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5)),
+    maxClockDrift: optional(
+      is("from 0 to 0.5", (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5),
+    ),
     clock: optional(shape.port("Clock", "now", "wallTime", "schedule")),
   }),
   lock: object<LockOptions>({ ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) }),
@@ -127,7 +129,8 @@ export class Locks {
       const unlink = link(lease, options.signal);
       try {
         yield await this.#wait(lease);
-        if (lease.check()) await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+        if (lease.check())
+          await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
       } catch (error) {
         if (!isOver()) throw error;
       } finally {
@@ -146,7 +149,12 @@ export class Locks {
     checkArgument(inputs.jobName, "name", name);
     checkArgument(shapes.run, "options", options);
     checkArgument(callback, "work", work);
-    const { dueAt, previousDueAt = 0, ttlMs = DEFAULT_TTL_MS, onIncomplete = printIncomplete } = options;
+    const {
+      dueAt,
+      previousDueAt = 0,
+      ttlMs = DEFAULT_TTL_MS,
+      onIncomplete = printIncomplete,
+    } = options;
     const { startRun, finishRun } = this.#parts.caller.call.locks;
     const lease = this.#lease(lockOfRun(name, dueAt), { ttlMs });
     const input = { ...lease.claim, name, dueAt, previousDueAt };
@@ -170,7 +178,12 @@ export class Locks {
   async inspect(name: string) {
     checkArgument(inputs.text, "name", name);
     const lock = await this.#checked(this.#parts.caller.read.locks.get(name));
-    return lock && { ...lock, remainingMs: Math.max(0, Math.round(lock.expiresAt - this.clock.wallTime())) };
+    return (
+      lock && {
+        ...lock,
+        remainingMs: Math.max(0, Math.round(lock.expiresAt - this.clock.wallTime())),
+      }
+    );
   }
 
   /** Returns the latest due time of a job, its running runs and its last 32 incomplete ones; undefined if it never ran. */
@@ -184,7 +197,10 @@ export class Locks {
    * `immediately` it passes on at once, possibly before the signal aborts. Returns false if the lock was free.
    * A service requires the role `admin`.
    */
-  async revoke(name: string, { immediately = false }: { readonly immediately?: boolean } = {}): Promise<boolean> {
+  async revoke(
+    name: string,
+    { immediately = false }: { readonly immediately?: boolean } = {},
+  ): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
     return this.#checked(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
@@ -192,7 +208,11 @@ export class Locks {
   #lease(name: string, options: LockOptions): Lease {
     checkArgument(inputs.text, "name", name);
     checkArgument(shapes.lock, "options", options);
-    return new Lease(this.#parts, { name, owner: this.#owner, ttlMs: options.ttlMs ?? DEFAULT_TTL_MS });
+    return new Lease(this.#parts, {
+      name,
+      owner: this.#owner,
+      ttlMs: options.ttlMs ?? DEFAULT_TTL_MS,
+    });
   }
 
   async #wait(lease: Lease, signal?: AbortSignal): Promise<Lock> {
@@ -201,7 +221,11 @@ export class Locks {
     return lock;
   }
 
-  async #acquire(lease: Lease, waits: boolean, signal: AbortSignal | undefined): Promise<Lock | undefined> {
+  async #acquire(
+    lease: Lease,
+    waits: boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<Lock | undefined> {
     const unlink = link(lease, signal);
     const { acquire } = this.#parts.caller.call.locks;
     const patienceMs = waits ? Infinity : TRY_PATIENCE_MS;
@@ -209,7 +233,13 @@ export class Locks {
     const { token } = await this.#obtained(lease, asking.finally(unlink));
     if (token === undefined) return undefined;
     const release = () => this.#checked(lease.release());
-    return { name: lease.claim.name, token, signal: lease.signal, release, [Symbol.asyncDispose]: release };
+    return {
+      name: lease.claim.name,
+      token,
+      signal: lease.signal,
+      release,
+      [Symbol.asyncDispose]: release,
+    };
   }
 
   /** A call that failed may have left a claim behind. */

@@ -10,7 +10,11 @@ import type { Locks, Work } from "./locks.ts";
  */
 export function OncePer(options: Omit<PeriodOptions, "onError">) {
   checkArgument(shape.object({ name: shape.text, everyMs: shape.number }), "options", options);
-  return (_prototype: { readonly locks: Locks }, _name: string | symbol, descriptor: PropertyDescriptor): void => {
+  return (
+    _prototype: { readonly locks: Locks },
+    _name: string | symbol,
+    descriptor: PropertyDescriptor,
+  ): void => {
     const method = descriptor.value as Work; // the decorated method
     const onError = (error: unknown): never => {
       throw error;

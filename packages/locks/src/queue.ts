@@ -1,7 +1,14 @@
 // The rules of a lock. A lock is a queue of claims in the order of their arrival, and the first claim holds it. A claim expires
 // unless it is renewed. Expiry needs no timer: the next command on the lock removes expired claims.
 
-import { type Context, type ReadableTables, refusal, table, TIME_STEP_MS, type WritableTables } from "@quorate/state";
+import {
+  type Context,
+  type ReadableTables,
+  refusal,
+  table,
+  TIME_STEP_MS,
+  type WritableTables,
+} from "@quorate/state";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 
 /** The place of one caller in the queue of a lock. */
@@ -41,12 +48,20 @@ export function remainingMs(claim: Claim, { term, termMs }: Context): number {
 }
 
 /** Returns the claims on a lock that have not expired. */
-export function queueOf({ lockQueues }: Readable, name: string, context: Context): readonly Claim[] {
+export function queueOf(
+  { lockQueues }: Readable,
+  name: string,
+  context: Context,
+): readonly Claim[] {
   return (lockQueues.get(name) ?? []).filter((claim) => remainingMs(claim, context) > 0);
 }
 
 /** Adds a claim or renews it, and gives it a token if it is the first. */
-export function acquire(tables: Writable, input: ClaimInput & { readonly waits: boolean }, context: Context): Grant {
+export function acquire(
+  tables: Writable,
+  input: ClaimInput & { readonly waits: boolean },
+  context: Context,
+): Grant {
   const { name, id, owner, ttlMs, waits } = input;
   sweep(tables, context);
   const queue = queueOf(tables, name, context);
@@ -65,7 +80,11 @@ export function acquire(tables: Writable, input: ClaimInput & { readonly waits: 
 }
 
 /** Gives the holder its full time again. Unlike `acquire`, it never grants a lock that was lost. */
-export function renew(tables: Writable, { name, id, token }: ClaimName & { readonly token: number }, context: Context) {
+export function renew(
+  tables: Writable,
+  { name, id, token }: ClaimName & { readonly token: number },
+  context: Context,
+) {
   const [first, ...others] = queueOf(tables, name, context);
   if (first?.id !== id || first.token !== token || first.isRevoked) return false;
   store(tables, name, [{ ...first, term: context.term, termMs: context.termMs }, ...others]);
@@ -81,7 +100,11 @@ export function release(tables: Writable, { name, id }: ClaimName, context: Cont
 export type RevokeInput = { readonly name: string; readonly immediately?: boolean };
 
 /** Rejects further renewals of the holder. It keeps its place until it has stopped or expired, unless `immediately` is set. */
-export function revoke(tables: Writable, { name, immediately }: RevokeInput, context: Context): boolean {
+export function revoke(
+  tables: Writable,
+  { name, immediately }: RevokeInput,
+  context: Context,
+): boolean {
   const [first, ...others] = queueOf(tables, name, context);
   if (first === undefined) return false;
   store(tables, name, immediately === true ? others : [{ ...first, isRevoked: true }, ...others]);
@@ -89,7 +112,10 @@ export function revoke(tables: Writable, { name, immediately }: RevokeInput, con
 }
 
 /** Makes all later tokens larger than a number. Returns the counter. */
-export function raiseTokens({ lockCounters }: Writable, { above }: { readonly above: number }): number {
+export function raiseTokens(
+  { lockCounters }: Writable,
+  { above }: { readonly above: number },
+): number {
   const counter = Math.max(lockCounters.get("token") ?? 0, above);
   lockCounters.set("token", counter);
   return counter;
@@ -100,7 +126,10 @@ export function raiseTokens({ lockCounters }: Writable, { above }: { readonly ab
  * cluster may have passed them on.
  */
 export function onRestore(tables: Writable, restoredAt: number, { now }: Context): void {
-  const latest = Math.max(tables.lockCounters.get("token") ?? 0, Math.max(now, restoredAt) * TOKENS_PER_MS);
+  const latest = Math.max(
+    tables.lockCounters.get("token") ?? 0,
+    Math.max(now, restoredAt) * TOKENS_PER_MS,
+  );
   // The last term separates two restores of one backup, also if their clocks are behind it.
   const raised = latest + RESTORE_MARGIN_MS * TOKENS_PER_MS + restoredAt * RESTORED_TOKENS_PER_MS;
   raiseTokens(tables, { above: Math.min(raised, MAX_TOKEN_FLOOR) });
@@ -112,7 +141,9 @@ export function onRestore(tables: Writable, restoredAt: number, { now }: Context
 /** A token is at least the time of the log, so the time bounds the tokens that a lost cluster has issued. */
 function nextToken(tables: Writable, { now }: Context): number {
   const next = (tables.lockCounters.get("token") ?? 0) + 1;
-  return raiseTokens(tables, { above: Math.max(next, Math.min(now * TOKENS_PER_MS, MAX_TOKEN_FLOOR)) });
+  return raiseTokens(tables, {
+    above: Math.max(next, Math.min(now * TOKENS_PER_MS, MAX_TOKEN_FLOOR)),
+  });
 }
 
 function store({ lockQueues }: Writable, name: string, queue: readonly Claim[]): void {
@@ -125,7 +156,9 @@ function store({ lockQueues }: Writable, name: string, queue: readonly Claim[]):
 function sweep(tables: Writable, context: Context): void {
   const { lockQueues, lockCounters } = tables;
   if (lockQueues.size < 64 + 2 * (lockCounters.get("sizeAfterSweep") ?? 0)) return;
-  const expired = [...lockQueues.entries()].filter(([name]) => queueOf(tables, name, context).length === 0);
+  const expired = [...lockQueues.entries()].filter(
+    ([name]) => queueOf(tables, name, context).length === 0,
+  );
   for (const [name] of expired) lockQueues.delete(name);
   lockCounters.set("sizeAfterSweep", lockQueues.size);
 }

@@ -44,7 +44,9 @@ test("when all disks vanish, a new cluster forms without the data, and tokens st
   await settle(a.locks.runOnce("job", run, work));
   const { token } = await settle(a.locks.acquire("x"));
   await settle(Promise.all(all.map(({ node }) => node.close())));
-  const [{ locks }] = await settle(Promise.all([startMember("a"), startMember("b"), startMember("c")]));
+  const [{ locks }] = await settle(
+    Promise.all([startMember("a"), startMember("b"), startMember("c")]),
+  );
   expect((await settle(locks.acquire("x"))).token).toBeGreaterThan(token);
   expect(await settle(locks.runOnce("job", run, work))).toBe(true);
 });

@@ -25,7 +25,12 @@ async function startNest(locks: Locks, work: Work, decorators: readonly unknown[
   }
   // The compiler emits these calls for decorators.
   const method = Object.getOwnPropertyDescriptor(Reports.prototype, "report");
-  const decorated = Reflect.decorate(decorators as MethodDecorator[], Reports.prototype, "report", method);
+  const decorated = Reflect.decorate(
+    decorators as MethodDecorator[],
+    Reports.prototype,
+    "report",
+    method,
+  );
   Object.defineProperty(Reports.prototype, "report", decorated);
   class App {
     readonly name = "app";
@@ -50,27 +55,41 @@ const schedulers: Record<string, (locks: Locks, work: Work) => unknown> = {
     const guard = oncePer(locks, { name, everyMs }, work);
     return setInterval(() => void guard(), 1600);
   },
-  "@nestjs/schedule": (locks, work) => startNest(locks, work, [NestCron(pattern), OncePer({ name, everyMs })]),
+  "@nestjs/schedule": (locks, work) =>
+    startNest(locks, work, [NestCron(pattern), OncePer({ name, everyMs })]),
   "@nestjs/schedule below the guard": (locks, work) =>
     startNest(locks, work, [OncePer({ name, everyMs }), NestCron(pattern)]),
 };
 
-test.each(Object.entries(schedulers))("three instances with %s run each due time once", async (_name, scheduler) => {
-  const { a, all } = await startCluster();
-  const started: number[] = [];
-  for (const { locks } of all) await scheduler(locks, ({ dueAt }) => started.push(dueAt - start));
-  await pass(9000);
-  expect(started).toEqual([4000, 6000, 8000, 10_000]);
-  expect(await settle(a.locks.inspectJob(name))).toEqual({ latestDueAt: start + 10_000, running: [], incomplete: [] });
-});
+test.each(Object.entries(schedulers))(
+  "three instances with %s run each due time once",
+  async (_name, scheduler) => {
+    const { a, all } = await startCluster();
+    const started: number[] = [];
+    for (const { locks } of all) await scheduler(locks, ({ dueAt }) => started.push(dueAt - start));
+    await pass(9000);
+    expect(started).toEqual([4000, 6000, 8000, 10_000]);
+    expect(await settle(a.locks.inspectJob(name))).toEqual({
+      latestDueAt: start + 10_000,
+      running: [],
+      incomplete: [],
+    });
+  },
+);
 
 test("a run whose owner is cut off is not repeated, and the next run reports it and the missed due times", async () => {
   const { a, b } = await startCluster();
   const [onIncomplete, work] = [vi.fn<(run: object) => void>(), vi.fn<() => void>()];
-  const run = (dueAt: number) => settle(a.locks.runOnce(name, { dueAt, previousDueAt: dueAt - 1, onIncomplete }, work));
+  const run = (dueAt: number) =>
+    settle(a.locks.runOnce(name, { dueAt, previousDueAt: dueAt - 1, onIncomplete }, work));
   await settle(b.locks.runOnce(name, { dueAt: 1, ttlMs: 1000 }, b.isolate));
   await pass(500);
-  expect([await run(1), await run(4), await run(3), await run(5)]).toEqual([false, true, false, true]);
+  expect([await run(1), await run(4), await run(3), await run(5)]).toEqual([
+    false,
+    true,
+    false,
+    true,
+  ]);
   expect(onIncomplete.mock.calls.flat()).toEqual([
     { name, reason: "interrupted", dueAt: 1, owner: "b" },
     { name, reason: "missed", after: 1, dueAt: 3 },
@@ -81,5 +100,9 @@ test("a run that throws passes its error on and is finished", async () => {
   const { a } = await startCluster();
   const failing = a.locks.runOnce(name, { dueAt: 1 }, () => Promise.reject(new Error("no paper")));
   await expect(settle(failing)).rejects.toThrow("no paper");
-  expect(await settle(a.locks.inspectJob(name))).toEqual({ latestDueAt: 1, running: [], incomplete: [] });
+  expect(await settle(a.locks.inspectJob(name))).toEqual({
+    latestDueAt: 1,
+    running: [],
+    incomplete: [],
+  });
 });

@@ -46,7 +46,10 @@ test.each([1, 2, 3, 4, 5].flatMap((seed) => [["a", seed] as const, ["b", seed] a
   async (id, seed) => {
     const cluster = await startCluster(seed);
     const aborted = vi.fn<() => void>();
-    (await settle(cluster[id].locks.acquire("x", { ttlMs }))).signal.addEventListener("abort", aborted);
+    (await settle(cluster[id].locks.acquire("x", { ttlMs }))).signal.addEventListener(
+      "abort",
+      aborted,
+    );
     const next = cluster.c.locks.acquire("x", { ttlMs }).then(() => aborted.mock.calls.length);
     await pass(190 * seed);
     cluster[id].isolate();
@@ -67,16 +70,19 @@ test("a holder keeps its lock when the leader fails, and the new leader's clock 
   expect([lock.signal.aborted, await settle(c.locks.tryAcquire("x"))]).toEqual([false, undefined]);
 });
 
-test.each([HOUR_MS, -HOUR_MS])("setting the leader's clock by %i ms does not change an expiry", async (stepMs) => {
-  const { a, b, c } = await startCluster();
-  await settle(b.locks.acquire("x", { ttlMs }));
-  b.isolate();
-  a.ahead.wallMs = stepMs;
-  await pass(ttlMs - 100);
-  expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
-  await pass(300);
-  expect(await settle(c.locks.tryAcquire("x"))).toBeDefined();
-});
+test.each([HOUR_MS, -HOUR_MS])(
+  "setting the leader's clock by %i ms does not change an expiry",
+  async (stepMs) => {
+    const { a, b, c } = await startCluster();
+    await settle(b.locks.acquire("x", { ttlMs }));
+    b.isolate();
+    a.ahead.wallMs = stepMs;
+    await pass(ttlMs - 100);
+    expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
+    await pass(300);
+    expect(await settle(c.locks.tryAcquire("x"))).toBeDefined();
+  },
+);
 
 test("a new leader grants the full time again, counted from its election", async () => {
   const { a, b, c } = await startCluster();
@@ -105,29 +111,37 @@ test("a leader that returns writes the time before its first grant", async () =>
   expect(await settle(a.locks.tryAcquire("x"))).toBeUndefined();
 });
 
-test.each(["monotonicMs", "wallMs"] as const)("after a gap in %s, signals abort without a timer", async (clock) => {
-  const { b } = await startCluster();
-  const [x, y, z] = await settle(Promise.all(["x", "y", "z"].map((name) => b.locks.acquire(name, { ttlMs }))));
-  const aborted = vi.fn<() => void>();
-  z?.signal.addEventListener("abort", aborted);
-  b.ahead[clock] = ttlMs;
-  expect(x?.signal.aborted).toBe(true);
-  expect(() => y?.signal.throwIfAborted()).toThrow("not renewed within");
-  expect(
-    await settle(
-      locks(b.node)
-        .inspect("other")
-        .then(() => aborted.mock.calls.length),
-    ),
-  ).toBe(1);
-});
+test.each(["monotonicMs", "wallMs"] as const)(
+  "after a gap in %s, signals abort without a timer",
+  async (clock) => {
+    const { b } = await startCluster();
+    const [x, y, z] = await settle(
+      Promise.all(["x", "y", "z"].map((name) => b.locks.acquire(name, { ttlMs }))),
+    );
+    const aborted = vi.fn<() => void>();
+    z?.signal.addEventListener("abort", aborted);
+    b.ahead[clock] = ttlMs;
+    expect(x?.signal.aborted).toBe(true);
+    expect(() => y?.signal.throwIfAborted()).toThrow("not renewed within");
+    expect(
+      await settle(
+        locks(b.node)
+          .inspect("other")
+          .then(() => aborted.mock.calls.length),
+      ),
+    ).toBe(1);
+  },
+);
 
 test("a revoked lock aborts at once, and passes on when its holder has released it", async () => {
   const { a, b } = await startCluster();
   const lock = await settle(b.locks.acquire("x", { ttlMs: HOUR_MS }));
   expect(await settle(a.locks.revoke("x"))).toBe(true);
   await pass(300);
-  expect(lock.signal.reason).toMatchObject({ code: "QUORATE_LOCK_LOST", message: 'lock "x": revoked' });
+  expect(lock.signal.reason).toMatchObject({
+    code: "QUORATE_LOCK_LOST",
+    message: 'lock "x": revoked',
+  });
   expect(await settle(a.locks.tryAcquire("x"))).toBeUndefined();
   await settle(lock.release());
   expect(await settle(a.locks.tryAcquire("x"))).toBeDefined();

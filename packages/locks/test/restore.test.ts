@@ -1,7 +1,13 @@
 // Tokens and locks in a cluster that is restored from a backup, or recovered from the disk of one member.
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
-import { type Beginning, beginFromSnapshot, readBeginning, startNode, writeNewCluster } from "@quorate/node";
+import {
+  type Beginning,
+  beginFromSnapshot,
+  readBeginning,
+  startNode,
+  writeNewCluster,
+} from "@quorate/node";
 import { beforeEach, expect, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
 import { pass, settle, start } from "./support/cluster.ts";
@@ -19,7 +25,8 @@ async function startAt(now: number, beginning?: Beginning) {
   vi.setSystemTime(now);
   const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
-  if (beginning !== undefined) await settle(writeNewCluster(beginning, { clusterId: "test", nodeId: "a" }, stores()));
+  if (beginning !== undefined)
+    await settle(writeNewCluster(beginning, { clusterId: "test", nodeId: "a" }, stores()));
   const { storage, snapshots: store } = stores();
   const place = {
     id: "a",
@@ -28,7 +35,9 @@ async function startAt(now: number, beginning?: Beginning) {
     snapshots: { store },
     transport: memoryNetwork().transport("a"),
   };
-  const node = await settle(startNode({ cluster: "test", state: { locks: locks.state }, ...place }));
+  const node = await settle(
+    startNode({ cluster: "test", state: { locks: locks.state }, ...place }),
+  );
   await settle(node.ready());
   const take = async (name: string) => (await locks(node).acquire(name)).token;
   return {
@@ -50,12 +59,16 @@ async function startAt(now: number, beginning?: Beginning) {
     /** Returns a copy of the disk, as a member has it that receives nothing from now on. */
     copyDisk(): Promise<Beginning> {
       const copy = structuredClone(disk);
-      return settle(readBeginning({ storage: memoryLogStorage(copy), snapshots: memorySnapshotStore(copy) }));
+      return settle(
+        readBeginning({ storage: memoryLogStorage(copy), snapshots: memorySnapshotStore(copy) }),
+      );
     },
     /** Grants 100 locks at a time of its clock, and stops. Returns the highest token. */
     async loseAt(lostAt: number): Promise<number> {
       vi.setSystemTime(lostAt);
-      const tokens = await settle(Promise.all(Array.from({ length: 100 }, (_, at) => take(`${lostAt}/${at}`))));
+      const tokens = await settle(
+        Promise.all(Array.from({ length: 100 }, (_, at) => take(`${lostAt}/${at}`))),
+      );
       await settle(node.close());
       return Math.max(...tokens);
     },
@@ -69,7 +82,9 @@ const clocks = [
   ["in 1970", 0],
 ] as const;
 
-test.each(clocks.flatMap((clock) => [["backUp", ...clock] as const, ["copyDisk", ...clock] as const]))(
+test.each(
+  clocks.flatMap((clock) => [["backUp", ...clock] as const, ["copyDisk", ...clock] as const]),
+)(
   "data of %s that is a year old continues above all lost tokens, on a machine whose clock is %s",
   async (save, _clock, now) => {
     const lost = await startAt(start);
@@ -80,15 +95,18 @@ test.each(clocks.flatMap((clock) => [["backUp", ...clock] as const, ["copyDisk",
   },
 );
 
-test.each(clocks)("a backup that is restored twice repeats no token, if the clocks are %s", async (_clock, now) => {
-  const lost = await startAt(start);
-  await lost.take();
-  const backup = await lost.backUp();
-  await lost.loseAt(start);
-  // The clock of the first one is corrected after the restore.
-  const highest = await (await startAt(now, backup)).loseAt(start + YEAR_MS);
-  expect(await (await startAt(now + 1000, backup)).loseAt(now)).toBeGreaterThan(highest + 100);
-});
+test.each(clocks)(
+  "a backup that is restored twice repeats no token, if the clocks are %s",
+  async (_clock, now) => {
+    const lost = await startAt(start);
+    await lost.take();
+    const backup = await lost.backUp();
+    await lost.loseAt(start);
+    // The clock of the first one is corrected after the restore.
+    const highest = await (await startAt(now, backup)).loseAt(start + YEAR_MS);
+    expect(await (await startAt(now + 1000, backup)).loseAt(now)).toBeGreaterThan(highest + 100);
+  },
+);
 
 test("tokens grow through 100 restores, each from a backup of the previous one, while the clocks jump", async () => {
   let cluster = await startAt(start);
@@ -98,14 +116,18 @@ test("tokens grow through 100 restores, each from a backup of the previous one, 
     const { token } = await settle(locks(cluster.node).acquire(`lost ${round}`));
     await settle(cluster.node.close());
     cluster = await startAt(start - (round % 3) * YEAR_MS, backup);
-    expect((await settle(locks(cluster.node).acquire(`new ${round}`))).token).toBeGreaterThan(token);
+    expect((await settle(locks(cluster.node).acquire(`new ${round}`))).token).toBeGreaterThan(
+      token,
+    );
   }
 });
 
 test("a lock in the backup is revoked, and passes on after its time to live", async () => {
   const lost = await startAt(start);
   const claim = { name: "x", id: "1" };
-  const { token = 0 } = await settle(lost.node.call.locks.acquire({ ...claim, owner: "a", ttlMs: 3000, waits: true }));
+  const { token = 0 } = await settle(
+    lost.node.call.locks.acquire({ ...claim, owner: "a", ttlMs: 3000, waits: true }),
+  );
   const backup = await lost.backUp();
   await lost.loseAt(start);
   const { node } = await startAt(start + DAY_MS, backup);

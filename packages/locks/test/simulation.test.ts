@@ -9,7 +9,10 @@ vi.setConfig({ testTimeout: 0 });
 const isCi = process.env["CI"] === "true";
 const seeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 const { commands } = locks.state;
-const withCommands = (changed: Partial<typeof commands>) => ({ ...locks.state, commands: { ...commands, ...changed } });
+const withCommands = (changed: Partial<typeof commands>) => ({
+  ...locks.state,
+  commands: { ...commands, ...changed },
+});
 const timeOf = (input: object) => ({ term: 0, termMs: Number(Reflect.get(input, "sentAt")) });
 
 const mistakes: readonly (readonly [string, string, Variant])[] = [
@@ -18,9 +21,12 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
     "one holder",
     {
       state: withCommands({
-        acquire: (tables, input, context) => commands.acquire(tables, input, { ...context, ...timeOf(input) }),
-        renew: (tables, input, context) => commands.renew(tables, input, { ...context, ...timeOf(input) }),
-        release: (tables, input, context) => commands.release(tables, input, { ...context, ...timeOf(input) }),
+        acquire: (tables, input, context) =>
+          commands.acquire(tables, input, { ...context, ...timeOf(input) }),
+        renew: (tables, input, context) =>
+          commands.renew(tables, input, { ...context, ...timeOf(input) }),
+        release: (tables, input, context) =>
+          commands.release(tables, input, { ...context, ...timeOf(input) }),
         revoke: () => false,
       }),
       callerOf: ({ node, clock }) => {
@@ -44,7 +50,8 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
     "one holder",
     {
       state: withCommands({
-        acquire: (tables, input, context) => commands.acquire(tables, { ...input, ttlMs: 0.7 * input.ttlMs }, context),
+        acquire: (tables, input, context) =>
+          commands.acquire(tables, { ...input, ttlMs: 0.7 * input.ttlMs }, context),
       }),
     },
   ],
@@ -62,10 +69,13 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
   ],
 ];
 
-test.each(seeds(isCi ? 30 : 2))("two holders never act under the same or a lower token (seed %i)", async (seed) => {
-  const { counts } = await simulateHolders({ seed, stretch: seed % 3 === 1 ? 1 : 10 });
-  expect(counts.grants).toBeGreaterThan(5);
-});
+test.each(seeds(isCi ? 30 : 2))(
+  "two holders never act under the same or a lower token (seed %i)",
+  async (seed) => {
+    const { counts } = await simulateHolders({ seed, stretch: seed % 3 === 1 ? 1 : 10 });
+    expect(counts.grants).toBeGreaterThan(5);
+  },
+);
 
 test("a seed gives the same run twice", async () => {
   const run = async () => (await simulateHolders({ seed: 3, stretch: 1 })).traceHash;

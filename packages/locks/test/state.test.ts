@@ -7,7 +7,8 @@ import { locks } from "../src/index.ts";
 const guarded = defineState({
   tables: { ...locks.state.tables },
   commands: {
-    write: (tables, token: number, context) => locks.state.commands.check(tables, { name: "x", token }, context),
+    write: (tables, token: number, context) =>
+      locks.state.commands.check(tables, { name: "x", token }, context),
   },
   queries: {},
 });
@@ -17,7 +18,8 @@ const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 function start() {
   const time = { now: 1.9e12 };
   const local = localState({ locks: locks.state, guarded }, { now: () => time.now });
-  const tokenOf = async (name: string) => Number((await local.call.locks.acquire({ ...claim, name })).token);
+  const tokenOf = async (name: string) =>
+    Number((await local.call.locks.acquire({ ...claim, name })).token);
   return { ...local, time, tokenOf };
 }
 
@@ -61,7 +63,8 @@ test("expired locks with names that are never used again do not accumulate", asy
 
 test("a job has at most 32 running runs and 32 reports, and no due time in the future", async () => {
   const { call, time } = start();
-  const run = (dueAt: number) => call.locks.startRun({ ...claim, id: String(dueAt), dueAt, previousDueAt: dueAt - 1 });
+  const run = (dueAt: number) =>
+    call.locks.startRun({ ...claim, id: String(dueAt), dueAt, previousDueAt: dueAt - 1 });
   for (const dueAt of numbers(32)) await run(dueAt);
   await expect(run(33)).rejects.toMatchObject({ code: "QUORATE_BUSY" });
   time.now += 1100;
@@ -70,5 +73,7 @@ test("a job has at most 32 running runs and 32 reports, and no due time in the f
 });
 
 test("invalid input does not enter the log", async () => {
-  await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow("locks.acquire: ttlMs: must be");
+  await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow(
+    "locks.acquire: ttlMs: must be",
+  );
 });

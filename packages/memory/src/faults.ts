@@ -1,7 +1,14 @@
 // A faulty network around any transport: loses, duplicates, delays and reorders messages, and cuts links. Without faults it
 // changes nothing.
 
-import type { Clock, Message, PeerDirectory, Random, Transport, TransportReceiver } from "@quorate/contracts";
+import type {
+  Clock,
+  Message,
+  PeerDirectory,
+  Random,
+  Transport,
+  TransportReceiver,
+} from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import { queueFull } from "./transport.ts";
 
@@ -72,14 +79,19 @@ const networkOptions = object<FaultyNetworkOptions>({
  * Faults strike once, on the sender's side; cuts and partitions also keep away what arrives from a process without faults.
  */
 export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
-  check(networkOptions, { name: "", value: options, hint: "Correct this option of faultyNetwork." });
+  check(networkOptions, {
+    name: "",
+    value: options,
+    hint: "Correct this option of faultyNetwork.",
+  });
   const { clock, random = Math.random, holdMs = 50, maxWaiting = 10_000 } = options;
   const counts = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };
   let rules: readonly { readonly link: FaultyLink; readonly faults: LinkFaults }[] = [];
   let cuts: FaultyLink[] = [];
   let groups: readonly (readonly string[])[] = [];
 
-  const faultsOf = (message: Message) => rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
+  const faultsOf = (message: Message) =>
+    rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
   const isCut = (message: Message): boolean => {
     const groupOf = (server: string) => groups.find((group) => group.includes(server));
     const [sender, receiver] = [groupOf(message.from), groupOf(message.to)];
@@ -93,7 +105,10 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   return {
     wrap: (transport) => new FaultyTransport(transport, shared),
     set(link, faults) {
-      rules = [...rules.filter((rule) => rule.link.from !== link.from || rule.link.to !== link.to), { link, faults }];
+      rules = [
+        ...rules.filter((rule) => rule.link.from !== link.from || rule.link.to !== link.to),
+        { link, faults },
+      ];
     },
     cut: (link) => void cuts.push(link),
     partition: (...parts) => void (groups = parts),
@@ -223,5 +238,7 @@ class FaultyTransport implements Transport {
 }
 
 function covers(link: FaultyLink, { from, to }: Message): boolean {
-  return (link.from === undefined || link.from === from) && (link.to === undefined || link.to === to);
+  return (
+    (link.from === undefined || link.from === from) && (link.to === undefined || link.to === to)
+  );
 }

@@ -1,6 +1,17 @@
 // The public interface of @quorate/memory.
 
 export * from "./stores.ts";
-export { memoryNetwork, type MemoryLink, type MemoryNetwork, type MemoryNetworkOptions } from "./transport.ts";
+export {
+  memoryNetwork,
+  type MemoryLink,
+  type MemoryNetwork,
+  type MemoryNetworkOptions,
+} from "./transport.ts";
 export { faultyNetwork } from "./faults.ts";
-export type { FaultCounts, FaultyLink, FaultyNetwork, FaultyNetworkOptions, LinkFaults } from "./faults.ts";
+export type {
+  FaultCounts,
+  FaultyLink,
+  FaultyNetwork,
+  FaultyNetworkOptions,
+  LinkFaults,
+} from "./faults.ts";

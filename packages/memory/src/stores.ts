@@ -34,7 +34,11 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
   checkDisk(disk);
   let isClosed = false;
   const opened = (): MemoryDisk => {
-    if (isClosed) throw new QuorateError({ code: "QUORATE_CLOSED", message: "The log storage has been closed." });
+    if (isClosed)
+      throw new QuorateError({
+        code: "QUORATE_CLOSED",
+        message: "The log storage has been closed.",
+      });
     return disk;
   };
   // No method awaits anything, so calls take effect in call order and promises resolve in that order.
@@ -75,14 +79,22 @@ function draftOn(disk: MemoryDisk): SnapshotDraft {
 function readerOf({ stored, content }: MemorySnapshot): SnapshotReader {
   return {
     snapshot: stored,
-    read: async (offsetBytes, lengthBytes) => content.subarray(offsetBytes, offsetBytes + lengthBytes),
+    read: async (offsetBytes, lengthBytes) =>
+      content.subarray(offsetBytes, offsetBytes + lengthBytes),
     close: async () => undefined,
   };
 }
 
-const anyDisk = shape.object({ entries: shape.is("an array", Array.isArray), base: shape.object({}) });
+const anyDisk = shape.object({
+  entries: shape.is("an array", Array.isArray),
+  base: shape.object({}),
+});
 
 /** Throws `QUORATE_OPTIONS_INVALID` for anything but a disk: a directory, for example, has no meaning in memory. */
 function checkDisk(disk: MemoryDisk): void {
-  check(anyDisk, { name: "disk", value: disk, hint: "Give a disk that memoryDisk() has made, or nothing." });
+  check(anyDisk, {
+    name: "disk",
+    value: disk,
+    hint: "Give a disk that memoryDisk() has made, or nothing.",
+  });
 }

@@ -27,7 +27,10 @@ export type MemoryNetwork = {
 };
 
 /** The state that the members of one network share. */
-type Wires = Required<MemoryNetworkOptions> & { readonly members: Map<string, Member>; readonly cutLinks: Set<string> };
+type Wires = Required<MemoryNetworkOptions> & {
+  readonly members: Map<string, Member>;
+  readonly cutLinks: Set<string>;
+};
 
 /** The arguments of the latest `setPeers`. Before the first call, every server is a peer. */
 type Peers = { ids?: ReadonlySet<string>; configurationIndex?: number | undefined };
@@ -44,7 +47,11 @@ const networkOptions = shape.object<MemoryNetworkOptions>({
  * In order per pair of servers as long as `defer` keeps its order.
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
-  check(networkOptions, { name: "", value: options, hint: "Correct this option of memoryNetwork." });
+  check(networkOptions, {
+    name: "",
+    value: options,
+    hint: "Correct this option of memoryNetwork.",
+  });
   const { defer = queueMicrotask, maxInFlight = 10_000 } = options;
   const wires: Wires = { members: new Map(), cutLinks: new Set(), defer, maxInFlight };
   return {
@@ -54,8 +61,15 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   };
 }
 
-function memoryTransport(nodeId: string, { members, cutLinks, defer, maxInFlight }: Wires): Transport {
-  check(shape.text, { name: "nodeId", value: nodeId, hint: "Give the id of the node that will use the transport." });
+function memoryTransport(
+  nodeId: string,
+  { members, cutLinks, defer, maxInFlight }: Wires,
+): Transport {
+  check(shape.text, {
+    name: "nodeId",
+    value: nodeId,
+    hint: "Give the id of the node that will use the transport.",
+  });
   const peers: Peers = {};
   /** The reported refusals: the configuration index by peer. */
   const refusals = new Map<string, number>();
@@ -63,10 +77,17 @@ function memoryTransport(nodeId: string, { members, cutLinks, defer, maxInFlight
 
   const onRefused = (peer: string, { configurationIndex }: Peers): void => {
     const isCut = cutLinks.has(linkKey({ from: peer, to: nodeId }));
-    if (isCut || configurationIndex === undefined || refusals.get(peer) === configurationIndex) return;
+    if (isCut || configurationIndex === undefined || refusals.get(peer) === configurationIndex)
+      return;
     refusals.set(peer, configurationIndex);
     const detail = `${nodeId} is not among the peers of ${peer}`;
-    self?.receiver.onEvent({ type: "peerUnreachable", peer, code: "QUORATE_PEER_UNKNOWN", detail, configurationIndex });
+    self?.receiver.onEvent({
+      type: "peerUnreachable",
+      peer,
+      code: "QUORATE_PEER_UNKNOWN",
+      detail,
+      configurationIndex,
+    });
   };
 
   return {
@@ -84,7 +105,8 @@ function memoryTransport(nodeId: string, { members, cutLinks, defer, maxInFlight
       const target = members.get(message.to);
       if (self === undefined || target === undefined || message.to === nodeId) return;
       const { clusterId, incarnation } = self.receiver.identity;
-      if (peers.ids?.has(message.to) === false || clusterId !== target.receiver.identity.clusterId) return;
+      if (peers.ids?.has(message.to) === false || clusterId !== target.receiver.identity.clusterId)
+        return;
       if (target.inFlight >= maxInFlight) return self.receiver.onEvent(queueFull(message));
       target.inFlight += 1;
       defer(() => {
@@ -117,5 +139,11 @@ function otherNode(ownId: string, nodeId: string): QuorateError {
 
 /** The event for a message that is dropped because too many wait. */
 export function queueFull(message: Message): TransportEvent {
-  return { type: "messagesDropped", peer: message.to, lane: laneOf[message.type], count: 1, reason: "queueFull" };
+  return {
+    type: "messagesDropped",
+    peer: message.to,
+    lane: laneOf[message.type],
+    count: 1,
+    reason: "queueFull",
+  };
 }

@@ -67,11 +67,20 @@ async function makeStage(options: Partial<FaultyNetworkOptions> = {}) {
     await transport.start({
       identity: { clusterId: "c", nodeId, incarnation: "i" },
       onMessage: (message) =>
-        log.push(`${message.from}>${nodeId} ${message.type === "heartbeatRequest" ? message.round : ""}`),
+        log.push(
+          `${message.from}>${nodeId} ${message.type === "heartbeatRequest" ? message.round : ""}`,
+        ),
       onEvent: (event) => log.push(event.type),
     });
     const send = (to: string, round: number) =>
-      transport.send({ type: "heartbeatRequest", from: nodeId, to, term: 1, commitIndex: 0, round });
+      transport.send({
+        type: "heartbeatRequest",
+        from: nodeId,
+        to,
+        term: 1,
+        commitIndex: 0,
+        round,
+      });
     return { transport, send };
   };
   const arrived = async () => {

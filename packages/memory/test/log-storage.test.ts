@@ -1,6 +1,11 @@
 // Memory's log storage under the suite that defines the port.
 
-import { callStorage, storageConformance, type StorageCall, type StorageCrash } from "@quorate/contracts/conformance";
+import {
+  callStorage,
+  storageConformance,
+  type StorageCall,
+  type StorageCrash,
+} from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { type MemoryDisk, memoryDisk, memoryLogStorage } from "../src/index.ts";
 
@@ -20,7 +25,12 @@ async function* crashesOf(calls: readonly StorageCall[]): AsyncGenerator<Storage
   const disk = memoryDisk();
   const storage = memoryLogStorage(disk);
   for (const [position, call] of calls.entries()) {
-    yield { location: structuredClone(disk), acknowledged: position, begun: position, moment: "before a call" };
+    yield {
+      location: structuredClone(disk),
+      acknowledged: position,
+      begun: position,
+      moment: "before a call",
+    };
     await callStorage(storage, call);
   }
   yield { location: disk, acknowledged: calls.length, begun: calls.length, moment: "at the end" };

@@ -61,7 +61,11 @@ export class AddressBook {
   readonly #known: AddressSources;
 
   constructor(known: AddressSources) {
-    const expected = shape.object({ members: shape.anyObject, trustsLog: shape.flag, configuration: shape.callback });
+    const expected = shape.object({
+      members: shape.anyObject,
+      trustsLog: shape.flag,
+      configuration: shape.callback,
+    });
     checkArgument(expected, "known", known);
     this.#known = known;
   }
@@ -73,10 +77,13 @@ export class AddressBook {
   }
 
   /** Returns both addresses of a member if the log and the options differ. */
-  differenceOf(id: NodeId): { readonly given: MemberAddress; readonly inLog: MemberAddress } | undefined {
+  differenceOf(
+    id: NodeId,
+  ): { readonly given: MemberAddress; readonly inLog: MemberAddress } | undefined {
     const given = this.#known.members.get(id);
     const inLog = this.#inLog(id);
-    if (given === undefined || inLog === undefined || textOf(given) === textOf(inLog)) return undefined;
+    if (given === undefined || inLog === undefined || textOf(given) === textOf(inLog))
+      return undefined;
     return { given, inLog };
   }
 

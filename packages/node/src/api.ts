@@ -35,7 +35,9 @@ export type RaftTuning = Partial<
  * Limits of a node's queues and messages. Each has the default of the core. `maxCommandBytes` is reduced to what a message of the
  * transport can carry.
  */
-export type NodeLimits = Partial<Omit<LimitOptions, "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes">>;
+export type NodeLimits = Partial<
+  Omit<LimitOptions, "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes">
+>;
 
 /** Everything a node is made of. */
 export type RaftNodeOptions<Query, Answer, Result> = {
@@ -144,7 +146,12 @@ export type CallOptions = {
 export type NodeEvent =
   | RaftEvent
   | TransportEvent
-  | { readonly type: "started"; readonly term: number; readonly lastIndex: number; readonly incarnation: string }
+  | {
+      readonly type: "started";
+      readonly term: number;
+      readonly lastIndex: number;
+      readonly incarnation: string;
+    }
   | { readonly type: "loopStalled"; readonly stalledMs: number }
   /**
    * The log was cut behind a snapshot that some peer is still being sent: keeping more of it had become too much. That peer

@@ -1,7 +1,14 @@
 // The pending calls of a node: proposals, reads, a membership change, a transfer. Every call ends by its deadline.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import type { ChangeResult, MembershipChange, NodeId, RaftEvent, Ready, TransferResult } from "@quorate/core";
+import type {
+  ChangeResult,
+  MembershipChange,
+  NodeId,
+  RaftEvent,
+  Ready,
+  TransferResult,
+} from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "./api.ts";
 import { notLeader, outcomeUnknown, transferring } from "./errors.ts";
 import type { Loop } from "./loop.ts";
@@ -41,11 +48,16 @@ export class PendingCalls<Query, Answer, Result> {
     return this.#change.promise;
   }
 
-  transferLeadership(to: NodeId | undefined, options: CallOptions | undefined): Promise<Transferred> {
+  transferLeadership(
+    to: NodeId | undefined,
+    options: CallOptions | undefined,
+  ): Promise<Transferred> {
     const { raft, clock, scheduleTurn } = this.#loop;
     const result = raft.transferLeadership(to, clock.now());
     if (!result.accepted)
-      throw result.reason === "notLeader" ? notLeader(raft.status()) : transferRefused(result.reason, to);
+      throw result.reason === "notLeader"
+        ? notLeader(raft.status())
+        : transferRefused(result.reason, to);
     this.#transfer = new Waiting(clock.now(), options, "unknown");
     scheduleTurn();
     return this.#transfer.promise;
@@ -55,7 +67,12 @@ export class PendingCalls<Query, Answer, Result> {
   perform({ events }: Ready, nowMs: number): void {
     for (const event of events) this.#onEvent(event, nowMs);
     if (this.#change?.isSettled !== false) return;
-    const { configuration, configurationIndex: index, commitIndex, term } = this.#loop.raft.status();
+    const {
+      configuration,
+      configurationIndex: index,
+      commitIndex,
+      term,
+    } = this.#loop.raft.status();
     if (index <= commitIndex && configuration.outgoing === undefined)
       this.#change.resolve({ index, term, configuration });
   }
@@ -63,7 +80,9 @@ export class PendingCalls<Query, Answer, Result> {
   /** Returns when {@link expire} must be called next; Infinity without pending calls. */
   nextDeadline(): number {
     const isChanging = this.#transfer?.isSettled === false || this.#change?.isSettled === false;
-    return isChanging || this.proposals.size + this.reads.size > 0 ? this.#nextExpiryMs : Number.POSITIVE_INFINITY;
+    return isChanging || this.proposals.size + this.reads.size > 0
+      ? this.#nextExpiryMs
+      : Number.POSITIVE_INFINITY;
   }
 
   /** Rejects the calls whose time is over. */
@@ -93,7 +112,11 @@ export class PendingCalls<Query, Answer, Result> {
         new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, details: { to: event.to } }),
       );
     }
-    if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== raft.options.id) {
+    if (
+      event.type === "leaderChanged" &&
+      event.leaderId !== undefined &&
+      event.leaderId !== raft.options.id
+    ) {
       this.#transfer?.resolve({ leaderId: event.leaderId, term: event.term });
     }
     if (event.type !== "steppedDown") return;
@@ -102,12 +125,16 @@ export class PendingCalls<Query, Answer, Result> {
     if (event.reason === "removed") return;
     this.#change?.reject(outcomeUnknown(`leadership was lost during the change: ${event.detail}`));
     if (event.reason === "higherTerm") return;
-    this.#transfer?.reject(outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`));
+    this.#transfer?.reject(
+      outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`),
+    );
   }
 }
 
 /** The reasons for which a leader refuses a call, although it accepts others. */
-type Refusal<Result> = Result extends { reason: infer Reason } ? Exclude<Reason, "notLeader" | "transferring"> : never;
+type Refusal<Result> = Result extends { reason: infer Reason }
+  ? Exclude<Reason, "notLeader" | "transferring">
+  : never;
 
 const transferRefusals: Readonly<Record<Refusal<TransferResult>, string>> = {
   inProgress: "another transfer is under way",
@@ -119,17 +146,34 @@ const transferRefusals: Readonly<Record<Refusal<TransferResult>, string>> = {
 function transferRefused(reason: Refusal<TransferResult>, to: NodeId | undefined): QuorateError {
   const message = `leadership cannot be handed to ${to ?? "another server"}: ${transferRefusals[reason]}`;
   const retryable = reason === "inProgress";
-  return new QuorateError({ code: "QUORATE_TRANSFER_REFUSED", message, retryable, details: { to, reason } });
+  return new QuorateError({
+    code: "QUORATE_TRANSFER_REFUSED",
+    message,
+    retryable,
+    details: { to, reason },
+  });
 }
 
-const changeRefusals: Readonly<Record<Refusal<ChangeResult>, [problem: string, hint?: string, code?: string]>> = {
-  notYetCommitted: ["the leader has not committed an entry of its own term yet", "retry in a moment"],
-  changeInProgress: ["another change is not finished", "wait until it is committed", "QUORATE_CHANGE_IN_PROGRESS"],
+const changeRefusals: Readonly<
+  Record<Refusal<ChangeResult>, [problem: string, hint?: string, code?: string]>
+> = {
+  notYetCommitted: [
+    "the leader has not committed an entry of its own term yet",
+    "retry in a moment",
+  ],
+  changeInProgress: [
+    "another change is not finished",
+    "wait until it is committed",
+    "QUORATE_CHANGE_IN_PROGRESS",
+  ],
   configurationChanged: [
     "the configuration is no longer the expected one",
     "read the status again before you repeat the change",
   ],
-  notCaughtUp: ["lacks too much of the log to vote", "wait until it has caught up, or force the change"],
+  notCaughtUp: [
+    "lacks too much of the log to vote",
+    "wait until it has caught up, or force the change",
+  ],
   wouldLoseQuorum: [
     "the voters that answer now would be no majority afterwards",
     "bring the other servers back first, or force the change if they are gone for good",

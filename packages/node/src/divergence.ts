@@ -19,7 +19,11 @@ const { listOf, number, object, optional, text, wholeNumber } = shape;
 const logIndex = wholeNumber({ from: 1 });
 const hashesShape = listOf(object<StateHash>({ index: logIndex, hash: text }));
 const hashesQuestion = { type: callTypes.hashes, expected: hashesShape, timeoutMs: TIMEOUT_MS };
-const entryHashesQuestion = { type: callTypes.entryHashes, expected: listOf(number), timeoutMs: TIMEOUT_MS };
+const entryHashesQuestion = {
+  type: callTypes.entryHashes,
+  expected: listOf(number),
+  timeoutMs: TIMEOUT_MS,
+};
 const divergenceShape = object<Divergence>({
   nodeId: text,
   index: logIndex,
@@ -122,7 +126,8 @@ export class StateComparison {
     const { machine, raft } = this.#parts;
     const entry = await this.#findEntry(divergence);
     // The state may have been replaced by a snapshot since.
-    if (hashAt(machine, divergence.index) === divergence.hash) raft.fail(stateDiverged(divergence, entry));
+    if (hashAt(machine, divergence.index) === divergence.hash)
+      raft.fail(stateDiverged(divergence, entry));
   }
 
   /** Returns the first entry whose effects differed here, unless this member or all correct ones lack the hash before it. */
@@ -132,7 +137,9 @@ export class StateComparison {
     const question = { ...entryHashesQuestion, about: firstIndex };
     const answers = await Promise.all(others.map((id) => peers.ask<number[]>(id, question)));
     // All lists end at the same index.
-    return own.findLast(({ hash }, at) => answers.some((hashes) => hashes?.at(at - own.length) === hash));
+    return own.findLast(({ hash }, at) =>
+      answers.some((hashes) => hashes?.at(at - own.length) === hash),
+    );
   }
 }
 
@@ -181,7 +188,8 @@ export function compareStates(
   const majority = compared.find(({ hash }) => 2 * agreeing(hash).length > voters);
   // The others must remain a majority when a member stops, or it could not be rebuilt.
   const canLeaderDecide = compared.length === voters && voters > 2;
-  const correct = majority ?? (canLeaderDecide ? compared.find(({ id }) => id === leaderId) : undefined);
+  const correct =
+    majority ?? (canLeaderDecide ? compared.find(({ id }) => id === leaderId) : undefined);
   if (correct === undefined) return { type: "undecided", index, ids };
   const others = agreeing(correct.hash).map(({ id }) => id);
   const members = compared
@@ -193,7 +201,8 @@ export function compareStates(
 /** Returns the latest of the indexes that most reports have. */
 function commonIndex(reports: readonly StateReport[]): number {
   const counts = new Map<number, number>();
-  for (const { index } of reports.flatMap(({ hashes }) => hashes)) counts.set(index, (counts.get(index) ?? 0) + 1);
+  for (const { index } of reports.flatMap(({ hashes }) => hashes))
+    counts.set(index, (counts.get(index) ?? 0) + 1);
   const most = Math.max(...counts.values());
   return Math.max(...[...counts].filter(([, count]) => count === most).map(([index]) => index));
 }
@@ -204,7 +213,13 @@ function differenceOf(member: Compared, correct: Compared): Omit<Divergence, "in
   const firstIndex = Math.min(...differing.map(({ index }) => index));
   const equalIndex = shared.findLast(({ index }) => index < firstIndex)?.index;
   const { id: nodeId, hash } = member;
-  return { nodeId, hash, expectedHash: correct.hash, firstIndex, ...(equalIndex !== undefined && { equalIndex }) };
+  return {
+    nodeId,
+    hash,
+    expectedHash: correct.hash,
+    firstIndex,
+    ...(equalIndex !== undefined && { equalIndex }),
+  };
 }
 
 function hashAt({ hashes }: Pick<StateReport, "hashes">, wanted: number): string | undefined {
@@ -214,11 +229,20 @@ function hashAt({ hashes }: Pick<StateReport, "hashes">, wanted: number): string
 /** This node's state is not that of the other members. */
 function stateDiverged(divergence: Divergence, entry: EntryHash | undefined): QuorateError {
   const { nodeId, index, hash, expectedHash, others, firstIndex, equalIndex } = divergence;
-  const range = equalIndex === undefined ? `up to index ${firstIndex}` : `of index ${equalIndex + 1} to ${firstIndex}`;
-  const cause = entry === undefined ? `an entry ${range}` : `the entry of index ${entry.index} (${entry.command})`;
+  const range =
+    equalIndex === undefined
+      ? `up to index ${firstIndex}`
+      : `of index ${equalIndex + 1} to ${firstIndex}`;
+  const cause =
+    entry === undefined
+      ? `an entry ${range}`
+      : `the entry of index ${entry.index} (${entry.command})`;
   return new QuorateError({
     code: "QUORATE_STATE_DIVERGED",
     message: `the state of ${nodeId} is wrong: its hash at index ${index} is ${hash}, but that of ${others.join(", ")} is ${expectedHash}; the difference began with ${cause}`,
-    details: { ...divergence, ...(entry && { entry: { index: entry.index, command: entry.command } }) },
+    details: {
+      ...divergence,
+      ...(entry && { entry: { index: entry.index, command: entry.command } }),
+    },
   });
 }

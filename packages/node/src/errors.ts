@@ -1,7 +1,13 @@
 // The errors that several parts of a node report, and the clean-up after a failure. An error without a hint has that of the
 // catalogue in `@quorate/contracts`.
 
-import { codeOf, errorCatalogue, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
+import {
+  codeOf,
+  errorCatalogue,
+  isQuorateError,
+  type Outcome,
+  QuorateError,
+} from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { NodeId, RaftStatus } from "@quorate/core";
 
@@ -13,19 +19,36 @@ export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
   }
   const message = `${id} is not the leader of term ${term}; ${leaderId} is`;
   const hint = `send the request to ${leaderId}`;
-  return new QuorateError({ code: "QUORATE_NOT_LEADER", message, hint, details: { leaderId, term } });
+  return new QuorateError({
+    code: "QUORATE_NOT_LEADER",
+    message,
+    hint,
+    details: { leaderId, term },
+  });
 }
 
 /** The leader is transferring its leadership: proposals are rejected until the next leader is elected. */
 export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
   const message = `${id} is handing its leadership to ${transferringTo ?? "another server"}`;
   const hint = "retry with backoff: the next leader takes over within an election timeout";
-  return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { transferringTo } });
+  return new QuorateError({
+    code: "QUORATE_NO_LEADER",
+    message,
+    hint,
+    details: { transferringTo },
+  });
 }
 
 /** A proposal that may or may not take effect. */
-export function outcomeUnknown(message: string, details: Readonly<Record<string, unknown>> = {}): QuorateError {
-  return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: `${message}; the outcome is unknown`, details });
+export function outcomeUnknown(
+  message: string,
+  details: Readonly<Record<string, unknown>> = {},
+): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_PROPOSAL_TIMEOUT",
+    message: `${message}; the outcome is unknown`,
+    details,
+  });
 }
 
 export function busy(what: string): QuorateError {
@@ -42,7 +65,8 @@ export function storageFull(nodeId: NodeId): QuorateError {
 
 /** The caller stopped waiting. */
 export function aborted(reason: unknown, outcome: Outcome): QuorateError {
-  const message = outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
+  const message =
+    outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
   return new QuorateError({ code: "QUORATE_ABORTED", message, outcome, cause: reason });
 }
 
@@ -54,7 +78,13 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
     return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }
   const { code, message, hint } = cause;
-  return new QuorateError({ code, message: `${nodeId} has stopped: ${message}`, hint, outcome, cause });
+  return new QuorateError({
+    code,
+    message: `${nodeId} has stopped: ${message}`,
+    hint,
+    outcome,
+    cause,
+  });
 }
 
 /** A law of Raft does not hold between two servers. */
@@ -74,7 +104,10 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
 }
 
 /** A peer has recognised the store of this node as an older copy. */
-export function storeOutdated(details: { readonly nodeId: NodeId; readonly peer: NodeId }): QuorateError {
+export function storeOutdated(details: {
+  readonly nodeId: NodeId;
+  readonly peer: NodeId;
+}): QuorateError {
   const message = `the store of ${details.nodeId} is an older copy of itself: ${details.peer} has stored a later state of it`;
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
@@ -85,7 +118,12 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
   // An error of another copy of the contracts has a hint; an invariant of the core has a code alone.
   const hasHint = isQuorateError(error) && typeof error.hint === "string";
   const hint = hasHint ? error.hint : (errorCatalogue[fallback]?.hint ?? "");
-  return new QuorateError({ code: codeOf(error) ?? fallback, message: messageOf(error), hint, cause: error });
+  return new QuorateError({
+    code: codeOf(error) ?? fallback,
+    message: messageOf(error),
+    hint,
+    cause: error,
+  });
 }
 
 type Closable = { close(): Promise<void> } | undefined;

@@ -64,12 +64,17 @@ export function endlessLog(nodeId: string): NodeWarning {
 
 /** The listener of a node that was given none: a server must not stop, or fill its disk, without a word. */
 export function printProblem(event: NodeEvent): void {
-  if (event.type === "nodeWarning") console.warn(`${event.code}: ${event.detail}. To do: ${event.hint}.`);
+  if (event.type === "nodeWarning")
+    console.warn(`${event.code}: ${event.detail}. To do: ${event.hint}.`);
   if (event.type === "removed") {
-    console.warn(`This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`);
+    console.warn(
+      `This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`,
+    );
   }
   if (event.type !== "failed") return;
-  console.error(`${event.code}: the node has stopped: ${event.detail}. To do: ${event.hint}.\n${event.stack ?? ""}`);
+  console.error(
+    `${event.code}: the node has stopped: ${event.detail}. To do: ${event.hint}.\n${event.stack ?? ""}`,
+  );
 }
 
 /** The listener of a replicated state that was given none: the caller gets a code alone. */

@@ -12,6 +12,22 @@ export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";
 export type { Notice } from "./monitor/event-kinds.ts";
-export { type Health, healthOf, type MemberHealth, type MonitoredNode, type Problem } from "./monitor/health.ts";
-export { metricsOf, type MetricTable, type MetricValues, registerMetrics } from "./monitor/metrics.ts";
-export { type BrokerStatus, type LinkError, type MonitorOptions, NodeMonitor } from "./monitor/monitor.ts";
+export {
+  type Health,
+  healthOf,
+  type MemberHealth,
+  type MonitoredNode,
+  type Problem,
+} from "./monitor/health.ts";
+export {
+  metricsOf,
+  type MetricTable,
+  type MetricValues,
+  registerMetrics,
+} from "./monitor/metrics.ts";
+export {
+  type BrokerStatus,
+  type LinkError,
+  type MonitorOptions,
+  NodeMonitor,
+} from "./monitor/monitor.ts";

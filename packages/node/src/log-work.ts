@@ -31,18 +31,23 @@ export class LogWork {
   /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
     const { storage, input, onStorageFailed: onError } = this.#loop;
-    if (compactTo !== undefined) storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
+    if (compactTo !== undefined)
+      storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
     if (write !== undefined) {
       const { sequence, hardState, truncateFrom, entries } = write;
       this.#writesInFlight += 1;
-      storage.write({ hardState, truncateFrom, entries }).then(() => input({ type: "persisted", sequence }), onError);
+      storage
+        .write({ hardState, truncateFrom, entries })
+        .then(() => input({ type: "persisted", sequence }), onError);
     }
     for (const { logReadId, ...range } of logReads) {
       const onRead = (entries: readonly Entry[]) => input({ type: "logRead", logReadId, entries });
       // If the log was compacted while the read waited, the core requests what is there now.
       storage
         .read(range)
-        .then(onRead, (error: unknown) => (codeOf(error) === "QUORATE_OUT_OF_RANGE" ? onRead([]) : onError(error)));
+        .then(onRead, (error: unknown) =>
+          codeOf(error) === "QUORATE_OUT_OF_RANGE" ? onRead([]) : onError(error),
+        );
     }
   }
 

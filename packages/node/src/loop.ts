@@ -1,6 +1,12 @@
 // The inputs of a node's loop, and the timing of its turns.
 
-import type { Clock, LogStorage, StoredSnapshot, Transport, TransportEvent } from "@quorate/contracts";
+import type {
+  Clock,
+  LogStorage,
+  StoredSnapshot,
+  Transport,
+  TransportEvent,
+} from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "./api.ts";
 import type { KnownStore, StoreHistory } from "./store-history.ts";
@@ -14,7 +20,11 @@ export type Input =
   /** A snapshot of this node's state is durable. */
   | { readonly type: "snapshotStored"; readonly index: number }
   /** A snapshot from the leader is durable. */
-  | { readonly type: "snapshotReceived"; readonly snapshot: StoredSnapshot; readonly content: Uint8Array }
+  | {
+      readonly type: "snapshotReceived";
+      readonly snapshot: StoredSnapshot;
+      readonly content: Uint8Array;
+    }
   /** A new generation of this node's store, or the report of a peer's store, is durable. */
   | { readonly type: "noteStored"; readonly note: StoreHistory | KnownStore }
   | { readonly type: "storageFailed"; readonly error: unknown };

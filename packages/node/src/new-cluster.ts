@@ -4,7 +4,13 @@
 // `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
 
 import { QuorateError, type Random } from "@quorate/contracts";
-import type { LogStorage, SnapshotStore, StoredSnapshot, StoredState, StoreIdentity } from "@quorate/contracts";
+import type {
+  LogStorage,
+  SnapshotStore,
+  StoredSnapshot,
+  StoredState,
+  StoreIdentity,
+} from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
@@ -81,7 +87,11 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
 /** A new cluster from a snapshot alone. */
 export function beginFromSnapshot(source: SnapshotSource): Beginning {
   const snapshotShape = shape.object({ configuration: configurationShape });
-  checkArgument(shape.object({ snapshot: snapshotShape, chunks: shape.callback }), "source", source);
+  checkArgument(
+    shape.object({ snapshot: snapshotShape, chunks: shape.callback }),
+    "source",
+    source,
+  );
   const { index, term, configuration } = source.snapshot;
   const base = { index, term };
   return { identity: undefined, term, base, last: base, configuration, entries: noEntries, source };
@@ -92,16 +102,31 @@ export function beginFromSnapshot(source: SnapshotSource): Beginning {
  * that member alone and `commands`. Entries that were never committed count as committed from then on. Resolves when it is
  * durable, with the place of the new configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not fresh.
  */
-export async function writeNewCluster(beginning: Beginning, founder: Founder, stores: Stores): Promise<EntryId> {
+export async function writeNewCluster(
+  beginning: Beginning,
+  founder: Founder,
+  stores: Stores,
+): Promise<EntryId> {
   checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
   checkArgument(founderShape(), "founder", founder);
   checkArgument(storesShape, "stores", stores);
   const { storage } = stores;
-  const { clusterId, nodeId, address, commands = [encodeRestore(Date.now())], random = Math.random } = founder;
+  const {
+    clusterId,
+    nodeId,
+    address,
+    commands = [encodeRestore(Date.now())],
+    random = Math.random,
+  } = founder;
   const incarnation = newIncarnation(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
-  const identity = { clusterId, nodeId, incarnation, configuration: { voters: [nodeId], learners: [] } };
+  const identity = {
+    clusterId,
+    nodeId,
+    incarnation,
+    configuration: { voters: [nodeId], learners: [] },
+  };
   await initialise(stores, identity, beginning.source);
   if (beginning.base.index > 0) await storage.compact(beginning.base);
   // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
@@ -109,8 +134,15 @@ export async function writeNewCluster(beginning: Beginning, founder: Founder, st
   const hardState = { term, votedFor: undefined };
   for await (const entries of beginning.entries()) await storage.write({ hardState, entries });
   const index = beginning.last.index + 1;
-  const founding: Entry = { index, term, kind: "configuration", data: encodeConfiguration(configuration) };
-  const first = commands.map((data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }));
+  const founding: Entry = {
+    index,
+    term,
+    kind: "configuration",
+    data: encodeConfiguration(configuration),
+  };
+  const first = commands.map(
+    (data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }),
+  );
   await storage.write({ hardState, entries: [founding, ...first] });
   return { index, term };
 }
@@ -142,7 +174,11 @@ export async function copyStores(stores: {
 }
 
 /** Gives fresh stores their identity and their snapshot. */
-async function initialise({ storage, snapshots }: Stores, identity: StoreIdentity, source: SnapshotSource | undefined) {
+async function initialise(
+  { storage, snapshots }: Stores,
+  identity: StoreIdentity,
+  source: SnapshotSource | undefined,
+) {
   await storage.load();
   await snapshots.load();
   await storage.initialise(identity);
@@ -166,7 +202,11 @@ function sourceOf(latest: StoredSnapshot, snapshots: SnapshotStore): SnapshotSou
   return { snapshot: latest, chunks };
 }
 
-async function* entriesOf(storage: LogStorage, firstIndex: number, lastIndex: number): AsyncIterable<readonly Entry[]> {
+async function* entriesOf(
+  storage: LogStorage,
+  firstIndex: number,
+  lastIndex: number,
+): AsyncIterable<readonly Entry[]> {
   for (let next = firstIndex; next <= lastIndex; ) {
     const entries = await storage.read({ firstIndex: next, lastIndex, maxBytes: BATCH_BYTES });
     yield entries;
@@ -186,6 +226,10 @@ async function* noEntries(): AsyncIterable<readonly Entry[]> {}
 
 function founderShape(): shape.Shape {
   const { bytes, callback, listOf, object, optional, text } = shape;
-  const rest = { address: optional(text), commands: optional(listOf(bytes)), random: optional(callback) };
+  const rest = {
+    address: optional(text),
+    commands: optional(listOf(bytes)),
+    random: optional(callback),
+  };
   return object<Founder>({ clusterId: text, nodeId: text, ...rest });
 }

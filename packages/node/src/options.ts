@@ -2,17 +2,44 @@
 // values are rejected before they have any effect, with an error that names them.
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { type Configuration, defaultLimits, type MembershipChange, type RaftOptions } from "@quorate/core";
+import {
+  type Configuration,
+  defaultLimits,
+  type MembershipChange,
+  type RaftOptions,
+} from "@quorate/core";
 import { addressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
 
-const { callback, duration, flag, is, listOf, object, oneOf, optional, port, recordOf, signal, text, wholeNumber } =
-  shape;
+const {
+  callback,
+  duration,
+  flag,
+  is,
+  listOf,
+  object,
+  oneOf,
+  optional,
+  port,
+  recordOf,
+  signal,
+  text,
+  wholeNumber,
+} = shape;
 
 const fromZero = optional(wholeNumber({ from: 0 }));
 const count = optional(wholeNumber({ from: 1 }));
 
-const storage = port("a log storage", "load", "initialise", "write", "writeNotes", "read", "compact", "close");
+const storage = port(
+  "a log storage",
+  "load",
+  "initialise",
+  "write",
+  "writeNotes",
+  "read",
+  "compact",
+  "close",
+);
 const snapshotStore = port("a snapshot store", "load", "create", "openLatest", "close");
 
 /** A log storage and a snapshot store. */
@@ -85,9 +112,12 @@ const nodeOptions = object<api.RaftNodeOptions<unknown, unknown, unknown>>({
 const startOptions = object({
   cluster: text,
   id: text,
-  members: recordOf((value, path) => (typeof value === "object" ? addressShape : text)(value, path)),
+  members: recordOf((value, path) =>
+    (typeof value === "object" ? addressShape : text)(value, path),
+  ),
   ...commonOptions,
-  transport: (value: unknown, path: string) => (typeof value === "function" ? undefined : transport(value, path)),
+  transport: (value: unknown, path: string) =>
+    typeof value === "function" ? undefined : transport(value, path),
   addressesFrom: optional(oneOf("log", "options")),
   stateLimits: optional(object({})),
   onCommandFailed: optional(callback),
@@ -119,7 +149,8 @@ const anyChange = object({ type: oneOf(...Object.keys(changeFields)), id: text }
 
 export const changesShape: shape.Shape = listOf(
   // The first shape has checked the type.
-  (value, path) => anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path),
+  (value, path) =>
+    anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path),
 );
 
 /** The options of each kind of call. */
@@ -133,18 +164,26 @@ export const optionsOf: Readonly<Record<"call" | "stateCall" | "query" | "change
     minIndex: fromZero,
     maxAgeMs: optional(duration),
   }),
-  change: object<api.ChangeOptions>({ ...callFields, expectedIndex: fromZero, force: optional(flag) }),
+  change: object<api.ChangeOptions>({
+    ...callFields,
+    expectedIndex: fromZero,
+    force: optional(flag),
+  }),
 };
 
 /** Throws `QUORATE_ARGUMENT_INVALID` unless a command consists of bytes. */
 export function checkCommand(data: unknown): void {
-  const hint = "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))";
+  const hint =
+    "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))";
   check(shape.bytes, { name: "data", value: data, hint, code: "QUORATE_ARGUMENT_INVALID" });
 }
 
 /** Throws `QUORATE_ARGUMENT_INVALID` if a program calls the constructor of `RaftNode` itself. */
 export function checkConstruction(options: unknown, recovered: unknown): void {
-  const error = { hint: "create a node with RaftNode.start(options)", code: "QUORATE_ARGUMENT_INVALID" };
+  const error = {
+    hint: "create a node with RaftNode.start(options)",
+    code: "QUORATE_ARGUMENT_INVALID",
+  };
   check(shape.anyObject, { name: "options", value: options, ...error });
   check(object({ restored: shape.anyObject }), { name: "recovered", value: recovered, ...error });
 }
@@ -153,10 +192,14 @@ export function checkConstruction(options: unknown, recovered: unknown): void {
 const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
 
 /** The options for the core of a node. */
-export function coreOptions(options: api.RaftNodeOptions<never, unknown, unknown>, incarnation: string): RaftOptions {
+export function coreOptions(
+  options: api.RaftNodeOptions<never, unknown, unknown>,
+  incarnation: string,
+): RaftOptions {
   // The core takes the options of each group from these.
   const tuning = options.raft ?? {};
-  const hasDefaultTimeouts = tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
+  const hasDefaultTimeouts =
+    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
   const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {

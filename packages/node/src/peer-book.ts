@@ -33,7 +33,10 @@ export class PeerBook {
     for (const { type } of events) {
       if (type === "configurationChanged") this.update();
       if (type !== "commitAdvanced" || !this.#isChanging) continue;
-      this.#settlesAt = Math.min(this.#settlesAt, now + this.#loop.raft.options.timing.electionTimeoutMs[1]);
+      this.#settlesAt = Math.min(
+        this.#settlesAt,
+        now + this.#loop.raft.options.timing.electionTimeoutMs[1],
+      );
     }
     if (now >= this.#settlesAt) this.update();
   }
@@ -43,12 +46,18 @@ export class PeerBook {
     const { raft, publish, scheduleTurn } = this.#loop;
     publish(event);
     const isFailure = event.type === "peerUnreachable" || event.type === "peerDisconnected";
-    if (isFailure && event.configurationIndex !== undefined) raft.reportRemoval(event.configurationIndex);
+    if (isFailure && event.configurationIndex !== undefined)
+      raft.reportRemoval(event.configurationIndex);
     if (isFailure && event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive) {
       this.#disconnected.add(event.peer);
       scheduleTurn();
     }
-    if (event.type !== "peerRefused" || event.code !== "QUORATE_PEER_UNKNOWN" || (event.term ?? 0) === 0) return;
+    if (
+      event.type !== "peerRefused" ||
+      event.code !== "QUORATE_PEER_UNKNOWN" ||
+      (event.term ?? 0) === 0
+    )
+      return;
     // A server outside the initial members has been in a term: their disks were probably lost.
     const outcome = raft.reportExistingCluster(event.peer);
     if (outcome === undefined) return;
@@ -78,7 +87,9 @@ export class PeerBook {
     const configurations = this.#loop.raft.configurationsInUse;
     this.#isChanging = configurations.length > 1;
     this.#settlesAt = Number.POSITIVE_INFINITY;
-    this.#members = new Map(configurations.flatMap(({ configuration }) => this.#membersOf(configuration)));
+    this.#members = new Map(
+      configurations.flatMap(({ configuration }) => this.#membersOf(configuration)),
+    );
     this.#introduced = new Map();
     this.#committedIndex = configurations[0]?.index ?? 0;
     this.#updatePeers();
@@ -90,7 +101,12 @@ export class PeerBook {
     this.#updatePeers();
   }
 
-  #membersOf({ voters, learners, outgoing = [], records = [] }: Configuration): [NodeId, string | undefined][] {
+  #membersOf({
+    voters,
+    learners,
+    outgoing = [],
+    records = [],
+  }: Configuration): [NodeId, string | undefined][] {
     return [...voters, ...outgoing, ...learners].map((id) => {
       const address = records.find((record) => record.id === id)?.address;
       return [id, address === undefined ? undefined : this.#peerAddress(address)];
@@ -98,6 +114,9 @@ export class PeerBook {
   }
 
   #updatePeers(): void {
-    this.#loop.transport.setPeers(new Map([...this.#introduced, ...this.#members]), this.#committedIndex);
+    this.#loop.transport.setPeers(
+      new Map([...this.#introduced, ...this.#members]),
+      this.#committedIndex,
+    );
   }
 }

@@ -1,7 +1,14 @@
 // Calls between members: a follower sends to its leader what only the leader can do. They are messages like those of Raft,
 // so a call or its answer may be lost.
 
-import type { CallRequest, Clock, PeerDirectory, Random, Transport, TransportReceiver } from "@quorate/contracts";
+import type {
+  CallRequest,
+  Clock,
+  PeerDirectory,
+  Random,
+  Transport,
+  TransportReceiver,
+} from "@quorate/contracts";
 import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
@@ -25,7 +32,12 @@ type Question = {
 };
 
 /** The first byte of each call that is no entry of the log. No entry begins with one of them. */
-export const callTypes = { hashes: 0x01, diverged: 0x02, leaderReport: 0x03, entryHashes: 0x04 } as const;
+export const callTypes = {
+  hashes: 0x01,
+  diverged: 0x02,
+  leaderReport: 0x03,
+  entryHashes: 0x04,
+} as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
@@ -66,7 +78,10 @@ export class PeerCalls implements Transport {
   }
 
   /** Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
-  async ask<Answer>(to: NodeId, { type, about, expected, timeoutMs }: Question): Promise<Answer | undefined> {
+  async ask<Answer>(
+    to: NodeId,
+    { type, about, expected, timeoutMs }: Question,
+  ): Promise<Answer | undefined> {
     const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
     const answer = await this.call(to, question, { timeoutMs }).catch(() => undefined);
     // The shape was checked.
@@ -79,7 +94,8 @@ export class PeerCalls implements Transport {
       identity: receiver.identity,
       onMessage: (message, incarnation) => {
         if (message.type === "callRequest") void this.#serve(message);
-        else if (message.type === "callResponse") this.#waiting.get(message.requestId)?.resolve(message.data);
+        else if (message.type === "callResponse")
+          this.#waiting.get(message.requestId)?.resolve(message.data);
         else receiver.onMessage(message, incarnation);
       },
       onEvent: (event) => receiver.onEvent(event),
@@ -105,6 +121,13 @@ export class PeerCalls implements Transport {
     this.#serving += 1;
     const data = await this.#parts.onCall(request);
     this.#serving -= 1;
-    this.#parts.transport.send({ type: "callResponse", from: this.#nodeId, to: from, term: 0, requestId, data });
+    this.#parts.transport.send({
+      type: "callResponse",
+      from: this.#nodeId,
+      to: from,
+      term: 0,
+      requestId,
+      data,
+    });
   }
 }

@@ -27,7 +27,9 @@ export class Proposals<Result> {
    */
   #isFull = false;
   /** A later leadership may propose at an index that an earlier, undecided proposal still waits for. */
-  readonly #byIndex = new RecentMap<{ readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]>();
+  readonly #byIndex = new RecentMap<
+    { readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]
+  >();
 
   constructor(raft: Raft) {
     this.#raft = raft;
@@ -99,7 +101,12 @@ export class Proposals<Result> {
     for (const [index, waiting] of this.#byIndex.entries()) {
       for (const { term, caller } of waiting) {
         if (caller.isSettled || nowMs < caller.deadlineMs) continue;
-        caller.reject(outcomeUnknown(`index ${index} (term ${term}) was not committed in time`, { index, term }));
+        caller.reject(
+          outcomeUnknown(`index ${index} (term ${term}) was not committed in time`, {
+            index,
+            term,
+          }),
+        );
       }
       if (waiting.every(({ caller }) => caller.isSettled)) this.#byIndex.delete(index);
     }
@@ -107,18 +114,27 @@ export class Proposals<Result> {
 
   rejectAll(error: (outcome: Outcome) => Error): void {
     for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
-    for (const waiting of this.#byIndex.values()) for (const { caller } of waiting) caller.reject(error("unknown"));
+    for (const waiting of this.#byIndex.values())
+      for (const { caller } of waiting) caller.reject(error("unknown"));
     this.#byIndex.clear();
   }
 
-  #refusal(reason: "notLeader" | "transferring" | "busy" | "tooLarge", sizeBytes: number): QuorateError {
+  #refusal(
+    reason: "notLeader" | "transferring" | "busy" | "tooLarge",
+    sizeBytes: number,
+  ): QuorateError {
     if (reason === "notLeader") return notLeader(this.#raft.status());
     if (reason === "transferring") return transferring(this.#raft.status());
     if (reason === "busy") return busy("uncommitted proposals");
     const limitBytes = this.#raft.options.limits.maxCommandBytes;
     const message = `the command has ${sizeBytes} bytes, the limit is ${limitBytes}`;
     const hint = "split the command, or raise maxCommandBytes on every server";
-    return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint, details: { sizeBytes, limitBytes } });
+    return new QuorateError({
+      code: "QUORATE_TOO_LARGE",
+      message,
+      hint,
+      details: { sizeBytes, limitBytes },
+    });
   }
 
   #keep(proposal: Proposal<Result>): void {
@@ -137,7 +153,11 @@ export class Proposals<Result> {
 /** A proposal of `term` was removed from the log, and another entry is committed in its place. */
 function dropped({ index, term: committedTerm }: Entry, term: number): QuorateError {
   const message = `the proposal at index ${index} (term ${term}) was lost: that index is now committed in term ${committedTerm}`;
-  return new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message, details: { index, term, committedTerm } });
+  return new QuorateError({
+    code: "QUORATE_PROPOSAL_DROPPED",
+    message,
+    details: { index, term, committedTerm },
+  });
 }
 
 const pool = new BytePool();

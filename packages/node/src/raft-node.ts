@@ -11,7 +11,14 @@ import {
 } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Entry, type MembershipChange, type NodeId, Raft, type Ready } from "@quorate/core";
-import type { CallOptions, ChangeOptions, NodeEvent, NodeStatus, QueryOptions, RaftNodeOptions } from "./api.ts";
+import type {
+  CallOptions,
+  ChangeOptions,
+  NodeEvent,
+  NodeStatus,
+  QueryOptions,
+  RaftNodeOptions,
+} from "./api.ts";
 import type { Changed, LogPosition, Proposed, Queried, Transferred } from "./api.ts";
 import { PendingCalls } from "./calls.ts";
 import {
@@ -28,7 +35,14 @@ import { Broadcast, endlessLog, printProblem } from "./events.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
 import { measure, type Measurements } from "./monitor/measurements.ts";
-import { changesShape, checkCommand, checkConstruction, checkNodeOptions, coreOptions, optionsOf } from "./options.ts";
+import {
+  changesShape,
+  checkCommand,
+  checkConstruction,
+  checkNodeOptions,
+  coreOptions,
+  optionsOf,
+} from "./options.ts";
 import { PeerBook } from "./peer-book.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
@@ -63,7 +77,14 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Use {@link RaftNode.start}. */
   constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
     checkConstruction(options, recovered);
-    const { storage, transport, snapshots, monitor, onEvent = printProblem, clock = systemClock } = options;
+    const {
+      storage,
+      transport,
+      snapshots,
+      monitor,
+      onEvent = printProblem,
+      clock = systemClock,
+    } = options;
     const { identity, restored, lastApplied, snapshotBytes } = recovered;
     const replica = new Replica(options.stateMachine, lastApplied);
     const loop: Loop = {
@@ -89,7 +110,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#calls = new PendingCalls(loop, replica);
     this.#peers = new PeerBook(loop, options.peerAddress);
     this.#log = new LogWork(loop);
-    this.#snapshots = snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
+    this.#snapshots =
+      snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
     this.#storeCheck = new StoreCheck(loop, this.#peers, recovered);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
   }
@@ -179,11 +201,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`,
    * `QUORATE_CHANGE_REFUSED` (all: nothing has changed), or with an error of `outcome: "unknown"`.
    */
-  async changeMembership(changes: readonly MembershipChange[], options: ChangeOptions = {}): Promise<Changed> {
+  async changeMembership(
+    changes: readonly MembershipChange[],
+    options: ChangeOptions = {},
+  ): Promise<Changed> {
     checkArgument(changesShape, "changes", changes);
     checkArgument(optionsOf.change, "options", options);
     this.#admit(options);
-    return measure(this.#operations?.membership, () => this.#calls.changeMembership(changes, options));
+    return measure(this.#operations?.membership, () =>
+      this.#calls.changeMembership(changes, options),
+    );
   }
 
   /**
@@ -215,8 +242,19 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     const { clusterId, incarnation } = this.#identity;
     const { isShortOfSpace } = this.#log;
     const state = this.#state;
-    const status = reportedStatus(this.#raft.status(this.#loop.clock.now()), state === "running", this.#raft.options);
-    return { ...status, clusterId, incarnation, state, isShortOfSpace, incomingSnapshot: this.#snapshots?.incoming };
+    const status = reportedStatus(
+      this.#raft.status(this.#loop.clock.now()),
+      state === "running",
+      this.#raft.options,
+    );
+    return {
+      ...status,
+      clusterId,
+      incarnation,
+      state,
+      isShortOfSpace,
+      incomingSnapshot: this.#snapshots?.incoming,
+    };
   }
 
   /**
@@ -234,9 +272,12 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** Explains why there is no leader, or why writes do not commit. */
   explain(): string {
-    if (this.#state !== "running") return stopped(this.#identity.nodeId, "none", this.#failure).message;
+    if (this.#state !== "running")
+      return stopped(this.#identity.nodeId, "none", this.#failure).message;
     const explanation = this.#raft.explain(this.#loop.clock.now());
-    return this.#log.isShortOfSpace ? `${explanation}; ${storageFull(this.#identity.nodeId).message}` : explanation;
+    return this.#log.isShortOfSpace
+      ? `${explanation}; ${storageFull(this.#identity.nodeId).message}`
+      : explanation;
   }
 
   /**
@@ -248,7 +289,14 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#failure = failure;
     this.#stop("failed");
     const { code, message: detail, hint, details } = failure;
-    this.#loop.publish({ type: "failed", code, detail, hint, details, stack: rootCauseOf(failure).stack });
+    this.#loop.publish({
+      type: "failed",
+      code,
+      detail,
+      hint,
+      details,
+      stack: rootCauseOf(failure).stack,
+    });
     // `close` reports the errors of this.
     void closeAll([this.#options.transport]);
   }
@@ -294,7 +342,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
         const result = this.#raft.step(input.message, input.now);
         if (result.handled) return;
         if (result.reason === "contradictsCommitted") throw contradiction(input.message.from);
-        if (result.reason === "lostEntries") throw lostEntries(input.message.from, this.#raft.status());
+        if (result.reason === "lostEntries")
+          throw lostEntries(input.message.from, this.#raft.status());
         return;
       }
       case "persisted":
@@ -319,7 +368,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #turn(): void {
     const now = this.#loop.clock.now();
     this.#calls.proposals.onTurn();
-    for (const message of this.#storeCheck.takeReceived()) this.#handle({ type: "message", message, now });
+    for (const message of this.#storeCheck.takeReceived())
+      this.#handle({ type: "message", message, now });
     this.#peers.reportDisconnects(now);
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
     this.#log.checkSpace(now);
@@ -327,7 +377,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#perform(this.#raft.ready(now), now);
     this.#calls.expire(now);
     const resendAtMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
-    const deadline = Math.min(this.#raft.nextDeadline(), this.#calls.nextDeadline(), this.#storeCheck.nextDeadline());
+    const deadline = Math.min(
+      this.#raft.nextDeadline(),
+      this.#calls.nextDeadline(),
+      this.#storeCheck.nextDeadline(),
+    );
     this.#turns.at(Math.min(deadline, resendAtMs));
   }
 
@@ -377,7 +431,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   async #close(): Promise<void> {
     if (this.#state === "running") this.#stop("closed");
     const { transport, storage } = this.#options;
-    const errors = [...(await closeAll([transport, this.#snapshots])), ...(await closeAll([storage]))];
+    const errors = [
+      ...(await closeAll([transport, this.#snapshots])),
+      ...(await closeAll([storage])),
+    ];
     this.#events.close();
     if (errors.length > 0) throw errors[0];
   }

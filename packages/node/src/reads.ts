@@ -46,7 +46,8 @@ export class PendingReads<Query, Answer> {
   /** Answers, or waits until it can. Throws or rejects with the error that the caller gets. */
   run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     if (options.consistency === "stale") return this.#stale(query, options);
-    const underLease = options.consistency === "lease" ? this.#underLease(query, options) : undefined;
+    const underLease =
+      options.consistency === "lease" ? this.#underLease(query, options) : undefined;
     return underLease ?? this.#linearizable(query, options);
   }
 
@@ -60,11 +61,14 @@ export class PendingReads<Query, Answer> {
     for (const { readId, reason } of rejectedReads) {
       const message = `${this.#loop.raft.options.id} ${rejections[reason]}`;
       const hint = "retry with backoff: another server may be on its way to be elected";
-      this.#unconfirmed.get(readId)?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
+      this.#unconfirmed
+        .get(readId)
+        ?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
       this.#unconfirmed.delete(readId);
     }
     if (this.#confirmed.length === 0) return;
-    for (const { index, read } of this.#confirmed) if (index <= this.#replica.last.index) this.#answer(read);
+    for (const { index, read } of this.#confirmed)
+      if (index <= this.#replica.last.index) this.#answer(read);
     this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
   }
 
@@ -102,7 +106,8 @@ export class PendingReads<Query, Answer> {
   #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Answer> | undefined {
     const { raft } = this.#loop;
     const index = raft.leaseReadIndex(this.#leaseClock.now());
-    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex)) return undefined;
+    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex))
+      return undefined;
     const answer = this.#replica.answer(query, "lease");
     return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
   }
@@ -110,7 +115,8 @@ export class PendingReads<Query, Answer> {
   #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     const { minIndex = 0, maxAgeMs } = options;
     if (this.#replica.last.index >= minIndex) {
-      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs)) return this.#afterHeartbeat(query, options);
+      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs))
+        return this.#afterHeartbeat(query, options);
       this.#refuseIfOlder(maxAgeMs);
       return this.#replica.answer(query, "stale");
     }
@@ -136,17 +142,29 @@ export class PendingReads<Query, Answer> {
     const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
     const timeoutMs = Math.min(maxTimeoutMs, options.timeoutMs ?? maxTimeoutMs);
     try {
-      return { ...(await this.#linearizable(query, { ...options, forward: true, timeoutMs })), consistency: "stale" };
+      return {
+        ...(await this.#linearizable(query, { ...options, forward: true, timeoutMs })),
+        consistency: "stale",
+      };
     } catch (error) {
       if (options.signal?.aborted !== true) this.#refuseIfOlder(options.maxAgeMs);
       throw error;
     }
   }
 
-  #pending(query: Query, consistency: Consistency, options: QueryOptions): PendingRead<Query, Answer> {
+  #pending(
+    query: Query,
+    consistency: Consistency,
+    options: QueryOptions,
+  ): PendingRead<Query, Answer> {
     const { minIndex = 0 } = options;
     this.#loop.scheduleTurn();
-    return { query, consistency, minIndex, caller: new Waiting(this.#loop.clock.now(), options, "none") };
+    return {
+      query,
+      consistency,
+      minIndex,
+      caller: new Waiting(this.#loop.clock.now(), options, "none"),
+    };
   }
 
   /** If the state machine throws on a query, only that query is rejected. */
@@ -160,11 +178,17 @@ export class PendingReads<Query, Answer> {
 
   #refuseIfOlder(maxAgeMs: number | undefined): void {
     if (maxAgeMs === undefined) return;
-    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(this.#loop.clock.now());
+    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(
+      this.#loop.clock.now(),
+    );
     if (stateAgeMs <= maxAgeMs) return;
     const age = Number.isFinite(stateAgeMs) ? `${Math.round(stateAgeMs)} ms` : "an unknown time";
     const message = `${id} may have missed what was committed for ${age}, the limit is ${maxAgeMs} ms`;
-    throw new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details: { ageMs: stateAgeMs, maxAgeMs } });
+    throw new QuorateError({
+      code: "QUORATE_STALE_TOO_OLD",
+      message,
+      details: { ageMs: stateAgeMs, maxAgeMs },
+    });
   }
 
   #timeout(timeoutMs: number, minIndex = 0): QuorateError {
@@ -174,7 +198,11 @@ export class PendingReads<Query, Answer> {
       return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
     }
     const message = `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; index ${minIndex} was not reached within ${timeoutMs} ms`;
-    return new QuorateError({ code: "QUORATE_INDEX_NOT_REACHED", message, details: { minIndex, lastApplied } });
+    return new QuorateError({
+      code: "QUORATE_INDEX_NOT_REACHED",
+      message,
+      details: { minIndex, lastApplied },
+    });
   }
 
   /** The core bounds the reads that wait for confirmation; this bounds those that wait for the state machine too. */

@@ -43,14 +43,22 @@ export async function recover(options: Options): Promise<Recovered> {
   const snapshot = await snapshots?.store.load();
   const identity = await claimIdentity(stored, snapshot, options);
   // The storage vouches that the notes are those that a node wrote.
-  const previous = stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes);
-  if (previous?.refusedBy !== undefined) throw storeOutdated({ nodeId: identity.nodeId, peer: previous.refusedBy });
+  const previous =
+    stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes);
+  if (previous?.refusedBy !== undefined)
+    throw storeOutdated({ nodeId: identity.nodeId, peer: previous.refusedBy });
   const notes = withNewRun(previous, random);
   // The new run is durable before peers learn of it, so that they can distinguish it from a start on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
   if (snapshot === undefined || snapshots === undefined) {
     refuseGap(stored.log.base.index, 0);
-    const restored = { hardState, log: stored.log, configuration: identity.configuration, configurations, applied: 0 };
+    const restored = {
+      hardState,
+      log: stored.log,
+      configuration: identity.configuration,
+      configurations,
+      applied: 0,
+    };
     return { identity, restored, lastApplied: stored.log.base, snapshotBytes: 0, notes };
   }
   const { index, term, configuration, sizeBytes } = snapshot;
@@ -64,18 +72,31 @@ export async function recover(options: Options): Promise<Recovered> {
     log === stored.log ? undefined : storage.compact(log.base),
   ]);
   stateMachine.restore(await readSnapshot(snapshots.store));
-  const kept = configurations.filter((entry) => entry.index > log.base.index && entry.index <= log.lastIndex);
-  const restored = { hardState: raised ?? hardState, log, configuration, configurations: kept, applied: index };
+  const kept = configurations.filter(
+    (entry) => entry.index > log.base.index && entry.index <= log.lastIndex,
+  );
+  const restored = {
+    hardState: raised ?? hardState,
+    log,
+    configuration,
+    configurations: kept,
+    applied: index,
+  };
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
 }
 
 /** A snapshot that the log does not reach replaces the log: the node stopped between storing it and cutting the log. */
 export function logBehind({ index, term }: EntryId, log: LogSummary): LogSummary {
-  return termAt(log, index) === term ? log : { base: { index, term }, lastIndex: index, termRuns: [] };
+  return termAt(log, index) === term
+    ? log
+    : { base: { index, term }, lastIndex: index, termRuns: [] };
 }
 
 /** The term of an entry that is in the log, or of its base; undefined for others. */
-export function termAt({ base, lastIndex, termRuns }: LogSummary, index: number): number | undefined {
+export function termAt(
+  { base, lastIndex, termRuns }: LogSummary,
+  index: number,
+): number | undefined {
   if (index === base.index) return base.term;
   if (index < base.index || index > lastIndex) return undefined;
   return termRuns.findLast(({ firstIndex }) => firstIndex <= index)?.term;
@@ -86,7 +107,11 @@ function refuseForgottenTerm({ hardState, log }: StoredState): void {
   const lastTerm = log.termRuns.at(-1)?.term ?? log.base.term;
   if (lastTerm <= hardState.term) return;
   const message = `the log ends with an entry of term ${lastTerm}, but the store knows no later term than ${hardState.term}`;
-  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message, details: { lastTerm, term: hardState.term } });
+  throw new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message,
+    details: { lastTerm, term: hardState.term },
+  });
 }
 
 /** Throws if the log begins behind what the snapshot contains. */
@@ -94,11 +119,19 @@ export function refuseGap(baseIndex: number, snapshotIndex: number): void {
   if (baseIndex <= snapshotIndex) return;
   const found = snapshotIndex === 0 ? "there is none" : `the latest ends at index ${snapshotIndex}`;
   const message = `the log begins after index ${baseIndex}, so a snapshot up to there is needed, but ${found}`;
-  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message, details: { baseIndex, snapshotIndex } });
+  throw new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message,
+    details: { baseIndex, snapshotIndex },
+  });
 }
 
 /** Returns the identity of a loaded store. Initialises a new store, and rejects the store of another server or cluster. */
-async function claimIdentity(stored: StoredState, snapshot: StoredSnapshot | undefined, options: Options) {
+async function claimIdentity(
+  stored: StoredState,
+  snapshot: StoredSnapshot | undefined,
+  options: Options,
+) {
   const { clusterId, nodeId, configuration, storage, random = Math.random } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
@@ -109,7 +142,8 @@ async function claimIdentity(stored: StoredState, snapshot: StoredSnapshot | und
   checkIdentity(stored.identity, options);
   const lastEntry = stored.configurations.at(-1);
   const latest = lastEntry === undefined ? snapshot?.configuration : decodeConfiguration(lastEntry);
-  if (options.joins !== true) checkMembers({ founders: stored.identity.configuration, latest }, configuration);
+  if (options.joins !== true)
+    checkMembers({ founders: stored.identity.configuration, latest }, configuration);
   return stored.identity;
 }
 
@@ -139,7 +173,10 @@ function checkIdentity(stored: StoreIdentity, claimed: Options): void {
 }
 
 /** The options may name the founders, as ever, or the members that the log has come to. */
-function checkMembers(stored: { founders: Configuration; latest: Configuration | undefined }, named: Configuration) {
+function checkMembers(
+  stored: { founders: Configuration; latest: Configuration | undefined },
+  named: Configuration,
+) {
   const { founders, latest = founders } = stored;
   if (members(named) === members(founders) || members(named) === members(latest)) return;
   const now = members(latest) === members(founders) ? "" : ` and has ${members(latest)} now`;

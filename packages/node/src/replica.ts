@@ -17,11 +17,15 @@ export class Replica<Query, Answer, Result> {
   }
 
   /** Applies entries in order and calls `onApplied` for each, with the result of commands. */
-  apply(entries: readonly Entry[], onApplied: (entry: Entry, result: Result | undefined) => void): void {
+  apply(
+    entries: readonly Entry[],
+    onApplied: (entry: Entry, result: Result | undefined) => void,
+  ): void {
     const commands = entries.filter(({ kind }) => kind === "command");
     const results = commands.length === 0 ? [] : applyBatch(this.machine, commands);
     let position = 0;
-    for (const entry of entries) onApplied(entry, entry.kind === "command" ? results[position++] : undefined);
+    for (const entry of entries)
+      onApplied(entry, entry.kind === "command" ? results[position++] : undefined);
     this.last = entries.at(-1) ?? this.last;
   }
 

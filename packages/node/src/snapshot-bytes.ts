@@ -1,6 +1,11 @@
 // The bytes of a snapshot: a state machine produces them in slices of limited size, and a store returns them in chunks.
 
-import { QuorateError, type SnapshotContent, type SnapshotReader, type SnapshotStore } from "@quorate/contracts";
+import {
+  QuorateError,
+  type SnapshotContent,
+  type SnapshotReader,
+  type SnapshotStore,
+} from "@quorate/contracts";
 import { messageOf, snapshotBytes, snapshotPieces } from "@quorate/contracts/adapter-kit";
 
 /** Bytes of the state that are produced in one turn of the event loop. The last piece may exceed this. */
@@ -39,7 +44,8 @@ function* joinedPieces(content: SnapshotContent): Generator<Uint8Array> {
 /** Marks an error of the state machine, to distinguish it from a disk failure. */
 export function snapshotFailed(cause: unknown): QuorateError {
   const message = `the state machine could not make its snapshot: ${messageOf(cause)}`;
-  const hint = "a state machine must not throw while it is asked for its state: fix it before restarting";
+  const hint =
+    "a state machine must not throw while it is asked for its state: fix it before restarting";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
 }
 
@@ -71,5 +77,8 @@ export async function* chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Arra
 }
 
 function incomplete(): QuorateError {
-  return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "the latest snapshot is incomplete" });
+  return new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: "the latest snapshot is incomplete",
+  });
 }

@@ -2,7 +2,12 @@
 // chunk, so a slow peer needs the memory of one chunk. The receiver accepts chunks in order, ignores repeated ones, and reports the
 // snapshot when its checksum is correct and it is durable. Thesis figure 5.3.
 
-import { codeOf, type SnapshotReader, type SnapshotStore, type SnapshotWriter } from "@quorate/contracts";
+import {
+  codeOf,
+  type SnapshotReader,
+  type SnapshotStore,
+  type SnapshotWriter,
+} from "@quorate/contracts";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { NodeId, SnapshotRequest, SnapshotResponse } from "@quorate/core";
 import type { IncomingSnapshot } from "./api.ts";
@@ -41,7 +46,10 @@ export class SnapshotSender {
     this.#store = store;
     // A chunk gets a message without the other fields, but at least half of it.
     const { maxMessageBytes } = loop.transport;
-    const room = Math.max(maxMessageBytes - MESSAGE_OVERHEAD_BYTES, Math.floor(maxMessageBytes / 2));
+    const room = Math.max(
+      maxMessageBytes - MESSAGE_OVERHEAD_BYTES,
+      Math.floor(maxMessageBytes / 2),
+    );
     this.#chunkBytes = Math.min(MAX_CHUNK_BYTES, room);
   }
 
@@ -77,7 +85,9 @@ export class SnapshotSender {
     const waiting = this.#loop.raft.status().peers.filter(({ mode }) => mode === "snapshot");
     for (const [peer, transfer] of this.#transfers) {
       // A peer that has what it is being sent and waits all the same needs a newer one: the log behind this one is gone.
-      const isNeeded = waiting.some(({ id, matchIndex }) => id === peer && matchIndex < transfer.reader.snapshot.index);
+      const isNeeded = waiting.some(
+        ({ id, matchIndex }) => id === peer && matchIndex < transfer.reader.snapshot.index,
+      );
       if (!isNeeded) this.#end(peer, transfer);
       else if (nowMs >= transfer.resendAtMs) void this.#sendChunk(peer, transfer);
     }
@@ -186,7 +196,12 @@ export class SnapshotReceiver {
     this.latest = { index: lastIncludedIndex, receivedBytes, sizeBytes };
     if (receivedBytes < sizeBytes) {
       const header = { from: raft.options.id, to: from, term: raft.status().term };
-      return transport.send({ type: "snapshotResponse", ...header, lastIncludedIndex, receivedBytes });
+      return transport.send({
+        type: "snapshotResponse",
+        ...header,
+        lastIncludedIndex,
+        receivedBytes,
+      });
     }
     this.#current = undefined;
     const snapshot = await writer.commit({ sizeBytes, checksum });

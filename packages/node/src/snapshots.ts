@@ -21,7 +21,10 @@ const ENTRY_OVERHEAD_BYTES = 64;
 /** How long after the disk had no space for a snapshot the next attempt is made. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
-type Parts = Loop & { readonly options: SnapshotOptions; readonly replica: Replica<never, unknown, unknown> };
+type Parts = Loop & {
+  readonly options: SnapshotOptions;
+  readonly replica: Replica<never, unknown, unknown>;
+};
 
 /** The snapshot work of one node. */
 export class SnapshotWork {
@@ -42,13 +45,17 @@ export class SnapshotWork {
     this.#parts = parts;
     this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
     this.#sender = new SnapshotSender(parts, parts.options.store);
-    this.#receiver = new SnapshotReceiver(parts, parts.options.store, (error) => this.#onFailed(error));
+    this.#receiver = new SnapshotReceiver(parts, parts.options.store, (error) =>
+      this.#onFailed(error),
+    );
   }
 
   /** The snapshot that is being received or installed. */
   get incoming(): IncomingSnapshot | undefined {
     const { latest } = this.#receiver;
-    return latest !== undefined && latest.index > this.#parts.raft.status().commitIndex ? latest : undefined;
+    return latest !== undefined && latest.index > this.#parts.raft.status().commitIndex
+      ? latest
+      : undefined;
   }
 
   /** Does what the core asks for. */
@@ -97,14 +104,18 @@ export class SnapshotWork {
   onStored(snapshotIndex: number): void {
     const { raft, replica, options, publish } = this.#parts;
     const { retainEntries = 10_000, retainBytes = 32 * MiB, pinnedBytes = 256 * MiB } = options;
-    const tail = Math.max(snapshotIndex - retainEntries, this.#volume.reach(snapshotIndex, retainBytes));
+    const tail = Math.max(
+      snapshotIndex - retainEntries,
+      this.#volume.reach(snapshotIndex, retainBytes),
+    );
     // A peer that is being sent an older snapshot will need the log right behind it, unless that has become too much: then
     // it will be sent the latest one as well.
     const sendingIndex = this.#sender.oldestIndex;
     const pinned = Math.max(sendingIndex, this.#volume.reach(replica.last.index, pinnedBytes));
     const { index } = raft.compact(Math.min(tail, pinned));
     this.#volume.forget(index);
-    if (sendingIndex < index) publish({ type: "snapshotOutrun", sendingIndex, firstIndex: index + 1, pinnedBytes });
+    if (sendingIndex < index)
+      publish({ type: "snapshotOutrun", sendingIndex, firstIndex: index + 1, pinnedBytes });
     this.#takeIfDue();
   }
 
@@ -113,7 +124,8 @@ export class SnapshotWork {
     const { raft, replica } = this.#parts;
     const { index, term, configuration } = snapshot;
     this.#noteLatest(snapshot, this.#volume.totalBytes);
-    if (raft.snapshotInstalled({ index, term, configuration })) replica.restore(content, { index, term });
+    if (raft.snapshotInstalled({ index, term, configuration }))
+      replica.restore(content, { index, term });
   }
 
   close(): Promise<void> {
@@ -130,7 +142,8 @@ export class SnapshotWork {
     const entries = this.#parts.replica.last.index - this.#latest.index;
     if (this.#isPostponed || this.#pending > 0 || entries <= 0) return;
     const bytes = this.#volume.totalBytes - this.#latest.totalBytes;
-    const isDue = entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
+    const isDue =
+      entries >= everyEntries || hasOutgrown({ entries, bytes }, this.#latest.sizeBytes);
     if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
   }
 
@@ -151,7 +164,8 @@ export class SnapshotWork {
       for (const slice of slicesOf(content)) {
         await writer.write(slice);
         // Only yield to the event loop after a full slice. A shorter one is the last one or the rest of a split piece.
-        if (slice.byteLength === SLICE_BYTES) await new Promise<void>((resolve) => clock.defer(resolve));
+        if (slice.byteLength === SLICE_BYTES)
+          await new Promise<void>((resolve) => clock.defer(resolve));
       }
       const stored = await writer.commit();
       this.#noteLatest(stored, totalBytes);
@@ -169,15 +183,22 @@ export class SnapshotWork {
   /** Without space for a snapshot a node goes on as it is; whatever else is wrong with the store ends it. */
   #onFailed(error: unknown): void {
     const { clock, onStorageFailed, publish } = this.#parts;
-    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error)) return onStorageFailed(error);
+    if (codeOf(error) !== "QUORATE_STORAGE_FULL" || !(error instanceof Error))
+      return onStorageFailed(error);
     this.#retryAtMs = clock.now() + RETRY_WHEN_FULL_MS;
     publish({ type: "snapshotPostponed", detail: error.message, retryInMs: RETRY_WHEN_FULL_MS });
   }
 }
 
 /** True if the log since a snapshot of `sizeBytes` is large enough for the next one. Thesis 5.1.2. */
-export function hasOutgrown(log: { readonly entries: number; readonly bytes: number }, sizeBytes: number): boolean {
-  const wantedBytes = Math.min(MAX_GROWTH_BYTES, Math.max(MIN_GROWTH_BYTES, GROWTH_FACTOR * sizeBytes));
+export function hasOutgrown(
+  log: { readonly entries: number; readonly bytes: number },
+  sizeBytes: number,
+): boolean {
+  const wantedBytes = Math.min(
+    MAX_GROWTH_BYTES,
+    Math.max(MIN_GROWTH_BYTES, GROWTH_FACTOR * sizeBytes),
+  );
   return log.bytes + log.entries * ENTRY_OVERHEAD_BYTES >= wantedBytes;
 }
 

@@ -15,7 +15,10 @@ import { type Member, StateNode } from "./state-node.ts";
 type SharedOption = "storage" | "snapshots" | "limits" | "raft" | "onEvent" | "clock" | "random";
 
 /** The options of `startNode`. */
-export type StartNodeOptions<S extends State> = Pick<RaftNodeOptions<never, unknown, unknown>, SharedOption> & {
+export type StartNodeOptions<S extends State> = Pick<
+  RaftNodeOptions<never, unknown, unknown>,
+  SharedOption
+> & {
   /** The name of the cluster. Members of other clusters are refused. */
   readonly cluster: string;
   /** The name of this member. */
@@ -65,11 +68,28 @@ export type StartNodeOptions<S extends State> = Pick<RaftNodeOptions<never, unkn
  * await node.ready();
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
-export async function startNode<S extends State>(options: StartNodeOptions<S>): Promise<StateNode<S>> {
+export async function startNode<S extends State>(
+  options: StartNodeOptions<S>,
+): Promise<StateNode<S>> {
   checkStartOptions(options);
-  const { cluster, id, members, state, storage, stateLimits, snapshots, limits, raft: tuning } = options;
+  const {
+    cluster,
+    id,
+    members,
+    state,
+    storage,
+    stateLimits,
+    snapshots,
+    limits,
+    raft: tuning,
+  } = options;
   const { joins = false, addressesFrom = "log" } = options;
-  const { onEvent = printProblem, clock = systemClock, random = Math.random, wallClock = Date.now } = options;
+  const {
+    onEvent = printProblem,
+    clock = systemClock,
+    random = Math.random,
+    wallClock = Date.now,
+  } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
   const machine = new ReplicatedState(state, {
     ...(stateLimits !== undefined && { limits: stateLimits }),
@@ -78,10 +98,14 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
   // Members may call before the node is there to answer.
   const started = Promise.withResolvers<StateNode<S>>();
   const onCall = async (data: Uint8Array) => (await started.promise).answer(data);
-  const known = new Map(Object.entries(members).map(([member, address]) => [member, recordOf(address)]));
+  const known = new Map(
+    Object.entries(members).map(([member, address]) => [member, recordOf(address)]),
+  );
   const trustsLog = addressesFrom === "log";
   const transport =
-    typeof options.transport === "function" ? options.transport(known.get(id)?.peer ?? "") : options.transport;
+    typeof options.transport === "function"
+      ? options.transport(known.get(id)?.peer ?? "")
+      : options.transport;
   const peers = new PeerCalls({ transport, clock, random, onCall });
   const ending = new AbortController();
   const leadership: Member["leadership"] = {};
@@ -102,7 +126,8 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     ...(limits !== undefined && { limits }),
     ...(tuning !== undefined && { raft: tuning }),
     onEvent: (event) => {
-      if (event.type === "failed") ending.abort(new QuorateError({ ...event, message: event.detail }));
+      if (event.type === "failed")
+        ending.abort(new QuorateError({ ...event, message: event.detail }));
       if (event.type === "leaderChanged") leadership.leaderId = event.leaderId;
       if (event.type === "roleChanged") {
         leadership.sinceMs = event.role === "leader" ? clock.now() : undefined;
@@ -117,7 +142,19 @@ export async function startNode<S extends State>(options: StartNodeOptions<S>): 
     monitor.onEvent(warning);
     onEvent(warning);
   };
-  const parts = { id, cluster, machine, raft, addresses, monitor, peers, clock, wallClock, leadership, ending };
+  const parts = {
+    id,
+    cluster,
+    machine,
+    raft,
+    addresses,
+    monitor,
+    peers,
+    clock,
+    wallClock,
+    leadership,
+    ending,
+  };
   const stateNode = new StateNode(state, { ...parts, snapshots: snapshots?.store, onWarning });
   started.resolve(stateNode);
   return stateNode;

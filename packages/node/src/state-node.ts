@@ -1,6 +1,12 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import { type Clock, isQuorateError, QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import {
+  type Clock,
+  isQuorateError,
+  QuorateError,
+  type SnapshotStore,
+  type StoredSnapshot,
+} from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import {
@@ -43,7 +49,10 @@ import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
 
 /** The parts of a node for replicated state, whatever its definitions are. */
-export type Member = Pick<StateNode<State>, "id" | "cluster" | "raft" | "machine" | "addresses" | "monitor"> & {
+export type Member = Pick<
+  StateNode<State>,
+  "id" | "cluster" | "raft" | "machine" | "addresses" | "monitor"
+> & {
   readonly snapshots: SnapshotStore | undefined;
   readonly peers: PeerCalls;
   readonly clock: Clock;
@@ -120,10 +129,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.raft = parts.raft;
     this.machine = parts.machine;
     this.addresses = parts.addresses;
-    this.call = commandCallers(state, (call, options) => this.#call(call, options ?? {}).then(answerOf));
-    this.batch = batchCaller(commandPlanners(state), (calls, options) => this.#call(calls, options ?? {}));
+    this.call = commandCallers(state, (call, options) =>
+      this.#call(call, options ?? {}).then(answerOf),
+    );
+    this.batch = batchCaller(commandPlanners(state), (calls, options) =>
+      this.#call(calls, options ?? {}),
+    );
     this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
-    const watch = queryWatcher({ machine: parts.machine, clock: parts.clock, closing: parts.ending.signal });
+    const watch = queryWatcher({
+      machine: parts.machine,
+      clock: parts.clock,
+      closing: parts.ending.signal,
+    });
     this.watch = queryWatchers(state, (call, options = {}) => {
       checkArgument(watchOptions, "options", options);
       return watch(copyCall(call), options.signal);
@@ -152,9 +169,21 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async voting(): Promise<void> {
     await this.ready();
-    for await (const { configuration, configurationIndex, commitIndex, incarnation } of this.raft.status()) {
-      const isOwnDisk = configuration.records?.some((each) => each.id === this.id && each.incarnation === incarnation);
-      if (isOwnDisk === true && configuration.voters.includes(this.id) && configurationIndex <= commitIndex) return;
+    for await (const {
+      configuration,
+      configurationIndex,
+      commitIndex,
+      incarnation,
+    } of this.raft.status()) {
+      const isOwnDisk = configuration.records?.some(
+        (each) => each.id === this.id && each.incarnation === incarnation,
+      );
+      if (
+        isOwnDisk === true &&
+        configuration.voters.includes(this.id) &&
+        configurationIndex <= commitIndex
+      )
+        return;
     }
     throw stopped(this.id, "none");
   }
@@ -220,7 +249,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #call(call: Call | readonly Call[], given: StateCallOptions): Promise<CallResult> {
     checkArgument(optionsOf.stateCall, "options", given);
     const { idempotencyKey, ...options } = given;
-    if (idempotencyKey !== undefined) return this.#send(encodeCall(call, { key: idempotencyKey }), options);
+    if (idempotencyKey !== undefined)
+      return this.#send(encodeCall(call, { key: idempotencyKey }), options);
     const { clock } = this.#parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     const opened = this.#openedSession();
@@ -230,8 +260,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const name = session.next();
     if (name === undefined) throw busy("calls of this member");
     try {
-      const result = await this.#send(encodeCall(command, name), { ...options, timeoutMs: deadlineMs - clock.now() });
-      if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN") this.#session = undefined;
+      const result = await this.#send(encodeCall(command, name), {
+        ...options,
+        timeoutMs: deadlineMs - clock.now(),
+      });
+      if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN")
+        this.#session = undefined;
       return result;
     } finally {
       session.settle(name.sequence);
@@ -283,7 +317,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #deliver(data: Uint8Array, options: CallOptions): Promise<CallResult> {
     const leader = this.#parts.leadership.leaderId ?? this.id;
     // Without another leader, and after its end, this node reports the reason.
-    if (leader === this.id || this.signal.aborted) return (await this.propose(data, options)).result;
+    if (leader === this.id || this.signal.aborted)
+      return (await this.propose(data, options)).result;
     return decodeResult(await this.#parts.peers.call(leader, data, options));
   }
 
@@ -323,12 +358,18 @@ export class StateNode<S extends State> implements AsyncDisposable {
         (program) => new TextDecoder().decode(program) === this.machine.program,
         () => false,
       );
-    const answers = await Promise.all(respondingVoters(status, PROGRAM_TIMEOUT_MS).map(runsThisProgram));
-    this.#isUpgraded = answers.every(Boolean) && 2 * (answers.length + 1) > status.configuration.voters.length;
+    const answers = await Promise.all(
+      respondingVoters(status, PROGRAM_TIMEOUT_MS).map(runsThisProgram),
+    );
+    this.#isUpgraded =
+      answers.every(Boolean) && 2 * (answers.length + 1) > status.configuration.voters.length;
     this.#isAsking = false;
   }
 
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
-    return repeat({ ...options, clock: this.#parts.clock, isOpen: () => !this.signal.aborted }, attempt);
+    return repeat(
+      { ...options, clock: this.#parts.clock, isOpen: () => !this.signal.aborted },
+      attempt,
+    );
   }
 }

@@ -23,7 +23,8 @@ export class StatusFeed {
     // No event reports that a paused leader has contact with a majority again.
     const isInDoubt = isLeader && this.#sent?.role !== "leader";
     const hasChanged = events.length > 0 || lastApplied !== this.#lastApplied || isInDoubt;
-    if (hasChanged && this.#statuses.hasReaders) this.#statuses.publish((this.#sent = this.#current()));
+    if (hasChanged && this.#statuses.hasReaders)
+      this.#statuses.publish((this.#sent = this.#current()));
     this.#lastApplied = lastApplied;
   }
 
@@ -34,18 +35,28 @@ export class StatusFeed {
 }
 
 /** Returns the status for callers. A node that has stopped, or whose leadership has ended, reports no leader and no peers. */
-export function reportedStatus(status: RaftStatus, isRunning: boolean, { protection }: CompleteOptions): RaftStatus {
+export function reportedStatus(
+  status: RaftStatus,
+  isRunning: boolean,
+  { protection }: CompleteOptions,
+): RaftStatus {
   // After its process was suspended, a leader may have had no contact with a majority for so long that another one was elected.
   // It steps down unless a majority responds to its next heartbeat.
   const { role, stateAgeMs = 0, contactTimeoutMs } = status;
-  const isOutdatedLeader = role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
+  const isOutdatedLeader =
+    role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
   if (isRunning && !isOutdatedLeader) return status;
   const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
 /** Returns the other voters that have responded to this leader within the last `withinMs` milliseconds. */
-export function respondingVoters({ configuration, peers }: RaftStatus, withinMs: number): readonly NodeId[] {
-  const responding = peers.filter(({ lastContactMs }) => lastContactMs < withinMs).map(({ id }) => id);
+export function respondingVoters(
+  { configuration, peers }: RaftStatus,
+  withinMs: number,
+): readonly NodeId[] {
+  const responding = peers
+    .filter(({ lastContactMs }) => lastContactMs < withinMs)
+    .map(({ id }) => id);
   return responding.filter((id) => configuration.voters.includes(id));
 }

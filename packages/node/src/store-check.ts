@@ -12,7 +12,13 @@ import { encodeJson } from "./json.ts";
 import type { Loop } from "./loop.ts";
 import type { PeerBook } from "./peer-book.ts";
 import type { Recovered } from "./recovery.ts";
-import { continues, currentRun, isSameStore, readHistory, withKnownStore } from "./store-history.ts";
+import {
+  continues,
+  currentRun,
+  isSameStore,
+  readHistory,
+  withKnownStore,
+} from "./store-history.ts";
 import type { KnownStore, StoreHistory, StoreNotes } from "./store-history.ts";
 
 /** How often a running node begins a new generation: a copy that is older than this is recognised. */
@@ -62,7 +68,8 @@ export class StoreCheck {
     this.#term = restored.hardState.term;
     this.#notes = notes;
     this.#history = notes.history;
-    this.#startsCluster = timing.adaptive && this.#term === 0 && configuration.voters.toSorted()[0] === id;
+    this.#startsCluster =
+      timing.adaptive && this.#term === 0 && configuration.voters.toSorted()[0] === id;
     this.#nextGenerationMs = loop.clock.now() + GENERATION_MS;
   }
 
@@ -96,7 +103,9 @@ export class StoreCheck {
     if (nowMs < this.#nextTickMs) return;
     if (nowMs >= this.#nextGenerationMs) this.#beginGeneration(nowMs);
     const { generation } = this.#history;
-    const missing = [...this.#peers.ids].filter((peer) => (this.#confirmed.get(peer) ?? 0) < generation);
+    const missing = [...this.#peers.ids].filter(
+      (peer) => (this.#confirmed.get(peer) ?? 0) < generation,
+    );
     for (const peer of missing) this.#request(peer);
     this.#nextTickMs = missing.length === 0 ? this.#nextGenerationMs : nowMs + RETRY_MS;
   }
@@ -119,7 +128,12 @@ export class StoreCheck {
   /** A new cluster has no leader to wait for, so its first election starts as soon as all voters can be reached. */
   #campaignIfComplete(nowMs: number): void {
     const { raft } = this.#loop;
-    if (!raft.options.configuration.voters.every((id) => id === this.#nodeId || this.#confirmed.has(id))) return;
+    if (
+      !raft.options.configuration.voters.every(
+        (id) => id === this.#nodeId || this.#confirmed.has(id),
+      )
+    )
+      return;
     this.#startsCluster = false;
     if (raft.status().term === 0) raft.campaign(nowMs);
   }
@@ -144,7 +158,11 @@ export class StoreCheck {
 
   #request(to: NodeId): void {
     const nowMs = this.#loop.clock.now();
-    if (to === this.#nodeId || nowMs - (this.#requestedAtMs.get(to) ?? Number.NEGATIVE_INFINITY) < MIN_PAUSE_MS) return;
+    if (
+      to === this.#nodeId ||
+      nowMs - (this.#requestedAtMs.get(to) ?? Number.NEGATIVE_INFINITY) < MIN_PAUSE_MS
+    )
+      return;
     // Messages that waited since the previous request are too old.
     this.#waiting.delete(to);
     this.#sendRequest(to);
@@ -153,14 +171,25 @@ export class StoreCheck {
   #sendRequest(to: NodeId): void {
     this.#requestedAtMs.set(to, this.#loop.clock.now());
     const history = encodeJson(this.#history);
-    this.#loop.transport.send({ type: "storeCheckRequest", from: this.#nodeId, to, term: this.#term, history });
+    this.#loop.transport.send({
+      type: "storeCheckRequest",
+      from: this.#nodeId,
+      to,
+      term: this.#term,
+      history,
+    });
   }
 
   /** Stores the report of a peer's store and confirms it when it is durable here: only then can an older copy be detected. */
   #onRequest({ from, history: bytes }: StoreCheckRequest, incarnation: string): void {
     const history = readHistory(bytes);
     if (history === undefined || this.#storing.has(from)) return;
-    const store = { nodeId: from, incarnation, generation: history.generation, run: currentRun(history) };
+    const store = {
+      nodeId: from,
+      incarnation,
+      generation: history.generation,
+      run: currentRun(history),
+    };
     const known = this.#notes.peers.find((each) => isSameStore(each, store));
     // A new store has forgotten what the peer had confirmed.
     if (known === undefined) this.#confirmed.delete(from);
@@ -179,7 +208,13 @@ export class StoreCheck {
 
   #respond({ nodeId: to, generation, run }: KnownStore, isContinued: boolean): void {
     const header = { from: this.#nodeId, to, term: this.#term };
-    this.#loop.transport.send({ type: "storeCheckResponse", ...header, generation, run, isContinued });
+    this.#loop.transport.send({
+      type: "storeCheckResponse",
+      ...header,
+      generation,
+      run,
+      isContinued,
+    });
   }
 
   #onResponse({ from, generation, run, isContinued }: StoreCheckResponse): void {
@@ -204,6 +239,8 @@ export class StoreCheck {
   #store(notes: StoreNotes, note: StoreHistory | KnownStore): void {
     const { storage, input, onStorageFailed } = this.#loop;
     this.#notes = notes;
-    storage.writeNotes(JSON.stringify(notes)).then(() => input({ type: "noteStored", note }), onStorageFailed);
+    storage
+      .writeNotes(JSON.stringify(notes))
+      .then(() => input({ type: "noteStored", note }), onStorageFailed);
   }
 }

@@ -72,14 +72,20 @@ export function continues(history: StoreHistory, known: KnownStore): boolean {
 
 const count = shape.wholeNumber({ from: 0 });
 const runShape = shape.object<StoreRun>({ firstGeneration: count, id: count });
-const historyShape = shape.object<StoreHistory>({ generation: count, runs: shape.listOf(runShape) });
+const historyShape = shape.object<StoreHistory>({
+  generation: count,
+  runs: shape.listOf(runShape),
+});
 
 /** The history in a message of a peer; undefined if no correct node could have written it. */
 export function readHistory(bytes: Uint8Array): StoreHistory | undefined {
   // The shape was checked.
   const history = decodeJson(bytes, historyShape) as StoreHistory | undefined;
-  if (history === undefined || history.runs.length === 0 || history.runs.length > MAX_RUNS) return undefined;
+  if (history === undefined || history.runs.length === 0 || history.runs.length > MAX_RUNS)
+    return undefined;
   const starts = history.runs.map(({ firstGeneration }) => firstGeneration);
-  const isAscending = starts.every((start, at) => start > (starts[at - 1] ?? 0) && start <= history.generation);
+  const isAscending = starts.every(
+    (start, at) => start > (starts[at - 1] ?? 0) && start <= history.generation,
+  );
   return isAscending ? history : undefined;
 }

@@ -86,8 +86,13 @@ export async function repeat<T>(
       mayHaveEffect ||= error.outcome === "unknown";
       // The first refusal may name the leader, which can be asked at once.
       const pauseMs = tries === 0 ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS);
-      const isLast = !error.retryable || !isOpen() || signal?.aborted === true || clock.now() + pauseMs >= deadlineMs;
-      if (isLast) throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
+      const isLast =
+        !error.retryable ||
+        !isOpen() ||
+        signal?.aborted === true ||
+        clock.now() + pauseMs >= deadlineMs;
+      if (isLast)
+        throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
       await new Promise<void>((resolve) => void clock.schedule(clock.now() + pauseMs, resolve));
     }
   }

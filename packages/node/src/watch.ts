@@ -10,17 +10,28 @@ type WatchParts = {
   readonly closing: AbortSignal;
 };
 
-type Watched = { readonly call: Call; readonly signal: AbortSignal | undefined; readonly open: Set<() => void> };
+type Watched = {
+  readonly call: Call;
+  readonly signal: AbortSignal | undefined;
+  readonly open: Set<() => void>;
+};
 
 /** Returns the function that watches a query: it yields the present answer, and every later one that differs. */
-export function queryWatcher(parts: WatchParts): (call: Call, signal: AbortSignal | undefined) => AsyncGenerator {
+export function queryWatcher(
+  parts: WatchParts,
+): (call: Call, signal: AbortSignal | undefined) => AsyncGenerator {
   // Not `AbortSignal.any`: Node keeps its listeners, and so the whole node, until it aborts. A simulated crash never aborts it.
   const open = new Set<() => void>();
-  parts.closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
+  parts.closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), {
+    once: true,
+  });
   return (call, signal) => watchQuery(parts, { call, signal, open });
 }
 
-async function* watchQuery({ machine, clock, closing }: WatchParts, { call, signal, open }: Watched): AsyncGenerator {
+async function* watchQuery(
+  { machine, clock, closing }: WatchParts,
+  { call, signal, open }: Watched,
+): AsyncGenerator {
   let latest: { readonly answer: unknown } | undefined;
   let ending: { readonly error: unknown } | undefined;
   let news = Promise.withResolvers<void>();

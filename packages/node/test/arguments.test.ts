@@ -18,7 +18,10 @@ afterEach(() => cluster?.close());
 
 /** As a program without types would call it. */
 type Untyped = Readonly<
-  Record<"propose" | "query" | "changeMembership" | "transferLeadership", (...values: unknown[]) => Promise<unknown>>
+  Record<
+    "propose" | "query" | "changeMembership" | "transferLeadership",
+    (...values: unknown[]) => Promise<unknown>
+  >
 >;
 
 async function leader(): Promise<TestNode> {
@@ -46,9 +49,21 @@ describe("a call with a wrong argument", () => {
       ["all", { consistency: "strong" }],
       'options.consistency must be "linearizable" or "lease" or "stale", not "strong".',
     ],
-    ["query", ["all", { minIndex: "5" }], 'options.minIndex must be a whole number of at least 0, not "5".'],
-    ["changeMembership", [{ type: "remove", id: "n1" }], "changes must be an array, not an object."],
-    ["changeMembership", [[{ type: "remove" }]], "changes[0].id must be a string that is not empty, not undefined."],
+    [
+      "query",
+      ["all", { minIndex: "5" }],
+      'options.minIndex must be a whole number of at least 0, not "5".',
+    ],
+    [
+      "changeMembership",
+      [{ type: "remove", id: "n1" }],
+      "changes must be an array, not an object.",
+    ],
+    [
+      "changeMembership",
+      [[{ type: "remove" }]],
+      "changes[0].id must be a string that is not empty, not undefined.",
+    ],
     [
       "changeMembership",
       [[{ type: "addLearner", id: "d", address: { peer: "d" } }]],
@@ -86,7 +101,10 @@ test("a command reaches every state machine as the bytes that it had at the call
     const machine = new WordList();
     const apply = machine.apply.bind(machine);
     machine.apply = (batch) => {
-      seen.set(id, [...(seen.get(id) ?? []), ...batch.map(({ data }) => [data.constructor.name, String(data)])]);
+      seen.set(id, [
+        ...(seen.get(id) ?? []),
+        ...batch.map(({ data }) => [data.constructor.name, String(data)]),
+      ]);
       return apply(batch);
     };
     await cluster.start(id, { stateMachine: machine });
@@ -95,7 +113,11 @@ test("a command reaches every state machine as the bytes that it had at the call
   const buffer = Buffer.from("a");
   const shared = new Uint8Array(new SharedArrayBuffer(1));
   const scratch = new Uint8Array(100);
-  const written = [node.propose(buffer), node.propose(shared), node.propose(scratch.subarray(0, 1))];
+  const written = [
+    node.propose(buffer),
+    node.propose(shared),
+    node.propose(scratch.subarray(0, 1)),
+  ];
   buffer.write("b");
   shared[0] = 1;
   scratch[0] = 1;
@@ -122,13 +144,31 @@ describe("a start with a wrong option", () => {
   test.each<[object, string]>([
     [{ clusterId: undefined }, "clusterId must be a string that is not empty, not undefined."],
     [{ configuration: ["n1"] }, "configuration must be an object, not an array of 1."],
-    [{ configuration: { voters: "n1", learners: [] } }, 'configuration.voters must be an array, not "n1".'],
-    [{ raft: { electionTimeoutMs: 5 } }, "raft.electionTimeoutMs must be [minimum, maximum] in milliseconds, not 5."],
-    [{ raft: { readmission: "never" } }, 'raft.readmission must be "automatic" or "manual", not "never".'],
-    [{ limits: { maxPendingReads: 0 } }, "limits.maxPendingReads must be a whole number of at least 1, not 0."],
+    [
+      { configuration: { voters: "n1", learners: [] } },
+      'configuration.voters must be an array, not "n1".',
+    ],
+    [
+      { raft: { electionTimeoutMs: 5 } },
+      "raft.electionTimeoutMs must be [minimum, maximum] in milliseconds, not 5.",
+    ],
+    [
+      { raft: { readmission: "never" } },
+      'raft.readmission must be "automatic" or "manual", not "never".',
+    ],
+    [
+      { limits: { maxPendingReads: 0 } },
+      "limits.maxPendingReads must be a whole number of at least 1, not 0.",
+    ],
     [{ storage: undefined }, "storage must be a log storage with the methods"],
-    [{ stateMachine: { apply: () => [] } }, "stateMachine must be a state machine with the methods"],
-    [{ snapshots: memoryLogStorage() }, "snapshots.store must be a snapshot store with the methods"],
+    [
+      { stateMachine: { apply: () => [] } },
+      "stateMachine must be a state machine with the methods",
+    ],
+    [
+      { snapshots: memoryLogStorage() },
+      "snapshots.store must be a snapshot store with the methods",
+    ],
     [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
   ])("%j is refused", async (wrong, message) => {
     const started = RaftNode.start({ ...correct(), ...wrong });
@@ -165,9 +205,18 @@ describe("a node for replicated state", () => {
     [{ members: { a: 7100 } }, "members.a must be a string"],
     [{ members: { a: { peer: 7100 } } }, "members.a.peer must be a string"],
     [{ members: { a: { peer: "a", http: "10.0.0.1:8100" } } }, "members.a.http must be a URL"],
-    [{ members: { a: "a", b: { peer: "b", http: "localhost:8100" } } }, "members.b.http must be a URL"],
-    [{ members: { a: { peer: "a", http: "http://10.0.0.1:8100/" } } }, "members.a.http must be a URL"],
-    [{ members: { a: { peer: "a", client: "tcp://10.0.0.1:8200" } } }, "members.a.client must be HOST:PORT"],
+    [
+      { members: { a: "a", b: { peer: "b", http: "localhost:8100" } } },
+      "members.b.http must be a URL",
+    ],
+    [
+      { members: { a: { peer: "a", http: "http://10.0.0.1:8100/" } } },
+      "members.a.http must be a URL",
+    ],
+    [
+      { members: { a: { peer: "a", client: "tcp://10.0.0.1:8200" } } },
+      "members.a.client must be HOST:PORT",
+    ],
     [{ members: { a: { peer: "a", client: "10.0.0.1" } } }, "members.a.client must be HOST:PORT"],
     [{ members: { a: "a".repeat(2000) } }, "1024"],
     [{ state: empty }, "state.tables.tables must be an object"],
@@ -179,10 +228,16 @@ describe("a node for replicated state", () => {
   });
 
   test("uses inherited options, such as the getters of a class", async () => {
-    const options = Object.create({ ...correct(), members: { a: "a" }, limits: { maxCommandBytes: 10_000 } });
+    const options = Object.create({
+      ...correct(),
+      members: { a: "a" },
+      limits: { maxCommandBytes: 10_000 },
+    });
     await using node = await startNode(options);
     await node.ready({ timeoutMs: 5000 });
-    await expect(node.raft.propose(new Uint8Array(10_001))).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE" });
+    await expect(node.raft.propose(new Uint8Array(10_001))).rejects.toMatchObject({
+      code: "QUORATE_TOO_LARGE",
+    });
   });
 
   test("uses inherited options for snapshots", async () => {
@@ -194,16 +249,27 @@ describe("a node for replicated state", () => {
   });
 
   test("a call that waits for a session has the input of its beginning", async () => {
-    const echo = defineState({ tables: {}, commands: { run: (_, input: { n: number }) => input.n }, queries: {} });
+    const echo = defineState({
+      tables: {},
+      commands: { run: (_, input: { n: number }) => input.n },
+      queries: {},
+    });
     await using node = await startNode({ ...correct(), members: { a: "a" }, state: { echo } });
     const input = { n: 1 };
-    const calls = Promise.all([node.call.echo.run(input), node.batch((call) => [call.echo.run(input)])]);
+    const calls = Promise.all([
+      node.call.echo.run(input),
+      node.batch((call) => [call.echo.run(input)]),
+    ]);
     input.n = 2;
     expect(await calls).toEqual([1, [{ status: "fulfilled", value: 1 }]]);
   });
 
   test("a read and a watch have the input of their beginning", async () => {
-    const echo = defineState({ tables: {}, commands: {}, queries: { get: (_, input: { n: number }) => input.n } });
+    const echo = defineState({
+      tables: {},
+      commands: {},
+      queries: { get: (_, input: { n: number }) => input.n },
+    });
     await using node = await startNode({ ...correct(), members: { a: "a" }, state: { echo } });
     const input = { n: 1 };
     const [read, watch] = [node.read.echo.get(input), node.watch.echo.get(input)];
@@ -228,7 +294,9 @@ describe("a node for replicated state", () => {
 test.each([beginFromSnapshot, defineState, encodeAddress, healthOf, metricsOf, registerMetrics])(
   "%o refuses text",
   (call) => {
-    expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(/must be .*, not "127.0.0.1:7100"/);
+    expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
+      /must be .*, not "127.0.0.1:7100"/,
+    );
   },
 );
 

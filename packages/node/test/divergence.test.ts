@@ -30,7 +30,10 @@ function defective(id: string): typeof counters {
   });
 }
 
-async function start(ids: readonly string[] = members, options: Parameters<Cluster["start"]>[2] = {}): Promise<void> {
+async function start(
+  ids: readonly string[] = members,
+  options: Parameters<Cluster["start"]>[2] = {},
+): Promise<void> {
   for (const id of ids) await cluster.start(id, defective(id), options);
   for (const id of ids) await cluster.settle(cluster.node(id).ready());
 }
@@ -67,9 +70,20 @@ test("a follower with a wrong state stops, and names the entry with which the di
   outside[wrong] = 0;
   await write(2000);
   await cluster.clock.run(3000);
-  const details = { nodeId: wrong, index: 3072, firstIndex: 2048, equalIndex: 1024, others: [leader, right], entry };
-  const detail = expect.stringContaining(`began with the entry of index ${entry.index} (counters.add)`);
-  expect(cluster.problems).toMatchObject([{ id: wrong, event: { type: "failed", code, detail, details }, leader }]);
+  const details = {
+    nodeId: wrong,
+    index: 3072,
+    firstIndex: 2048,
+    equalIndex: 1024,
+    others: [leader, right],
+    entry,
+  };
+  const detail = expect.stringContaining(
+    `began with the entry of index ${entry.index} (counters.add)`,
+  );
+  expect(cluster.problems).toMatchObject([
+    { id: wrong, event: { type: "failed", code, detail, details }, leader },
+  ]);
   expect(cluster.node(wrong).signal.reason).toMatchObject({ code, message: detail, details });
   expect(await cluster.settle(cluster.node(right).call.counters.add(hit))).toBe(3202);
 });
@@ -135,9 +149,12 @@ test("if all states differ, that of the leader counts, and the others stop one a
   outside = { [first]: 1, [second]: 2 };
   await write(1100);
   await cluster.clock.run(5000);
-  const stopped = () => cluster.problems.filter(({ event }) => event.type === "failed").map(({ id }) => id);
+  const stopped = () =>
+    cluster.problems.filter(({ event }) => event.type === "failed").map(({ id }) => id);
   expect(stopped()).toEqual([second]);
-  expect(await cluster.settle(cluster.node(first).call.counters.add(hit)), "a majority is up").toBe(1101);
+  expect(await cluster.settle(cluster.node(first).call.counters.add(hit)), "a majority is up").toBe(
+    1101,
+  );
 
   outside = {};
   cluster.loseDisk(second);
@@ -169,7 +186,9 @@ test("members with equal states stay up, also one that was restored from a snaps
   await cluster.node(away).close();
   await write(1100);
   cluster.loseDisk(away);
-  const returned = await cluster.start(away, counters, { snapshots: { store: memorySnapshotStore(), ...limits } });
+  const returned = await cluster.start(away, counters, {
+    snapshots: { store: memorySnapshotStore(), ...limits },
+  });
   await cluster.settle(returned.ready());
   await cluster.clock.run(3000);
   await write(1100);
@@ -183,10 +202,18 @@ test("a member with a wrong state also stops if the others do not send the hashe
   await write(1100);
   cluster.losesAnswers = true;
   const node = cluster.node("a");
-  const facts = { ...node.machine.hashes[0], nodeId: "a", expectedHash: "0", others: ["b", "c"], firstIndex: 1024 };
+  const facts = {
+    ...node.machine.hashes[0],
+    nodeId: "a",
+    expectedHash: "0",
+    others: ["b", "c"],
+    firstIndex: 1024,
+  };
   await node.answer(Uint8Array.of(0x02, ...new TextEncoder().encode(JSON.stringify(facts))));
   await cluster.clock.run(1100);
-  expect(cluster.problems).toMatchObject([{ event: { code, detail: expect.stringContaining("up to index 1024") } }]);
+  expect(cluster.problems).toMatchObject([
+    { event: { code, detail: expect.stringContaining("up to index 1024") } },
+  ]);
 });
 
 test("a member ignores a late message about a state that it no longer has", async () => {
@@ -195,7 +222,14 @@ test("a member ignores a late message about a state that it no longer has", asyn
   const node = cluster.node("a");
   const [current] = node.machine.hashes;
   const send = async (hash: string | undefined) => {
-    const facts = { nodeId: "a", index: 1024, hash, expectedHash: "0", others: ["b", "c"], firstIndex: 1024 };
+    const facts = {
+      nodeId: "a",
+      index: 1024,
+      hash,
+      expectedHash: "0",
+      others: ["b", "c"],
+      firstIndex: 1024,
+    };
     await node.answer(Uint8Array.of(0x02, ...new TextEncoder().encode(JSON.stringify(facts))));
     await cluster.clock.run(100);
   };
@@ -207,17 +241,53 @@ test("a member ignores a late message about a state that it no longer has", asyn
 });
 
 /** A voter with these hashes at the indexes 1, 2 and so on; a dot is a missing one. */
-function report(id: string, hashes: string): { id: string; hashes: { index: number; hash: string }[] } {
-  return { id, hashes: hashes.split("").flatMap((hash, at) => (hash === "." ? [] : [{ index: at + 1, hash }])) };
+function report(
+  id: string,
+  hashes: string,
+): { id: string; hashes: { index: number; hash: string }[] } {
+  return {
+    id,
+    hashes: hashes.split("").flatMap((hash, at) => (hash === "." ? [] : [{ index: at + 1, hash }])),
+  };
 }
 
 test.each<[string, number, Record<string, string>, object]>([
-  ["a voter that is behind is compared where it is", 3, { a: "xyz", b: "xy", c: "xyz" }, { type: "equal", index: 2 }],
-  ["a voter without a common index is left out", 3, { a: ".yz", b: "q", c: ".yz" }, { index: 3, ids: ["a", "c"] }],
-  ["a majority of the voters that answer is none of all", 5, { a: "x", b: "x", c: "y" }, { type: "undecided" }],
-  ["a majority decides against the leader", 5, { a: "y", b: "x", c: "x", d: "x" }, { members: [{ nodeId: "a" }] }],
-  ["a majority stops all others", 5, { a: "x", b: "y", c: "x", d: "z", e: "x" }, { members: [{}, {}] }],
-  ["without one, the leader's state counts", 4, { a: "x", b: "y", c: "x", d: "y" }, { members: [{ nodeId: "d" }] }],
+  [
+    "a voter that is behind is compared where it is",
+    3,
+    { a: "xyz", b: "xy", c: "xyz" },
+    { type: "equal", index: 2 },
+  ],
+  [
+    "a voter without a common index is left out",
+    3,
+    { a: ".yz", b: "q", c: ".yz" },
+    { index: 3, ids: ["a", "c"] },
+  ],
+  [
+    "a majority of the voters that answer is none of all",
+    5,
+    { a: "x", b: "x", c: "y" },
+    { type: "undecided" },
+  ],
+  [
+    "a majority decides against the leader",
+    5,
+    { a: "y", b: "x", c: "x", d: "x" },
+    { members: [{ nodeId: "a" }] },
+  ],
+  [
+    "a majority stops all others",
+    5,
+    { a: "x", b: "y", c: "x", d: "z", e: "x" },
+    { members: [{}, {}] },
+  ],
+  [
+    "without one, the leader's state counts",
+    4,
+    { a: "x", b: "y", c: "x", d: "y" },
+    { members: [{ nodeId: "d" }] },
+  ],
 ])("%s", (_title, voters, reports, expected) => {
   const all = Object.entries(reports).map(([id, hashes]) => report(id, hashes));
   expect(compareStates(all, { leaderId: "a", voters })).toMatchObject(expected);

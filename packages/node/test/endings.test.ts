@@ -14,7 +14,8 @@ function fragile(): WordList {
   const machine = new WordList();
   const apply = machine.apply.bind(machine);
   machine.apply = (batch) => {
-    if (batch.some(({ data }) => new TextDecoder().decode(data) === "bad")) throw new Error("cannot read bad");
+    if (batch.some(({ data }) => new TextDecoder().decode(data) === "bad"))
+      throw new Error("cannot read bad");
     return apply(batch);
   };
   return machine;
@@ -38,7 +39,9 @@ test("a leader that is closed reports at once that it does not lead, and its sta
   expect(node.explain()).toBe(`${node.currentStatus().id} was closed`);
   await closing;
   expect((await seen).at(-1)).toMatchObject({ state: "closed", ...noLeader });
-  expect(await watch(node), "a loop that begins later").toMatchObject([{ state: "closed", ...noLeader }]);
+  expect(await watch(node), "a loop that begins later").toMatchObject([
+    { state: "closed", ...noLeader },
+  ]);
 });
 
 test("a leader that fails reports that it does not lead, and its status ends without a close", async () => {
@@ -58,7 +61,10 @@ test("a leader whose process did not run for longer than an election takes does 
   const node = cluster.node(await cluster.elect());
   expect(node.currentStatus().role).toBe("leader");
   cluster.clock.leap(1_000);
-  expect(node.currentStatus(), "before the node has had a turn").toMatchObject({ state: "running", ...noLeader });
+  expect(node.currentStatus(), "before the node has had a turn").toMatchObject({
+    state: "running",
+    ...noLeader,
+  });
 });
 
 test("a sole voter leads on after a pause: nobody else can have been elected", async () => {
@@ -74,7 +80,8 @@ test("a command at which the state machine fails stops every server, again after
   const listener = (id: string) => (event: NodeEvent) => {
     if (event.type === "failed") failures.set(id, event);
   };
-  for (const id of cluster.ids) await cluster.start(id, { stateMachine: fragile(), onEvent: listener(id) });
+  for (const id of cluster.ids)
+    await cluster.start(id, { stateMachine: fragile(), onEvent: listener(id) });
   const leader = cluster.node(await cluster.elect());
   const failed = rejectionOf(leader.propose(word("bad")));
   await cluster.clock.run(2_000);
@@ -84,15 +91,20 @@ test("a command at which the state machine fails stops every server, again after
   for (const failure of failures.values()) {
     expect(failure).toMatchObject({
       code: "QUORATE_APPLY_FAILED",
-      detail: expect.stringContaining('cannot read bad; the batch was the command at index 2 ("bad")'),
-      hint: expect.stringContaining("deploy a state machine to all servers that returns a result for this command"),
+      detail: expect.stringContaining(
+        'cannot read bad; the batch was the command at index 2 ("bad")',
+      ),
+      hint: expect.stringContaining(
+        "deploy a state machine to all servers that returns a result for this command",
+      ),
       details: { firstIndex: 2, lastIndex: 2 },
       stack: expect.stringContaining("endings.test.ts"),
     });
   }
   for (const id of cluster.ids) await cluster.node(id).close();
   const mended = cluster.ids.map(() => new WordList());
-  for (const [at, id] of cluster.ids.entries()) await cluster.start(id, { stateMachine: mended[at] ?? new WordList() });
+  for (const [at, id] of cluster.ids.entries())
+    await cluster.start(id, { stateMachine: mended[at] ?? new WordList() });
   await cluster.elect();
   await cluster.clock.run(100);
   expect(mended.map(({ words }) => words)).toEqual([["bad"], ["bad"], ["bad"]]);
@@ -102,7 +114,9 @@ describe("a node without a listener prints what must not go unnoticed", () => {
   test("a durable log that nothing shortens", async () => {
     const warn = vi.spyOn(console, "warn").mockReturnValue();
     cluster = new TestCluster(1);
-    await cluster.start("n1", { storage: Object.assign(cluster.storage("n1"), { supports: { durable: true } }) });
+    await cluster.start("n1", {
+      storage: Object.assign(cluster.storage("n1"), { supports: { durable: true } }),
+    });
     expect(warn.mock.calls).toEqual([
       [expect.stringMatching(/^QUORATE_NO_SNAPSHOTS: n1 keeps its whole log.*snapshots/)],
     ]);
@@ -140,7 +154,9 @@ describe("a start that fails", () => {
 
   test("with the transport of another node, is refused", async () => {
     cluster = new TestCluster(2);
-    await expect(cluster.start("n1", { transport: cluster.network.transport("n2") })).rejects.toMatchObject({
+    await expect(
+      cluster.start("n1", { transport: cluster.network.transport("n2") }),
+    ).rejects.toMatchObject({
       code: "QUORATE_NODE_MISMATCH",
       message: 'the transport was made for node "n2", but node "n1" starts it',
     });

@@ -31,7 +31,11 @@ async function startRefusing(id: string) {
   return { events, refuse };
 }
 
-const warning = { type: "nodeWarning", code: "QUORATE_CLUSTER_EXISTS", hint: expect.stringContaining("joins: true") };
+const warning = {
+  type: "nodeWarning",
+  code: "QUORATE_CLUSTER_EXISTS",
+  hint: expect.stringContaining("joins: true"),
+};
 
 test("one empty server that is contacted by a member of an existing cluster prevents a new one", async () => {
   cluster = new TestCluster(3);
@@ -41,8 +45,11 @@ test("one empty server that is contacted by a member of an existing cluster prev
   await cluster.start("n2");
   await cluster.start("n3");
   await cluster.clock.run(5_000);
-  for (const id of cluster.ids) expect(cluster.node(id).currentStatus()).toMatchObject({ lastIndex: 0 });
-  expect(events.filter(({ type }) => type === "nodeWarning")).toEqual([expect.objectContaining(warning)]);
+  for (const id of cluster.ids)
+    expect(cluster.node(id).currentStatus()).toMatchObject({ lastIndex: 0 });
+  expect(events.filter(({ type }) => type === "nodeWarning")).toEqual([
+    expect.objectContaining(warning),
+  ]);
   expect(cluster.node("n1").explain()).toContain("n4 is a member of an existing cluster");
 });
 
@@ -64,7 +71,9 @@ test("the leader of a new cluster with data warns if a member of an existing one
   await cluster.clock.run(1_000);
   await written;
   for (const { refuse } of servers.values()) refuse(7);
-  const warned = cluster.ids.filter((id) => servers.get(id)?.events.some(({ type }) => type === "nodeWarning"));
+  const warned = cluster.ids.filter((id) =>
+    servers.get(id)?.events.some(({ type }) => type === "nodeWarning"),
+  );
   expect(warned).toEqual([leaderId]);
   expect(servers.get(leaderId)?.events).toContainEqual(expect.objectContaining(warning));
 });

@@ -71,14 +71,18 @@ describe("a store belongs to one node of one cluster", () => {
     await cluster.node("n1").close();
     await expect(cluster.start("n1", { clusterId: "other" })).rejects.toMatchObject({
       code: "QUORATE_CLUSTER_MISMATCH",
-      message: 'the store belongs to cluster "words", but this node is configured for cluster "other"',
+      message:
+        'the store belongs to cluster "words", but this node is configured for cluster "other"',
     });
   });
 
   test("another node id is refused", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
-    const swapped = cluster.start("n1", { nodeId: "n2", configuration: { voters: ["n2"], learners: [] } });
+    const swapped = cluster.start("n1", {
+      nodeId: "n2",
+      configuration: { voters: ["n2"], learners: [] },
+    });
     await expect(swapped).rejects.toMatchObject({ code: "QUORATE_NODE_MISMATCH" });
   });
 
@@ -119,7 +123,9 @@ describe("failures stop the node instead of letting it guess", () => {
   function failing(storage: LogStorage): { readonly storage: LogStorage; fail(): void } {
     let hasFailed = false;
     const write: LogStorage["write"] = (batch) =>
-      hasFailed ? Promise.reject(new Error("ENOSPC: no space left on device")) : storage.write(batch);
+      hasFailed
+        ? Promise.reject(new Error("ENOSPC: no space left on device"))
+        : storage.write(batch);
     const close = () => storage.close();
     const wrapped = { supports: storage.supports, load: () => storage.load(), close, write };
     return {
@@ -137,7 +143,8 @@ describe("failures stop the node instead of letting it guess", () => {
   test("P04 a failed write: no acknowledgement, every call is told, and the others elect a new leader", async () => {
     cluster = new TestCluster(3);
     const disks = new Map(cluster.ids.map((id) => [id, failing(cluster.storage(id))]));
-    for (const id of cluster.ids) await cluster.start(id, { storage: disks.get(id)?.storage ?? cluster.storage(id) });
+    for (const id of cluster.ids)
+      await cluster.start(id, { storage: disks.get(id)?.storage ?? cluster.storage(id) });
     const id = await cluster.elect();
     disks.get(id)?.fail();
     const leader = cluster.node(id);
@@ -146,7 +153,10 @@ describe("failures stop the node instead of letting it guess", () => {
     expect(await unknown).toMatchObject({ code: "QUORATE_STORAGE_FAILED", outcome: "unknown" });
     expect(leader.currentStatus().state).toBe("failed");
     expect(leader.explain()).toContain("ENOSPC");
-    await expect(leader.propose(word("y"))).rejects.toMatchObject({ code: "QUORATE_STORAGE_FAILED", outcome: "none" });
+    await expect(leader.propose(word("y"))).rejects.toMatchObject({
+      code: "QUORATE_STORAGE_FAILED",
+      outcome: "none",
+    });
     await cluster.clock.run(700);
     const next = await cluster.elect();
     expect(next).not.toBe(id);
@@ -184,7 +194,9 @@ test("status begins with the current value and follows every change; events tell
   expect(roles[0]).toBe("follower running");
   expect(roles).toContain("leader running");
   expect(roles.at(-1)).toBe("follower closed");
-  expect(types).toEqual(expect.arrayContaining(["electionStarted", "electionWon", "commitAdvanced"]));
+  expect(types).toEqual(
+    expect.arrayContaining(["electionStarted", "electionWon", "commitAdvanced"]),
+  );
 });
 
 test("a long pause of the process is reported", async () => {
@@ -211,7 +223,10 @@ test.each([
     expect(cluster.node(leaderId).currentStatus().role).not.toBe("leader");
     await cluster.clock.run(withinMs);
     const reported = [(await events.next()).value, (await events.next()).value];
-    expect(reported).toMatchObject([{ type: "loopStalled" }, { type: "steppedDown", reason: "quorumLost" }]);
+    expect(reported).toMatchObject([
+      { type: "loopStalled" },
+      { type: "steppedDown", reason: "quorumLost" },
+    ]);
   },
 );
 
@@ -222,7 +237,9 @@ test("a leader whose process was stopped asks a majority before it answers any r
   const leaderId = await cluster.elect();
   await cluster.clock.run(60);
   const leader = cluster.node(leaderId);
-  await expect(leader.query("all", { consistency: "lease" })).resolves.toMatchObject({ consistency: "lease" });
+  await expect(leader.query("all", { consistency: "lease" })).resolves.toMatchObject({
+    consistency: "lease",
+  });
   cluster.clock.leap(200);
   const read = leader.query("all", { consistency: "lease" });
   await cluster.clock.run(20);
@@ -232,7 +249,8 @@ test("a leader whose process was stopped asks a majority before it answers any r
 test("close is idempotent and leaves no timer behind", async () => {
   cluster = await TestCluster.started(3);
   await cluster.elect();
-  for (const id of cluster.ids) await Promise.all([cluster.node(id).close(), cluster.node(id).close()]);
+  for (const id of cluster.ids)
+    await Promise.all([cluster.node(id).close(), cluster.node(id).close()]);
   expect(cluster.clock.pendingTimers).toBe(0);
 });
 
@@ -247,7 +265,13 @@ test("P75 a peer whose connection hangs holds up nobody else", async () => {
     const { maxMessageBytes } = transport;
     const close = () => transport.close();
     await cluster.start(id, {
-      transport: { maxMessageBytes, setPeers: () => {}, send, close, start: (receiver) => transport.start(receiver) },
+      transport: {
+        maxMessageBytes,
+        setPeers: () => {},
+        send,
+        close,
+        start: (receiver) => transport.start(receiver),
+      },
     });
   }
   await cluster.clock.run(1_000);

@@ -26,7 +26,8 @@ test("a call that waits long for a stalled disk reads the time of its arrival", 
   // The same names and inputs, without the refusal.
   await using node = await cluster.start("a", definition as unknown as typeof counters, options);
   await cluster.settle(node.call.counters.add(hit));
-  const call = () => node.propose(encodeCall({ path: "counters.add", input: hit }), { timeoutMs: 30_000 });
+  const call = () =>
+    node.propose(encodeCall({ path: "counters.add", input: hit }), { timeoutMs: 30_000 });
 
   const resume = stall(storage);
   const first = call();
@@ -43,22 +44,26 @@ test.each([
   { place: "the log", writing: [], others: [900, 906] },
   { place: "the log after a write", writing: [1], others: [900, 906] },
   { place: "the queue", writing: [1], others: [999, 999] },
-])("a small call is rejected if its time entry does not fit into $place", async ({ writing, others }) => {
-  const cluster = new Cluster();
-  const storage = memoryLogStorage();
-  const limits = { maxCommandBytes: 1000, maxUncommittedBytes: 2000 };
-  await using node = await cluster.start("a", counters, { storage, members: { a: "a" }, limits });
-  await cluster.settle(node.ready());
-  const call = encodeOpenSession();
-  const fill = (length: number) => node.raft.propose(Uint8Array.from({ length }, () => Number(call[0])));
+])(
+  "a small call is rejected if its time entry does not fit into $place",
+  async ({ writing, others }) => {
+    const cluster = new Cluster();
+    const storage = memoryLogStorage();
+    const limits = { maxCommandBytes: 1000, maxUncommittedBytes: 2000 };
+    await using node = await cluster.start("a", counters, { storage, members: { a: "a" }, limits });
+    await cluster.settle(node.ready());
+    const call = encodeOpenSession();
+    const fill = (length: number) =>
+      node.raft.propose(Uint8Array.from({ length }, () => Number(call[0])));
 
-  const resume = stall(storage);
-  void Promise.allSettled(writing.map(fill));
-  await cluster.clock.run(2 * TIME_STEP_MS);
-  const filled = Promise.allSettled(others.map(fill));
-  const small = node.propose(call);
-  resume();
-  await expect(cluster.settle(small)).rejects.toMatchObject({ code: "QUORATE_BUSY" });
-  await cluster.settle(filled);
-  await expect(cluster.settle(node.propose(call))).resolves.toHaveProperty("index");
-});
+    const resume = stall(storage);
+    void Promise.allSettled(writing.map(fill));
+    await cluster.clock.run(2 * TIME_STEP_MS);
+    const filled = Promise.allSettled(others.map(fill));
+    const small = node.propose(call);
+    resume();
+    await expect(cluster.settle(small)).rejects.toMatchObject({ code: "QUORATE_BUSY" });
+    await cluster.settle(filled);
+    await expect(cluster.settle(node.propose(call))).resolves.toHaveProperty("index");
+  },
+);

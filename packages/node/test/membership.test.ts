@@ -25,12 +25,18 @@ test("a new node joins as a learner, catches up, and is given a vote", async () 
   const added = leader.changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.run(100);
   await written;
-  expect((await added).configuration).toMatchObject({ voters: ["n1", "n2", "n3"], learners: ["n4"] });
+  expect((await added).configuration).toMatchObject({
+    voters: ["n1", "n2", "n3"],
+    learners: ["n4"],
+  });
   expect(machine.words).toEqual(["before"]);
 
   const promoted = leader.changeMembership([{ type: "promote", id: "n4" }]);
   await cluster.clock.run(100);
-  expect((await promoted).configuration).toMatchObject({ voters: ["n1", "n2", "n3", "n4"], learners: [] });
+  expect((await promoted).configuration).toMatchObject({
+    voters: ["n1", "n2", "n3", "n4"],
+    learners: [],
+  });
   expect(cluster.node("n4").currentStatus().configuration.voters).toContain("n4");
 });
 
@@ -50,20 +56,27 @@ test("all nodes restart with the members of the log, whatever the cluster was fo
   for (const id of cluster.ids) await cluster.node(id).close();
   for (const id of cluster.ids) await cluster.start(id, { configuration: founders });
   for (const id of cluster.ids) {
-    expect(cluster.node(id).currentStatus().configuration).toMatchObject({ ...founders, learners: ["n4"] });
+    expect(cluster.node(id).currentStatus().configuration).toMatchObject({
+      ...founders,
+      learners: ["n4"],
+    });
   }
 });
 
 test("refusals say why, and an outcome that nobody knows is called unknown", async () => {
   const { leaderId } = await withSpareNode();
   const leader = cluster.node(leaderId);
-  expect(await rejectionOf(leader.changeMembership([{ type: "promote", id: "n4" }]))).toMatchObject({
-    code: "QUORATE_CHANGE_REFUSED",
-    message: "the membership was not changed: n4 is not a learner",
-  });
+  expect(await rejectionOf(leader.changeMembership([{ type: "promote", id: "n4" }]))).toMatchObject(
+    {
+      code: "QUORATE_CHANGE_REFUSED",
+      message: "the membership was not changed: n4 is not a learner",
+    },
+  );
   cluster.isolate(leaderId);
   const unknown = rejectionOf(leader.changeMembership([{ type: "addLearner", id: "n4" }]));
-  expect(await rejectionOf(leader.changeMembership([{ type: "addLearner", id: "n5" }]))).toMatchObject({
+  expect(
+    await rejectionOf(leader.changeMembership([{ type: "addLearner", id: "n5" }])),
+  ).toMatchObject({
     code: "QUORATE_CHANGE_IN_PROGRESS",
     retryable: true,
     outcome: "none",

@@ -1,7 +1,12 @@
 // One server is left of a cluster: what it has goes on in a new cluster, and nobody of the old one is mistaken for a member.
 import type { StoredSnapshot } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
-import { memoryDisk, memoryLogStorage, type MemoryDisk, memorySnapshotStore } from "@quorate/memory";
+import {
+  memoryDisk,
+  memoryLogStorage,
+  type MemoryDisk,
+  memorySnapshotStore,
+} from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
 import { beginFromSnapshot, readBeginning, type Stores, writeNewCluster } from "../src/index.ts";
 import { rejectionOf, TestCluster, type TestNode, WordList, word } from "./support/cluster.ts";
@@ -53,26 +58,34 @@ async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   return stateMachine;
 }
 
-const all = (count: number): readonly string[] => Array.from({ length: count }, (_, at) => `word ${at}`);
+const all = (count: number): readonly string[] =>
+  Array.from({ length: count }, (_, at) => `word ${at}`);
 
 test.each([
   { what: "a log alone", everyEntries: 1000 },
   { what: "a snapshot and the log behind it", everyEntries: 10 },
-])("the survivor of three nodes goes on alone with all that it had: $what", async ({ everyEntries }) => {
-  const id = await survivorOf(25, everyEntries);
-  const before = structuredClone(cluster.disks.get(id));
-  const target = memoryDisk();
-  const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
-  expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
-  const founder = { ...founderOf(id), address: "host:1" };
-  const formed = await writeNewCluster(beginning, founder, storesOn(target));
-  expect(formed).toEqual({ index: beginning.last.index + 1, term: beginning.term + 1 });
-  expect(cluster.disks.get(id), "the old disk").toEqual(before);
-  expect((await restart(id, target)).words).toEqual(all(25));
-  const { configuration } = cluster.node(id).currentStatus();
-  expect(configuration).toMatchObject({ voters: [id], learners: [], records: [{ id, address: "host:1" }] });
-  await write(cluster.node(id), 1);
-});
+])(
+  "the survivor of three nodes goes on alone with all that it had: $what",
+  async ({ everyEntries }) => {
+    const id = await survivorOf(25, everyEntries);
+    const before = structuredClone(cluster.disks.get(id));
+    const target = memoryDisk();
+    const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
+    expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
+    const founder = { ...founderOf(id), address: "host:1" };
+    const formed = await writeNewCluster(beginning, founder, storesOn(target));
+    expect(formed).toEqual({ index: beginning.last.index + 1, term: beginning.term + 1 });
+    expect(cluster.disks.get(id), "the old disk").toEqual(before);
+    expect((await restart(id, target)).words).toEqual(all(25));
+    const { configuration } = cluster.node(id).currentStatus();
+    expect(configuration).toMatchObject({
+      voters: [id],
+      learners: [],
+      records: [{ id, address: "host:1" }],
+    });
+    await write(cluster.node(id), 1);
+  },
+);
 
 test("an entry that no majority ever had takes effect in the new cluster", async () => {
   cluster = await TestCluster.started(3);
@@ -98,7 +111,10 @@ test("the new store is refused to the old cluster, and members of the old one to
   await restart(id, target);
   for (const other of cluster.ids.filter((one) => one !== id)) await cluster.start(other);
   await cluster.clock.run(1_000);
-  expect(cluster.node(id).currentStatus()).toMatchObject({ role: "leader", configuration: { voters: [id] } });
+  expect(cluster.node(id).currentStatus()).toMatchObject({
+    role: "leader",
+    configuration: { voters: [id] },
+  });
 });
 
 test("a new cluster begins from a snapshot alone", async () => {

@@ -198,7 +198,8 @@ describe("peers without the later generation do no harm:", () => {
     await restart("n1", first);
     await restart("n2", second);
     await cluster.clock.run(5_000);
-    for (const id of ["n1", "n2"]) expect(statusOf(id)).toMatchObject({ state: "running", leaderId: undefined });
+    for (const id of ["n1", "n2"])
+      expect(statusOf(id)).toMatchObject({ state: "running", leaderId: undefined });
     for (const id of ["n3", "n4", "n5"]) await restart(id);
     expect(await wordsOfLeader()).toEqual(["first", "acknowledged"]);
     expect(["n1", "n2"].map((id) => statusOf(id).state)).toEqual(["failed", "failed"]);

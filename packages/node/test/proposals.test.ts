@@ -27,7 +27,11 @@ test("a follower refuses and names the leader", async () => {
   const leader = await cluster.elect();
   await cluster.clock.run(60);
   const follower = cluster.node(cluster.ids.find((id) => id !== leader) ?? "");
-  const refusal = { code: "QUORATE_NOT_LEADER", outcome: "none", details: { leaderId: leader, term: 1 } };
+  const refusal = {
+    code: "QUORATE_NOT_LEADER",
+    outcome: "none",
+    details: { leaderId: leader, term: 1 },
+  };
   await expect(follower.propose(word("x"))).rejects.toMatchObject(refusal);
   await expect(follower.query("all")).rejects.toMatchObject(refusal);
 });
@@ -71,12 +75,19 @@ test("P73 every proposal settles, also when the quorum is gone, the call is abor
   const hasty = rejectionOf(leader.propose(word("b"), { timeoutMs: 30 }));
   const closed = rejectionOf(leader.propose(word("c")));
   controller.abort("enough");
-  expect(await aborted).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown", cause: "enough" });
+  expect(await aborted).toMatchObject({
+    code: "QUORATE_ABORTED",
+    outcome: "unknown",
+    cause: "enough",
+  });
   await cluster.clock.run(60);
   expect(await hasty).toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" });
   await leader.close();
   expect(await closed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
-  await expect(leader.propose(word("d"))).rejects.toMatchObject({ code: "QUORATE_CLOSED", outcome: "none" });
+  await expect(leader.propose(word("d"))).rejects.toMatchObject({
+    code: "QUORATE_CLOSED",
+    outcome: "none",
+  });
 });
 
 test("a call that is aborted before it begins has no effect", async () => {
@@ -101,11 +112,20 @@ test("commands over the size limit and floods beyond the byte limit are refused"
     code: "QUORATE_TOO_LARGE",
     outcome: "none",
   });
-  const flood = Array.from({ length: 20 }, () => leader.propose(new Uint8Array(100)).catch((error: unknown) => error));
-  expect(await flood.at(-1)).toMatchObject({ code: "QUORATE_BUSY", outcome: "none", retryable: true });
+  const flood = Array.from({ length: 20 }, () =>
+    leader.propose(new Uint8Array(100)).catch((error: unknown) => error),
+  );
+  expect(await flood.at(-1)).toMatchObject({
+    code: "QUORATE_BUSY",
+    outcome: "none",
+    retryable: true,
+  });
   await leader.close();
   const outcomes = await Promise.all(flood);
-  expect(outcomes.filter((outcome) => outcome instanceof Error).length, "all twenty have ended").toBe(20);
+  expect(
+    outcomes.filter((outcome) => outcome instanceof Error).length,
+    "all twenty have ended",
+  ).toBe(20);
 });
 
 test("what is proposed while a disk write runs becomes one next write, and one message to each peer", async () => {
@@ -195,10 +215,17 @@ test("a proposal that a hung disk kept from being proposed ends as certainly wit
   cluster = new TestCluster(1);
   const disk = cluster.storage("n1");
   let isHung = false;
-  const write: LogStorage["write"] = (batch) => (isHung ? new Promise(() => {}) : disk.write(batch));
+  const write: LogStorage["write"] = (batch) =>
+    isHung ? new Promise(() => {}) : disk.write(batch);
   const { supports } = disk;
   const initialise: LogStorage["initialise"] = (identity) => disk.initialise(identity);
-  const storage = { supports, write, initialise, load: () => disk.load(), close: () => disk.close() };
+  const storage = {
+    supports,
+    write,
+    initialise,
+    load: () => disk.load(),
+    close: () => disk.close(),
+  };
   const others: Pick<LogStorage, "read" | "compact" | "writeNotes"> = {
     writeNotes: (notes) => disk.writeNotes(notes),
     read: (range) => disk.read(range),

@@ -76,7 +76,9 @@ test("a query that the state machine cannot answer rejects for its caller, and t
   const failed = rejectionOf(node.query("all"));
   await cluster.clock.run(5);
   expect(await failed).toMatchObject({ message: "no such word" });
-  expect(await rejectionOf(node.query("all", { consistency: "stale" }))).toMatchObject({ message: "no such word" });
+  expect(await rejectionOf(node.query("all", { consistency: "stale" }))).toMatchObject({
+    message: "no such word",
+  });
   machine.query = query;
   const read = node.query("all");
   await cluster.clock.run(5);
@@ -89,13 +91,18 @@ test("a lease read is answered at once while the lease lasts, and says so", asyn
   const id = await cluster.elect();
   await cluster.clock.run(60);
   const leader = cluster.node(id);
-  expect(await leader.query("all", { consistency: "lease" })).toMatchObject({ consistency: "lease", answer: [] });
+  expect(await leader.query("all", { consistency: "lease" })).toMatchObject({
+    consistency: "lease",
+    answer: [],
+  });
 
   cluster.isolate(id);
   await cluster.clock.run(140);
   const late = rejectionOf(leader.query("all", { consistency: "lease" }));
   await cluster.clock.run(300);
-  expect(await late, "the lease is over, and nobody confirms").toMatchObject({ code: "QUORATE_NO_LEADER" });
+  expect(await late, "the lease is over, and nobody confirms").toMatchObject({
+    code: "QUORATE_NO_LEADER",
+  });
 });
 
 test("a lease read without lease reads is answered as a linearizable one, and says so", async () => {
@@ -110,7 +117,10 @@ test("P67 a leader that is stopped while it computes a lease read does not hand 
   cluster = new TestCluster(3);
   const machines = new Map(cluster.ids.map((id) => [id, new WordList()]));
   for (const id of cluster.ids) {
-    await cluster.start(id, { raft: { leaseReads: true }, stateMachine: machines.get(id) ?? new WordList() });
+    await cluster.start(id, {
+      raft: { leaseReads: true },
+      stateMachine: machines.get(id) ?? new WordList(),
+    });
   }
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -130,29 +140,32 @@ test("P67 a leader that is stopped while it computes a lease read does not hand 
 test.each([
   { what: "that was suspended", byMs: 5_000 },
   { what: "whose wall clock was set back", byMs: -5_000 },
-])("P87 a leader $what asks a majority, before and while it computes a lease read", async ({ byMs }) => {
-  cluster = new TestCluster(1);
-  const machine = new WordList();
-  await cluster.start("n1", { raft: { leaseReads: true }, stateMachine: machine });
-  const leader = cluster.node(await cluster.elect());
-  const read = async (): Promise<unknown> => {
-    const answer = leader.query("all", { consistency: "lease" });
-    await cluster.clock.run(5);
-    return (await answer).consistency;
-  };
-  await cluster.clock.run(60);
-  expect(await read()).toBe("lease");
-  cluster.clock.moveWallTime(byMs);
-  expect(await read(), "before").toBe("linearizable");
-  await cluster.clock.run(150);
-  expect(await read()).toBe("lease");
-  const query = machine.query.bind(machine);
-  machine.query = () => {
+])(
+  "P87 a leader $what asks a majority, before and while it computes a lease read",
+  async ({ byMs }) => {
+    cluster = new TestCluster(1);
+    const machine = new WordList();
+    await cluster.start("n1", { raft: { leaseReads: true }, stateMachine: machine });
+    const leader = cluster.node(await cluster.elect());
+    const read = async (): Promise<unknown> => {
+      const answer = leader.query("all", { consistency: "lease" });
+      await cluster.clock.run(5);
+      return (await answer).consistency;
+    };
+    await cluster.clock.run(60);
+    expect(await read()).toBe("lease");
     cluster.clock.moveWallTime(byMs);
-    return query();
-  };
-  expect(await read(), "meanwhile").toBe("linearizable");
-});
+    expect(await read(), "before").toBe("linearizable");
+    await cluster.clock.run(150);
+    expect(await read()).toBe("lease");
+    const query = machine.query.bind(machine);
+    machine.query = () => {
+      cluster.clock.moveWallTime(byMs);
+      return query();
+    };
+    expect(await read(), "meanwhile").toBe("linearizable");
+  },
+);
 
 test("a stale read can wait for an index, to see one's own write on any node", async () => {
   cluster = await TestCluster.started(3);
@@ -164,7 +177,9 @@ test("a stale read can wait for an index, to see one's own write on any node", a
   const read = cluster.node(other).query("all", { consistency: "stale", minIndex: index });
   await cluster.clock.run(60);
   expect(await read).toMatchObject({ answer: ["mine"], consistency: "stale" });
-  const never = rejectionOf(cluster.node(other).query("all", { consistency: "stale", minIndex: 99, timeoutMs: 100 }));
+  const never = rejectionOf(
+    cluster.node(other).query("all", { consistency: "stale", minIndex: 99, timeoutMs: 100 }),
+  );
   await cluster.clock.run(150);
   expect(await never).toMatchObject({
     code: "QUORATE_INDEX_NOT_REACHED",
@@ -183,12 +198,18 @@ test.each(["linearizable", "lease"] as const)(
     await cluster.clock.run(60);
     const { lastApplied } = leader.currentStatus();
     const read = leader.query("all", { consistency, minIndex: lastApplied + 1 });
-    const never = rejectionOf(leader.query("all", { consistency, minIndex: lastApplied + 2, timeoutMs: 100 }));
+    const never = rejectionOf(
+      leader.query("all", { consistency, minIndex: lastApplied + 2, timeoutMs: 100 }),
+    );
     await cluster.clock.run(20);
     const written = leader.propose(word("mine"));
     await cluster.clock.run(150);
     await written;
-    expect(await read).toMatchObject({ answer: ["mine"], index: lastApplied + 1, consistency: "linearizable" });
+    expect(await read).toMatchObject({
+      answer: ["mine"],
+      index: lastApplied + 1,
+      consistency: "linearizable",
+    });
     expect(await never).toMatchObject({ code: "QUORATE_INDEX_NOT_REACHED" });
   },
 );
@@ -197,7 +218,8 @@ test("reads that wait for an index are bounded", async () => {
   cluster = new TestCluster(1);
   await cluster.start("n1", { limits: { maxPendingReads: 2 } });
   const node = cluster.node(await cluster.elect());
-  const wait = () => rejectionOf(node.query("all", { consistency: "stale", minIndex: 99, timeoutMs: 50 }));
+  const wait = () =>
+    rejectionOf(node.query("all", { consistency: "stale", minIndex: 99, timeoutMs: 50 }));
   const waiting = [wait(), wait()];
   expect(await wait()).toMatchObject({ code: "QUORATE_BUSY" });
   expect(await rejectionOf(node.query("all"))).toMatchObject({ code: "QUORATE_BUSY" });
@@ -216,7 +238,9 @@ test("the age of a stale read is that of its answer, also if it had to wait for 
   const written = cluster.node(id).propose(word("mine"));
   await cluster.clock.run(10);
   const { index } = await written;
-  const read = cluster.node(other).query("all", { consistency: "stale", minIndex: index, maxAgeMs: 100 });
+  const read = cluster
+    .node(other)
+    .query("all", { consistency: "stale", minIndex: index, maxAgeMs: 100 });
   cluster.network.heal();
   await cluster.clock.run(400);
   expect(await read, "it was too old when it was asked, and is not when it answers").toMatchObject({
@@ -233,5 +257,8 @@ test("a stale read can refuse a state that may be too old", async () => {
   expect(await read()).toMatchObject({ consistency: "stale" });
   cluster.isolate(other);
   await cluster.clock.run(120);
-  expect(await rejectionOf(read())).toMatchObject({ code: "QUORATE_STALE_TOO_OLD", outcome: "none" });
+  expect(await rejectionOf(read())).toMatchObject({
+    code: "QUORATE_STALE_TOO_OLD",
+    outcome: "none",
+  });
 });

@@ -23,8 +23,13 @@ test("a node that was removed while it was cut off learns of it, and follows whe
   const { leader, removed } = await removing();
   cluster.network.heal();
   await cluster.clock.run(2_000);
-  expect(cluster.node(removed).currentStatus()).toMatchObject({ isRemoved: true, leaderId: undefined });
-  expect(cluster.node(removed).explain()).toBe(`${removed} was removed from the cluster. Stop it, or add it again.`);
+  expect(cluster.node(removed).currentStatus()).toMatchObject({
+    isRemoved: true,
+    leaderId: undefined,
+  });
+  expect(cluster.node(removed).explain()).toBe(
+    `${removed} was removed from the cluster. Stop it, or add it again.`,
+  );
 
   const added = leader.changeMembership([{ type: "addLearner", id: removed }]);
   await cluster.clock.run(2_000);

@@ -7,7 +7,13 @@ import { rejectionOf } from "./support/cluster.ts";
 const options = { clock: systemClock, isOpen: () => true };
 
 function failure(outcome: "none" | "unknown", retryable: boolean): QuorateError {
-  return new QuorateError({ code: "QUORATE_TEST", message: "no", hint: "none", outcome, retryable });
+  return new QuorateError({
+    code: "QUORATE_TEST",
+    message: "no",
+    hint: "none",
+    outcome,
+    retryable,
+  });
 }
 
 function attempts(...errors: readonly QuorateError[]): () => Promise<string> {
@@ -19,12 +25,18 @@ function attempts(...errors: readonly QuorateError[]): () => Promise<string> {
 }
 
 test("an attempt is repeated while its errors are retryable", async () => {
-  expect(await repeat(options, attempts(failure("none", true), failure("unknown", true)))).toBe("done");
-  expect(await rejectionOf(repeat(options, attempts(failure("none", false))))).toMatchObject({ outcome: "none" });
+  expect(await repeat(options, attempts(failure("none", true), failure("unknown", true)))).toBe(
+    "done",
+  );
+  expect(await rejectionOf(repeat(options, attempts(failure("none", false))))).toMatchObject({
+    outcome: "none",
+  });
 });
 
 test("the outcome is unknown if any attempt may have taken effect", async () => {
-  const error = await rejectionOf(repeat(options, attempts(failure("unknown", true), failure("none", false))));
+  const error = await rejectionOf(
+    repeat(options, attempts(failure("unknown", true), failure("none", false))),
+  );
   expect(error).toMatchObject({ outcome: "unknown" });
 });
 

@@ -2,7 +2,13 @@
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
-import { rejectionOf, TestCluster, type TestNode, type TestOptions, word } from "./support/cluster.ts";
+import {
+  rejectionOf,
+  TestCluster,
+  type TestNode,
+  type TestOptions,
+  word,
+} from "./support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -37,7 +43,10 @@ test("a node that stopped after it stored a snapshot, and before it stored its t
   await start(id, { storage: stalled(id) });
   await cluster.clock.run(2_000);
   await cluster.node(id).close();
-  expect(cluster.disks.get(id)).toMatchObject({ hardState: { term: 1 }, snapshot: { stored: { term: 2 } } });
+  expect(cluster.disks.get(id)).toMatchObject({
+    hardState: { term: 1 },
+    snapshot: { stored: { term: 2 } },
+  });
   await (await start(id)).close();
   const node = await start(id);
   await cluster.clock.run(500);
@@ -61,7 +70,8 @@ test("a node whose disk damages a received snapshot stops instead of rejecting i
   const store: SnapshotStore = {
     load: () => inner.load(),
     create: (position) => inner.create(position),
-    openLatest: () => Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "damaged" })),
+    openLatest: () =>
+      Promise.reject(new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: "damaged" })),
     close: () => inner.close(),
   };
   const node = await start(id, { snapshots: { store } });

@@ -86,10 +86,16 @@ test("a state that has shrunk is stored more often after its next snapshot", asy
 });
 
 test.each([
-  { what: "1 GiB of the log, however large the state is", sizeBytes: 2 ** 40, entries: 1024, entryBytes: MiB },
+  {
+    what: "1 GiB of the log, however large the state is",
+    sizeBytes: 2 ** 40,
+    entries: 1024,
+    entryBytes: MiB,
+  },
   { what: "262 144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
 ])("a snapshot is due after $what", ({ sizeBytes, entries, entryBytes }) => {
-  const isDueAfter = (count: number) => hasOutgrown({ entries: count, bytes: count * entryBytes }, sizeBytes);
+  const isDueAfter = (count: number) =>
+    hasOutgrown({ entries: count, bytes: count * entryBytes }, sizeBytes);
   expect(isDueAfter(Math.floor(entries * 0.99))).toBe(false);
   expect(isDueAfter(entries)).toBe(true);
 });

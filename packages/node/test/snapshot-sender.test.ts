@@ -1,5 +1,10 @@
 // A transfer may end while a piece of it is being read: the peer needs it no more, or somebody else leads.
-import { QuorateError, type SnapshotReader, type SnapshotStore, systemClock } from "@quorate/contracts";
+import {
+  QuorateError,
+  type SnapshotReader,
+  type SnapshotStore,
+  systemClock,
+} from "@quorate/contracts";
 import { expect, test } from "vitest";
 import type { Loop } from "../src/loop.ts";
 import { SnapshotSender } from "../src/snapshot-transfer.ts";

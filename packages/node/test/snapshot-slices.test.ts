@@ -63,7 +63,11 @@ async function startWith(
 ): Promise<TestNode> {
   cluster = new TestCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
-  await cluster.start("n1", { stateMachine, snapshots: { store, ...snapshots }, ...(clock && { clock }) });
+  await cluster.start("n1", {
+    stateMachine,
+    snapshots: { store, ...snapshots },
+    ...(clock && { clock }),
+  });
   return cluster.node(await cluster.elect());
 }
 
@@ -93,7 +97,8 @@ class Macrotasks implements Clock {
   areReal = false;
   now = (): number => cluster.clock.now();
   wallTime = (): number => cluster.clock.wallTime();
-  schedule = (atMs: number, callback: () => void): (() => void) => cluster.clock.schedule(atMs, callback);
+  schedule = (atMs: number, callback: () => void): (() => void) =>
+    cluster.clock.schedule(atMs, callback);
   defer = (callback: () => void): void => {
     if (this.areReal) setImmediate(callback);
     else cluster.clock.defer(callback);
@@ -155,7 +160,9 @@ test("a state machine that throws while it is asked for its state stops the node
   await proposals;
   expect(leader.currentStatus().state).toBe("failed");
   const failure = await rejectionOf(leader.propose(word("y")));
-  expect(failure).toMatchObject({ message: expect.stringMatching(/could not make its snapshot: out of ideas/) });
+  expect(failure).toMatchObject({
+    message: expect.stringMatching(/could not make its snapshot: out of ideas/),
+  });
   for await (const event of events) {
     if (event.type !== "failed") continue;
     expect(event.code).toBe("QUORATE_SNAPSHOT_FAILED");

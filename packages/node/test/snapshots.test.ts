@@ -195,7 +195,8 @@ test("a node reports the snapshot that it receives until it is installed", async
   });
   await start(down, { everyEntries: 40, decorate });
   await cluster.clock.run(3_000);
-  const { index, sizeBytes = 0 } = cluster.disks.get(leader.currentStatus().id)?.snapshot?.stored ?? {};
+  const { index, sizeBytes = 0 } =
+    cluster.disks.get(leader.currentStatus().id)?.snapshot?.stored ?? {};
   expect(reported.at(-1)).toEqual({ index, sizeBytes, receivedBytes: expect.any(Number) });
   expect(reported.at(-1)?.receivedBytes).toBeLessThan(sizeBytes);
   expect(machines.get(down)?.words).toHaveLength(60);
@@ -213,7 +214,10 @@ test("P51 a new member that joins by snapshot learns the configuration with it",
   await cluster.clock.run(1_500);
   await added;
   expect(machines.get("n4")?.words).toHaveLength(100);
-  expect(cluster.node("n4").currentStatus().configuration).toMatchObject({ voters: founders, learners: ["n4"] });
+  expect(cluster.node("n4").currentStatus().configuration).toMatchObject({
+    voters: founders,
+    learners: ["n4"],
+  });
 });
 
 test("a snapshot can be asked for, and is refused after the node was closed", async () => {
@@ -297,8 +301,15 @@ test("P61 a peer that takes too long does not keep the log growing, and is sent 
   expect(modeOf(leader, down), "the disk has not delivered a piece yet").toBe("snapshot");
   const { firstIndex, lastIndex } = leader.currentStatus();
   expect(firstIndex).toBeGreaterThan(sentIndex + 1);
-  expect(outruns.at(-1)).toMatchObject({ sendingIndex: sentIndex, firstIndex, pinnedBytes: 2 ** 18 });
-  expect((lastIndex - firstIndex) * 2 ** 13, "since the latest snapshot more may have come").toBeLessThan(2 ** 19);
+  expect(outruns.at(-1)).toMatchObject({
+    sendingIndex: sentIndex,
+    firstIndex,
+    pinnedBytes: 2 ** 18,
+  });
+  expect(
+    (lastIndex - firstIndex) * 2 ** 13,
+    "since the latest snapshot more may have come",
+  ).toBeLessThan(2 ** 19);
   release();
   await cluster.clock.run(3_000);
   expect(machines.get(down)?.words).toHaveLength(200);
@@ -335,7 +346,8 @@ async function stalledTransfer(settings: Settings = {}) {
   await cluster.node(down).close();
   await write(leader, 100);
   await start(down);
-  for (let ms = 0; ms < 1_000 && modeOf(leader, down) !== "snapshot"; ms++) await cluster.clock.run(1);
+  for (let ms = 0; ms < 1_000 && modeOf(leader, down) !== "snapshot"; ms++)
+    await cluster.clock.run(1);
   return { leader, down, sentIndex: latestIndex(leader), release: () => release() };
 }
 

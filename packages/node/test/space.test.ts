@@ -122,7 +122,12 @@ test("a snapshot for which there is no space is postponed, and the node goes on"
       attempts += 1;
       if (!isFull) return inner.create(position);
       return Promise.reject(
-        new QuorateError({ code: "QUORATE_STORAGE_FULL", message: "no space", hint: "free some", retryable: true }),
+        new QuorateError({
+          code: "QUORATE_STORAGE_FULL",
+          message: "no space",
+          hint: "free some",
+          retryable: true,
+        }),
       );
     },
   };
@@ -131,7 +136,11 @@ test("a snapshot for which there is no space is postponed, and the node goes on"
   const events = eventsOf(cluster.node(id));
   for (let count = 0; count < 20; count += 1) await proposed(id, `word ${count}`);
   expect(attempts, "not at every command").toBe(1);
-  expect(events).toContainEqual({ type: "snapshotPostponed", detail: "no space", retryInMs: 10_000 });
+  expect(events).toContainEqual({
+    type: "snapshotPostponed",
+    detail: "no space",
+    retryInMs: 10_000,
+  });
   isFull = false;
   // A leader that is short of space accepts no command that could cause the next attempt.
   await cluster.clock.run(10_000);

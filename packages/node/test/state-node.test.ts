@@ -34,9 +34,11 @@ afterEach(async () => {
 test("every member takes calls and answers queries, whichever one leads", async () => {
   const { nodes } = await started();
   const answers = [];
-  for (const node of nodes.values()) answers.push(await cluster.settle(node.call.counters.add(hit)));
+  for (const node of nodes.values())
+    answers.push(await cluster.settle(node.call.counters.add(hit)));
   expect(answers).toEqual([1, 2, 3]);
-  for (const node of nodes.values()) expect(await cluster.settle(node.read.counters.get("hits"))).toBe(3);
+  for (const node of nodes.values())
+    expect(await cluster.settle(node.read.counters.get("hits"))).toBe(3);
 });
 
 test("the entry of a caller elsewhere is taken by the leader alone, with its position", async () => {
@@ -49,13 +51,17 @@ test("the entry of a caller elsewhere is taken by the leader alone, with its pos
   const refused = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
   expect(await cluster.settle(rejectionOf(follower.propose(entry)))).toMatchObject(refused);
   const unknown = cluster.node(leader).propose(encodeCall({ path: "counters.subtract" }));
-  expect(await cluster.settle(rejectionOf(unknown))).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(await cluster.settle(rejectionOf(unknown))).toMatchObject({
+    code: "QUORATE_COMMAND_UNKNOWN",
+  });
 });
 
 test("the refusal of a command reaches its caller on another member with its facts", async () => {
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
-  const error = await cluster.settle(rejectionOf(follower.call.counters.add({ name: "hits", by: -1 })));
+  const error = await cluster.settle(
+    rejectionOf(follower.call.counters.add({ name: "hits", by: -1 })),
+  );
   expect(refusalOf<typeof counters>(error)).toEqual({ code: "NEGATIVE", facts: { name: "hits" } });
 });
 
@@ -63,9 +69,14 @@ test("calls take effect once when their answers get lost and another member lead
   const { leader } = await started();
   const others = members.filter((id) => id !== leader);
   cluster.losesAnswers = true;
-  const calls = others.flatMap((id) => Array.from({ length: 20 }, () => cluster.node(id).call.counters.add(hit)));
+  const calls = others.flatMap((id) =>
+    Array.from({ length: 20 }, () => cluster.node(id).call.counters.add(hit)),
+  );
   await cluster.clock.run(600);
-  expect(await cluster.node(leader).read.counters.get("hits", { consistency: "stale" }), "all are committed").toBe(40);
+  expect(
+    await cluster.node(leader).read.counters.get("hits", { consistency: "stale" }),
+    "all are committed",
+  ).toBe(40);
   await cluster.node(leader).close();
   cluster.losesAnswers = false;
   const answers = await cluster.settle(Promise.all(calls));
@@ -76,19 +87,30 @@ test("a batch of a follower takes effect once when its answer gets lost and anot
   const { leader } = await started();
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   cluster.losesAnswers = true;
-  const batch = follower.batch((call) => [1, -5, 1].map((by) => call.counters.add({ name: "hits", by })));
+  const batch = follower.batch((call) =>
+    [1, -5, 1].map((by) => call.counters.add({ name: "hits", by })),
+  );
   await cluster.clock.run(600);
-  expect(await cluster.node(leader).read.counters.get("hits", { consistency: "stale" }), "it is committed").toBe(2);
+  expect(
+    await cluster.node(leader).read.counters.get("hits", { consistency: "stale" }),
+    "it is committed",
+  ).toBe(2);
   await cluster.node(leader).close();
   cluster.losesAnswers = false;
-  expect(await cluster.settle(batch)).toMatchObject([{ value: 1 }, { reason: { code: "NEGATIVE" } }, { value: 2 }]);
+  expect(await cluster.settle(batch)).toMatchObject([
+    { value: 1 },
+    { reason: { code: "NEGATIVE" } },
+    { value: 2 },
+  ]);
 });
 
 test("a call fails in its time when there is no majority, with an outcome that is true", async () => {
   await started();
   for (const id of ["b", "c"]) await cluster.node(id).close();
   const begin = cluster.clock.now();
-  const error = await cluster.settle(rejectionOf(cluster.node("a").call.counters.add(hit, { timeoutMs: 2000 })));
+  const error = await cluster.settle(
+    rejectionOf(cluster.node("a").call.counters.add(hit, { timeoutMs: 2000 })),
+  );
   expect(error).toMatchObject({ retryable: true });
   expect(cluster.clock.now() - begin).toBeLessThan(2100);
 });
@@ -133,7 +155,8 @@ test("a closed node ends its calls and does not become ready", async () => {
 
 test("a call with an idempotency key is recognised when another member repeats it", async () => {
   await started();
-  const call = (id: string) => cluster.settle(cluster.node(id).call.counters.add(hit, { idempotencyKey: "payment-1" }));
+  const call = (id: string) =>
+    cluster.settle(cluster.node(id).call.counters.add(hit, { idempotencyKey: "payment-1" }));
   expect([await call("a"), await call("b"), await call("c")]).toEqual([1, 1, 1]);
 });
 

@@ -6,7 +6,9 @@ import { rejectionOf, TestCluster, WordList, word } from "./support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-async function withWords(words: readonly string[]): Promise<{ leaderId: string; others: readonly string[] }> {
+async function withWords(
+  words: readonly string[],
+): Promise<{ leaderId: string; others: readonly string[] }> {
   cluster = await TestCluster.started(3);
   const leaderId = await cluster.elect();
   for (const text of words) {
@@ -39,7 +41,8 @@ test("P55 two of three nodes without their disks do not make a cluster of their 
   await cluster.node(leaderId).close();
   for (const id of others) await wipe(id);
   await cluster.clock.run(5_000);
-  for (const id of others) expect(cluster.node(id).currentStatus()).toMatchObject({ term: 0, lastIndex: 0 });
+  for (const id of others)
+    expect(cluster.node(id).currentStatus()).toMatchObject({ term: 0, lastIndex: 0 });
 });
 
 test("P12 a node whose storage lost acknowledged entries stops with a clear text instead of voting", async () => {
@@ -51,7 +54,10 @@ test("P12 a node whose storage lost acknowledged entries stops with a clear text
   await cluster.start(victim);
   await cluster.clock.run(200);
   const failed = await rejectionOf(cluster.node(victim).query("all", { consistency: "stale" }));
-  expect(failed).toMatchObject({ code: "QUORATE_LOG_CORRUPT", hint: expect.stringContaining("replace the disk") });
+  expect(failed).toMatchObject({
+    code: "QUORATE_LOG_CORRUPT",
+    hint: expect.stringContaining("replace the disk"),
+  });
   expect(cluster.node(victim).currentStatus().state).toBe("failed");
 });
 
@@ -68,7 +74,9 @@ test("a node may be started with the members of today instead of the founders", 
   const wrong = cluster.start(leaderId, { configuration: { voters: ["n1", "n9"], learners: [] } });
   expect(await rejectionOf(wrong)).toMatchObject({
     code: "QUORATE_MEMBERS_MISMATCH",
-    message: expect.stringContaining(`formed with n1, n2, n3 and has ${today.voters.join(", ")} now`),
+    message: expect.stringContaining(
+      `formed with n1, n2, n3 and has ${today.voters.join(", ")} now`,
+    ),
   });
 });
 
@@ -77,12 +85,16 @@ test("an added node that is promised a vote gets it without being asked for", as
   const founders = { voters: ["n1", "n2", "n3"], learners: [] };
   for (const id of cluster.ids) await cluster.start(id, { configuration: founders });
   const leader = cluster.node(await cluster.elect());
-  const added = leader.changeMembership([{ type: "addLearner", id: "n4", address: "host:1", promotes: true }]);
+  const added = leader.changeMembership([
+    { type: "addLearner", id: "n4", address: "host:1", promotes: true },
+  ]);
   await cluster.clock.run(500);
   await added;
   const { configuration } = leader.currentStatus();
   expect(configuration.voters).toContain("n4");
-  expect(configuration.records).toContainEqual(expect.objectContaining({ id: "n4", address: "host:1" }));
+  expect(configuration.records).toContainEqual(
+    expect.objectContaining({ id: "n4", address: "host:1" }),
+  );
 });
 
 test("a follower answers a linearizable read after asking its leader", async () => {

@@ -13,14 +13,22 @@ async function idleCluster(): Promise<TestCluster> {
 test.each([1, 3, 5])("a new cluster of %i elects its leader at once", async (size) => {
   const cluster = await TestCluster.started(size);
   await cluster.clock.run(5);
-  expect(cluster.node("n1").currentStatus()).toMatchObject({ role: "leader", term: 1, commitIndex: 1 });
+  expect(cluster.node("n1").currentStatus()).toMatchObject({
+    role: "leader",
+    term: 1,
+    commitIndex: 1,
+  });
 });
 
 test("explicit timeouts are fixed", async () => {
   const cluster = new TestCluster(3);
-  for (const id of cluster.ids) await cluster.start(id, { raft: { electionTimeoutMs: [150, 300] } });
+  for (const id of cluster.ids)
+    await cluster.start(id, { raft: { electionTimeoutMs: [150, 300] } });
   await cluster.clock.run(1500);
-  expect(cluster.node("n2").currentStatus()).toMatchObject({ commitIndex: 1, contactTimeoutMs: 300 });
+  expect(cluster.node("n2").currentStatus()).toMatchObject({
+    commitIndex: 1,
+    contactTimeoutMs: 300,
+  });
 });
 
 test("an idle leader reports its role, and has a whole timeout for a transfer", async () => {
@@ -31,17 +39,22 @@ test("an idle leader reports its role, and has a whole timeout for a transfer", 
   expect(await transfer).toEqual({ leaderId: "n3", term: 2 });
 });
 
-test.each(["n1", "n2"])("%s answers a read of limited age between two idle heartbeats", async (id) => {
-  const cluster = await idleCluster();
-  const read = cluster.node(id).query("all", { consistency: "stale", maxAgeMs: 100 });
-  await cluster.clock.run(5);
-  expect(await read).toMatchObject({ answer: [], consistency: "stale" });
-});
+test.each(["n1", "n2"])(
+  "%s answers a read of limited age between two idle heartbeats",
+  async (id) => {
+    const cluster = await idleCluster();
+    const read = cluster.node(id).query("all", { consistency: "stale", maxAgeMs: 100 });
+    await cluster.clock.run(5);
+    expect(await read).toMatchObject({ answer: [], consistency: "stale" });
+  },
+);
 
 test("a follower that cannot reach its idle leader refuses a read of limited age", async () => {
   const cluster = await idleCluster();
   cluster.isolate("n2");
-  const refusal = rejectionOf(cluster.node("n2").query("all", { consistency: "stale", maxAgeMs: 100 }));
+  const refusal = rejectionOf(
+    cluster.node("n2").query("all", { consistency: "stale", maxAgeMs: 100 }),
+  );
   await cluster.clock.run(330);
   expect(await refusal).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
 });

@@ -22,7 +22,10 @@ test("proposals during a transfer are refused as certainly without effect", asyn
   cluster.isolate(id);
   const leader = cluster.node(id);
   const aborted = rejectionOf(leader.transferLeadership());
-  expect(await rejectionOf(leader.propose(word("x")))).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
+  expect(await rejectionOf(leader.propose(word("x")))).toMatchObject({
+    code: "QUORATE_NO_LEADER",
+    outcome: "none",
+  });
   await cluster.clock.run(1_000);
   expect(await aborted).toMatchObject({ outcome: expect.stringMatching(/none|unknown/) });
 });
@@ -32,7 +35,9 @@ test("a change of members during a transfer is refused with the name of the next
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";
   const transferred = cluster.node(id).transferLeadership(target);
-  expect(await rejectionOf(cluster.node(id).changeMembership([{ type: "addLearner", id: "n4" }]))).toMatchObject({
+  expect(
+    await rejectionOf(cluster.node(id).changeMembership([{ type: "addLearner", id: "n4" }])),
+  ).toMatchObject({
     code: "QUORATE_NO_LEADER",
     message: `${id} is handing its leadership to ${target}`,
     details: { transferringTo: target },
@@ -50,7 +55,9 @@ test("a transfer that cannot be is refused with the reason", async () => {
     code: "QUORATE_TRANSFER_REFUSED",
     message: "leadership cannot be handed to n9: it is not a voter of the configuration",
   });
-  expect(await rejectionOf(cluster.node(other).transferLeadership())).toMatchObject({ code: "QUORATE_NOT_LEADER" });
+  expect(await rejectionOf(cluster.node(other).transferLeadership())).toMatchObject({
+    code: "QUORATE_NOT_LEADER",
+  });
 });
 
 test("a leader that hands over before it closes is not missed: the next write is committed at once", async () => {
@@ -81,7 +88,9 @@ test("a leader that is only closed is missed until an election timeout has passe
 });
 
 function otherLeader(id: string): string | undefined {
-  return cluster.ids.find((other) => other !== id && cluster.node(other).currentStatus().role === "leader");
+  return cluster.ids.find(
+    (other) => other !== id && cluster.node(other).currentStatus().role === "leader",
+  );
 }
 
 test("a target that does not take over: the transfer is given up and the leader goes on", async () => {
@@ -91,7 +100,10 @@ test("a target that does not take over: the transfer is given up and the leader 
   await cluster.node(target).close();
   const aborted = rejectionOf(cluster.node(id).transferLeadership(target));
   await cluster.clock.run(400);
-  expect(await aborted).toMatchObject({ code: "QUORATE_TRANSFER_ABORTED", details: { to: target } });
+  expect(await aborted).toMatchObject({
+    code: "QUORATE_TRANSFER_ABORTED",
+    details: { to: target },
+  });
   const written = cluster.node(id).propose(word("x"));
   await cluster.clock.run(10);
   expect((await written).result).toBe(1);

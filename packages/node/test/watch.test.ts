@@ -9,7 +9,11 @@ import { queryWatcher } from "../src/watch.ts";
 
 async function abandonedState(): Promise<WeakRef<ReplicatedState>> {
   const machine = new ReplicatedState({});
-  const watch = queryWatcher({ machine, clock: systemClock, closing: new AbortController().signal });
+  const watch = queryWatcher({
+    machine,
+    clock: systemClock,
+    closing: new AbortController().signal,
+  });
   await watch(emptyQuery, new AbortController().signal).next();
   return new WeakRef(machine);
 }

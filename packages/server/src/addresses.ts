@@ -25,10 +25,12 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
 /** Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`. Returns undefined if it is invalid. */
 export function parseHttpAddress(text: string): HttpAddress | undefined {
   checkArgument(shape.string, "text", text);
-  const { scheme, rest = "" } = /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)\/?$/.exec(text)?.groups ?? {};
+  const { scheme, rest = "" } =
+    /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)\/?$/.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
   const address =
-    parseHostPort(rest, 1) ?? (scheme === undefined ? undefined : parseHostPort(`${rest}:${defaultPort}`, 1));
+    parseHostPort(rest, 1) ??
+    (scheme === undefined ? undefined : parseHostPort(`${rest}:${defaultPort}`, 1));
   return address !== undefined && scheme === "https" ? { ...address, isTls: true } : address;
 }
 

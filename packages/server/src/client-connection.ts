@@ -135,7 +135,8 @@ export class ClientConnection {
   refuse(refusal: ClientRefusal): void {
     if (this.#state === "ended") return;
     this.#stop();
-    const { clusterId, nodeId } = this.#caller === undefined ? { clusterId: "", nodeId: "" } : this.#parts;
+    const { clusterId, nodeId } =
+      this.#caller === undefined ? { clusterId: "", nodeId: "" } : this.#parts;
     this.#channel.write(refusalFrame({ ...refusal, clusterId, nodeId }));
     this.#channel.end();
   }
@@ -184,7 +185,9 @@ export class ClientConnection {
     this.#state = "open";
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
-    this.#channel.write(welcomeFrame({ version, clusterId, nodeId, maxInFlight: limits.maxInFlight }));
+    this.#channel.write(
+      welcomeFrame({ version, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
+    );
   }
 
   /** Processes requests until the share of this turn is done, or as many are under way as may be. */
@@ -225,7 +228,10 @@ export class ClientConnection {
     const { id, content } = message;
     const { answers, limits } = this.#parts;
     if (content.length > limits.maxRequestBytes) {
-      return this.#send(id, encodeFailure(tooLarge("request", content.length, limits.maxRequestBytes)));
+      return this.#send(
+        id,
+        encodeFailure(tooLarge("request", content.length, limits.maxRequestBytes)),
+      );
     }
     const request = decodeRequest(message);
     if (request.type === "cancel") {
@@ -278,7 +284,9 @@ export class ClientConnection {
   #send(id: number, answer: Uint8Array): void {
     if (this.#state === "ended") return;
     const isTooLarge = answer.length > maxContentBytes;
-    const sent = isTooLarge ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes)) : answer;
+    const sent = isTooLarge
+      ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes))
+      : answer;
     this.#caller?.countBytes(sent.length);
     this.#frames.add(id, answerKind, sent);
     if (this.#frames.isFull) this.#flush();
@@ -339,7 +347,10 @@ export class ClientConnection {
 function certificateRefusal({ access, remote }: ConnectionParts): ClientRefusal | undefined {
   const certificate = access.isOpen ? remote.certificate?.() : undefined;
   if (certificate === undefined || !("refusal" in certificate)) return undefined;
-  return { code: "QUORATE_CERTIFICATE_REFUSED", detail: `the client is not served: ${certificate.refusal}` };
+  return {
+    code: "QUORATE_CERTIFICATE_REFUSED",
+    detail: `the client is not served: ${certificate.refusal}`,
+  };
 }
 
 function tooLarge(what: "request" | "answer", sizeBytes: number, limitBytes: number): QuorateError {

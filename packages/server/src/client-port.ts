@@ -34,7 +34,9 @@ export class ClientPort {
   accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
     const { maxConnections } = this.#shared.limits;
     if (this.#isClosing || (this.#connections.size >= maxConnections && !this.#makeRoom())) {
-      const detail = this.#isClosing ? "the node is closing" : `the node has ${maxConnections} busy clients`;
+      const detail = this.#isClosing
+        ? "the node is closing"
+        : `the node has ${maxConnections} busy clients`;
       channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterId: "", nodeId: "" }));
       channel.end();
       return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
@@ -76,7 +78,10 @@ export class ClientPort {
   #makeRoom(): boolean {
     const idle = [...this.#connections].filter(({ isIdle }) => isIdle);
     const [oldest] = idle.toSorted((a, b) => a.usedAtMs - b.usedAtMs);
-    oldest?.refuse({ code: "QUORATE_BUSY", detail: "the connection was idle, and another client needed its place" });
+    oldest?.refuse({
+      code: "QUORATE_BUSY",
+      detail: "the connection was idle, and another client needed its place",
+    });
     return oldest !== undefined;
   }
 }

@@ -1,6 +1,12 @@
 // The requests that `connect` sends to `http://` and `https://` endpoints.
 
-import { clientPath, contentType, decodeRequest, maxSilenceMs, streamPiece } from "@quorate/client/protocol";
+import {
+  clientPath,
+  contentType,
+  decodeRequest,
+  maxSilenceMs,
+  streamPiece,
+} from "@quorate/client/protocol";
 import type { ClientRequest } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
@@ -18,8 +24,15 @@ const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilence
 
 export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
   const summary = "The binary protocol of @quorate/client";
-  const operation = { summary, role: "read", body: contentType, responses: { 200: contentType } } as const;
-  return checkedRoute(["POST", clientPath], operation, (exchange) => answerClient(exchange, answers, clock));
+  const operation = {
+    summary,
+    role: "read",
+    body: contentType,
+    responses: { 200: contentType },
+  } as const;
+  return checkedRoute(["POST", clientPath], operation, (exchange) =>
+    answerClient(exchange, answers, clock),
+  );
 }
 
 /** Rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
@@ -34,7 +47,8 @@ export async function answerClient(
   let asked: ClientRequest;
   try {
     const body = await readStream(request, maxRequestBytes);
-    if (body === undefined) return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
+    if (body === undefined)
+      return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
     asked = decodeRequest({ kind: body[0] ?? -1, content: body.subarray(1) });
   } catch (error) {
     return earlyProblem("QUORATE_REQUEST_INVALID", messageOf(error));
@@ -54,5 +68,7 @@ export async function answerClient(
 }
 
 function respond(body: ConstructorParameters<typeof Response>[0]): Response {
-  return new Response(body, { headers: { "content-type": contentType, "cache-control": "no-store" } });
+  return new Response(body, {
+    headers: { "content-type": contentType, "cache-control": "no-store" },
+  });
 }

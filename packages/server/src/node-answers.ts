@@ -18,7 +18,10 @@ import { serverStatus } from "./status.ts";
 import { type Follower, MAX_AGE_MS, OpenWatches, type Watch } from "./watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
-export type ServedNode = Pick<StateNode<State>, "id" | "cluster" | "addresses" | "propose" | "raft" | "machine">;
+export type ServedNode = Pick<
+  StateNode<State>,
+  "id" | "cluster" | "addresses" | "propose" | "raft" | "machine"
+>;
 
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" }>;
@@ -26,7 +29,8 @@ export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" }>
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
 /** The client's end of a watch, where answers and failures are bytes. */
-type Watcher = Pick<Follower, "isReady"> & Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
+type Watcher = Pick<Follower, "isReady"> &
+  Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
 
 /** Returns where clients reach a member, as HOST:PORT; undefined if that is not known. */
 export type AddressOf = (memberId: string) => string | undefined;
@@ -78,12 +82,17 @@ export class NodeAnswers {
     try {
       if (request.type === "query") {
         const { call, conditions } = request;
-        const options = conditions.timeoutMs > MAX_WAIT_MS ? { ...conditions, timeoutMs: MAX_WAIT_MS } : conditions;
+        const options =
+          conditions.timeoutMs > MAX_WAIT_MS
+            ? { ...conditions, timeoutMs: MAX_WAIT_MS }
+            : conditions;
         const queried = await this.#node.raft.query(decodeCall(call), options);
         return encodeResult(answered(queried, queried.answer));
       }
       const result =
-        request.type === "entry" ? (await this.#node.propose(request.entry)).result : await this.#resultOf(request);
+        request.type === "entry"
+          ? (await this.#node.propose(request.entry)).result
+          : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok");
       return encodeResult(result);
     } catch (error) {
@@ -97,7 +106,10 @@ export class NodeAnswers {
       isReady,
       onAnswer: (answer, index) => {
         // Entries without a command count for `minIndex`, but not for the state.
-        const place = { index: Math.max(index, minIndex), term: this.#node.raft.currentStatus().term };
+        const place = {
+          index: Math.max(index, minIndex),
+          term: this.#node.raft.currentStatus().term,
+        };
         onAnswer(encodeResult(answered(place, answer)));
       },
       onError: (error) => onEnd(this.#failure(error)),
@@ -116,7 +128,9 @@ export class NodeAnswers {
     return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
   }
 
-  async #resultOf(request: Exclude<SingleRequest, { type: "entry" | "query" }>): Promise<CallResult> {
+  async #resultOf(
+    request: Exclude<SingleRequest, { type: "entry" | "query" }>,
+  ): Promise<CallResult> {
     if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
     return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });
   }

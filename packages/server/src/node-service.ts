@@ -60,18 +60,37 @@ export function nodeService<S extends State>(
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
-  const membership = new MembershipMonitor({ clusterId, nodeId, node: raft, addresses, joins, clock, fetch, onNotice });
+  const membership = new MembershipMonitor({
+    clusterId,
+    nodeId,
+    node: raft,
+    addresses,
+    joins,
+    clock,
+    fetch,
+    onNotice,
+  });
   membership.follow(raft.events()).catch(onDefect);
   const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
   // Clients over HTTP find the leader by the address of its HTTP interface.
-  const clients = new NodeAnswers(node, (member) => URL.parse(addresses.of(member)?.http ?? "")?.host, clock);
+  const clients = new NodeAnswers(
+    node,
+    (member) => URL.parse(addresses.of(member)?.http ?? "")?.host,
+    clock,
+  );
   const feed = new EventFeed({ id: nodeId, monitor: node.monitor, clock });
   const metrics = metricsRoute(node, {
     quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
     ...options.metrics,
   });
-  const routes = [...routesOf(node.state, declare), ...callRoutes, clientRoute(clients, clock), feed.route, metrics];
+  const routes = [
+    ...routesOf(node.state, declare),
+    ...callRoutes,
+    clientRoute(clients, clock),
+    feed.route,
+    metrics,
+  ];
   let draining: Promise<void> | undefined;
   const service: Service = {
     node,

@@ -43,15 +43,30 @@ export async function listenClients(
 ): Promise<ClientListener> {
   const limits = { ...defaultClientLimits, ...options.limits };
   const { maxConnections, handshakeMs } = limits;
-  const tlsParts = { createServer: createTlsServer, maxHandshakes: maxConnections, handshakeMs, wallClock };
+  const tlsParts = {
+    createServer: createTlsServer,
+    maxHandshakes: maxConnections,
+    handshakeMs,
+    wallClock,
+  };
   const tls = options.tls && new PortTls(options.tls, tlsParts);
   const addressOf = (member: string): string | undefined => node.addresses.of(member)?.client;
   const { onDisconnected } = options;
-  const clients = new ClientPort({ node, addressOf, limits, clock: systemClock, access, onDisconnected });
+  const clients = new ClientPort({
+    node,
+    addressOf,
+    limits,
+    clock: systemClock,
+    access,
+    onDisconnected,
+  });
   const server: Server = tls?.server ?? createTcpServer();
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
     socket.setNoDelay(true);
-    const events = clients.accept(channelOf(socket), tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) });
+    const events = clients.accept(
+      channelOf(socket),
+      tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) },
+    );
     socket.on("data", (bytes: Buffer) => events.onData(bytes));
     socket.on("drain", () => events.onDrain());
     // An error is always followed by "close", which is handled.

@@ -69,13 +69,19 @@ export type RunningService = AsyncDisposable & {
 const { callback, listOf, object, optional, text, wholeNumber } = shape;
 const port = wholeNumber({ from: 0, to: 65_535 });
 const place = { host: text, port, tls: tlsShape };
-const httpPort = portOr(object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) }));
+const httpPort = portOr(
+  object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
+);
 const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
 const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit">>({
   onAudit: optional(callback),
   http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
   client: portOr(
-    object<ClientPortOptions>({ ...place, limits: optional(clientLimits), onDisconnected: optional(callback) }),
+    object<ClientPortOptions>({
+      ...place,
+      limits: optional(clientLimits),
+      onDisconnected: optional(callback),
+    }),
   ),
   routes: optional(callback),
 });
@@ -107,7 +113,12 @@ export async function serve<S extends State>(
   const refusesOtherHosts = hosts.length > 0 || (http !== undefined && isLoopback(http.host));
   const hostRules = { hosts, refusesOtherHosts };
   const ports = [http, client].filter((each) => each !== undefined);
-  const access = new AccessControl({ access: options.access, onAudit: options.onAudit, state: node.state, ports });
+  const access = new AccessControl({
+    access: options.access,
+    onAudit: options.onAudit,
+    state: node.state,
+    ports,
+  });
   let httpTls = http?.tls;
   const fetch = (url: string, init: RequestInit): Promise<Response> =>
     memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);
@@ -171,6 +182,8 @@ function portOr(options: shape.Shape): shape.Shape {
   return optional((value, path) => (typeof value === "number" ? port : options)(value, path));
 }
 
-function atHost<Port extends HostPort>(given: number | Port | undefined): Port | HostPort | undefined {
+function atHost<Port extends HostPort>(
+  given: number | Port | undefined,
+): Port | HostPort | undefined {
   return typeof given === "number" ? { host: "127.0.0.1", port: given } : given;
 }

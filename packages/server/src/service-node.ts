@@ -9,7 +9,10 @@ type Node = StateNode<State>;
 /** The part of a node that answers requests. */
 export type ServiceNode = Pick<Node, "id" | "cluster" | "addresses" | "machine" | "monitor"> &
   Pick<Node, "propose" | "takeSnapshot" | "openSnapshot" | "writeRefusals"> & {
-    readonly raft: Pick<Node["raft"], "query" | "changeMembership" | "transferLeadership" | "currentStatus">;
+    readonly raft: Pick<
+      Node["raft"],
+      "query" | "changeMembership" | "transferLeadership" | "currentStatus"
+    >;
   };
 
 /** One node, and the parts that its service adds. */

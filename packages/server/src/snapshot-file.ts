@@ -22,21 +22,40 @@ const maxHeaderBytes = 1024 * 1024;
 const newline = 10;
 
 /** The first line of a saved snapshot. */
-export function encodeHeader(of: StoredSnapshot & { readonly cluster: string; readonly node: string }): Uint8Array {
-  checkArgument(shape.object({ cluster: shape.text, node: shape.text, configuration: shape.anyObject }), "of", of);
+export function encodeHeader(
+  of: StoredSnapshot & { readonly cluster: string; readonly node: string },
+): Uint8Array {
+  checkArgument(
+    shape.object({ cluster: shape.text, node: shape.text, configuration: shape.anyObject }),
+    "of",
+    of,
+  );
   const { cluster, node, index, term, configuration, sizeBytes, checksum } = of;
-  const header = { format, version, cluster, node, index, term, configuration, sizeBytes, checksum };
+  const header = {
+    format,
+    version,
+    cluster,
+    node,
+    index,
+    term,
+    configuration,
+    sizeBytes,
+    checksum,
+  };
   return new TextEncoder().encode(`${JSON.stringify(header)}\n`);
 }
 
 /** Opens a saved snapshot. The snapshot store verifies its bytes. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
-export async function openSnapshotFile(file: string): Promise<SnapshotSource & { readonly saved: SavedSnapshot }> {
+export async function openSnapshotFile(
+  file: string,
+): Promise<SnapshotSource & { readonly saved: SavedSnapshot }> {
   checkArgument(shape.text, "file", file);
   const { header, sizeBytes } = await readHeader(file);
   const saved = parseHeader(file, header);
   const start = header.byteLength + 1;
   const found = sizeBytes - start;
-  if (found !== saved.sizeBytes) throw corrupt(file, `expected ${saved.sizeBytes} bytes of state, found ${found}`);
+  if (found !== saved.sizeBytes)
+    throw corrupt(file, `expected ${saved.sizeBytes} bytes of state, found ${found}`);
   return { saved, snapshot: saved, chunks: () => createReadStream(file, { start }) };
 }
 
@@ -53,17 +72,26 @@ function hex(checksum: number): string {
   return checksum.toString(16).padStart(8, "0");
 }
 
-async function readHeader(file: string): Promise<{ readonly header: Uint8Array; readonly sizeBytes: number }> {
+async function readHeader(
+  file: string,
+): Promise<{ readonly header: Uint8Array; readonly sizeBytes: number }> {
   try {
     const { size } = await stat(file);
-    const buffer = Buffer.concat(await createReadStream(file, { end: maxHeaderBytes - 1 }).toArray());
+    const buffer = Buffer.concat(
+      await createReadStream(file, { end: maxHeaderBytes - 1 }).toArray(),
+    );
     const end = buffer.indexOf(newline);
     if (end === -1) throw corrupt(file, "it does not begin with a header line");
     return { header: buffer.subarray(0, end), sizeBytes: size };
   } catch (cause) {
     if (codeOf(cause) !== "ENOENT") throw cause;
     const hint = "Use a file that quorate snapshot save has written.";
-    throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message: `${file}: there is no such file`, hint, cause });
+    throw new QuorateError({
+      code: "QUORATE_CONFIG_INVALID",
+      message: `${file}: there is no such file`,
+      hint,
+      cause,
+    });
   }
 }
 
@@ -89,5 +117,9 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
 
 function corrupt(file: string, why: string): QuorateError {
   const hint = "Use another saved snapshot: this file is incomplete, damaged, or not a snapshot.";
-  return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message: `${file} cannot be used: ${why}`, hint });
+  return new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: `${file} cannot be used: ${why}`,
+    hint,
+  });
 }

@@ -5,7 +5,10 @@ import { decodeAddress } from "@quorate/node";
 import type { ServiceNode } from "./service-node.ts";
 
 /** Returns the status of this moment: plain data. */
-export function serverStatus({ raft, machine }: Pick<ServiceNode, "raft" | "machine">): ServerStatus {
+export function serverStatus({
+  raft,
+  machine,
+}: Pick<ServiceNode, "raft" | "machine">): ServerStatus {
   const status = raft.currentStatus();
   const { voters, learners, records = [] } = status.configuration;
   const addresses = new Map(records.map(({ id, address }) => [id, address]));
@@ -27,7 +30,10 @@ export function serverStatus({ raft, machine }: Pick<ServiceNode, "raft" | "mach
         id,
         voter: voters.includes(id),
         addresses: decodeAddress(addresses.get(id) ?? "") ?? {},
-        ...(peer !== undefined && { matchIndex: peer.matchIndex, lastContactMs: Math.round(peer.lastContactMs) }),
+        ...(peer !== undefined && {
+          matchIndex: peer.matchIndex,
+          lastContactMs: Math.round(peer.lastContactMs),
+        }),
       };
     }),
   };

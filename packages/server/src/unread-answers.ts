@@ -19,7 +19,8 @@ export class UnreadAnswers {
 
   /** More was written to this connection than its client has read. */
   add(reader: SlowReader, nowMs: number): void {
-    if (!this.#readers.has(reader)) this.#readers.set(reader, { unreadBytes: reader.unreadBytes(), atMs: nowMs });
+    if (!this.#readers.has(reader))
+      this.#readers.set(reader, { unreadBytes: reader.unreadBytes(), atMs: nowMs });
     if (reader.unreadBytes() > this.#limits.maxUnreadBytes) reader.destroy();
     let totalBytes = 0;
     for (const one of this.#readers.keys()) totalBytes += one.unreadBytes();
@@ -40,7 +41,8 @@ export class UnreadAnswers {
     const progress = this.#readers.get(reader);
     if (progress === undefined) return;
     const unreadBytes = reader.unreadBytes();
-    if (unreadBytes !== progress.unreadBytes) this.#readers.set(reader, { unreadBytes, atMs: nowMs });
+    if (unreadBytes !== progress.unreadBytes)
+      this.#readers.set(reader, { unreadBytes, atMs: nowMs });
     else if (nowMs - progress.atMs >= this.#limits.readingMs) reader.destroy();
   }
 }

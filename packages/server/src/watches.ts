@@ -115,5 +115,9 @@ export class OpenWatches {
 
 function ended(reason: string): QuorateError {
   const message = `the watch has ended: ${reason}`;
-  return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, hint: "watch at another server" });
+  return new QuorateError({
+    code: "QUORATE_STALE_TOO_OLD",
+    message,
+    hint: "watch at another server",
+  });
 }

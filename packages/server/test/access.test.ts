@@ -23,7 +23,11 @@ import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
 
 const grant = (name: string, role: Role) => ({ name, role, hash: hashToken(`${name}-token`) });
-const [viewer, app, operator] = [grant("viewer", "read"), grant("app", "write"), grant("operator", "admin")];
+const [viewer, app, operator] = [
+  grant("viewer", "read"),
+  grant("app", "write"),
+  grant("operator", "admin"),
+];
 const tokens = [viewer, app, operator];
 const watchPath = '/v1/watch/counters/get?input="hits"';
 const loopback = { host: "127.0.0.1", port: 0 };
@@ -67,7 +71,9 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
       await expect(client.call.counters.add(hit)).rejects.toMatchObject({ code: rejected.code });
       await expect(client.read.counters.get("hits")).rejects.toMatchObject(rejected);
       await expect(client.status(started.service[port] ?? "")).rejects.toMatchObject(rejected);
-      await expect(client.watch.counters.get("hits")[Symbol.asyncIterator]().next()).rejects.toMatchObject(rejected);
+      await expect(
+        client.watch.counters.get("hits")[Symbol.asyncIterator]().next(),
+      ).rejects.toMatchObject(rejected);
     },
   );
 
@@ -75,10 +81,16 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     const { client, audit } = await start();
     const as = (name: string) => client(port, { token: `${name}-token` });
     expect(await as("app").call.counters.add(hit)).toBe(1);
-    await expect(as("viewer").call.counters.add(hit)).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+    await expect(as("viewer").call.counters.add(hit)).rejects.toMatchObject({
+      code: "QUORATE_FORBIDDEN",
+    });
     expect(await as("viewer").read.counters.get("hits")).toBe(1);
-    await expect(as("app").transferLeadership()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
-    await expect(as("operator").transferLeadership()).rejects.toMatchObject({ code: "QUORATE_TRANSFER_REFUSED" });
+    await expect(as("app").transferLeadership()).rejects.toMatchObject({
+      code: "QUORATE_FORBIDDEN",
+    });
+    await expect(as("operator").transferLeadership()).rejects.toMatchObject({
+      code: "QUORATE_TRANSFER_REFUSED",
+    });
     expect(audit).toMatchObject([
       { client: "app", action: "transfer leadership", result: "QUORATE_FORBIDDEN" },
       { client: "operator", action: "transfer leadership", result: "QUORATE_TRANSFER_REFUSED" },
@@ -90,13 +102,21 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     const writer = client(port, { token: "app-token" });
     const forbidden = { code: "QUORATE_FORBIDDEN" };
     await expect(writer.call.counters.reset("hits")).rejects.toMatchObject(forbidden);
-    await expect(writer.batch(({ counters }) => [counters.add(hit), counters.reset("hits")])).rejects.toMatchObject(
-      forbidden,
-    );
-    expect((await ask("app-token", "/v1/call/counters/%72eset", { method: "POST", body: '"hits"' })).status).toBe(403);
+    await expect(
+      writer.batch(({ counters }) => [counters.add(hit), counters.reset("hits")]),
+    ).rejects.toMatchObject(forbidden);
+    expect(
+      (await ask("app-token", "/v1/call/counters/%72eset", { method: "POST", body: '"hits"' }))
+        .status,
+    ).toBe(403);
     await client(port, { token: "operator-token" }).call.counters.reset("hits");
     expect(audit).toHaveLength(4);
-    expect(audit[3]).toMatchObject({ client: "operator", action: "counters.reset", input: '"hits"', result: "ok" });
+    expect(audit[3]).toMatchObject({
+      client: "operator",
+      action: "counters.reset",
+      input: '"hits"',
+      result: "ok",
+    });
   });
 
   test("has its administrative commands recorded also with open access", async () => {
@@ -129,18 +149,23 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect.poll(async () => (await ask("app-token", watchPath)).status, patiently).toBe(200);
   });
 
-  test.each(["request", "response"])("is limited after a large %s, and other clients are not", async (large) => {
-    const { client, ask, node } = await start({ access: { tokens, limits: { bytesPerSecond: 100 } } });
-    const name = "x".repeat(100_000);
-    await node.call.counters.add({ name, by: 1 });
-    const { counters } = client(port, { token: "app-token" }).read;
-    await (large === "request" ? counters.get(name) : counters.all());
-    expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({
-      code: "QUORATE_RATE_LIMITED",
-      retryable: true,
-    });
-    expect((await ask("viewer-token", "/v1/status")).status).toBe(200);
-  });
+  test.each(["request", "response"])(
+    "is limited after a large %s, and other clients are not",
+    async (large) => {
+      const { client, ask, node } = await start({
+        access: { tokens, limits: { bytesPerSecond: 100 } },
+      });
+      const name = "x".repeat(100_000);
+      await node.call.counters.add({ name, by: 1 });
+      const { counters } = client(port, { token: "app-token" }).read;
+      await (large === "request" ? counters.get(name) : counters.all());
+      expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({
+        code: "QUORATE_RATE_LIMITED",
+        retryable: true,
+      });
+      expect((await ask("viewer-token", "/v1/status")).status).toBe(200);
+    },
+  );
 
   test("repeats calls beyond its limit of requests, and each takes effect once", async () => {
     const { client, node } = await start({ access: { tokens, limits: { requestsPerSecond: 20 } } });
@@ -184,14 +209,18 @@ test("HEAD of an event stream leaves no watch open", async () => {
 test("routes of the application get no request without a token, and no command with the role read", async () => {
   const { ask } = await start({
     routes: (http, call) => {
-      http.get("/add", async (exchange) => exchange.answer({ value: await call.counters.add(hit, exchange) }));
+      http.get("/add", async (exchange) =>
+        exchange.answer({ value: await call.counters.add(hit, exchange) }),
+      );
       http.get("/*", () => new Response("a secret of the application"), { role: "admin" });
     },
   });
   expect((await ask("viewer-token", "/add")).status).toBe(403);
   expect((await ask("app-token", "/other")).status).toBe(403);
   expect(await (await ask(undefined, "/livez")).text()).toBe('{"status":"ok"}');
-  expect(await (await ask(undefined, "/", { headers: { accept: "text/html" } })).text()).not.toContain("a secret of");
+  expect(
+    await (await ask(undefined, "/", { headers: { accept: "text/html" } })).text(),
+  ).not.toContain("a secret of");
 });
 
 test("a browser without a token gets status 401 and the page, which asks for one", async () => {
@@ -210,7 +239,9 @@ test("the preflight of a listed host needs no token, permits the client's route 
   const headers = { origin: "https://shop.example" };
   const preflight = await ask(undefined, "/v1/client", { method: "OPTIONS", headers });
   expect([preflight.status, await preflight.text()]).toEqual([204, ""]);
-  expect([...preflight.headers].filter(([name]) => !/^(?:date|connection|keep-alive)$/.test(name))).toEqual([
+  expect(
+    [...preflight.headers].filter(([name]) => !/^(?:date|connection|keep-alive)$/.test(name)),
+  ).toEqual([
     ["access-control-allow-headers", "authorization, content-type"],
     ["access-control-allow-origin", "https://shop.example"],
     ["access-control-max-age", "600"],
@@ -225,15 +256,21 @@ test("the audit has client, address, request and result, and no ordinary request
   await ask("operator-token", "/v1/status");
   await ask("operator-token", "/v1/cluster/members/a", { method: "PATCH", body: input });
   const address = expect.stringMatching(/^127\.0\.0\.1:\d+$/);
-  expect(audit).toEqual([{ client: "operator", address, action: "PATCH /v1/cluster/members/a", input, result: "ok" }]);
+  expect(audit).toEqual([
+    { client: "operator", address, action: "PATCH /v1/cluster/members/a", input, result: "ok" },
+  ]);
 });
 
 test("a node with one common hash gets the members, but no data", async () => {
   const { ask, client } = await start();
   const token = memberToken({ tokens: [grant("other", "read"), operator] });
   expect((await ask(token, "/v1/cluster/members")).status).toBe(200);
-  expect((await ask(memberToken({ tokens: [grant("other", "read")] }), "/v1/cluster/members")).status).toBe(401);
-  await expect(client("clientUrl", { token }).read.counters.all()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+  expect(
+    (await ask(memberToken({ tokens: [grant("other", "read")] }), "/v1/cluster/members")).status,
+  ).toBe(401);
+  await expect(client("clientUrl", { token }).read.counters.all()).rejects.toMatchObject({
+    code: "QUORATE_FORBIDDEN",
+  });
 });
 
 test.each([
@@ -255,7 +292,9 @@ test("neither a reload nor a port of its own opens a node by accident", async ()
   const { service, node, ask } = await start();
   expect(() => service.setAccess(undefined)).toThrow("cannot switch");
   expect((await ask(undefined, "/v1/status")).status).toBe(401);
-  await expect(serve(node, { client: { host: "0.0.0.0", port: 0 } })).rejects.toThrow("access is missing");
+  await expect(serve(node, { client: { host: "0.0.0.0", port: 0 } })).rejects.toThrow(
+    "access is missing",
+  );
 });
 
 describe("with TLS", () => {
@@ -267,17 +306,28 @@ describe("with TLS", () => {
   const access = { tokens, certificates: [{ name: "billing", role: "write" as const }] };
   const options = { access, http: { ...loopback, tls }, client: { ...loopback, tls } };
 
-  test.each(["url", "clientUrl"] as const)("a certificate is an alternative to a token at %s", async (port) => {
-    const { client, service } = await start(options);
-    const rejected = { code: "QUORATE_UNAUTHENTICATED" };
-    const certified = client(port, { tls: billing });
-    expect(await certified.call.counters.add(hit)).toBe(1);
-    expect(await client(port, { tls: { ca: tls.ca }, token: "viewer-token" }).read.counters.get("hits")).toBe(1);
-    await expect(certified.transferLeadership()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
-    await expect(client(port, { tls: forged }).read.counters.all()).rejects.toMatchObject(rejected);
-    service.setAccess({ tokens });
-    await expect(certified.read.counters.all()).rejects.toMatchObject(rejected);
-  });
+  test.each(["url", "clientUrl"] as const)(
+    "a certificate is an alternative to a token at %s",
+    async (port) => {
+      const { client, service } = await start(options);
+      const rejected = { code: "QUORATE_UNAUTHENTICATED" };
+      const certified = client(port, { tls: billing });
+      expect(await certified.call.counters.add(hit)).toBe(1);
+      expect(
+        await client(port, { tls: { ca: tls.ca }, token: "viewer-token" }).read.counters.get(
+          "hits",
+        ),
+      ).toBe(1);
+      await expect(certified.transferLeadership()).rejects.toMatchObject({
+        code: "QUORATE_FORBIDDEN",
+      });
+      await expect(client(port, { tls: forged }).read.counters.all()).rejects.toMatchObject(
+        rejected,
+      );
+      service.setAccess({ tokens });
+      await expect(certified.read.counters.all()).rejects.toMatchObject(rejected);
+    },
+  );
 
   test("the metrics have the remaining time of the certificates of both ports", async () => {
     const { service } = await start(options);
@@ -306,14 +356,18 @@ describe("with TLS", () => {
       onEvent: () => {},
     });
     let notices = "";
-    const asking = await serve(isolated, { ...options, onNotice: ({ detail }) => void (notices += detail) });
+    const asking = await serve(isolated, {
+      ...options,
+      onNotice: ({ detail }) => void (notices += detail),
+    });
     onTestFinished(() => asking.close());
     await expect.poll(() => notices, { timeout: 100_000 }).toContain(`according to ${service.url}`);
   }, 120_000);
 
   test("new connections get the new certificate, and open ones lose a removed authority", async () => {
     const { service } = await start(options);
-    const status = async (used: object) => (await fetchWith({ tls: used })(`${service.url}/v1/status`, {})).json();
+    const status = async (used: object) =>
+      (await fetchWith({ tls: used })(`${service.url}/v1/status`, {})).json();
     expect(await status(billing)).toMatchObject({ id: "a" });
     service.setHttpTls({ ...tls, ca: other.pem });
     expect(await status(billing)).toMatchObject({ status: 401 });
@@ -325,7 +379,12 @@ describe("with TLS", () => {
     const { service } = await start({
       http: {
         ...options.http,
-        limits: { maxConnections: 1, probeConnections: 0, headersTimeoutMs: 600_000, requestTimeoutMs: 600_000 },
+        limits: {
+          maxConnections: 1,
+          probeConnections: 0,
+          headersTimeoutMs: 600_000,
+          requestTimeoutMs: 600_000,
+        },
       },
     });
     const silent = connectSocket(Number(new URL(service.url ?? "").port), "127.0.0.1").resume();

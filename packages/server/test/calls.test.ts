@@ -30,7 +30,10 @@ describe.each(wires)("over %s", (wire) => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     const input = { name: "hits", by: 1 };
-    const calls = [client.call.counters.add(input), client.batch((call) => [call.counters.add(input)])];
+    const calls = [
+      client.call.counters.add(input),
+      client.batch((call) => [call.counters.add(input)]),
+    ];
     input.by = 100;
     await cluster.settle(Promise.all(calls));
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(2);
@@ -51,7 +54,9 @@ describe.each(wires)("over %s", (wire) => {
     const stopped = cluster.kill(cluster.leader);
     const answers = await cluster.settle(Promise.all(calls));
     await stopped;
-    expect(answers.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 50 }, (_, at) => at + 2));
+    expect(answers.toSorted((a, b) => a - b)).toEqual(
+      Array.from({ length: 50 }, (_, at) => at + 2),
+    );
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(51);
   });
 
@@ -64,7 +69,9 @@ describe.each(wires)("over %s", (wire) => {
     const stopped = cluster.kill(cluster.leader);
     const results = await cluster.settle(Promise.all(batches));
     await stopped;
-    const pairs = batches.map((_, at) => [2, 3].map((first) => ({ status: "fulfilled", value: first + 2 * at })));
+    const pairs = batches.map((_, at) =>
+      [2, 3].map((first) => ({ status: "fulfilled", value: first + 2 * at })),
+    );
     expect(results).toEqual(expect.arrayContaining(pairs));
     expect(await cluster.settle(client.read.counters.get("hits"))).toBe(41);
   });
@@ -77,7 +84,9 @@ describe.each(wires)("over %s", (wire) => {
     const startMs = cluster.clock.now();
     const calls = Array.from({ length: 50 }, () => client.call.counters.add(hit));
     const answers = await cluster.settle(Promise.all(calls));
-    expect(answers.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 50 }, (_, at) => at + 2));
+    expect(answers.toSorted((a, b) => a - b)).toEqual(
+      Array.from({ length: 50 }, (_, at) => at + 2),
+    );
     // An election takes up to 300 ms without any vote that is split.
     expect(cluster.clock.now() - startMs).toBeLessThan(700);
   });
@@ -86,7 +95,9 @@ describe.each(wires)("over %s", (wire) => {
     cluster = await Cluster.start();
     const answers = [];
     for (const client of [cluster.connect(wire), cluster.connect(wire)]) {
-      answers.push(await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "payment-1" })));
+      answers.push(
+        await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "payment-1" })),
+      );
     }
     expect(answers).toEqual([1, 1]);
   });
@@ -95,7 +106,8 @@ describe.each(wires)("over %s", (wire) => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     await cluster.settle(client.call.counters.add(hit));
-    const read = () => client.read.counters.get("hits", { consistency: "stale", minIndex: client.lastIndex });
+    const read = () =>
+      client.read.counters.get("hits", { consistency: "stale", minIndex: client.lastIndex });
     expect(await cluster.settle(Promise.all([read(), read(), read()]))).toEqual([1, 1, 1]);
   });
 
@@ -106,7 +118,11 @@ describe.each(wires)("over %s", (wire) => {
     for (const id of cluster.followers) cluster.suspend(id);
     const startMs = cluster.clock.now();
     const error = await cluster.settle(rejectionOf(client.call.counters.add(hit)));
-    expect(error).toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown", retryable: true });
+    expect(error).toMatchObject({
+      code: "QUORATE_PROPOSAL_TIMEOUT",
+      outcome: "unknown",
+      retryable: true,
+    });
     expect(cluster.clock.now() - startMs).toBeLessThan(2100);
     // By now the leader has stepped down, and refuses what it cannot replicate.
     await cluster.clock.run(1000);
@@ -140,10 +156,17 @@ describe.each(wires)("over %s", (wire) => {
     const aborted = rejectionOf(client.call.counters.add(hit, { signal: stopping.signal }));
     const closed = rejectionOf(client.call.counters.add(hit));
     stopping.abort("too slow");
-    expect(await aborted).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown", cause: "too slow" });
+    expect(await aborted).toMatchObject({
+      code: "QUORATE_ABORTED",
+      outcome: "unknown",
+      cause: "too slow",
+    });
     await client.close();
     expect(await closed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
-    expect(await rejectionOf(client.call.counters.add(hit))).toMatchObject({ code: "QUORATE_CLOSED", outcome: "none" });
+    expect(await rejectionOf(client.call.counters.add(hit))).toMatchObject({
+      code: "QUORATE_CLOSED",
+      outcome: "none",
+    });
   });
 
   test("names that the state does not have, and options of a wrong type, are refused with the remedy", async () => {
@@ -177,7 +200,8 @@ test("200 ms after a member was suspended, the next one is asked", async () => {
   await cluster.clock.run(40);
   // The search ends at the first follower if that one has won the election by now.
   const [first = ""] = followers;
-  const asked = cluster.member(first).node.raft.currentStatus().role === "leader" ? [first] : followers;
+  const asked =
+    cluster.member(first).node.raft.currentStatus().role === "leader" ? [first] : followers;
   expect(cluster.connections.map(({ member }) => member)).toEqual([leader, ...asked]);
   expect(await cluster.settle(call)).toBe(2);
 });
@@ -201,23 +225,38 @@ test("of many calls to a suspended leader, only a few search for the next one", 
   await cluster.settle(client.call.counters.add(hit));
   const searches = cluster.followers.map((id) => vi.spyOn(cluster.member(id).node, "propose"));
   cluster.suspend(leader);
-  const answers = await cluster.settle(Promise.all(Array.from({ length: 1000 }, () => client.call.counters.add(hit))));
+  const answers = await cluster.settle(
+    Promise.all(Array.from({ length: 1000 }, () => client.call.counters.add(hit))),
+  );
   expect(new Set(answers).size).toBe(1000);
-  const [least = 0, most = 0] = searches.map(({ mock }) => mock.calls.length).toSorted((a, b) => a - b);
+  const [least = 0, most = 0] = searches
+    .map(({ mock }) => mock.calls.length)
+    .toSorted((a, b) => a - b);
   expect(least).toBeLessThan(100);
   expect(most).toBeLessThan(1200);
 });
 
 test("a leader that has too much to do is asked again after a pause, and others are not", async () => {
   cluster = await Cluster.start();
-  const client = cluster.connect("tcp", [cluster.leader, ...cluster.followers], { timeoutMs: 1000 });
+  const client = cluster.connect("tcp", [cluster.leader, ...cluster.followers], {
+    timeoutMs: 1000,
+  });
   await cluster.settle(client.call.counters.add(hit));
-  const busy = new QuorateError({ code: "QUORATE_BUSY", message: "too much", hint: "wait", retryable: true });
-  const proposals = vi.spyOn(cluster.member(cluster.leader).node, "propose").mockRejectedValueOnce(busy);
+  const busy = new QuorateError({
+    code: "QUORATE_BUSY",
+    message: "too much",
+    hint: "wait",
+    retryable: true,
+  });
+  const proposals = vi
+    .spyOn(cluster.member(cluster.leader).node, "propose")
+    .mockRejectedValueOnce(busy);
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
   expect(proposals).toHaveBeenCalledTimes(2);
   proposals.mockRejectedValue(busy);
-  expect(await cluster.settle(rejectionOf(client.call.counters.add(hit)))).toMatchObject({ code: "QUORATE_BUSY" });
+  expect(await cluster.settle(rejectionOf(client.call.counters.add(hit)))).toMatchObject({
+    code: "QUORATE_BUSY",
+  });
   expect(new Set(cluster.connections.map(({ member }) => member)).size).toBe(1);
 });
 
@@ -248,8 +287,13 @@ test("all calls of a turn leave in one frame, and their answers come back in few
   const client = cluster.connect("tcp", [cluster.leader]);
   await cluster.settle(client.call.counters.add(hit));
   const [connection] = cluster.connections;
-  const [sent = 0, received = 0] = [connection?.client.writes.length, connection?.server.writes.length];
-  await cluster.settle(Promise.all(Array.from({ length: 200 }, () => client.call.counters.add(hit))));
+  const [sent = 0, received = 0] = [
+    connection?.client.writes.length,
+    connection?.server.writes.length,
+  ];
+  await cluster.settle(
+    Promise.all(Array.from({ length: 200 }, () => client.call.counters.add(hit))),
+  );
   expect((connection?.client.writes.length ?? 0) - sent).toBe(1);
   expect((connection?.server.writes.length ?? 0) - received).toBeLessThan(4);
 });

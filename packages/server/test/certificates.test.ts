@@ -4,7 +4,13 @@ import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { Authority, type CertificateAndKey } from "@quorate/certificates";
 import { connect } from "@quorate/client";
 import { helloFrame } from "@quorate/client/protocol";
-import { frameOf, FrameReader, type FrameType, readRefusal, type Refusal } from "@quorate/connection";
+import {
+  frameOf,
+  FrameReader,
+  type FrameType,
+  readRefusal,
+  type Refusal,
+} from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { StateNode } from "@quorate/node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -16,7 +22,8 @@ import { singleMember } from "./support/single-member.ts";
 
 const [older, newer] = [new Authority("Older authority"), new Authority("Newer authority")];
 const server = older.issue({ name: "server", ips: ["127.0.0.1"] });
-const untrusted = "the client is not served: its certificate is signed by an authority that is not trusted here";
+const untrusted =
+  "the client is not served: its certificate is signed by an authority that is not trusted here";
 const dayMs = 24 * 60 * 60 * 1000;
 
 let node: StateNode<Shop>;
@@ -44,7 +51,10 @@ class BareClient {
   readonly closed: Promise<unknown>;
   refusal: Refusal | undefined;
 
-  constructor({ listener }: Served, proof: Partial<CertificateAndKey> & { readonly session?: Buffer } = {}) {
+  constructor(
+    { listener }: Served,
+    proof: Partial<CertificateAndKey> & { readonly session?: Buffer } = {},
+  ) {
     this.socket = connectSocket({ ...listener.address, ca: older.pem, ...proof });
     onTestFinished(() => void this.socket.destroy());
     const reader = new FrameReader({ welcome: 1024, refusal: 1024, alive: 0 }, (type, payload) => {
@@ -68,19 +78,27 @@ test("a client calls a server of an authority that it trusts, and not another on
   await using client = connect<Shop>({ endpoints: [endpoint], tls: { ca: older.pem } });
   expect(await client.call.counters.add(hit)).toBeGreaterThan(0);
   await using other = connect<Shop>({ endpoints: [endpoint], timeoutMs: 200 });
-  await expect(other.call.counters.add(hit)).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE", outcome: "none" });
+  await expect(other.call.counters.add(hit)).rejects.toMatchObject({
+    code: "QUORATE_UNREACHABLE",
+    outcome: "none",
+  });
 });
 
 test("a client trusts every authority in its text, also an intermediate one", async () => {
   const department = new Authority("Department", older);
   const { endpoint } = await serve(department.issue({ name: "server", ips: ["127.0.0.1"] }));
-  await using client = connect<Shop>({ endpoints: [endpoint], tls: { ca: newer.pem.trimEnd() + department.pem } });
+  await using client = connect<Shop>({
+    endpoints: [endpoint],
+    tls: { ca: newer.pem.trimEnd() + department.pem },
+  });
   expect(await client.call.counters.add(hit)).toBeGreaterThan(0);
 });
 
 test("a client is not made with an authority that is cut off", () => {
   const tls = { ca: older.pem + newer.pem.slice(0, 500) };
-  expect(() => connect({ endpoints: ["tls://127.0.0.1:1"], tls })).toThrow(/^tls\.ca cannot be used: line \d+ /);
+  expect(() => connect({ endpoints: ["tls://127.0.0.1:1"], tls })).toThrow(
+    /^tls\.ca cannot be used: line \d+ /,
+  );
 });
 
 describe("a server that asks for certificates", () => {
@@ -89,19 +107,28 @@ describe("a server that asks for certificates", () => {
     const tls = { ca: older.pem, ...newer.issue({ name: "client" }) };
     await using client = connect<Shop>({ endpoints: [served.endpoint], tls });
     expect(await client.call.counters.add(hit)).toBeGreaterThan(0);
-    const [without, other] = [new BareClient(served), new BareClient(served, older.issue({ name: "other" }))];
+    const [without, other] = [
+      new BareClient(served),
+      new BareClient(served, older.issue({ name: "other" })),
+    ];
     await Promise.all([without.closed, other.closed]);
     expect(without.refusal).toMatchObject({
       code: "QUORATE_CERTIFICATE_REFUSED",
       detail: "the client is not served: it presented no certificate",
     });
-    expect(other.refusal?.detail).toMatch(/^the client is not served: its certificate is not accepted: /);
+    expect(other.refusal?.detail).toMatch(
+      /^the client is not served: its certificate is not accepted: /,
+    );
     expect(served.disconnected).toEqual([]);
   });
 
   test("is out of reach for a client without one, whose call has certainly no effect", async () => {
     const { endpoint } = await serve({ ...server, ca: older.pem });
-    await using client = connect<Shop>({ endpoints: [endpoint], tls: { ca: older.pem }, timeoutMs: 200 });
+    await using client = connect<Shop>({
+      endpoints: [endpoint],
+      tls: { ca: older.pem },
+      timeoutMs: 200,
+    });
     const refused = {
       code: "QUORATE_UNREACHABLE",
       outcome: "none",
@@ -119,7 +146,9 @@ describe("a server that asks for certificates", () => {
     await leaving.closed;
     const refusal = { code: "QUORATE_CERTIFICATE_REFUSED", detail: untrusted };
     expect(leaving.refusal).toMatchObject(refusal);
-    expect(served.disconnected).toEqual([{ client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...refusal }]);
+    expect(served.disconnected).toEqual([
+      { client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...refusal },
+    ]);
     staying.socket.write(frameOf("ping"));
     await staying.receives("alive");
   });

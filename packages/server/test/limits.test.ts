@@ -52,13 +52,19 @@ test("a new connection takes the place of the one that was idle for the longest 
   used.send(query);
   await cluster.clock.run(10);
   const next = await RawClient.open(cluster);
-  expect([used, idle, watching, next].map(({ isClosed }) => isClosed)).toEqual([false, true, false, false]);
+  expect([used, idle, watching, next].map(({ isClosed }) => isClosed)).toEqual([
+    false,
+    true,
+    false,
+    false,
+  ]);
   expect(idle.codes).toEqual(["QUORATE_BUSY"]);
 });
 
 test("a new connection is refused if all others are busy", async () => {
   cluster = await Cluster.start({ maxConnections: 2 });
-  for (const client of [await RawClient.open(cluster), await RawClient.open(cluster)]) client.send(watch);
+  for (const client of [await RawClient.open(cluster), await RawClient.open(cluster)])
+    client.send(watch);
   await cluster.clock.run(10);
   const refused = await RawClient.open(cluster);
   expect(refused.codes).toEqual(["QUORATE_BUSY"]);
@@ -155,9 +161,17 @@ test("a connection has a limited number of watches", async () => {
 
 test.each([
   ["a hello that is no JSON", false, frameOf("hello", new Uint8Array(3))],
-  ["a frame of another protocol", true, new TextEncoder().encode("GET / HTTP/1.1\r\nHost: a\r\n\r\n")],
+  [
+    "a frame of another protocol",
+    true,
+    new TextEncoder().encode("GET / HTTP/1.1\r\nHost: a\r\n\r\n"),
+  ],
   ["a message that is not complete", true, frameOf("requests", new Uint8Array(3))],
-  ["a request of an unknown kind", true, frameOf("requests", Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 0, 0, 0, 0, 0, 99))],
+  [
+    "a request of an unknown kind",
+    true,
+    frameOf("requests", Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 0, 0, 0, 0, 0, 99)),
+  ],
 ])("%s ends the connection with the reason", async (_, greets, bytes) => {
   cluster = await Cluster.start();
   const client = await RawClient.open(cluster, { greets });
@@ -169,7 +183,10 @@ test.each([
 
 test("clients that do not greet, or fall silent, are cut off", async () => {
   cluster = await Cluster.start({ handshakeMs: 1000, silenceMs: 5000 });
-  const [mute, silent] = [await RawClient.open(cluster, { greets: false }), await RawClient.open(cluster)];
+  const [mute, silent] = [
+    await RawClient.open(cluster, { greets: false }),
+    await RawClient.open(cluster),
+  ];
   await cluster.clock.run(1500);
   expect([mute.isClosed, silent.isClosed]).toEqual([true, false]);
   await cluster.clock.run(5000);

@@ -28,13 +28,20 @@ async function start(options: ServeOptions<Shop>) {
 test("a node answers HTTP requests at one port, and clients at the other", async () => {
   const { url, clientUrl = "" } = await start({ http: 0, client: 0, version: "1.2.3" });
   const status = await fetch(`${url}/v1/status`);
-  expect(await status.json()).toMatchObject({ cluster: "counting", id: "a", role: "leader", version: "1.2.3" });
+  expect(await status.json()).toMatchObject({
+    cluster: "counting",
+    id: "a",
+    role: "leader",
+    version: "1.2.3",
+  });
   await using client = connect<Shop>({ endpoints: [clientUrl] });
   expect(await client.call.counters.add({ name: "hits", by: 1 })).toBe(1);
 });
 
 test("a node that was not awaited is refused", async () => {
-  await expect(serve(Promise.resolve(node) as never)).rejects.toMatchObject({ code: "QUORATE_ARGUMENT_INVALID" });
+  await expect(serve(Promise.resolve(node) as never)).rejects.toMatchObject({
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
 });
 
 test("a port on loopback refuses the host name of another site", async () => {
@@ -55,7 +62,8 @@ test("an application adds routes that call its state", async () => {
         return exchange.answer({ visits: await call.counters.add({ name, by: 1 }, exchange) });
       }),
   });
-  const visit = () => fetch(`${url}/shops/caf%C3%A9/visits`, { method: "POST", headers: { "idempotency-key": "k" } });
+  const visit = () =>
+    fetch(`${url}/shops/caf%C3%A9/visits`, { method: "POST", headers: { "idempotency-key": "k" } });
   expect(await (await visit()).json()).toMatchObject({ visits: 1 });
   expect((await visit()).headers.get("idempotency-replayed")).toBe("true");
   expect(await node.read.counters.get("café")).toBe(1);
@@ -102,7 +110,10 @@ test.each([
   [{ http: 80_000 }, "http must be a whole number from 0 to 65535, not 80000."],
   [{ client: { host: "", port: 1 } }, 'client.host must be a string that is not empty, not "".'],
 ])("refuses %j", async (options, message) => {
-  await expect(serve(node, options)).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID", message });
+  await expect(serve(node, options)).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    message,
+  });
 });
 
 test("options that are inherited, such as the getters of a class, restrict access like others", async () => {
@@ -114,17 +125,22 @@ test("options that are inherited, such as the getters of a class, restrict acces
   expect(await status.json()).toMatchObject({ version: "1.2.3" });
 });
 
-test.each(["http", "client"])("the %s port uses a certificate that its options inherit", async (name) => {
-  const authority = new Authority("Authority");
-  const tls = authority.issue({ name: "server", ips: ["127.0.0.1"] });
-  const { url, clientUrl } = await start({ [name]: Object.create({ host: "127.0.0.1", port: 0, tls }) });
-  await using client = connect<Shop>({
-    endpoints: [url ?? clientUrl ?? ""],
-    tls: { ca: authority.pem },
-    timeoutMs: 3000,
-  });
-  expect(await client.read.counters.all()).toEqual({});
-});
+test.each(["http", "client"])(
+  "the %s port uses a certificate that its options inherit",
+  async (name) => {
+    const authority = new Authority("Authority");
+    const tls = authority.issue({ name: "server", ips: ["127.0.0.1"] });
+    const { url, clientUrl } = await start({
+      [name]: Object.create({ host: "127.0.0.1", port: 0, tls }),
+    });
+    await using client = connect<Shop>({
+      endpoints: [url ?? clientUrl ?? ""],
+      tls: { ca: authority.pem },
+      timeoutMs: 3000,
+    });
+    expect(await client.read.counters.all()).toEqual({});
+  },
+);
 
 test("a client's watch over HTTP does not delay the end of the service", async () => {
   const service = await start({ http: 0 });
@@ -136,9 +152,19 @@ test("a client's watch over HTTP does not delay the end of the service", async (
 });
 
 test("a client's watch has the input of its beginning", async () => {
-  const echo = defineState({ tables: {}, commands: {}, queries: { get: (_, input: { n: number }) => input.n } });
+  const echo = defineState({
+    tables: {},
+    commands: {},
+    queries: { get: (_, input: { n: number }) => input.n },
+  });
   const place = { storage: memoryLogStorage(), transport: memoryNetwork().transport("a") };
-  const echoing = await startNode({ cluster: "c", id: "a", members: { a: "a" }, state: { echo }, ...place });
+  const echoing = await startNode({
+    cluster: "c",
+    id: "a",
+    members: { a: "a" },
+    state: { echo },
+    ...place,
+  });
   await using service = await serve(echoing, { client: 0 });
   await echoing.ready();
   await using client = connect<{ echo: typeof echo }>({ endpoints: [service.clientUrl ?? ""] });
@@ -155,7 +181,11 @@ test("instanceof accepts the same requests and responses as before a port was op
   expect(fetched).toBeInstanceOf(Response);
   expect(new Request("http://a.test").clone()).toBeInstanceOf(Request);
   expect(Response.json(1)).toBeInstanceOf(Response);
-  expect([new Special(), fetched, {}].map((each) => each instanceof Special)).toEqual([true, false, false]);
+  expect([new Special(), fetched, {}].map((each) => each instanceof Special)).toEqual([
+    true,
+    false,
+    false,
+  ]);
   expect(new Response("copy", fetched).status, "a proxy passes a response as options").toBe(200);
 });
 
@@ -173,7 +203,8 @@ test("a route that cannot make an event from an answer ends its stream, and is r
   };
   const { handle } = await start({
     onDefect: (error) => defects.push(error),
-    routes: (http) => http.get("/all", (exchange) => exchange.events({ path: "counters.all" }, membersOf)),
+    routes: (http) =>
+      http.get("/all", (exchange) => exchange.events({ path: "counters.all" }, membersOf)),
   });
   expect(await (await handle(new Request("http://a.test/all"))).text()).not.toContain("data");
   expect(defects).toEqual([defect]);
@@ -192,7 +223,11 @@ test("over HTTP, a call that is too large and a host that is not allowed are rep
 
 test("a rejection with an unknown code and without a hint has an empty hint", async () => {
   const headers = { "content-type": "application/problem+json" };
-  const fetch = async () => new Response('{"code":"QUORATE_LATER","detail":"no"}', { status: 400, headers });
+  const fetch = async () =>
+    new Response('{"code":"QUORATE_LATER","detail":"no"}', { status: 400, headers });
   await using client = connect<Shop>({ endpoints: ["http://a.test"], fetch });
-  await expect(client.read.counters.all()).rejects.toMatchObject({ code: "QUORATE_LATER", hint: "" });
+  await expect(client.read.counters.all()).rejects.toMatchObject({
+    code: "QUORATE_LATER",
+    hint: "",
+  });
 });

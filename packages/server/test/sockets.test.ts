@@ -23,7 +23,11 @@ beforeAll(async () => {
 afterAll(() => node.close());
 
 async function serve() {
-  const listener = await listenClients(node, { host: "127.0.0.1", port: 0 }, { access: new AccessControl() });
+  const listener = await listenClients(
+    node,
+    { host: "127.0.0.1", port: 0 },
+    { access: new AccessControl() },
+  );
   onTestFinished(() => listener.close(0));
   return { listener, endpoint: `tcp://127.0.0.1:${listener.address.port}` };
 }
@@ -33,8 +37,12 @@ test("a client calls and watches over TCP, many calls at once", async () => {
   await using client = connect<Shop>({ endpoints: [endpoint] });
   const values = client.watch.counters.get("tcp");
   expect((await values.next()).value).toBeUndefined();
-  const calls = Array.from({ length: 2000 }, () => client.call.counters.add({ name: "tcp", by: 1 }));
-  expect((await Promise.all(calls)).toSorted((a, b) => a - b)).toEqual(calls.map((_, at) => at + 1));
+  const calls = Array.from({ length: 2000 }, () =>
+    client.call.counters.add({ name: "tcp", by: 1 }),
+  );
+  expect((await Promise.all(calls)).toSorted((a, b) => a - b)).toEqual(
+    calls.map((_, at) => at + 1),
+  );
   expect((await values.next()).value).toBe(2000);
 });
 
@@ -54,7 +62,9 @@ test("a client calls and watches through an HTTP server, with nothing but fetch"
 });
 
 test("in another HTTP server, the pages of the listed hosts can call, and the node needs no port for that", async () => {
-  await using service = await serveNode(await singleMember(), { http: { hosts: ["shop.example"] } });
+  await using service = await serveNode(await singleMember(), {
+    http: { hosts: ["shop.example"] },
+  });
   const callFrom = async (origin: string, endpoint: string) => {
     const fetch = async (url: string, init: RequestInit) => {
       const request = new Request(url, init);
@@ -65,24 +75,40 @@ test("in another HTTP server, the pages of the listed hosts can call, and the no
     return await client.call.counters.add({ name: "page", by: 1 }).catch(String);
   };
   expect(service.url).toBeUndefined();
-  expect(await callFrom("https://evil.example", "https://shop.example")).toContain("cannot change data");
-  expect(await callFrom("https://evil.example", "https://evil.example")).toContain("does not accept the host name");
+  expect(await callFrom("https://evil.example", "https://shop.example")).toContain(
+    "cannot change data",
+  );
+  expect(await callFrom("https://evil.example", "https://evil.example")).toContain(
+    "does not accept the host name",
+  );
   expect(await callFrom("https://shop.example", "https://shop.example")).toBe(1);
 });
 
-test.each([{}, { hosts: "shop.example" }, { hosts: [], host: "0.0.0.0" }])("http: %j is refused", async (http) => {
-  // Types prevent these.
-  await expect(serveNode(node, { http: http as never })).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
-});
+test.each([{}, { hosts: "shop.example" }, { hosts: [], host: "0.0.0.0" }])(
+  "http: %j is refused",
+  async (http) => {
+    // Types prevent these.
+    await expect(serveNode(node, { http: http as never })).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+    });
+  },
+);
 
 test("where nothing listens, a call has certainly no effect, and the error names the reason", async () => {
   const server = createServer();
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo; // the same
   await new Promise((resolve) => void server.close(resolve));
-  const refused = { code: "QUORATE_UNREACHABLE", outcome: "none", message: expect.stringContaining("ECONNREFUSED") };
+  const refused = {
+    code: "QUORATE_UNREACHABLE",
+    outcome: "none",
+    message: expect.stringContaining("ECONNREFUSED"),
+  };
   for (const scheme of ["tcp", "http"]) {
-    await using client = connect<Shop>({ endpoints: [`${scheme}://127.0.0.1:${port}`], timeoutMs: 100 });
+    await using client = connect<Shop>({
+      endpoints: [`${scheme}://127.0.0.1:${port}`],
+      timeoutMs: 100,
+    });
     await expect(client.call.counters.add(hit)).rejects.toMatchObject(refused);
   }
 });
@@ -114,13 +140,21 @@ test("an address that is in use is refused with the remedy", async () => {
 });
 
 test.each([
-  [{ host: "127.0.0.1", port: 70_000 }, /^client\.port must be a whole number from 0 to 65535, not 70000/],
-  [{ host: "127.0.0.1", port: 0, limits: { maxConnections: 0 } }, /^client\.limits\.maxConnections must be /],
+  [
+    { host: "127.0.0.1", port: 70_000 },
+    /^client\.port must be a whole number from 0 to 65535, not 70000/,
+  ],
+  [
+    { host: "127.0.0.1", port: 0, limits: { maxConnections: 0 } },
+    /^client\.limits\.maxConnections must be /,
+  ],
   [{ host: "127.0.0.1", port: 0, tls: { cert: "" } }, /^client\.tls\.cert must be /],
 ])("the options %j are refused with the option's name", async (options, message) => {
   const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
   // Types prevent the last one.
-  await expect(serveNode(node, { client: options as ClientPortOptions })).rejects.toMatchObject(refused);
+  await expect(serveNode(node, { client: options as ClientPortOptions })).rejects.toMatchObject(
+    refused,
+  );
 });
 
 test("a listener that closes ends its connections, and can be closed twice", async () => {
@@ -128,10 +162,14 @@ test("a listener that closes ends its connections, and can be closed twice", asy
   await using client = connect<Shop>({ endpoints: [endpoint], timeoutMs: 100 });
   await client.call.counters.add(hit);
   await Promise.all([listener.close(1000), listener.close(1000)]);
-  await expect(client.read.counters.get("hits")).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE" });
+  await expect(client.read.counters.get("hits")).rejects.toMatchObject({
+    code: "QUORATE_UNREACHABLE",
+  });
 });
 
-test("a client that does not read its answers does not keep a listener from closing", { timeout: 15_000 }, async () => {
+test("a client that does not read its answers does not keep a listener from closing", {
+  timeout: 15_000,
+}, async () => {
   const { listener } = await serve();
   await node.call.counters.add({ name: "x".repeat(1_000_000), by: 1 });
   const conditions = {
@@ -141,7 +179,11 @@ test("a client that does not read its answers does not keep a listener from clos
     maxAgeMs: Infinity,
     timeoutMs: 1000,
   } as const;
-  const { kind, content } = encodeRequest({ type: "query", call: encodeCall({ path: "counters.all" }), conditions });
+  const { kind, content } = encodeRequest({
+    type: "query",
+    call: encodeCall({ path: "counters.all" }),
+    conditions,
+  });
   const requests = new MessageWriter("requests");
   for (let id = 1; id <= 30; id += 1) requests.add(id, kind, content);
   const queries = vi.spyOn(node.raft, "query");

@@ -51,7 +51,10 @@ describe.each(wires)("over %s", (wire) => {
     const client = cluster.connect(wire, [first, second]);
     cluster.suspend(first);
     const startMs = cluster.clock.now();
-    expect(await cluster.settle(client.watch.counters.get("hits").next())).toEqual({ done: false, value: undefined });
+    expect(await cluster.settle(client.watch.counters.get("hits").next())).toEqual({
+      done: false,
+      value: undefined,
+    });
     expect(cluster.clock.now() - startMs).toBeLessThan(2200);
   });
 
@@ -94,13 +97,18 @@ describe.each(wires)("over %s", (wire) => {
   test("a watch ends with an error if the query is unknown, or no member serves it", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire, ["a"], { timeoutMs: 1000 });
-    const { sum } = client.watch.counters as unknown as Record<string, () => AsyncIterator<unknown>>;
+    const { sum } = client.watch.counters as unknown as Record<
+      string,
+      () => AsyncIterator<unknown>
+    >;
     const unknown = await cluster.settle(rejectionOf(sum?.().next() ?? Promise.resolve()));
     expect(unknown).toMatchObject({ code: "QUORATE_QUERY_UNKNOWN" });
     const values = client.watch.counters.get("hits");
     await cluster.settle(values.next());
     await cluster.kill("a");
-    expect(await cluster.settle(rejectionOf(values.next()))).toMatchObject({ code: "QUORATE_UNREACHABLE" });
+    expect(await cluster.settle(rejectionOf(values.next()))).toMatchObject({
+      code: "QUORATE_UNREACHABLE",
+    });
   });
 });
 
@@ -115,7 +123,13 @@ test.each([
     const { node } = cluster.member(id);
     const { raft, machine } = node;
     const call = { path: "counters.all" };
-    const streams = new EventStreams({ node: raft, machine, clock: cluster.clock, maxStreams: 1, onDefect: () => {} });
+    const streams = new EventStreams({
+      node: raft,
+      machine,
+      clock: cluster.clock,
+      maxStreams: 1,
+      onDefect: () => {},
+    });
     const stream = streams.open(call, { minIndex: 0, membersOf: () => ({}), route: "/" });
     const close = vi.fn<() => void>();
     void stream.pipeTo(new WritableStream({ close }));

@@ -42,10 +42,19 @@ export type ApplicationOptions<S extends State> = Omit<
 };
 
 /** Runs an application under faults and checks all properties of `simulate`. Rejects like it, but does not shrink a failed run. */
-export async function simulateApplication<S extends State>(options: ApplicationOptions<S>): Promise<SimulationResult> {
-  check(shape.object({ main: shape.callback }), { name: "", value: options, hint: "pass { seed, state, main }" });
+export async function simulateApplication<S extends State>(
+  options: ApplicationOptions<S>,
+): Promise<SimulationResult> {
+  check(shape.object({ main: shape.callback }), {
+    name: "",
+    value: options,
+    hint: "pass { seed, state, main }",
+  });
   const { state, main: _main, wallClockErrorMs: _error, ...settings } = options;
-  const build: Build = { name: "application", start: (ports, host) => startInstance(options, ports, host) };
+  const build: Build = {
+    name: "application",
+    start: (ports, host) => startInstance(options, ports, host),
+  };
   return simulate({
     ...settings,
     builds: [build],
@@ -70,7 +79,8 @@ async function startInstance<S extends State, Query, Answer, Result>(
   const coarse: Clock = {
     now: () => clock.now(),
     wallTime: () => clock.wallTime(),
-    schedule: (atMs, work) => clock.schedule(Math.max(atMs, clock.now() + TIMER_STEP_MS * (stretch - 1)), work),
+    schedule: (atMs, work) =>
+      clock.schedule(Math.max(atMs, clock.now() + TIMER_STEP_MS * (stretch - 1)), work),
     defer: (work) => clock.defer(work),
   };
   const node = await startNode({
@@ -96,10 +106,14 @@ async function startInstance<S extends State, Query, Answer, Result>(
   // The checkers identify a proposal by its array, and a node proposes the same array again when it repeats a call.
   const propose = node.raft.propose.bind(node.raft);
   node.raft.propose = (data, bounds) => propose(data.slice(), bounds);
-  const sleep = (ms: number) => new Promise<void>((resolve) => void clock.schedule(clock.now() + ms, resolve));
+  const sleep = (ms: number) =>
+    new Promise<void>((resolve) => void clock.schedule(clock.now() + ms, resolve));
   const isRunning = () => process.isAlive && !process.isPaused;
-  main({ node, clock, random, sleep, isRunning, trueMs: () => world.nowMs, report }).catch((error: unknown) => {
-    if (process.isAlive && !node.signal.aborted) report("application", `${node.id} threw ${String(error)}`);
-  });
+  main({ node, clock, random, sleep, isRunning, trueMs: () => world.nowMs, report }).catch(
+    (error: unknown) => {
+      if (process.isAlive && !node.signal.aborted)
+        report("application", `${node.id} threw ${String(error)}`);
+    },
+  );
   return node.raft as unknown as RaftNode<Query, Answer, Result>; // the run has no other state machine
 }

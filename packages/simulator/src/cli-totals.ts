@@ -49,17 +49,27 @@ export function addTotals(a: CliTotals, b: CliTotals): CliTotals {
 }
 
 function addCounts(a: Counts, b: Counts): Counts {
-  return Object.fromEntries(Object.keys({ ...a, ...b }).map((name) => [name, (a[name] ?? 0) + (b[name] ?? 0)]));
+  return Object.fromEntries(
+    Object.keys({ ...a, ...b }).map((name) => [name, (a[name] ?? 0) + (b[name] ?? 0)]),
+  );
 }
 
 /** Registers are never sent twice, so these cannot come up with them. */
 const notWithRegisters: readonly string[] = ["repetitions", "expiredSessions"];
 
 /** Counters that need at least two builds. */
-const onlyWithBuilds: readonly string[] = ["upgrade", "rollbacks", "mixedElections", "mixedCommits"];
+const onlyWithBuilds: readonly string[] = [
+  "upgrade",
+  "rollbacks",
+  "mixedElections",
+  "mixedCommits",
+];
 
 /** The faults and situations that came up less often than they should have. */
-export function missedGoals(totals: CliTotals, { least, hasBuilds }: { least: number; hasBuilds: boolean }): string[] {
+export function missedGoals(
+  totals: CliTotals,
+  { least, hasBuilds }: { least: number; hasBuilds: boolean },
+): string[] {
   const impossible = new Set([...notWithRegisters, ...(hasBuilds ? [] : onlyWithBuilds)]);
   return Object.entries({ ...totals.faults, ...totals.reached })
     .filter(([name, count]) => count < least && !impossible.has(name))
@@ -67,9 +77,14 @@ export function missedGoals(totals: CliTotals, { least, hasBuilds }: { least: nu
 }
 
 /** The totals in one line. */
-export function describeTotals(totals: CliTotals, { wallMs, workers }: { wallMs: number; workers: number }): string {
-  const { seeds, failures, failedSeeds, simulatedMs, operations, faults, reruns, maxRecoveryMs } = totals;
-  const verdict = failures === 0 ? "every property held" : `${failures} FAILED: seed ${failedSeeds.join(", ")}`;
+export function describeTotals(
+  totals: CliTotals,
+  { wallMs, workers }: { wallMs: number; workers: number },
+): string {
+  const { seeds, failures, failedSeeds, simulatedMs, operations, faults, reruns, maxRecoveryMs } =
+    totals;
+  const verdict =
+    failures === 0 ? "every property held" : `${failures} FAILED: seed ${failedSeeds.join(", ")}`;
   const injected = Object.values(faults).reduce((sum, count) => sum + count, 0);
   const speed = Math.round(simulatedMs / Math.max(1, wallMs) / workers);
   return [

@@ -28,7 +28,10 @@ parentPort?.on("message", (seed: number) => {
   void runSeed(seed, workerData as CliTask).then((report) => parentPort?.postMessage(report, []));
 });
 
-async function runSeed(seed: number, { rerunEvery, builds, nodes, ...task }: CliTask): Promise<SeedReport> {
+async function runSeed(
+  seed: number,
+  { rerunEvery, builds, nodes, ...task }: CliTask,
+): Promise<SeedReport> {
   const failed = (failure: string) => ({ seeds: 1, failures: 1, failedSeeds: [seed], failure });
   try {
     const options = {
@@ -38,19 +41,36 @@ async function runSeed(seed: number, { rerunEvery, builds, nodes, ...task }: Cli
       ...(await loadBuilds(builds)),
       ...registers(),
     };
-    const { simulatedMs, recoveryMs, operations, events, faults, reached, traceHash } = await simulate(options);
+    const { simulatedMs, recoveryMs, operations, events, faults, reached, traceHash } =
+      await simulate(options);
     const reruns = rerunEvery > 0 && seed % rerunEvery === 0 ? 1 : 0;
     const isSame = reruns === 0 || (await simulate(options)).traceHash === traceHash;
-    const sums = { simulatedMs, operations: operations.ok, events, faults, reached, reruns, maxRecoveryMs: recoveryMs };
-    return { ...emptyTotals, ...sums, seeds: 1, ...(!isSame && failed(`seed ${seed} gave two different traces`)) };
+    const sums = {
+      simulatedMs,
+      operations: operations.ok,
+      events,
+      faults,
+      reached,
+      reruns,
+      maxRecoveryMs: recoveryMs,
+    };
+    return {
+      ...emptyTotals,
+      ...sums,
+      seeds: 1,
+      ...(!isSame && failed(`seed ${seed} gave two different traces`)),
+    };
   } catch (error) {
-    const failure = error instanceof SimulationFailure ? error.message : `seed ${seed}: ${String(error)}`;
+    const failure =
+      error instanceof SimulationFailure ? error.message : `seed ${seed}: ${String(error)}`;
     return { ...emptyTotals, ...failed(failure) };
   }
 }
 
 /** Returns the option `builds` of `simulate` from the module at a URL; nothing without one. */
-export async function loadBuilds(url: string | undefined): Promise<{ readonly builds?: readonly Build[] }> {
+export async function loadBuilds(
+  url: string | undefined,
+): Promise<{ readonly builds?: readonly Build[] }> {
   if (url === undefined) return {};
   // `simulate` checks the items of the list.
   const { builds } = (await import(url)) as { readonly builds: readonly Build[] };

@@ -76,7 +76,12 @@ async function runScript(script: string, { builds }: CliTask): Promise<void> {
   const settings = isPlaygroundLink(script)
     ? await readPlaygroundLink(script)
     : parseScenario(readFileSync(script, "utf8"));
-  const { traceHash } = await simulate({ ...settings, ...(await loadBuilds(builds)), shrinkRuns: 0, ...registers() });
+  const { traceHash } = await simulate({
+    ...settings,
+    ...(await loadBuilds(builds)),
+    shrinkRuns: 0,
+    ...registers(),
+  });
   console.log(`every property held; trace ${traceHash}`);
 }
 
@@ -87,10 +92,14 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const startedMs = performance.now();
   let totals = emptyTotals;
   let next = first;
-  const line = (): string => describeTotals(totals, { wallMs: performance.now() - startedMs, workers });
+  const line = (): string =>
+    describeTotals(totals, { wallMs: performance.now() - startedMs, workers });
   const runWorker = async (): Promise<void> => {
     // The same file name ends in .ts when the sources run as they are.
-    const file = new URL(`./cli-worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`, import.meta.url);
+    const file = new URL(
+      `./cli-worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`,
+      import.meta.url,
+    );
     const worker = new Worker(file, { workerData: task });
     while (next < first + seeds && (totals.failures === 0 || options["keep-going"])) {
       worker.postMessage(next++, []);
@@ -101,12 +110,15 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
     await worker.terminate();
   };
   const progress = setInterval(() => console.error(line()), PROGRESS_MS);
-  await Promise.all(Array.from({ length: Math.min(workers, seeds) }, runWorker)).finally(() => clearInterval(progress));
+  await Promise.all(Array.from({ length: Math.min(workers, seeds) }, runWorker)).finally(() =>
+    clearInterval(progress),
+  );
   const wallMs = Math.round(performance.now() - startedMs);
   console.log(options.output === "json" ? JSON.stringify({ ...totals, wallMs }) : line());
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
   const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined });
-  if (missed.length > 0) console.error(`These came up less than ${goals} times: ${missed.join(", ")}`);
+  if (missed.length > 0)
+    console.error(`These came up less than ${goals} times: ${missed.join(", ")}`);
   return totals.failures > 0 || missed.length > 0 ? 1 : 0;
 }
 
@@ -140,7 +152,8 @@ function readFaults(text: string): FaultChoice {
   const unknown = pairs.find(
     ([kind, strength]) => !faultKinds.some((known) => known === kind) || !(Number(strength) >= 0),
   );
-  if (unknown === undefined) return Object.fromEntries(pairs.map(([kind, strength]) => [kind, Number(strength)]));
+  if (unknown === undefined)
+    return Object.fromEntries(pairs.map(([kind, strength]) => [kind, Number(strength)]));
   throw new RangeError(
     `--faults has "${unknown.join("=")}": give swarm, all, none, or kind=strength with ${faultKinds.join(", ")}`,
   );

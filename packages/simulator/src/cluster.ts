@@ -13,7 +13,10 @@ import type { SeededRandom } from "./world/random.ts";
 import { World } from "./world/world.ts";
 
 /** The code that the nodes run. */
-export type Code = { readonly stateMachine: () => AnyStateMachine; readonly builds: readonly Build[] };
+export type Code = {
+  readonly stateMachine: () => AnyStateMachine;
+  readonly builds: readonly Build[];
+};
 
 export class Cluster {
   readonly settings: Settings;
@@ -33,7 +36,11 @@ export class Cluster {
   constructor(settings: Settings, code: Code, random: SeededRandom) {
     const { world } = this;
     const { nodes, spares, faults, raft } = settings;
-    const { leaderLease = true, leaseReads = false, electionTimeoutMs: [minMs, maxMs] = [150, 300] } = raft;
+    const {
+      leaderLease = true,
+      leaseReads = false,
+      electionTimeoutMs: [minMs, maxMs] = [150, 300],
+    } = raft;
     const ids = Array.from({ length: nodes + spares }, (_, position) => `n${position + 1}`);
     world.faults = faults;
     this.settings = settings;
@@ -43,8 +50,16 @@ export class Cluster {
     this.founders = { voters: ids.slice(0, nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));
     // A clock that runs fast shortens a promise.
-    const promises = { lastMs: leaderLease ? minMs / (1 + faults.clockDrift) : 0, outliveProcesses: leaseReads };
-    const facts = { nodes: this.machines, founders: this.founders, nowMs: () => world.nowMs, promises };
+    const promises = {
+      lastMs: leaderLease ? minMs / (1 + faults.clockDrift) : 0,
+      outliveProcesses: leaseReads,
+    };
+    const facts = {
+      nodes: this.machines,
+      founders: this.founders,
+      nowMs: () => world.nowMs,
+      promises,
+    };
     const counters = [
       countLeaderships(world.reached),
       countLogChanges(world.reached),

@@ -69,17 +69,24 @@ function describeFailure(facts: FailureFacts): string {
     `The same run again:\n${describeSettings(settings, builds)}`,
     shrunk && `A smaller run that fails alike, as a test:\n${describeSettings(shrunk, builds)}`,
     shrunk && `as a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
-    link && `and as a link to the playground:\n${link}${link.startsWith(PLAYGROUND_URL) ? whereToServe : ""}`,
+    link &&
+      `and as a link to the playground:\n${link}${link.startsWith(PLAYGROUND_URL) ? whereToServe : ""}`,
   ];
   return paragraphs.filter((paragraph) => paragraph !== undefined).join("\n\n");
 }
 
 /** Returns a call that reproduces the simulation, with the builds if there are several. */
 function describeSettings(settings: Settings, builds: readonly string[]): string {
-  const faults = Object.fromEntries(Object.entries(settings.faults).filter(([, strength]) => strength > 0));
-  const fields = Object.entries({ ...settings, faults }).map(([name, value]) => describeField(name, value));
+  const faults = Object.fromEntries(
+    Object.entries(settings.faults).filter(([, strength]) => strength > 0),
+  );
+  const fields = Object.entries({ ...settings, faults }).map(([name, value]) =>
+    describeField(name, value),
+  );
   const mixed = builds.length > 1 ? [`  builds, // ${builds.join(", ")}`] : [];
-  return ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"].join("\n");
+  return ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"].join(
+    "\n",
+  );
 }
 
 /** Field by field; a script action by action. */

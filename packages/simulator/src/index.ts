@@ -15,5 +15,10 @@ export type { CounterName, Counts, FaultClass } from "./faults/fault-classes.ts"
 export { allFaults, faultKinds, noFaults } from "./faults/fault-options.ts";
 export type { FaultChoice, FaultKind, FaultOptions } from "./faults/fault-options.ts";
 export { type HistoryEvent, historyText } from "./workload/history.ts";
-export { type RegisterOptions, type RegisterResult, Registers, registers } from "./workload/registers.ts";
+export {
+  type RegisterOptions,
+  type RegisterResult,
+  Registers,
+  registers,
+} from "./workload/registers.ts";
 export type * from "./workload/operation.ts";

@@ -8,6 +8,11 @@ export function invalidOption(message: string, cause?: unknown): RangeError {
 }
 
 /** Throws that error unless a number is within the bounds, both inclusive. */
-export function checkOption(name: string, value: number, [min, max]: readonly [number, number]): void {
-  if (!(value >= min && value <= max)) throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
+export function checkOption(
+  name: string,
+  value: number,
+  [min, max]: readonly [number, number],
+): void {
+  if (!(value >= min && value <= max))
+    throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
 }

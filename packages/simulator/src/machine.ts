@@ -87,20 +87,32 @@ export class Machine implements ObservedNode {
   }
 
   get isLeader(): boolean {
-    return this.running !== undefined && this.status?.role === "leader" && this.status.state === "running";
+    return (
+      this.running !== undefined &&
+      this.status?.role === "leader" &&
+      this.status.state === "running"
+    );
   }
 
   /** True if the node has stopped by itself, or failed to start. */
   get hasStopped(): boolean {
     if (this.running === undefined) return false;
     const { hasStartFailed, node } = this.running;
-    return hasStartFailed || this.disk.failure !== undefined || node?.currentStatus().state === "failed";
+    return (
+      hasStartFailed || this.disk.failure !== undefined || node?.currentStatus().state === "failed"
+    );
   }
 
   /** A node may stop between two turns, unseen. Only a disk or a state machine that has failed is a good reason. */
   inspect(): void {
     const { running, disk } = this;
-    if (running?.node?.currentStatus().state !== "failed" || running.mayStop || disk.failure || disk.isRotten) return;
+    if (
+      running?.node?.currentStatus().state !== "failed" ||
+      running.mayStop ||
+      disk.failure ||
+      disk.isRotten
+    )
+      return;
     const { failure } = running.stateMachine;
     const stack = failure instanceof Error ? `\n${rootCauseOf(failure).stack}` : "";
     this.#cluster.report("unexpected stop", `${running.node.explain()}${stack}`);
@@ -122,7 +134,14 @@ export class Machine implements ObservedNode {
     inspector.notify("onStart", this);
     this.configurationBefore = this.configuration;
     const { process, clock, stateMachine } = boot;
-    const host = { world, process, clock, random: this.#random.next, watch: stateMachine.watch, report };
+    const host = {
+      world,
+      process,
+      clock,
+      random: this.#random.next,
+      watch: stateMachine.watch,
+      report,
+    };
     const launch = async () => await rollout.buildOf(this.id).start(this.#nodeOptions(boot), host);
     launch().then(
       (node) => this.#onStarted(boot, node),
@@ -176,7 +195,10 @@ export class Machine implements ObservedNode {
     if (world.faults.clockDrift > 0) world.injected.clockDrift += 1;
     const originMs = random.integer(1_000_000);
     const drift = 1 + random.between(0, world.faults.clockDrift);
-    const clock = new ProcessClock(process, { originMs, rate: random.chance(0.5) ? drift : 1 / drift });
+    const clock = new ProcessClock(process, {
+      originMs,
+      rate: random.chance(0.5) ? drift : 1 / drift,
+    });
     const stateMachine = new WatchedStateMachine(this.#cluster.stateMachine(), {
       ballastBytes: settings.snapshots === false ? 0 : (settings.snapshots.ballastBytes ?? 0),
       process,
@@ -222,7 +244,9 @@ export class Machine implements ObservedNode {
       }),
       clock,
       stateMachine,
-      ...(snapshots !== false && { snapshots: { store: simulatedSnapshots(handle), ...snapshots } }),
+      ...(snapshots !== false && {
+        snapshots: { store: simulatedSnapshots(handle), ...snapshots },
+      }),
       random: this.#random.next,
       raft: { adaptive: false, ...raft },
       onEvent: (event) => {
@@ -238,8 +262,10 @@ export class Machine implements ObservedNode {
     if (this.#boot !== boot) return;
     boot.node = node;
     const { report } = this.#cluster;
-    if (boot.clusterId !== CLUSTER_ID) report("identity", `${this.id} serves a cluster that it does not belong to`);
-    if (this.disk.isRotten) report("no damaged log", `${this.id} goes on from a disk that is damaged`);
+    if (boot.clusterId !== CLUSTER_ID)
+      report("identity", `${this.id} serves a cluster that it does not belong to`);
+    if (this.disk.isRotten)
+      report("no damaged log", `${this.id} goes on from a disk that is damaged`);
   }
 
   #onStartFailed(boot: Boot, error: unknown): void {
@@ -249,9 +275,12 @@ export class Machine implements ObservedNode {
     const code = codeOf(error);
     const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
     if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
-    else if (boot.clusterId !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH") world.reached.identityRefused += 1;
-    else if (this.disk.isOutdated && code === "QUORATE_STORE_OUTDATED") world.reached.oldCopiesRefused += 1;
-    else if (this.disk.failure === undefined) report("unexpected stop", `${this.id} did not start: ${String(error)}`);
+    else if (boot.clusterId !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH")
+      world.reached.identityRefused += 1;
+    else if (this.disk.isOutdated && code === "QUORATE_STORE_OUTDATED")
+      world.reached.oldCopiesRefused += 1;
+    else if (this.disk.failure === undefined)
+      report("unexpected stop", `${this.id} did not start: ${String(error)}`);
   }
 
   #afterTurn(boot: Boot): void {
@@ -264,7 +293,11 @@ export class Machine implements ObservedNode {
     if (status === undefined) return;
     const cluster = this.#cluster;
     cluster.inspector.notify("onTurn", this, status);
-    if (cluster.ambushEffects !== undefined && status.role === "leader" && this.status?.role !== "leader") {
+    if (
+      cluster.ambushEffects !== undefined &&
+      status.role === "leader" &&
+      this.status?.role !== "leader"
+    ) {
       boot.process.effectsLeft = cluster.ambushEffects;
       cluster.ambushEffects = undefined;
     }

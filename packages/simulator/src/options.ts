@@ -4,7 +4,13 @@ import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
-import { expandFaults, type FaultChoice, faultKinds, type FaultOptions, isRate } from "./faults/fault-options.ts";
+import {
+  expandFaults,
+  type FaultChoice,
+  faultKinds,
+  type FaultOptions,
+  isRate,
+} from "./faults/fault-options.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
 import type { SimulationStep } from "./step.ts";
 import type { Workload } from "./workload/operation.ts";
@@ -67,14 +73,25 @@ export type SnapshotSettings = {
 };
 
 type AnyOptions = SimulationOptions<never, unknown, unknown>;
-type Sizes = "seed" | "nodes" | "spares" | "durationMs" | "recoveryMs" | "clients" | "thinkMs" | "maxMessageBytes";
+type Sizes =
+  | "seed"
+  | "nodes"
+  | "spares"
+  | "durationMs"
+  | "recoveryMs"
+  | "clients"
+  | "thinkMs"
+  | "maxMessageBytes";
 
 /** The serializable options of a run, with their defaults filled in. */
 export type Settings = Required<Pick<AnyOptions, Sizes | "raft" | "snapshots">> &
   Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };
 
 /** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` with the invalid option. */
-export function expandOptions(options: Omit<AnyOptions, "stateMachine" | "workload">, random: SeededRandom): Settings {
+export function expandOptions(
+  options: Omit<AnyOptions, "stateMachine" | "workload">,
+  random: SeededRandom,
+): Settings {
   // Separate random sources: an explicit value for one option does not change the random values of the others.
   const [faultSource, tuningSource, snapshotSource] = [random.fork(), random.fork(), random.fork()];
   const faults = expandFaults(options.faults ?? "swarm", faultSource);
@@ -83,7 +100,14 @@ export function expandOptions(options: Omit<AnyOptions, "stateMachine" | "worklo
   const drawnRaft = { ...protection, ...(tuningSource.chance(0.4) && { adaptive: true }) };
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const { raft = drawnRaft, spares = drawnSpares, snapshots = drawnSnapshots.snapshots } = options;
-  const { nodes = 3, durationMs = 10_000, recoveryMs = 10_000, clients = 4, script, stretch } = options;
+  const {
+    nodes = 3,
+    durationMs = 10_000,
+    recoveryMs = 10_000,
+    clients = 4,
+    script,
+    stretch,
+  } = options;
   const { seed, thinkMs = 200, maxMessageBytes = drawnSnapshots.maxMessageBytes } = options;
   if (!Number.isSafeInteger(seed)) throw invalidOption(`seed is ${seed}: give a safe integer`);
   checkOption("nodes", nodes, [1, 9]);
@@ -92,20 +116,42 @@ export function expandOptions(options: Omit<AnyOptions, "stateMachine" | "worklo
   checkOption("recoveryMs", recoveryMs, [1, 1e9]);
   checkOption("clients", clients, [0, 1000]);
   checkOption("thinkMs", thinkMs, [0, 1e9]);
-  if (snapshots !== false) checkOption("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
+  if (snapshots !== false)
+    checkOption("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
   checkOption("maxMessageBytes", maxMessageBytes, [8192, 2 ** 30]);
   checkOption("stretch", stretch ?? 1, [1, 1000]);
   if (script !== undefined) checkScript(script);
-  const always = { seed, nodes, spares, durationMs, recoveryMs, faults, raft, snapshots, clients, thinkMs };
-  return { ...always, maxMessageBytes, ...(stretch !== undefined && { stretch }), ...(script && { script }) };
+  const always = {
+    seed,
+    nodes,
+    spares,
+    durationMs,
+    recoveryMs,
+    faults,
+    raft,
+    snapshots,
+    clients,
+    thinkMs,
+  };
+  return {
+    ...always,
+    maxMessageBytes,
+    ...(stretch !== undefined && { stretch }),
+    ...(script && { script }),
+  };
 }
 
 /** Validates a script, which may come from a file or a link. */
 function checkScript(script: unknown): void {
   if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
-    const isAction = faultKinds.some((kind) => kind === action?.fault && isRate(kind)) && Number(action?.atMs) >= 0;
-    if (!isAction) throw invalidOption(`script has ${JSON.stringify(action)}: give actions with a fault and atMs`);
+    const isAction =
+      faultKinds.some((kind) => kind === action?.fault && isRate(kind)) &&
+      Number(action?.atMs) >= 0;
+    if (!isAction)
+      throw invalidOption(
+        `script has ${JSON.stringify(action)}: give actions with a fault and atMs`,
+      );
   }
 }
 
@@ -114,11 +160,18 @@ function checkScript(script: unknown): void {
  * reads require the leader lease and a bound on the clock drift.
  */
 function drawTuning(random: SeededRandom, { clockDrift }: FaultOptions): RaftTuning {
-  const protection = { preVote: random.chance(0.7), leaderLease: random.chance(0.7), checkQuorum: true };
+  const protection = {
+    preVote: random.chance(0.7),
+    leaderLease: random.chance(0.7),
+    checkQuorum: true,
+  };
   const leaseReads = random.chance(0.4) && protection.leaderLease;
   // One clock may be fast by this factor while the other is slow by it.
   const apart = 1 - 1 / (1 + clockDrift) ** 2;
-  return { ...protection, ...(leaseReads && { leaseReads, maxClockDrift: Math.min(0.99, apart + 0.001) }) };
+  return {
+    ...protection,
+    ...(leaseReads && { leaseReads, maxClockDrift: Math.min(0.99, apart + 0.001) }),
+  };
 }
 
 /** The smaller of the two message sizes. Half of it is for a snapshot chunk. */

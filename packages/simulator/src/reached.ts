@@ -107,8 +107,22 @@ export type ReachedCounters = typeof nothingReached;
 
 /** Returns the counters that prove faults of the network and the disks. The recovery must not add to them. */
 export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {
-  const { lostWrites, tornWrites, reorderedMessages, lostStoreMessages, chunksRepeated, chunksMixed } = reached;
-  return { lostWrites, tornWrites, reorderedMessages, lostStoreMessages, chunksRepeated, chunksMixed };
+  const {
+    lostWrites,
+    tornWrites,
+    reorderedMessages,
+    lostStoreMessages,
+    chunksRepeated,
+    chunksMixed,
+  } = reached;
+  return {
+    lostWrites,
+    tornWrites,
+    reorderedMessages,
+    lostStoreMessages,
+    chunksRepeated,
+    chunksMixed,
+  };
 }
 
 /** Counts the situations of leaders. */
@@ -151,18 +165,23 @@ export function countLogChanges(reached: ReachedCounters): Observer {
   let newest: Configuration | undefined;
   return {
     onCrash: ({ id }) => changing.delete(id),
-    onTurn: ({ id, status: before }, { role, term, configuration, configurationIndex, commitIndex }) => {
+    onTurn: (
+      { id, status: before },
+      { role, term, configuration, configurationIndex, commitIndex },
+    ) => {
       highestTerm = Math.max(highestTerm, term);
       if (role !== "leader" || configurationIndex <= commitIndex) changing.delete(id);
       else if (!changing.has(id) && changing.add(id).size > 1) reached.rivalChanges += 1;
       if (role !== "leader" || configurationIndex === before?.configurationIndex) return;
       if (configuration.outgoing !== undefined) reached.jointConfigurations += 1;
       if (term === highestTerm) newest = configuration;
-      for (const voter of configuration.voters) if (fedLearners.delete(voter)) reached.promotedAfterSnapshot += 1;
+      for (const voter of configuration.voters)
+        if (fedLearners.delete(voter)) reached.promotedAfterSnapshot += 1;
     },
     onSend: ({ id }, { type }) => {
       const isCampaign = type === "voteRequest" || type === "preVoteRequest";
-      if (isCampaign && newest !== undefined && !isMember(newest, id)) reached.outsiderCampaigns += 1;
+      if (isCampaign && newest !== undefined && !isMember(newest, id))
+        reached.outsiderCampaigns += 1;
     },
     onWrite: ({ log }, { truncateFrom }) => {
       if (truncateFrom === undefined || truncateFrom > log.lastIndex) return;
@@ -191,8 +210,15 @@ export function countReads(
       if (message.type === "heartbeatResponse" && message.round > 0) answeredMs.set(id, nowMs());
     },
     onTurn: ({ id, status: before }, { term, leaderId, votedFor }) => {
-      if (before === undefined || term <= before.term || leaderId !== undefined || votedFor !== undefined) return;
-      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < promises.lastMs) reached.termsPastPromises += 1;
+      if (
+        before === undefined ||
+        term <= before.term ||
+        leaderId !== undefined ||
+        votedFor !== undefined
+      )
+        return;
+      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < promises.lastMs)
+        reached.termsPastPromises += 1;
     },
     onRead: ({ status }, { isForwarded, consistency }) => {
       reached.readsAnswered += 1;

@@ -70,11 +70,16 @@ export async function execute(run: Run): Promise<SimulationResult> {
 
   // Bounded liveness: all clients are served again, then all replicas are equal.
   const healedMs = world.nowMs;
-  const isServing = (): boolean => clients.wereServedSince(healedMs) && cluster.leader !== undefined;
+  const isServing = (): boolean =>
+    clients.wereServedSince(healedMs) && cluster.leader !== undefined;
   await recoverUntil(run, isServing, "no client was served");
   const recoveryMs = world.nowMs - healedMs;
   clients.isClosing = true;
-  await recoverUntil(run, () => clients.areIdle && isConverged(cluster), "the replicas did not become equal");
+  await recoverUntil(
+    run,
+    () => clients.areIdle && isConverged(cluster),
+    "the replicas did not become equal",
+  );
   compareReplicas(cluster);
   failOnViolation(run);
 
@@ -103,7 +108,8 @@ async function recoverUntil(run: Run, condition: () => boolean, complaint: strin
     for (const machine of machines) machine.inspect();
     retireOutsiders(run.cluster);
   }
-  if (!condition()) report("liveness", `${complaint} within ${settings.recoveryMs} ms after the last fault`);
+  if (!condition())
+    report("liveness", `${complaint} within ${settings.recoveryMs} ms after the last fault`);
   failOnViolation(run);
 }
 
@@ -121,7 +127,9 @@ function isConverged(cluster: Cluster): boolean {
 
 /** Returns the members of the leader's configuration that are not lost. */
 function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] {
-  return machines.filter(({ id, isLost }) => isMember(leader?.configuration ?? founders, id) && !isLost);
+  return machines.filter(
+    ({ id, isLost }) => isMember(leader?.configuration ?? founders, id) && !isLost,
+  );
 }
 
 /**
@@ -133,7 +141,8 @@ function retireOutsiders({ machines, leader, settings }: Cluster): void {
   if (preVote || leaderLease) return;
   const present = machines.filter(({ isLost }) => !isLost);
   // Until a change is committed, removed members are still needed, possibly the leader itself.
-  const isSettled = leader?.status !== undefined && leader.status.configurationIndex <= leader.status.commitIndex;
+  const isSettled =
+    leader?.status !== undefined && leader.status.configurationIndex <= leader.status.commitIndex;
   const configurations = (isSettled ? [leader] : present).map(({ configuration }) => configuration);
   for (const machine of present) {
     if (configurations.some((configuration) => isMember(configuration, machine.id))) continue;
@@ -143,11 +152,17 @@ function retireOutsiders({ machines, leader, settings }: Cluster): void {
 }
 
 function compareReplicas(cluster: Cluster): void {
-  const [first, ...others] = membersOf(cluster).map(({ id, stateMachine }) => ({ id, state: stateMachine?.state() }));
+  const [first, ...others] = membersOf(cluster).map(({ id, stateMachine }) => ({
+    id,
+    state: stateMachine?.state(),
+  }));
   if (first?.state === undefined) return;
   for (const { id, state } of others) {
     if (state === undefined || isSameBytes(first.state, state)) continue;
-    cluster.report("equal replicas", `${first.id} and ${id} applied the same log and have different states`);
+    cluster.report(
+      "equal replicas",
+      `${first.id} and ${id} applied the same log and have different states`,
+    );
   }
   const restored = cluster.stateMachine();
   restored.restore(first.state);

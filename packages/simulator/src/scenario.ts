@@ -21,15 +21,21 @@ export function parseScenario(text: string): Settings {
   if (version === undefined || settings === undefined)
     throw invalidOption('not a scenario: expected {"version":1,"settings":{…}}');
   if (version !== VERSION) throw invalidOption(`a scenario of version ${version}: expected 1`);
-  if (settings?.seed === undefined) throw invalidOption("a scenario without settings or without a seed");
+  if (settings?.seed === undefined)
+    throw invalidOption("a scenario without settings or without a seed");
   return settings;
 }
 
 /** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
-export async function playgroundLink(settings: Settings, base: string = PLAYGROUND_URL): Promise<string> {
+export async function playgroundLink(
+  settings: Settings,
+  base: string = PLAYGROUND_URL,
+): Promise<string> {
   if (settings?.seed === undefined) throw invalidOption("settings must have a seed");
   if (typeof base !== "string") throw invalidOption("base must be a string");
-  const packed = new Blob([scenarioText(settings)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const packed = new Blob([scenarioText(settings)])
+    .stream()
+    .pipeThrough(new CompressionStream("deflate-raw"));
   const compressed = new Uint8Array(await new Response(packed).arrayBuffer());
   const base64 = btoa(Array.from(compressed, (byte) => String.fromCharCode(byte)).join(""));
   return `${base}#v${VERSION}.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
@@ -45,8 +51,10 @@ export async function readPlaygroundLink(link: string): Promise<Settings> {
   if (typeof link !== "string") throw invalidOption("link must be a string");
   const fragment = link.slice(link.indexOf("#") + 1);
   const [, version, content] = /^v(\d+)\.(.*)$/.exec(fragment) ?? [];
-  if (version === undefined || content === undefined) throw invalidOption("not a playground link: expected #v1.…");
-  if (version !== String(VERSION)) throw invalidOption(`a playground link of version ${version}: expected ${VERSION}`);
+  if (version === undefined || content === undefined)
+    throw invalidOption("not a playground link: expected #v1.…");
+  if (version !== String(VERSION))
+    throw invalidOption(`a playground link of version ${version}: expected ${VERSION}`);
   return parseScenario(await unpack(content));
 }
 
@@ -62,18 +70,23 @@ async function unpack(base64url: string): Promise<string> {
 }
 
 /** A short link can unpack to something huge. */
-function atMost(maxBytes: number): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
+function atMost(
+  maxBytes: number,
+): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
   let bytes = 0;
   return new TransformStream({
     transform: (chunk, controller) => {
       bytes += chunk.byteLength;
-      if (bytes > maxBytes) controller.error(invalidOption(`a scenario of more than ${maxBytes} bytes`));
+      if (bytes > maxBytes)
+        controller.error(invalidOption(`a scenario of more than ${maxBytes} bytes`));
       else controller.enqueue(chunk);
     },
   });
 }
 
-function parse(text: string): { readonly version?: number; readonly settings?: Settings | null } | null {
+function parse(
+  text: string,
+): { readonly version?: number; readonly settings?: Settings | null } | null {
   try {
     return JSON.parse(text);
   } catch (error) {

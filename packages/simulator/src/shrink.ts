@@ -8,7 +8,10 @@ type Scripted = Settings & Required<Pick<Settings, "script">>;
 /** Tries smaller settings in at most `maxRuns` runs, and returns the smallest ones that still fail in the same way. */
 export async function shrink(
   failed: Scripted,
-  { fails, maxRuns }: { readonly fails: (settings: Settings) => Promise<boolean>; readonly maxRuns: number },
+  {
+    fails,
+    maxRuns,
+  }: { readonly fails: (settings: Settings) => Promise<boolean>; readonly maxRuns: number },
 ): Promise<Settings> {
   let best = failed;
   let runs = 0;
@@ -20,7 +23,11 @@ export async function shrink(
   };
   /** Leaves out a half of the script, then quarters, down to single actions. */
   const shortenScript = async (): Promise<void> => {
-    for (let size = Math.ceil(best.script.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (
+      let size = Math.ceil(best.script.length / 2);
+      size >= 1;
+      size = size === 1 ? 0 : Math.ceil(size / 2)
+    ) {
       for (let from = 0; from < best.script.length; ) {
         if (!(await attempt({ script: best.script.toSpliced(from, size) }))) from += size;
       }
@@ -28,12 +35,15 @@ export async function shrink(
   };
 
   // The script replaces the rates of faults. It must reproduce the failure before anything is removed.
-  if (!(await attempt({ faults: strengths((kind) => (isRate(kind) ? 0 : failed.faults[kind])) }))) return failed;
+  if (!(await attempt({ faults: strengths((kind) => (isRate(kind) ? 0 : failed.faults[kind])) })))
+    return failed;
   await attempt({ script: [] });
   await attempt({ faults: noFaults });
   await shortenScript();
-  for (const kind of faultKinds) if (best.faults[kind] > 0) await attempt({ faults: { ...best.faults, [kind]: 0 } });
-  for (const clients of [0, 1, 2]) if (clients < best.clients && (await attempt({ clients }))) break;
+  for (const kind of faultKinds)
+    if (best.faults[kind] > 0) await attempt({ faults: { ...best.faults, [kind]: 0 } });
+  for (const clients of [0, 1, 2])
+    if (clients < best.clients && (await attempt({ clients }))) break;
   if (best.snapshots !== false) await attempt({ snapshots: false });
   await shortenScript();
   return best;

@@ -41,11 +41,17 @@ export async function simulate<Query, Answer, Result>(
       );
     const shrunk = await shrink({ ...error.settings, script: error.script }, { fails, maxRuns });
     // The playground has only the current build.
-    throw error.withShrunk(shrunk, builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined);
+    throw error.withShrunk(
+      shrunk,
+      builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined,
+    );
   }
 }
 
-async function runOnce(options: SimulationOptions<unknown, unknown, unknown>, onStep?: typeof options.onStep) {
+async function runOnce(
+  options: SimulationOptions<unknown, unknown, unknown>,
+  onStep?: typeof options.onStep,
+) {
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
   const random = new SeededRandom(seed);

@@ -28,7 +28,12 @@ export type StepEvent = { readonly text: string } & (
   /** The end of all faults. */
   | { readonly type: "heal" }
   /** A client calls a node. `operation` counts all calls of a run. */
-  | { readonly type: "invoke"; readonly nodeId: NodeId; readonly operation: number; readonly call: string }
+  | {
+      readonly type: "invoke";
+      readonly nodeId: NodeId;
+      readonly operation: number;
+      readonly call: string;
+    }
   /** The end of a call: answered, answered with a failed compare, unknown, or certainly without effect. */
   | {
       readonly type: "ok" | "fail" | "info" | "refused";
@@ -47,7 +52,9 @@ export type NodeView = {
   readonly term: number;
   readonly votedFor: NodeId | undefined;
   /** Undefined unless a node runs. */
-  readonly status: Pick<NodeStatus, "role" | "leaderId" | "commitIndex" | "lastApplied"> | undefined;
+  readonly status:
+    | Pick<NodeStatus, "role" | "leaderId" | "commitIndex" | "lastApplied">
+    | undefined;
   /** The log as the process sees it; a crash may lose its end. */
   readonly log: {
     /** The last entry that a snapshot replaced; index 0 if there is none. */
@@ -59,7 +66,11 @@ export type NodeView = {
 };
 
 /** Calls `onStep` after every event that can be seen from outside. */
-export function watch(world: World, machines: readonly Machine[], onStep: (step: SimulationStep) => void): void {
+export function watch(
+  world: World,
+  machines: readonly Machine[],
+  onStep: (step: SimulationStep) => void,
+): void {
   let events: StepEvent[] = [];
   let nodes: readonly NodeView[] = [];
   world.trace.onNote = (note) => events.push(eventOf(note));
@@ -86,7 +97,13 @@ function eventOf(note: Note): StepEvent {
     case "heal":
       return { type: "heal", text };
     case "invoke":
-      return { type: "invoke", nodeId: subject, operation: number, call: String(detail).trim(), text };
+      return {
+        type: "invoke",
+        nodeId: subject,
+        operation: number,
+        call: String(detail).trim(),
+        text,
+      };
     case "ok":
     case "fail":
     case "info":
@@ -103,7 +120,14 @@ function viewOf(machine: Machine): NodeView {
   const status = condition === "running" || condition === "paused" ? machine.status : undefined;
   const { term, votedFor } = status ?? log.hardState;
   const { base, lastIndex, termRuns } = storedStateOf(log).log;
-  return { id, condition, term, votedFor, status: status && pick(status), log: { base, lastIndex, termRuns } };
+  return {
+    id,
+    condition,
+    term,
+    votedFor,
+    status: status && pick(status),
+    log: { base, lastIndex, termRuns },
+  };
 }
 
 /** From what is known of the latest turn: to ask the node itself would read its clock, and so change the run. */

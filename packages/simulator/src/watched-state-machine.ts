@@ -53,7 +53,8 @@ export class WatchedStateMachine implements AnyStateMachine {
     try {
       const results = applyBatch(this.#machine, batch);
       this.#appliedIndex = batch.at(-1)?.index ?? this.#appliedIndex;
-      if (process.isAlive) batch.forEach((command, position) => onApply(command, results[position]));
+      if (process.isAlive)
+        batch.forEach((command, position) => onApply(command, results[position]));
       return results;
     } catch (error) {
       this.failure = error;

@@ -21,11 +21,18 @@ function starvation(seed: number): readonly TimedAction[] {
   return script.toSorted((a, b) => a.atMs - b.atMs);
 }
 
-test.each([1, 2, 3])("starved nodes elect at most once more, and often with fixed timeouts: seed %i", async (seed) => {
-  const options = { ...calm, seed, durationMs: 30_000, script: starvation(seed) };
-  expect((await simulate({ ...options, ...registers() })).reached.leaderships).toBeLessThanOrEqual(2);
-  expect((await simulate({ ...options, raft: {}, ...registers() })).reached.leaderships).toBeGreaterThan(5);
-});
+test.each([1, 2, 3])(
+  "starved nodes elect at most once more, and often with fixed timeouts: seed %i",
+  async (seed) => {
+    const options = { ...calm, seed, durationMs: 30_000, script: starvation(seed) };
+    expect(
+      (await simulate({ ...options, ...registers() })).reached.leaderships,
+    ).toBeLessThanOrEqual(2);
+    expect(
+      (await simulate({ ...options, raft: {}, ...registers() })).reached.leaderships,
+    ).toBeGreaterThan(5);
+  },
+);
 
 const crash = { fault: "crash", node: "n1", downMs: 1000, atMs: 1700 } as const;
 const pause = { fault: "pause", node: "n1", forMs: 1000, atMs: 1700 } as const;
@@ -43,7 +50,9 @@ test.each([
     await simulate({
       ...options,
       onStep: ({ atMs, events }) => {
-        const messages = events.flatMap((event) => (event.type === "message" ? [event.message] : []));
+        const messages = events.flatMap((event) =>
+          event.type === "message" ? [event.message] : [],
+        );
         if (messages.some(({ type, from }) => type === "heartbeatRequest" && from !== "n1"))
           electedMs = Math.min(electedMs, atMs);
       },
@@ -57,7 +66,14 @@ test.each([
 
 test.each([3, 5])("every property holds in mostly idle clusters of %i nodes", async (nodes) => {
   for (let seed = 1; seed <= 15; seed++) {
-    const { history } = await simulate({ ...calm, seed, nodes, faults: "swarm", thinkMs: 3000, ...registers() });
+    const { history } = await simulate({
+      ...calm,
+      seed,
+      nodes,
+      faults: "swarm",
+      thinkMs: 3000,
+      ...registers(),
+    });
     expect(checkHistory(history, register()).verdict).toBe("linearizable");
   }
 });

@@ -14,14 +14,19 @@ function sourceOf(specifier: string): string {
   const { exports } = JSON.parse(readFileSync(manifest, "utf8")) as {
     exports: Record<string, { readonly "quorate-source": string }>;
   };
-  return join(dirname(manifest), exports[[".", ...path].join("/")]?.["quorate-source"] ?? "missing");
+  return join(
+    dirname(manifest),
+    exports[[".", ...path].join("/")]?.["quorate-source"] ?? "missing",
+  );
 }
 
 /** Everything that a file imports from outside the workspace, directly or through others; types do not count. */
 function outsideOf(file: string, seen: Set<string> = new Set()): readonly string[] {
   if (seen.has(file)) return [];
   seen.add(file);
-  const statements = readFileSync(file, "utf8").matchAll(/^(?:import|export) (?!type\b)[^;]*?from "([^"]+)";/gms);
+  const statements = readFileSync(file, "utf8").matchAll(
+    /^(?:import|export) (?!type\b)[^;]*?from "([^"]+)";/gms,
+  );
   return [...statements].flatMap(([, specifier = ""]) => {
     if (specifier.startsWith(".")) return outsideOf(join(dirname(file), specifier), seen);
     if (specifier.startsWith("@quorate/")) return outsideOf(sourceOf(specifier), seen);

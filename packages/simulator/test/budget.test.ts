@@ -22,11 +22,22 @@ async function run(...args: readonly string[]): Promise<CliTotals> {
   return totals;
 }
 
-afterAll(() => console.log(`${all.seeds} seeds, ${(all.simulatedMs / HOUR_MS).toFixed(1)} cluster-hours simulated`));
+afterAll(() =>
+  console.log(
+    `${all.seeds} seeds, ${(all.simulatedMs / HOUR_MS).toFixed(1)} cluster-hours simulated`,
+  ),
+);
 
 test("no property fails in many short runs with busy clients, in which everything that can go wrong does", async () => {
   const seeds = isWhole ? 1_400 : 50;
-  const totals = await run("--first", "1000000", "--seeds", String(seeds), "--goals", isWhole ? "1" : "0");
+  const totals = await run(
+    "--first",
+    "1000000",
+    "--seeds",
+    String(seeds),
+    "--goals",
+    isWhole ? "1" : "0",
+  );
   expect(totals.seeds).toBe(seeds);
   expect(totals.reruns).toBeGreaterThan(0);
 });

@@ -1,7 +1,13 @@
 // Clusters whose nodes run different builds and roll from one to another under faults; and builds that do not understand each
 // other, which must be found.
 import { describe, expect, test } from "vitest";
-import { type Build, presentBuild, registers, simulate, type SimulationFailure } from "../src/index.ts";
+import {
+  type Build,
+  presentBuild,
+  registers,
+  simulate,
+  type SimulationFailure,
+} from "../src/index.ts";
 import { firstFailure } from "./support/first-failure.ts";
 import { type Habits, jsonCodec } from "./support/json-codec.ts";
 import { sumOf } from "./support/sums.ts";
@@ -12,14 +18,19 @@ function secondWith(habits: Habits): Build {
   return { ...presentBuild, name: "second", codec: jsonCodec(habits) };
 }
 
-function failureOf(second: Build, passedOver?: readonly string[]): Promise<SimulationFailure | undefined> {
+function failureOf(
+  second: Build,
+  passedOver?: readonly string[],
+): Promise<SimulationFailure | undefined> {
   return firstFailure([first, second], { seeds: 40, passedOver });
 }
 
 describe("a cluster of two builds", () => {
   test("rolls forth and back under all faults, and both builds together elect leaders and commit", async () => {
     // The earlier build ignores fields that it does not know.
-    const later = secondWith({ onWrite: (fields) => ({ ...fields, priority: 7, hints: ["later"] }) });
+    const later = secondWith({
+      onWrite: (fields) => ({ ...fields, priority: 7, hints: ["later"] }),
+    });
     const results = [];
     for (let seed = 1; seed <= 10; seed++) {
       results.push(await simulate({ seed, faults: "all", builds: [first, later], ...registers() }));
@@ -31,7 +42,12 @@ describe("a cluster of two builds", () => {
   });
 
   test("gives the same trace again, also when it follows its own script", async () => {
-    const options = { seed: 3, faults: "all", builds: [first, secondWith({})], ...registers() } as const;
+    const options = {
+      seed: 3,
+      faults: "all",
+      builds: [first, secondWith({})],
+      ...registers(),
+    } as const;
     const { traceHash, settings, script } = await simulate(options);
     expect((await simulate(options)).traceHash).toBe(traceHash);
     expect((await simulate({ ...options, ...settings, script })).traceHash).toBe(traceHash);
@@ -50,8 +66,17 @@ describe("a cluster of two builds", () => {
   });
 
   test("never takes a node back beyond such a build either", async () => {
-    const builds = [first, { ...secondWith({}), goesBack: false }, { ...secondWith({}), name: "third" }];
-    const { script } = await simulate({ seed: 1, builds, faults: { upgrade: 120 }, ...registers() });
+    const builds = [
+      first,
+      { ...secondWith({}), goesBack: false },
+      { ...secondWith({}), name: "third" },
+    ];
+    const { script } = await simulate({
+      seed: 1,
+      builds,
+      faults: { upgrade: 120 },
+      ...registers(),
+    });
     const assigned = script.flatMap((action) => (action.fault === "upgrade" ? [action.build] : []));
     expect(assigned).toContain("second");
     expect(assigned).toContain("third");
@@ -59,7 +84,11 @@ describe("a cluster of two builds", () => {
   });
 
   test("has one build unless it is given more, and then nobody upgrades anything", async () => {
-    const { faults, reached } = await simulate({ seed: 1, faults: { upgrade: 60 }, ...registers() });
+    const { faults, reached } = await simulate({
+      seed: 1,
+      faults: { upgrade: 60 },
+      ...registers(),
+    });
     expect([faults.upgrade, reached.mixedCommits]).toEqual([0, 0]);
   });
 });
@@ -70,7 +99,8 @@ describe("a build that does not understand another one is found", () => {
       secondWith({
         onWrite: (fields) =>
           isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) + 1 } : fields,
-        onRead: (fields) => (isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) - 1 } : fields),
+        onRead: (fields) =>
+          isAccepted(fields) ? { ...fields, matchIndex: Number(fields["matchIndex"]) - 1 } : fields,
       }),
       // The leader may commit the entry that it counted too early.
       ["durable commitment"],
@@ -81,15 +111,19 @@ describe("a build that does not understand another one is found", () => {
   test("when it calls a field by another name", async () => {
     const failure = await failureOf(
       secondWith({
-        onWrite: ({ entries, ...fields }) => (entries === undefined ? fields : { ...fields, commands: entries }),
-        onRead: ({ commands, ...fields }) => (commands === undefined ? fields : { ...fields, entries: commands }),
+        onWrite: ({ entries, ...fields }) =>
+          entries === undefined ? fields : { ...fields, commands: entries },
+        onRead: ({ commands, ...fields }) =>
+          commands === undefined ? fields : { ...fields, entries: commands },
       }),
     );
     expect(failure?.property).toBe("liveness");
   });
 
   test("and the failure names the builds, and no playground", async () => {
-    const broken = secondWith({ onRead: (fields) => ({ ...fields, term: 1 + Number(fields["term"]) }) });
+    const broken = secondWith({
+      onRead: (fields) => ({ ...fields, term: 1 + Number(fields["term"]) }),
+    });
     const failure = await failureOf(broken);
     expect(failure?.message).toContain("  builds, // first, second");
     expect(failure?.message).not.toContain("playground");

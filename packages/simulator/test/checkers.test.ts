@@ -12,7 +12,12 @@ const entry = (index: number, term: number, text = "x"): Entry => {
 };
 
 const configurationEntry = (index: number, term: number, configuration: Configuration): Entry => {
-  return { index, term, kind: "configuration", data: new TextEncoder().encode(JSON.stringify(configuration)) };
+  return {
+    index,
+    term,
+    kind: "configuration",
+    data: new TextEncoder().encode(JSON.stringify(configuration)),
+  };
 };
 
 type Stage = {
@@ -30,7 +35,12 @@ function findingOf(story: (stage: Stage) => void): string | undefined {
   const [n1, n2, n3] = [new FakeNode("n1"), new FakeNode("n2"), new FakeNode("n3")];
   const nodes = [n1, n2, n3];
   const properties: string[] = [];
-  const facts = { nodes, founders, nowMs: () => nowMs, promises: { lastMs: 150, outliveProcesses: true } };
+  const facts = {
+    nodes,
+    founders,
+    nowMs: () => nowMs,
+    promises: { lastMs: 150, outliveProcesses: true },
+  };
   const { notify } = new Inspector(facts, (property) => properties.push(property));
   for (const node of nodes) notify("onStart", node);
   story({ notify, n1, n2, n3, pass: (ms) => (nowMs += ms) });
@@ -94,7 +104,8 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   },
   {
     property: "honest campaigns",
-    story: ({ notify, n3 }) => notify("onWrite", n3, { hardState: { term: 1, votedFor: "n1" }, entries: [] }),
+    story: ({ notify, n3 }) =>
+      notify("onWrite", n3, { hardState: { term: 1, votedFor: "n1" }, entries: [] }),
   },
   {
     property: "leader lease",
@@ -122,7 +133,10 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "durable promises",
     story: ({ notify, n2 }) => {
-      n2.log.take({ kind: "write", write: { hardState: { term: 1, votedFor: undefined }, entries: [entry(1, 1)] } });
+      n2.log.take({
+        kind: "write",
+        write: { hardState: { term: 1, votedFor: undefined }, entries: [entry(1, 1)] },
+      });
       notify("onSend", n2, accepted("n2", "n1", 1));
     },
   },
@@ -144,7 +158,8 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "leader completeness",
     story: ({ notify, n1, n2, n3 }) => {
-      for (const node of [n1, n3]) node.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
+      for (const node of [n1, n3])
+        node.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
       notify("onSend", n3, vote("n3", "n1", 1));
       notify("onWrite", n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
       notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
@@ -217,7 +232,8 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "own-term commitment",
     story: ({ notify, n1, n2 }) => {
-      for (const node of [n1, n2]) node.store({ hardState: { term: 2, votedFor: "n1" }, entries: [entry(1, 1)] });
+      for (const node of [n1, n2])
+        node.store({ hardState: { term: 2, votedFor: "n1" }, entries: [entry(1, 1)] });
       notify("onWrite", n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
       notify("onSend", n2, vote("n2", "n1", 2));
       n1.status = statusOf(n1, { role: "leader", term: 2 });
@@ -260,7 +276,9 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "configuration overlap",
     story: (stage) => {
-      stage.n1.store({ entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: [] })] });
+      stage.n1.store({
+        entries: [configurationEntry(1, 1, { voters: ["n1", "n2"], learners: [] })],
+      });
       changeTo(stage, { voters: ["n1"], learners: [] });
     },
   },
@@ -310,7 +328,11 @@ function snapshotOf(facts: {
   readonly content?: Uint8Array;
 }): SnapshotSeen {
   const { appliedIndex = 0, configuration = founders, content = new Uint8Array(0) } = facts;
-  return { stored: { index: 1, term: 1, configuration, sizeBytes: 0, checksum: 0 }, appliedIndex, content };
+  return {
+    stored: { index: 1, term: 1, configuration, sizeBytes: 0, checksum: 0 },
+    appliedIndex,
+    content,
+  };
 }
 
 describe("a broken law is found under its name", () => {
@@ -329,7 +351,11 @@ describe("a broken law is found under its name", () => {
       notify("onSend", n2, vote("n2", "n1", 1));
       notify("onSend", n1, heartbeat("n1", "n2", 1));
       notify("onSend", n2, accepted("n2", "n1", 1));
-      notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1, matches: { n2: 1 } }));
+      notify(
+        "onTurn",
+        n1,
+        statusOf(n1, { role: "leader", term: 1, commitIndex: 1, matches: { n2: 1 } }),
+      );
       notify("onTurn", n2, statusOf(n2, { leaderId: "n1", term: 1, commitIndex: 1 }));
     });
     expect(finding).toBeUndefined();
@@ -339,7 +365,8 @@ describe("a broken law is found under its name", () => {
     const finding = findingOf(({ notify, n2, n3, pass }) => {
       notify("onReceive", n3, heartbeat("n1", "n3", 1));
       notify("onSend", n3, following("n3", "n1", 1));
-      for (const node of [n2, n3]) node.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
+      for (const node of [n2, n3])
+        node.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
       notify("onSend", n2, voteRequest("n2", "n3", 2, true));
       notify("onSend", n3, vote("n3", "n2", 2));
       notify("onReceive", n3, heartbeat("n2", "n3", 2));
@@ -362,7 +389,8 @@ describe("a broken law is found under its name", () => {
 
   test("a joint configuration decides with a majority on both sides, and learners decide nothing", () => {
     const joint = { voters: ["n1", "n2", "n3"], outgoing: ["n3", "n4", "n5"], learners: ["n6"] };
-    const decides = (...servers: readonly string[]): boolean => isQuorum(joint, (voter) => servers.includes(voter));
+    const decides = (...servers: readonly string[]): boolean =>
+      isQuorum(joint, (voter) => servers.includes(voter));
     expect(decides("n1", "n2", "n6")).toBe(false);
     expect(decides("n1", "n2", "n3", "n6")).toBe(false);
     expect(decides("n1", "n3", "n4")).toBe(true);
@@ -372,6 +400,11 @@ describe("a broken law is found under its name", () => {
     const image = new LogImage();
     image.take({ kind: "write", write: { entries: [entry(1, 1), entry(2, 1)] } });
     image.take({ kind: "compact", base: { index: 1, term: 1 } });
-    expect([image.termAt(0), image.termAt(1), image.termAt(2), image.termAt(3)]).toEqual([undefined, 1, 1, undefined]);
+    expect([image.termAt(0), image.termAt(1), image.termAt(2), image.termAt(3)]).toEqual([
+      undefined,
+      1,
+      1,
+      undefined,
+    ]);
   });
 });

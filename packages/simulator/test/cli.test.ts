@@ -33,7 +33,9 @@ describe("quorate-simulate", () => {
   test("says in one line what it has done", async () => {
     const cluster = ["--nodes", "1", "--duration-ms", "1000", "--faults", "loss=0.1,crash=30"];
     const ended = await run("--seeds", "3", ...cluster);
-    expect(ended.stdout).toMatch(/^3 seeds, every property held; .* h simulated in .* operations, .*\n$/);
+    expect(ended.stdout).toMatch(
+      /^3 seeds, every property held; .* h simulated in .* operations, .*\n$/,
+    );
   });
 
   test.each([
@@ -57,16 +59,30 @@ describe("quorate-simulate", () => {
   test("runs a scenario from a file, and ends with 2 if there is none in it", async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorate-scenario-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-    const { settings, script, traceHash } = await simulate({ seed: 8, faults: "all", ...registers() });
+    const { settings, script, traceHash } = await simulate({
+      seed: 8,
+      faults: "all",
+      ...registers(),
+    });
     const [good, bad] = [join(folder, "good.json"), join(folder, "bad.json")];
     writeFileSync(good, scenarioText({ ...settings, script }));
     writeFileSync(bad, "{}");
-    expect(await run("--script", good)).toMatchObject({ code: 0, stdout: `every property held; trace ${traceHash}\n` });
-    expect(await run("--script", bad)).toMatchObject({ code: 2, stderr: expect.stringContaining("not a scenario") });
+    expect(await run("--script", good)).toMatchObject({
+      code: 0,
+      stdout: `every property held; trace ${traceHash}\n`,
+    });
+    expect(await run("--script", bad)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("not a scenario"),
+    });
   });
 
   test("runs a scenario from a link to the playground, whole or from the # on", async () => {
-    const { settings, script, traceHash } = await simulate({ seed: 8, faults: "all", ...registers() });
+    const { settings, script, traceHash } = await simulate({
+      seed: 8,
+      faults: "all",
+      ...registers(),
+    });
     const link = await playgroundLink({ ...settings, script }, "https://example.org/play/");
     expect(link).toMatch(/^https:\/\/example\.org\/play\/#v1\.[\w-]+$/);
     const good = { code: 0, stdout: `every property held; trace ${traceHash}\n` };
@@ -77,7 +93,8 @@ describe("quorate-simulate", () => {
   });
 
   test("rolls clusters between the builds of a module, and ends with 2 if it has none", async () => {
-    const module = (name: string): string => fileURLToPath(new URL(`./support/${name}.ts`, import.meta.url));
+    const module = (name: string): string =>
+      fileURLToPath(new URL(`./support/${name}.ts`, import.meta.url));
     const args = ["--seeds", "10", "--faults", "upgrade=60", "-o", "json"];
     const ended = await run(...args, "--builds", module("two-builds"));
     expect(JSON.parse(ended.stdout)).toMatchObject({
@@ -85,28 +102,49 @@ describe("quorate-simulate", () => {
       faults: { upgrade: expect.toSatisfy((count) => count > 10) },
     });
     const words = expect.stringContaining('exports no list "builds"');
-    expect(await run(...args, "--builds", module("sums"))).toMatchObject({ code: 2, stderr: words });
+    expect(await run(...args, "--builds", module("sums"))).toMatchObject({
+      code: 2,
+      stderr: words,
+    });
   });
 
   test("ends with 1 if something that should have come up did not", async () => {
-    const ended = await run("--seeds", "2", "--duration-ms", "500", "--faults", "none", "--goals", "1");
+    const ended = await run(
+      "--seeds",
+      "2",
+      "--duration-ms",
+      "500",
+      "--faults",
+      "none",
+      "--goals",
+      "1",
+    );
     expect(ended.code).toBe(1);
     expect(ended.stderr).toContain("network     messages are lost: loss 0\n");
     expect(ended.stderr).toContain("These came up less than 1 times: loss 0,");
   });
 
   test("names the seeds that failed", () => {
-    const totals = addTotals(addTotals(emptyTotals, held), { ...held, failures: 1, failedSeeds: [7] });
+    const totals = addTotals(addTotals(emptyTotals, held), {
+      ...held,
+      failures: 1,
+      failedSeeds: [7],
+    });
     expect(describeTotals(totals, { wallMs: 10_000, workers: 2 })).toBe(
       "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time a worker); 20 operations, 10 faults, slowest recovery 80 ms; 2 runs repeated",
     );
   });
 
   test("counts what never came up, but for what the workload cannot bring about", () => {
-    expect(missedGoals(addTotals(emptyTotals, held), { least: 1, hasBuilds: false })).toEqual(["pause 0"]);
+    expect(missedGoals(addTotals(emptyTotals, held), { least: 1, hasBuilds: false })).toEqual([
+      "pause 0",
+    ]);
     const mixed = { ...held, faults: { upgrade: 0 }, reached: { mixedCommits: 3 } };
     const totals = addTotals(emptyTotals, mixed);
     expect(missedGoals(totals, { least: 1, hasBuilds: false })).toEqual([]);
-    expect(missedGoals(totals, { least: 5, hasBuilds: true })).toEqual(["upgrade 0", "mixedCommits 3"]);
+    expect(missedGoals(totals, { least: 5, hasBuilds: true })).toEqual([
+      "upgrade 0",
+      "mixedCommits 3",
+    ]);
   });
 });

@@ -14,7 +14,10 @@ describe("a run can be repeated", () => {
   test("two runs at the same time do not disturb each other", async () => {
     const options = { nodes: 3, faults: "all", ...registers() } as const;
     const alone = await simulate({ ...options, seed: 11 });
-    const [together] = await Promise.all([simulate({ ...options, seed: 11 }), simulate({ ...options, seed: 12 })]);
+    const [together] = await Promise.all([
+      simulate({ ...options, seed: 11 }),
+      simulate({ ...options, seed: 12 }),
+    ]);
     expect(together.traceHash).toBe(alone.traceHash);
   });
 

@@ -14,7 +14,9 @@ describe("a command that is repeated takes effect once", () => {
     for (let seed = 9_000; seed < 9_000 + seeds; seed++) {
       results.push(await simulate({ seed, nodes: 3, thinkMs: 50, ...sessionCounter() }));
     }
-    expect(sumOf(results, ({ reached }) => reached.repetitions)).toBeGreaterThan((500 * seeds) / 60);
+    expect(sumOf(results, ({ reached }) => reached.repetitions)).toBeGreaterThan(
+      (500 * seeds) / 60,
+    );
     expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
     const verdicts = results.map(
       ({ history }) =>
@@ -42,7 +44,14 @@ describe("a command that is repeated takes effect once", () => {
     const broken = async (): Promise<void> => {
       const snapshots = { everyEntries: 5, retainEntries: 0 };
       for (let seed = 1; seed <= 20; seed++) {
-        await simulate({ seed, faults: "all", snapshots, stateMachine: forgetful, workload, shrinkRuns: 0 });
+        await simulate({
+          seed,
+          faults: "all",
+          snapshots,
+          stateMachine: forgetful,
+          workload,
+          shrinkRuns: 0,
+        });
       }
     };
     await expect(broken()).rejects.toThrow(SimulationFailure);

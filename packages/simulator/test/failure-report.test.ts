@@ -84,11 +84,17 @@ describe("a failed run explains itself", () => {
   });
 
   test.each([
-    { option: { stateMachine: {} as () => Registers }, words: "stateMachine must be a function, not an object." },
+    {
+      option: { stateMachine: {} as () => Registers },
+      words: "stateMachine must be a function, not an object.",
+    },
     { option: { nodes: 10 }, words: "nodes is 10: give a number from 1 to 9" },
     { option: { seed: 0.5 }, words: "seed is 0.5: give a safe integer" },
     { option: { faults: { loss: 2 } }, words: "faults.loss is 2: give a number from 0 to 0.9" },
-    { option: { faults: { crashes: 5 } as object }, words: 'faults is {"crashes":5}: give swarm, all, none, or' },
+    {
+      option: { faults: { crashes: 5 } as object },
+      words: 'faults is {"crashes":5}: give swarm, all, none, or',
+    },
     { option: { faults: "swam" as "swarm" }, words: 'faults is "swam"' },
     { option: { faults: true as unknown as "all" }, words: "faults is true" },
     { option: { maxMessageBytes: 10 }, words: "maxMessageBytes is 10" },
@@ -97,8 +103,14 @@ describe("a failed run explains itself", () => {
       option: { script: [{ fault: "rain", atMs: 1 }] as unknown as [] },
       words: 'script has {"fault":"rain","atMs":1}',
     },
-    { option: { script: [{ fault: "loss", atMs: 1 }] as unknown as [] }, words: 'script has {"fault":"loss"' },
-    { option: { script: [{ fault: "crash", node: "n1" }] as unknown as [] }, words: 'script has {"fault":"crash"' },
+    {
+      option: { script: [{ fault: "loss", atMs: 1 }] as unknown as [] },
+      words: 'script has {"fault":"loss"',
+    },
+    {
+      option: { script: [{ fault: "crash", node: "n1" }] as unknown as [] },
+      words: 'script has {"fault":"crash"',
+    },
   ])("options that cannot be are refused: $words", async ({ option, words }) => {
     await expect(simulate({ seed: 1, ...registers(), ...option })).rejects.toThrow(words);
   });

@@ -12,11 +12,14 @@ import { mutate, writeMutant } from "./mutants/mutate.ts";
 const isWhole = process.env["CI"] === "true";
 
 describe("mistakes are found", () => {
-  test.each(mutants.filter(({ isFast }) => isWhole || isFast))("a server that $name is found", async (mutant) => {
-    const finding = await hunt(mutant, { seeds: isWhole ? 2_000 : 400 });
-    expect(finding).toMatchObject({ found: true });
-    expect(finding).not.toMatchObject({ property: "unexpected stop" });
-  });
+  test.each(mutants.filter(({ isFast }) => isWhole || isFast))(
+    "a server that $name is found",
+    async (mutant) => {
+      const finding = await hunt(mutant, { seeds: isWhole ? 2_000 : 400 });
+      expect(finding).toMatchObject({ found: true });
+      expect(finding).not.toMatchObject({ property: "unexpected stop" });
+    },
+  );
 
   test("the same hunt finds nothing in the sources as they are", async () => {
     const nothing = { name: "no mistake", edits: [] };

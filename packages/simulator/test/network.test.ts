@@ -9,7 +9,13 @@ const nothing = new Uint8Array(0);
 
 function chunk(lastIncludedIndex: number, offsetBytes: number): Message {
   const header = { type: "snapshotRequest", from: "n1", to: "n2", term: 1 } as const;
-  const snapshot = { lastIncludedIndex, lastIncludedTerm: 1, configuration: nothing, sizeBytes: 20, checksum: 7 };
+  const snapshot = {
+    lastIncludedIndex,
+    lastIncludedTerm: 1,
+    configuration: nothing,
+    sizeBytes: 20,
+    checksum: 7,
+  };
   return { ...header, ...snapshot, offsetBytes, data: new Uint8Array(10) };
 }
 
@@ -65,7 +71,9 @@ describe("a message between two builds", () => {
     const read = received({ ...sent, codec: jsonCodec() }, jsonCodec());
     expect(read).toEqual({ message, incarnation: "a" });
     expect(read?.message).not.toBe(message);
-    expect(read?.message).toMatchObject({ entries: [{ data: expect.toSatisfy((bytes) => bytes === data) }] });
+    expect(read?.message).toMatchObject({
+      entries: [{ data: expect.toSatisfy((bytes) => bytes === data) }],
+    });
   });
 
   test("carries what the writer made of a command, if that is something else", () => {
@@ -78,7 +86,9 @@ describe("a message between two builds", () => {
   });
 
   test("is dropped if its reader cannot read it", () => {
-    const renaming = jsonCodec({ onWrite: ({ entries, ...fields }) => ({ ...fields, commands: entries }) });
+    const renaming = jsonCodec({
+      onWrite: ({ entries, ...fields }) => ({ ...fields, commands: entries }),
+    });
     expect(received({ ...sent, codec: renaming }, jsonCodec())).toBeUndefined();
   });
 });

@@ -6,8 +6,17 @@ const oldCopy = { fault: "oldCopy", node: "n1", generations: 1, downMs: 100, atM
 const links: readonly LinkName[] = ["n1>n2", "n2>n1", "n1>n3", "n3>n1"];
 
 /** How often an older copy was put in place, and how often it was recognised. */
-async function copiesOf(nodes: number, script: readonly TimedAction[]): Promise<readonly [number, number]> {
-  const { faults, reached } = await simulate({ seed: 1, nodes, faults: "none", script, ...registers() });
+async function copiesOf(
+  nodes: number,
+  script: readonly TimedAction[],
+): Promise<readonly [number, number]> {
+  const { faults, reached } = await simulate({
+    seed: 1,
+    nodes,
+    faults: "none",
+    script,
+    ...registers(),
+  });
   return [faults.oldCopy, Math.min(1, reached.oldCopiesRefused)];
 }
 
@@ -27,7 +36,13 @@ describe("an older copy of a disk", () => {
     ["may be forgotten by a wiped peer after it was refused", 3_200, 1],
   ])("%s", async (_title, atMs, wipes) => {
     const script = [oldCopy, { fault: "wipe", node: "n2", downMs: 100, atMs }] as const;
-    const { faults } = await simulate({ seed: 1, nodes: 5, faults: "none", script, ...registers() });
+    const { faults } = await simulate({
+      seed: 1,
+      nodes: 5,
+      faults: "none",
+      script,
+      ...registers(),
+    });
     expect(faults).toMatchObject({ oldCopy: 1, wipe: wipes });
   });
 

@@ -20,7 +20,10 @@ const share = process.env["CI"] === "true" ? 1 : 0.3;
 /** All runs of this file. */
 const everything: SimulationResult[] = [];
 
-const countsOf = ({ faults, reached }: SimulationResult): Record<string, number> => ({ ...faults, ...reached });
+const countsOf = ({ faults, reached }: SimulationResult): Record<string, number> => ({
+  ...faults,
+  ...reached,
+});
 
 const seedsOf = (first: number, count: number): readonly number[] =>
   Array.from({ length: count }, (_, position) => first + position);
@@ -34,20 +37,35 @@ describe("every property holds, and the cluster recovers", () => {
     { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
     { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
-  ] as const)("$nodes nodes, $faults faults, seeds from $first", async ({ first, count, ...options }) => {
-    const results: SimulationResult[] = [];
-    for (const seed of seedsOf(first, Math.round(share * count)))
-      results.push(await simulate({ seed, ...options, ...registers() }));
-    everything.push(...results);
-    expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(50 * results.length);
-    const verdicts = results.map(({ seed, history }) => [seed, checkHistory(history, register()).verdict]);
-    expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
-  });
+  ] as const)(
+    "$nodes nodes, $faults faults, seeds from $first",
+    async ({ first, count, ...options }) => {
+      const results: SimulationResult[] = [];
+      for (const seed of seedsOf(first, Math.round(share * count)))
+        results.push(await simulate({ seed, ...options, ...registers() }));
+      everything.push(...results);
+      expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(
+        50 * results.length,
+      );
+      const verdicts = results.map(({ seed, history }) => [
+        seed,
+        checkHistory(history, register()).verdict,
+      ]);
+      expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
+    },
+  );
 
   test("every class of faults was injected, and every rare situation came up", async () => {
     const builds = [presentBuild, { ...presentBuild, name: "another" }];
     for (const seed of seedsOf(1, 12)) {
-      const options = { seed, nodes: 5, faults: "all", durationMs: 60_000, thinkMs: 50, builds } as const;
+      const options = {
+        seed,
+        nodes: 5,
+        faults: "all",
+        durationMs: 60_000,
+        thinkMs: 50,
+        builds,
+      } as const;
       everything.push(await simulate({ ...options, ...registers() }));
     }
     for (const seed of seedsOf(20, 10)) {
@@ -91,7 +109,14 @@ test("a calm network elects once, refuses nothing for long and recovers at once"
 });
 
 test("messages that overtake each other during the recovery do not count as a fault", async () => {
-  const { reached } = await simulate({ seed: 1, nodes: 5, durationMs: 0, clients: 20, thinkMs: 1, ...registers() });
+  const { reached } = await simulate({
+    seed: 1,
+    nodes: 5,
+    durationMs: 0,
+    clients: 20,
+    thinkMs: 1,
+    ...registers(),
+  });
   expect(reached.reorderedMessages).toBe(0);
 });
 
@@ -103,6 +128,12 @@ test("a leader that takes itself out is needed until that is committed", async (
 
 test("between two slices of a large snapshot, nodes are not judged by what they have not done yet", async () => {
   const snapshots = { everyEntries: 5, retainEntries: 0, ballastBytes: 200_000 };
-  const { reached } = await simulate({ seed: 1, faults: { slowLoop: 6 }, snapshots, thinkMs: 10, ...registers() });
+  const { reached } = await simulate({
+    seed: 1,
+    faults: { slowLoop: 6 },
+    snapshots,
+    thinkMs: 10,
+    ...registers(),
+  });
   expect(reached.snapshots).toBeGreaterThan(20);
 });

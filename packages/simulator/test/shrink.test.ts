@@ -53,7 +53,9 @@ describe("a failure", () => {
   });
 
   test("prints the smaller run as a call, as a file and as a link", async () => {
-    const failure = await failureOf(simulate({ seed: 5, playgroundUrl: "https://example.org/play", ...options }));
+    const failure = await failureOf(
+      simulate({ seed: 5, playgroundUrl: "https://example.org/play", ...options }),
+    );
     expect(failure.message).toContain("A smaller run that fails alike");
     expect(failure.message).toContain("  script: [");
     const [link = ""] = /https:\/\/example\.org\/play#v1\.[\w-]+/.exec(failure.message) ?? [];
@@ -107,8 +109,13 @@ describe("a scenario", () => {
 
   test("is not read from a link that unpacks to more than a scenario can be", async () => {
     const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
-    const script = Array.from({ length: 40_000 }, () => ({ fault: "crash", node: "n1", downMs: 1, atMs: 1 }) as const);
-    await expect(readPlaygroundLink(await playgroundLink({ ...settings, script }))).rejects.toThrow("damaged");
+    const script = Array.from(
+      { length: 40_000 },
+      () => ({ fault: "crash", node: "n1", downMs: 1, atMs: 1 }) as const,
+    );
+    await expect(readPlaygroundLink(await playgroundLink({ ...settings, script }))).rejects.toThrow(
+      "damaged",
+    );
   });
 
   test("is the same after a journey through text and link", async () => {

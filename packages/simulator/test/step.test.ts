@@ -2,7 +2,9 @@
 import { describe, expect, test } from "vitest";
 import { registers, simulate, SimulationFailure, type SimulationStep } from "../src/index.ts";
 
-async function stepsOf(options: Partial<Parameters<typeof simulate>[0]>): Promise<readonly SimulationStep[]> {
+async function stepsOf(
+  options: Partial<Parameters<typeof simulate>[0]>,
+): Promise<readonly SimulationStep[]> {
   const steps: SimulationStep[] = [];
   await simulate({
     seed: 1,
@@ -16,16 +18,21 @@ async function stepsOf(options: Partial<Parameters<typeof simulate>[0]>): Promis
 }
 
 describe("a watched run", () => {
-  test.each([2, 3, 4, 5])("has the same trace as one that nobody watches: seed %i", async (seed) => {
-    const options = { seed, nodes: 5, faults: "swarm", ...registers() } as const;
-    const alone = await simulate(options);
-    const watched = await simulate({ ...options, onStep: () => undefined });
-    expect(watched.traceHash).toBe(alone.traceHash);
-  });
+  test.each([2, 3, 4, 5])(
+    "has the same trace as one that nobody watches: seed %i",
+    async (seed) => {
+      const options = { seed, nodes: 5, faults: "swarm", ...registers() } as const;
+      const alone = await simulate(options);
+      const watched = await simulate({ ...options, onStep: () => undefined });
+      expect(watched.traceHash).toBe(alone.traceHash);
+    },
+  );
 
   test("begins with the start of every node and goes on in the order of time", async () => {
     const steps = await stepsOf({ nodes: 3 });
-    expect(steps[0]?.events).toMatchObject(["n1", "n2", "n3"].map((nodeId) => ({ type: "start", nodeId })));
+    expect(steps[0]?.events).toMatchObject(
+      ["n1", "n2", "n3"].map((nodeId) => ({ type: "start", nodeId })),
+    );
     const times = steps.map(({ atMs }) => atMs);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
@@ -63,24 +70,39 @@ describe("a watched run", () => {
 
   test("shows no further crash of a node that is down after a start under another cluster's name", async () => {
     const misnamed = { fault: "wrongCluster", node: "n2", atMs: 1990 } as const;
-    const steps = await stepsOf({ script: [misnamed, { fault: "crash", node: "n2", downMs: 500, atMs: 1999 }] });
+    const steps = await stepsOf({
+      script: [misnamed, { fault: "crash", node: "n2", downMs: 500, atMs: 1999 }],
+    });
     const crashes = steps.filter(({ events }) => events.some(({ type }) => type === "crash"));
     expect(crashes.map(({ atMs }) => atMs)).toEqual([1990, 1999]);
   });
 
   test("keeps the view of a node that has not changed", async () => {
     const steps = await stepsOf({});
-    const pairs = steps.slice(1).map(({ nodes }, position) => ({ nodes, before: steps[position]?.nodes ?? [] }));
-    const unchanged = pairs.filter(({ nodes, before }) => nodes.some((node, place) => node === before[place]));
+    const pairs = steps
+      .slice(1)
+      .map(({ nodes }, position) => ({ nodes, before: steps[position]?.nodes ?? [] }));
+    const unchanged = pairs.filter(({ nodes, before }) =>
+      nodes.some((node, place) => node === before[place]),
+    );
     expect(unchanged.length).toBeGreaterThan(pairs.length / 2);
   });
 
   test("is not watched while it is made smaller", async () => {
     let steps = 0;
     const script = [{ fault: "crashAll", downMs: { n1: 9, n2: 9, n3: 9 }, atMs: 990 }] as const;
-    const options = { seed: 1, durationMs: 1000, recoveryMs: 10, faults: "none", script, ...registers() } as const;
+    const options = {
+      seed: 1,
+      durationMs: 1000,
+      recoveryMs: 10,
+      faults: "none",
+      script,
+      ...registers(),
+    } as const;
     const failed = (shrinkRuns: number) =>
-      simulate({ ...options, shrinkRuns, onStep: () => (steps += 1) }).catch((error: unknown) => error);
+      simulate({ ...options, shrinkRuns, onStep: () => (steps += 1) }).catch(
+        (error: unknown) => error,
+      );
     expect(await failed(0)).toBeInstanceOf(SimulationFailure);
     const once = steps;
     expect(await failed(3)).toBeInstanceOf(SimulationFailure);

@@ -1,7 +1,13 @@
 // The simulated disk: first the suite that every log storage must pass, then what a crash and a failure do to it.
 import { snapshotStoreConformance, storageConformance } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
-import type { Entry, LogStorage, SnapshotReader, SnapshotStore, SnapshotWriter } from "@quorate/contracts";
+import type {
+  Entry,
+  LogStorage,
+  SnapshotReader,
+  SnapshotStore,
+  SnapshotWriter,
+} from "@quorate/contracts";
 import { Disk } from "../src/ports/disk.ts";
 import { Process } from "../src/ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../src/ports/storage.ts";
@@ -112,7 +118,9 @@ describe("the simulated disk", () => {
     expect(place.disk.decayEntries([2])).toBe(true);
     const range = { firstIndex: 1, lastIndex: 3, maxBytes: 100 };
     await expect(storage.read(range)).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
-    await expect(driven(place.world, open(place)).load()).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
+    await expect(driven(place.world, open(place)).load()).rejects.toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+    });
     await storage.compact({ index: 2, term: 1 });
     expect(await storage.read({ ...range, firstIndex: 3 })).toHaveLength(1);
   });
@@ -122,7 +130,11 @@ describe("the simulated disk", () => {
     const storage = driven(place.world, open(place));
     const snapshots = openSnapshots(place);
     await storage.write({ entries: [entry(1), entry(2)] });
-    const writer = await snapshots.create({ index: 2, term: 1, configuration: { voters: ["n1"], learners: [] } });
+    const writer = await snapshots.create({
+      index: 2,
+      term: 1,
+      configuration: { voters: ["n1"], learners: [] },
+    });
     await writer.commit();
     expect(place.disk.decaySnapshot("missing")).toBe(false);
     await storage.compact({ index: 2, term: 1 });
@@ -187,8 +199,12 @@ describe("the simulated disk", () => {
       const place = newPlace();
       const storage = driven(place.world, open(place));
       place.disk.nextFailure = kind;
-      await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({ code: "QUORATE_STORAGE_FAILED" });
-      await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({ code: "QUORATE_STORAGE_FAILED" });
+      await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({
+        code: "QUORATE_STORAGE_FAILED",
+      });
+      await expect(storage.write({ entries: [entry(1)] })).rejects.toMatchObject({
+        code: "QUORATE_STORAGE_FAILED",
+      });
       const reopened = driven(place.world, open(place));
       const { log } = await reopened.load();
       await reopened.write({ entries: [entry(log.lastIndex + 1)] });
@@ -201,10 +217,14 @@ describe("the simulated disk", () => {
     const storage = driven(place.world, open(place));
     await storage.write({ entries: [1, 2, 3, 4].map((index) => entry(index)) });
     await storage.compact({ index: 2, term: 1 });
-    expect((await storage.read({ firstIndex: 3, lastIndex: 4, maxBytes: 100 })).map(({ index }) => index)).toEqual([
-      3, 4,
-    ]);
-    await expect(storage.read({ firstIndex: 2, lastIndex: 4, maxBytes: 100 })).rejects.toMatchObject({
+    expect(
+      (await storage.read({ firstIndex: 3, lastIndex: 4, maxBytes: 100 })).map(
+        ({ index }) => index,
+      ),
+    ).toEqual([3, 4]);
+    await expect(
+      storage.read({ firstIndex: 2, lastIndex: 4, maxBytes: 100 }),
+    ).rejects.toMatchObject({
       code: "QUORATE_OUT_OF_RANGE",
     });
     await storage.compact({ index: 4, term: 7 });

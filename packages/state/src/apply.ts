@@ -12,14 +12,25 @@ import { answered, type CallResult, refused } from "./result.ts";
 import type { Watches } from "./watches.ts";
 
 /** A command that threw an error, which is a defect of the command. */
-export type CommandFailure = { readonly path: string; readonly index: number; readonly error: unknown };
+export type CommandFailure = {
+  readonly path: string;
+  readonly index: number;
+  readonly error: unknown;
+};
 
 /** Receives what happens while entries are applied. None of it may influence the result. */
-export type ApplyObserver = { readonly onCommandFailed: (failure: CommandFailure) => void; readonly watches: Watches };
+export type ApplyObserver = {
+  readonly onCommandFailed: (failure: CommandFailure) => void;
+  readonly watches: Watches;
+};
 
 type CallEntry = Extract<Entry, { type: "call" | "batch" }>;
 /** Where a command runs. `copier` copies its answer. */
-type Scope = { readonly contents: Contents; readonly observer: ApplyObserver; readonly copier: DataCopier };
+type Scope = {
+  readonly contents: Contents;
+  readonly observer: ApplyObserver;
+  readonly copier: DataCopier;
+};
 
 /** The answers of a batch are encoded at once. */
 const batchCopier = new DataCopier({ freezes: false });
@@ -49,7 +60,9 @@ export function applyEntry(
       return refused(contents, "QUORATE_BUSY", { maxSessions: answers.limits.maxSessions });
     case "keepSession": {
       const isOpen = answers.use(entry.session, entry.acknowledgedBelow, now) !== undefined;
-      return isOpen ? answered(contents) : refused(contents, "QUORATE_SESSION_UNKNOWN", { session: entry.session });
+      return isOpen
+        ? answered(contents)
+        : refused(contents, "QUORATE_SESSION_UNKNOWN", { session: entry.session });
     }
     case "closeSession":
       if (answers.close(entry.session)) return answered(contents);
@@ -99,7 +112,8 @@ function applyCall(contents: Contents, entry: CallEntry, observer: ApplyObserver
   if (known !== undefined) return known;
   const result = runAll(contents, entry, observer);
   // Of a single call, the latest copy is the answer, or the facts of the refusal.
-  const bytes = result.type === "answered" && result.answer instanceof Uint8Array ? result.answer : undefined;
+  const bytes =
+    result.type === "answered" && result.answer instanceof Uint8Array ? result.answer : undefined;
   answers.keep(call, { result, sizeBytes: bytes?.length ?? journal.copier.sizeBytes });
   return result;
 }
@@ -110,7 +124,8 @@ function requestOf(entry: CallEntry): HashParts {
 }
 
 function runAll(contents: Contents, entry: CallEntry, observer: ApplyObserver): CallResult {
-  if (entry.type === "call") return run(entry, { contents, observer, copier: contents.journal.copier });
+  if (entry.type === "call")
+    return run(entry, { contents, observer, copier: contents.journal.copier });
   const scope = { contents, observer, copier: batchCopier };
   const results = runBatch(entry.calls, contents, (call) => run(call, scope));
   return answered(contents, results);
@@ -125,7 +140,8 @@ function run({ path, input }: Call, { contents, observer, copier }: Scope): Call
   journal.begin();
   try {
     const returned = invoke(command, input, contents.contextOf(command.definition));
-    if (isRefusal(returned)) result = refused(contents, returned.code, copier.copyOptional(returned.facts));
+    if (isRefusal(returned))
+      result = refused(contents, returned.code, copier.copyOptional(returned.facts));
     else result = answered(contents, copier.copyOptional(returned));
   } catch (error) {
     if (isExhausted(error)) throw exhausted(path, error);
@@ -143,7 +159,11 @@ function run({ path, input }: Call, { contents, observer, copier }: Scope): Call
 }
 
 /** Returns what the command returns, or the refusal that it throws. */
-function invoke({ run: command, tables }: BoundFunction, input: unknown, context: Context): unknown {
+function invoke(
+  { run: command, tables }: BoundFunction,
+  input: unknown,
+  context: Context,
+): unknown {
   try {
     return command(tables, input, context);
   } catch (error) {
@@ -154,7 +174,11 @@ function invoke({ run: command, tables }: BoundFunction, input: unknown, context
 
 /** Stack and memory end earlier on one server than on another, so the command may succeed elsewhere. */
 function isExhausted(error: unknown): boolean {
-  return error instanceof Error && /^(Range|Internal)Error$/.test(error.name) && exhaustion.test(error.message);
+  return (
+    error instanceof Error &&
+    /^(Range|Internal)Error$/.test(error.name) &&
+    exhaustion.test(error.message)
+  );
 }
 
 function exhausted(path: string, cause: unknown): QuorateError {

@@ -33,12 +33,18 @@ export function batchCaller<S, Options>(
 }
 
 /** Runs the calls of a batch in order. Returns the answer of its entry. */
-export function runBatch(calls: readonly Call[], place: Place, run: (call: Call) => CallResult): Uint8Array {
+export function runBatch(
+  calls: readonly Call[],
+  place: Place,
+  run: (call: Call) => CallResult,
+): Uint8Array {
   // An error that stopped another node of this process may have left results behind.
   if (writer.length > 0) writer.take();
   for (const call of calls) {
     const isFull = writer.length >= MAX_RESULT_BYTES;
-    const result = isFull ? refused(place, "QUORATE_BATCH_FULL", { maxBytes: MAX_RESULT_BYTES }) : run(call);
+    const result = isFull
+      ? refused(place, "QUORATE_BATCH_FULL", { maxBytes: MAX_RESULT_BYTES })
+      : run(call);
     writer.value(result.type === "refused" ? result.code : undefined);
     writer.value(result.type === "refused" ? result.facts : result.answer);
   }
@@ -63,10 +69,17 @@ function checkedCalls(calls: unknown): readonly Call[] {
     throw new QuorateError({ code, message, hint: "split it into several batches" });
   }
   if (list.every(isCall)) return list;
-  const message = "batch requires a function that returns an array of calls, made with its parameter";
-  throw new QuorateError({ code, message, hint: "write batch((call) => [call.counters.add(input), …])" });
+  const message =
+    "batch requires a function that returns an array of calls, made with its parameter";
+  throw new QuorateError({
+    code,
+    message,
+    hint: "write batch((call) => [call.counters.add(input), …])",
+  });
 }
 
 function isCall(call: unknown): call is Call {
-  return typeof call === "object" && call !== null && "path" in call && typeof call.path === "string";
+  return (
+    typeof call === "object" && call !== null && "path" in call && typeof call.path === "string"
+  );
 }

@@ -47,7 +47,8 @@ export class CallerSession {
     // The place of an older call may belong to another one by now.
     if (sequence < this.#oldest) return;
     this.#isWaiting[sequence % this.#maxInFlight] = false;
-    while (this.#oldest < this.#next && !this.#isWaiting[this.#oldest % this.#maxInFlight]) this.#oldest += 1;
+    while (this.#oldest < this.#next && !this.#isWaiting[this.#oldest % this.#maxInFlight])
+      this.#oldest += 1;
   }
 
   /** Returns the entry that keeps an idle session, to be sent several times within `sessionTimeoutMs`. */

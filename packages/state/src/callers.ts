@@ -7,10 +7,16 @@ import { definitionShape } from "./definition.ts";
 import type { Call } from "./entry.ts";
 
 /** Carries a call out. */
-export type Invoke<Options, Result = Promise<unknown>> = (call: Call, options: Options | undefined) => Result;
+export type Invoke<Options, Result = Promise<unknown>> = (
+  call: Call,
+  options: Options | undefined,
+) => Result;
 
 /** Returns the commands of a state as functions. */
-export function commandCallers<S extends State, Options>(state: S, invoke: Invoke<Options>): Calls<S, Options> {
+export function commandCallers<S extends State, Options>(
+  state: S,
+  invoke: Invoke<Options>,
+): Calls<S, Options> {
   return callers(state, "commands", invoke) as Calls<S, Options>; // of the same names and functions
 }
 
@@ -20,7 +26,10 @@ export function commandPlanners<S extends State>(state: S): PlannedCalls<S> {
 }
 
 /** Returns the queries of a state as functions. */
-export function queryCallers<S extends State, Options>(state: S, invoke: Invoke<Options>): Reads<S, Options> {
+export function queryCallers<S extends State, Options>(
+  state: S,
+  invoke: Invoke<Options>,
+): Reads<S, Options> {
   return callers(state, "queries", invoke) as Reads<S, Options>; // of the same names and functions
 }
 
@@ -32,13 +41,20 @@ export function queryWatchers<S extends State>(
   return callers(state, "queries", invoke) as Watches<S>; // of the same names and functions
 }
 
-function callers<Options>(state: State, kind: "commands" | "queries", invoke: Invoke<Options, unknown>): unknown {
+function callers<Options>(
+  state: State,
+  kind: "commands" | "queries",
+  invoke: Invoke<Options, unknown>,
+): unknown {
   checkArgument(shape.recordOf(definitionShape), "state", state);
   checkArgument(shape.callback, "invoke", invoke);
   const definitions = Object.entries(state).map(([name, definition]) => {
     const functions = Object.keys(definition[kind]).map((each) => {
       const path = `${name}.${each}`;
-      return [each, (input?: unknown, options?: Options) => invoke({ path, input }, options)] as const;
+      return [
+        each,
+        (input?: unknown, options?: Options) => invoke({ path, input }, options),
+      ] as const;
     });
     return [name, Object.fromEntries(functions)] as const;
   });

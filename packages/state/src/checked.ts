@@ -41,9 +41,14 @@ export function checked<T, Result extends Answer, S extends StandardSchema>(
   // The last parameter is never passed. It carries the type that callers give, where the schema has defaults.
 ): (tables: T, input: SchemaOutput<S>, context: Context, schema?: S) => Result {
   // Some libraries make schemas that are functions.
-  checkArgument(shape.port("a Standard Schema", "validate"), 'schema["~standard"]', schema?.["~standard"]);
+  checkArgument(
+    shape.port("a Standard Schema", "validate"),
+    'schema["~standard"]',
+    schema?.["~standard"],
+  );
   checkArgument(shape.callback, "command", command);
-  const run = (tables: T, input: SchemaOutput<S>, context: Context) => command(tables, input, context);
+  const run = (tables: T, input: SchemaOutput<S>, context: Context) =>
+    command(tables, input, context);
   schemas.set(run, schema);
   return run;
 }
@@ -58,7 +63,11 @@ export function hasSchema(command: object): boolean {
  *
  * Throws `QUORATE_INPUT_INVALID` with the places and reasons that the schema names.
  */
-export function checkInput(path: string, command: object, input: Data | undefined): Data | undefined {
+export function checkInput(
+  path: string,
+  command: object,
+  input: Data | undefined,
+): Data | undefined {
   const schema = schemas.get(command);
   if (schema === undefined) return input;
   const result = schema["~standard"].validate(input);

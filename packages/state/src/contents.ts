@@ -72,7 +72,8 @@ export class Contents {
         inForce.add(path);
       }
       const known = this.#state[name]?.version ?? version;
-      if (version > known) throw versionUnknown(`version ${version} of "${name}" (this program has version ${known})`);
+      if (version > known)
+        throw versionUnknown(`version ${version} of "${name}" (this program has version ${known})`);
     }
     this.#rules = rules;
     this.#inForce = inForce;
@@ -107,10 +108,14 @@ export class Contents {
 
   #bind(kind: "commands" | "queries"): ReadonlyMap<string, BoundFunction> {
     const bound = new Map<string, BoundFunction>();
-    for (const [definition, { tables: declared, [kind]: functions }] of Object.entries(this.#state)) {
+    for (const [definition, { tables: declared, [kind]: functions }] of Object.entries(
+      this.#state,
+    )) {
       const tables = this.#open(declared);
       // The definition has checked these types: its functions get the tables that it names, and the input that callers give.
-      for (const [name, run] of Object.entries(functions as Readonly<Record<string, BoundFunction["run"]>>)) {
+      for (const [name, run] of Object.entries(
+        functions as Readonly<Record<string, BoundFunction["run"]>>,
+      )) {
         bound.set(interned(`${definition}.${name}`), { run, tables, definition });
       }
     }
@@ -130,11 +135,17 @@ export class Contents {
 /** Throws `QUORATE_STATE_INVALID` unless the state consists of definitions, and the names of tables, commands and queries are unambiguous. */
 export function checkState(state: State): void {
   const hint = "name each definition, as in { counters: defineState(…) }";
-  check(shape.recordOf(definitionShape), { name: "state", value: state, hint, code: "QUORATE_STATE_INVALID" });
+  check(shape.recordOf(definitionShape), {
+    name: "state",
+    value: state,
+    hint,
+    code: "QUORATE_STATE_INVALID",
+  });
   const owners = new Map<string, Tables[string]>();
   for (const [name, { tables, commands, queries }] of Object.entries(state)) {
     for (const each of [name, ...Object.keys(commands), ...Object.keys(queries)]) {
-      if (each === "" || each.includes(".")) throw invalid(`"${each}" in definition "${name}" is empty or has a dot`);
+      if (each === "" || each.includes("."))
+        throw invalid(`"${each}" in definition "${name}" is empty or has a dot`);
     }
     for (const table of Object.values(tables)) {
       const owner = owners.get(table.name) ?? table;

@@ -66,7 +66,9 @@ export class DataHash {
 
   /** 16 hexadecimal digits. */
   toString(): string {
-    return [this.#high, this.#low].map((part) => (part >>> 0).toString(16).padStart(8, "0")).join("");
+    return [this.#high, this.#low]
+      .map((part) => (part >>> 0).toString(16).padStart(8, "0"))
+      .join("");
   }
 
   /** Folds in a number of 32 bits. */
@@ -88,7 +90,9 @@ export class DataHash {
     }
     this.#high = high;
     this.#low = low;
-    this.add(text.length % 2 === 0 ? text.length : text.length | (text.charCodeAt(text.length - 1) << 16));
+    this.add(
+      text.length % 2 === 0 ? text.length : text.length | (text.charCodeAt(text.length - 1) << 16),
+    );
   }
 
   /** Folds in a value. Objects that differ only in the order of their members are equal. */
@@ -122,7 +126,10 @@ export class DataHash {
     if (value === null) return this.add(kind.null);
     if (value instanceof Uint8Array) {
       this.add(kind.bytes);
-      return this.#addBytes(new DataView(value.buffer, value.byteOffset, value.length), value.length);
+      return this.#addBytes(
+        new DataView(value.buffer, value.byteOffset, value.length),
+        value.length,
+      );
     }
     if (Array.isArray(value)) {
       this.add(kind.array);
@@ -258,7 +265,11 @@ export class HashHistory {
     const from = Math.max(index - INTERVAL, this.#lastIndex - this.#entryHashes.length) + 1;
     return Array.from({ length: index + 2 - from }, (_, at) => {
       const slot = (this.#written - 1 - (this.#lastIndex - from - at)) % MAX_ENTRIES;
-      return { index: from + at, hash: this.#entryHashes[slot] ?? 0, command: this.#commands[slot] };
+      return {
+        index: from + at,
+        hash: this.#entryHashes[slot] ?? 0,
+        command: this.#commands[slot],
+      };
     });
   }
 }

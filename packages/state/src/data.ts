@@ -72,7 +72,8 @@ export class DataCopier {
         this.sizeBytes += NUMBER_BYTES;
         return value;
       case "bigint":
-        if (BigInt.asIntN(64, value) !== value) throw this.#invalid("a bigint of more than 64 bits", depth);
+        if (BigInt.asIntN(64, value) !== value)
+          throw this.#invalid("a bigint of more than 64 bits", depth);
         this.sizeBytes += HEADER_BYTES;
         return value;
       case "object":
@@ -84,7 +85,8 @@ export class DataCopier {
 
   #copyObject(value: object | null, depth: number): Data {
     if (value === null) return null;
-    if (depth >= maxDataDepth) throw this.#invalid(`more than ${maxDataDepth} levels of nesting`, depth);
+    if (depth >= maxDataDepth)
+      throw this.#invalid(`more than ${maxDataDepth} levels of nesting`, depth);
     this.#grow(HEADER_BYTES, depth);
     if (value instanceof Uint8Array) {
       this.#grow(value.byteLength, depth);
@@ -101,7 +103,11 @@ export class DataCopier {
     }
     const prototype: unknown = Object.getPrototypeOf(value);
     // The prototype of plain objects has none itself, also if they come from another realm.
-    if (prototype !== Object.prototype && prototype !== null && Object.getPrototypeOf(prototype) !== null) {
+    if (
+      prototype !== Object.prototype &&
+      prototype !== null &&
+      Object.getPrototypeOf(prototype) !== null
+    ) {
       throw this.#invalid(`an instance of ${value.constructor.name}`, depth);
     }
     const copy: Record<string, Data> = {};
@@ -118,14 +124,16 @@ export class DataCopier {
 
   #name(name: string, depth: number): void {
     const isShort = name.length < checkedNames.length;
-    if (isShort && checkedNames[name.length] === name) return this.#grow(HEADER_BYTES + name.length, depth);
+    if (isShort && checkedNames[name.length] === name)
+      return this.#grow(HEADER_BYTES + name.length, depth);
     this.#copy(name, depth);
     if (isShort) checkedNames[name.length] = name;
   }
 
   #grow(bytes: number, depth: number): void {
     this.sizeBytes += bytes;
-    if (this.sizeBytes > maxDataBytes) throw this.#invalid(`more than ${maxDataBytes} bytes`, depth);
+    if (this.sizeBytes > maxDataBytes)
+      throw this.#invalid(`more than ${maxDataBytes} bytes`, depth);
   }
 
   #invalid(found: string, depth: number): QuorateError {
@@ -142,18 +150,30 @@ export class DataCopier {
 /** Returns true if both values hold the same data, whatever the order of their members. */
 export function isSameData(one: Data | undefined, other: Data | undefined): boolean {
   if (one === other) return true;
-  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
-  if (Array.isArray(one) !== Array.isArray(other) || one instanceof Uint8Array !== other instanceof Uint8Array)
+  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null)
+    return false;
+  if (
+    Array.isArray(one) !== Array.isArray(other) ||
+    one instanceof Uint8Array !== other instanceof Uint8Array
+  )
     return false;
   const [members, others] = [Object.entries(one), new Map(Object.entries(other))];
   if (members.length !== others.size) return false;
-  return members.every(([name, member]) => others.has(name) && isSameData(member, others.get(name)));
+  return members.every(
+    ([name, member]) => others.has(name) && isSameData(member, others.get(name)),
+  );
 }
 
 /** Assigns a member, also one named `__proto__`, which an assignment would take for the prototype. */
 export function setMember(target: Record<string, Data>, name: string, value: Data): void {
   if (name !== "__proto__") target[name] = value;
-  else Object.defineProperty(target, name, { value, enumerable: true, configurable: true, writable: true });
+  else
+    Object.defineProperty(target, name, {
+      value,
+      enumerable: true,
+      configurable: true,
+      writable: true,
+    });
 }
 
 /**

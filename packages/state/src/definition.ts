@@ -42,10 +42,16 @@ type CommandsOf<T extends Tables> = {
 type QueriesOf<T extends Tables> = {
   readonly [name: string]: (tables: ReadableTables<T>, input: never, context: Context) => Answer;
 };
-type Functions = { readonly [name: string]: (tables: never, input: never, context: Context) => unknown };
+type Functions = {
+  readonly [name: string]: (tables: never, input: never, context: Context) => unknown;
+};
 
 /** Tables, commands and queries that belong together. */
-export type Definition<T extends Tables = Tables, C extends Functions = Functions, Q extends Functions = Functions> = {
+export type Definition<
+  T extends Tables = Tables,
+  C extends Functions = Functions,
+  Q extends Functions = Functions,
+> = {
   readonly tables: T;
   readonly commands: C;
   readonly queries: Q;
@@ -82,7 +88,11 @@ export type State = { readonly [name: string]: Definition };
  *   queries: { get: ({ counters }, name: string) => counters.get(name) },
  * });
  */
-export function defineState<const T extends Tables, C extends CommandsOf<T>, Q extends QueriesOf<T>>(definition: {
+export function defineState<
+  const T extends Tables,
+  C extends CommandsOf<T>,
+  Q extends QueriesOf<T>,
+>(definition: {
   readonly tables: T;
   readonly commands: C;
   readonly queries: Q;
@@ -90,12 +100,27 @@ export function defineState<const T extends Tables, C extends CommandsOf<T>, Q e
   readonly adminCommands?: readonly string[];
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
-  check(definitionShape, { name: "", value: definition, hint: "pass { tables, commands, queries } to defineState" });
-  const { tables, commands, queries, version = 1, adminCommands = [], onRestore = () => {} } = definition;
+  check(definitionShape, {
+    name: "",
+    value: definition,
+    hint: "pass { tables, commands, queries } to defineState",
+  });
+  const {
+    tables,
+    commands,
+    queries,
+    version = 1,
+    adminCommands = [],
+    onRestore = () => {},
+  } = definition;
   const hint = "raise the version of a definition by one";
   check(shape.wholeNumber({ from: 1 }), { name: "version", value: version, hint });
   const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
-  check(commandNames, { name: "adminCommands", value: adminCommands, hint: "name commands of this definition" });
+  check(commandNames, {
+    name: "adminCommands",
+    value: adminCommands,
+    hint: "name commands of this definition",
+  });
   return Object.freeze({ tables, commands, queries, version, adminCommands, onRestore });
 }
 
@@ -107,7 +132,12 @@ export const definitionShape: shape.Shape = shape.object({
 });
 
 type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;
-type InputOf<F> = F extends (tables: never, input: never, context: never, schema?: infer Schema) => unknown
+type InputOf<F> = F extends (
+  tables: never,
+  input: never,
+  context: never,
+  schema?: infer Schema,
+) => unknown
   ? Schema extends StandardSchema
     ? NonNullable<Schema["~standard"]["types"]>["input"]
     : F extends (tables: never, ...others: infer Others) => unknown
@@ -141,7 +171,9 @@ export type PlannedCall<Result = unknown> = Call & { readonly answer?: readonly 
 /** The commands of a state as functions that return calls for a batch. They send nothing. */
 export type PlannedCalls<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
-    ? { readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<AnswerOf<C[Command]>>> }
+    ? {
+        readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<AnswerOf<C[Command]>>>;
+      }
     : never;
 };
 
@@ -157,7 +189,9 @@ export type PlannedCalls<S> = {
 export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
   plan: (call: PlannedCalls<S>) => Planned,
   options?: Options,
-) => Promise<{ -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["answer"]>[0]> }>;
+) => Promise<{
+  -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["answer"]>[0]>;
+}>;
 
 /** The queries of a state as functions for callers. */
 export type Reads<S, Options> = {
@@ -169,6 +203,12 @@ export type Reads<S, Options> = {
 /** The queries of a state as functions that return every new answer. */
 export type Watches<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
-    ? { readonly [Query in keyof Q]: Caller<Q[Query], WatchOptions, AsyncIterableIterator<AnswerOf<Q[Query]>>> }
+    ? {
+        readonly [Query in keyof Q]: Caller<
+          Q[Query],
+          WatchOptions,
+          AsyncIterableIterator<AnswerOf<Q[Query]>>
+        >;
+      }
     : never;
 };

@@ -13,7 +13,9 @@ const SHORT_TEXT = 32;
 const INITIAL_BYTES = 1024;
 const pool = new BytePool();
 /** A list for each length of short text. */
-const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) => Array.from({ length }, () => 0));
+const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) =>
+  Array.from({ length }, () => 0),
+);
 const RECENT_NAMES = 256;
 const recentNames: string[] = Array.from({ length: RECENT_NAMES }, () => "");
 /** The bytes of those names, `SHORT_TEXT` for each: comparing bytes is faster than `charCodeAt`. */
@@ -194,8 +196,11 @@ export class DataReader {
   name(): string {
     const start = this.#offset + 1;
     const length = (this.#bytes[this.#offset] ?? 0) - SHORT_TEXT_TAG;
-    if (length < 1 || length >= SHORT_TEXT || start + length > this.#bytes.length) return this.text();
-    const place = ((this.#bytes[start] ?? 0) * 7 + (this.#bytes[start + length - 1] ?? 0) + length * 31) % RECENT_NAMES;
+    if (length < 1 || length >= SHORT_TEXT || start + length > this.#bytes.length)
+      return this.text();
+    const place =
+      ((this.#bytes[start] ?? 0) * 7 + (this.#bytes[start + length - 1] ?? 0) + length * 31) %
+      RECENT_NAMES;
     const recent = recentNames[place] ?? "";
     if (recent.length === length && this.#isNext(place, length)) {
       this.#offset = start + length;
@@ -205,7 +210,8 @@ export class DataReader {
     // Only ASCII is as long as its bytes, which the comparison above relies on.
     if (name.length !== length) return name;
     recentNames[place] = interned(name);
-    for (let at = 0; at < length; at += 1) recentBytes[place * SHORT_TEXT + at] = name.charCodeAt(at);
+    for (let at = 0; at < length; at += 1)
+      recentBytes[place * SHORT_TEXT + at] = name.charCodeAt(at);
     return name;
   }
 
@@ -275,7 +281,8 @@ export class DataReader {
 
   /** Call last: bytes that belong to no value are as wrong as missing ones. */
   end(): void {
-    if (this.#offset !== this.#bytes.length) this.fail(`${this.#bytes.length - this.#offset} bytes too many`);
+    if (this.#offset !== this.#bytes.length)
+      this.fail(`${this.#bytes.length - this.#offset} bytes too many`);
   }
 
   #object(count: number, depth: number): Data {
@@ -316,7 +323,8 @@ export class DataReader {
   #isNext(place: number, length: number): boolean {
     const bytes = this.#bytes;
     const start = this.#offset + 1;
-    for (let at = 0; at < length; at += 1) if (recentBytes[place * SHORT_TEXT + at] !== bytes[start + at]) return false;
+    for (let at = 0; at < length; at += 1)
+      if (recentBytes[place * SHORT_TEXT + at] !== bytes[start + at]) return false;
     return true;
   }
 

@@ -38,18 +38,35 @@ export const maxBatchCalls = 1000;
 /** An entry of the log. */
 export type Entry =
   | ({ readonly type: "call"; readonly name: CallName | undefined } & LoggedCall)
-  | { readonly type: "batch"; readonly name: CallName | undefined; readonly calls: readonly LoggedCall[] }
+  | {
+      readonly type: "batch";
+      readonly name: CallName | undefined;
+      readonly calls: readonly LoggedCall[];
+    }
   | { readonly type: "openSession" }
   | { readonly type: "keepSession"; readonly session: number; readonly acknowledgedBelow: number }
   | { readonly type: "closeSession"; readonly session: number }
   | { readonly type: "restore"; readonly restoredAt: number }
   /** Facts that the leader adds: the time, and now and then the rules. */
-  | { readonly type: "conditions"; readonly now: number; readonly termMs: number; readonly rules: Data | undefined };
+  | {
+      readonly type: "conditions";
+      readonly now: number;
+      readonly termMs: number;
+      readonly rules: Data | undefined;
+    };
 
 type PathFilter = (path: string) => boolean;
 const everyPath: PathFilter = () => true;
 
-const kind = { call: 0x11, sessionCall: 0x12, keyedCall: 0x13, open: 0x14, keep: 0x15, close: 0x16, conditions: 0x17 };
+const kind = {
+  call: 0x11,
+  sessionCall: 0x12,
+  keyedCall: 0x13,
+  open: 0x14,
+  keep: 0x15,
+  close: 0x16,
+  conditions: 0x17,
+};
 const RESTORE = 0x18;
 /** Added to the kind of a call, it gives the kind of a batch with such a name. */
 const BATCH = 8;
@@ -62,7 +79,9 @@ const callShape = shape.is(
 );
 const nameShape = shape.is(
   "the name of a call",
-  (name) => name === undefined || (typeof name === "object" && name !== null && ("session" in name || "key" in name)),
+  (name) =>
+    name === undefined ||
+    (typeof name === "object" && name !== null && ("session" in name || "key" in name)),
 );
 
 /** Returns the bytes of a call, or of a batch of calls. Without a name, a repetition takes effect again. Throws `QUORATE_DATA_INVALID`. */
@@ -113,7 +132,9 @@ export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
 /** Returns a call that later changes of the given input do not affect. Throws `QUORATE_DATA_INVALID`. */
 export function copyCall(call: Call): Call {
   checkArgument(callShape, "call", call);
-  return typeof call.input === "object" ? { path: call.path, input: transientData(call.input) } : call;
+  return typeof call.input === "object"
+    ? { path: call.path, input: transientData(call.input) }
+    : call;
 }
 
 /** Like `copyCall`, for a call or a batch, and also checks inputs that need no copy. Throws `QUORATE_DATA_INVALID`. */
@@ -145,7 +166,10 @@ export function encodeCloseSession(session: number): Uint8Array {
 }
 
 /** Returns the bytes of the facts that a leader adds to the log. */
-export function encodeConditions({ now, termMs }: { now: number; termMs: number }, rules?: Data): Uint8Array {
+export function encodeConditions(
+  { now, termMs }: { now: number; termMs: number },
+  rules?: Data,
+): Uint8Array {
   return encodeEntry(kind.conditions, now, termMs, rules);
 }
 
@@ -167,7 +191,10 @@ function encodeEntry(first: number, ...values: readonly (Data | undefined)[]): U
  *
  * @param needsInput Selects commands by their path. The inputs of other commands are checked, but left undefined.
  */
-export function decodeEntry(bytes: Uint8Array, needsInput: PathFilter = everyPath): Entry | undefined {
+export function decodeEntry(
+  bytes: Uint8Array,
+  needsInput: PathFilter = everyPath,
+): Entry | undefined {
   const reader = new DataReader(bytes);
   const entry = readEntry(reader, needsInput);
   if (entry !== undefined) reader.end();
@@ -185,7 +212,11 @@ function readEntry(reader: DataReader, needsInput: PathFilter): Entry | undefine
     case kind.sessionCall + BATCH: {
       const session = reader.wholeNumber(1);
       const sequence = reader.wholeNumber(1);
-      return read(reader, { session, sequence, acknowledgedBelow: reader.wholeNumber(1) }, needsInput);
+      return read(
+        reader,
+        { session, sequence, acknowledgedBelow: reader.wholeNumber(1) },
+        needsInput,
+      );
     }
     case kind.keyedCall:
     case kind.keyedCall + BATCH:
@@ -193,15 +224,26 @@ function readEntry(reader: DataReader, needsInput: PathFilter): Entry | undefine
     case kind.open:
       return { type: "openSession" };
     case kind.keep:
-      return { type: "keepSession", session: reader.wholeNumber(1), acknowledgedBelow: reader.wholeNumber(1) };
+      return {
+        type: "keepSession",
+        session: reader.wholeNumber(1),
+        acknowledgedBelow: reader.wholeNumber(1),
+      };
     case kind.close:
       return { type: "closeSession", session: reader.wholeNumber(1) };
     case kind.conditions:
-      return { type: "conditions", now: reader.wholeNumber(0), termMs: reader.wholeNumber(0), rules: reader.value() };
+      return {
+        type: "conditions",
+        now: reader.wholeNumber(0),
+        termMs: reader.wholeNumber(0),
+        rules: reader.value(),
+      };
     case RESTORE:
       return { type: "restore", restoredAt: reader.wholeNumber(0) };
     default:
-      return first >= reserved.from && first <= reserved.to ? undefined : reader.fail(`unknown kind of entry ${first}`);
+      return first >= reserved.from && first <= reserved.to
+        ? undefined
+        : reader.fail(`unknown kind of entry ${first}`);
   }
 }
 

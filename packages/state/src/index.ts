@@ -3,7 +3,13 @@
 export { checked, type StandardSchema } from "./checked.ts";
 export type { CommandFailure } from "./apply.ts";
 export { batchCaller } from "./batch.ts";
-export { commandCallers, commandPlanners, queryCallers, queryWatchers, type Invoke } from "./callers.ts";
+export {
+  commandCallers,
+  commandPlanners,
+  queryCallers,
+  queryWatchers,
+  type Invoke,
+} from "./callers.ts";
 export { CallerSession, type NumberedCall } from "./caller-session.ts";
 export { isSameData, type Data } from "./data.ts";
 export { defineState } from "./definition.ts";
@@ -37,7 +43,14 @@ export { localState, type LocalState, type LocalStateOptions } from "./local-sta
 export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
 export { emptyQuery, ReplicatedState, TIME_STEP_MS } from "./replicated-state.ts";
 export type { ReplicatedStateOptions, StateSize } from "./replicated-state.ts";
-export { answerOf, decodeResult, encodeFailure, encodeResult, type CallResult, type Place } from "./result.ts";
+export {
+  answerOf,
+  decodeResult,
+  encodeFailure,
+  encodeResult,
+  type CallResult,
+  type Place,
+} from "./result.ts";
 export type { StateLimits } from "./rules.ts";
 export type { Watcher } from "./watches.ts";
 export { maxPageEntries, table } from "./table.ts";

@@ -64,7 +64,8 @@ export class Journal {
   /** Ends the command and restores the state before it. */
   undo(): void {
     this.#isOpen = false;
-    for (let write = this.#lastWrite; write !== undefined; write = write.previous) write.table.undo(write);
+    for (let write = this.#lastWrite; write !== undefined; write = write.previous)
+      write.table.undo(write);
     this.#lastWrite = undefined;
     this.sizeBytes = this.#sizeBefore;
     this.hash.rewind();

@@ -22,7 +22,11 @@ export type NamedCall = Place & {
 export type KeptCall = { readonly result: CallResult; readonly sizeBytes: number };
 
 /** The answer to a call with an idempotency key. */
-export type KeptKey = KeptCall & { readonly key: string; readonly request: HashParts; readonly keptUntil: number };
+export type KeptKey = KeptCall & {
+  readonly key: string;
+  readonly request: HashParts;
+  readonly keptUntil: number;
+};
 
 /** A session. */
 export type Session = {
@@ -47,8 +51,16 @@ export class KeptAnswers {
   #sizeBytes = 0;
 
   /** How much is kept, for metrics. */
-  get size(): { readonly sessions: number; readonly idempotencyKeys: number; readonly answerBytes: number } {
-    return { sessions: this.#sessions.size, idempotencyKeys: this.#keys.size, answerBytes: this.#sizeBytes };
+  get size(): {
+    readonly sessions: number;
+    readonly idempotencyKeys: number;
+    readonly answerBytes: number;
+  } {
+    return {
+      sessions: this.#sessions.size,
+      idempotencyKeys: this.#keys.size,
+      answerBytes: this.#sizeBytes,
+    };
   }
 
   /** Opens a session, whose id is the index of its entry. Returns false if there are too many. */
@@ -64,7 +76,11 @@ export class KeptAnswers {
     if (session === undefined) return undefined;
     session.usedAt = now;
     // Entries may arrive out of order: an older one acknowledges less.
-    for (; session.acknowledgedBelow < acknowledgedBelow && session.calls.size > 0; session.acknowledgedBelow += 1) {
+    for (
+      ;
+      session.acknowledgedBelow < acknowledgedBelow && session.calls.size > 0;
+      session.acknowledgedBelow += 1
+    ) {
       this.#sizeBytes -= session.calls.get(session.acknowledgedBelow)?.sizeBytes ?? 0;
       session.calls.delete(session.acknowledgedBelow);
     }
@@ -74,13 +90,17 @@ export class KeptAnswers {
 
   /** Ends a session. Returns false if it does not exist. */
   close(id: number): boolean {
-    for (const { sizeBytes } of this.#sessions.get(id)?.calls.values() ?? []) this.#sizeBytes -= sizeBytes;
+    for (const { sizeBytes } of this.#sessions.get(id)?.calls.values() ?? [])
+      this.#sizeBytes -= sizeBytes;
     return this.#sessions.delete(id);
   }
 
   /** Returns the result of a call that must not be applied: its first one if it is repeated, or a refusal. */
   recall(call: NamedCall): CallResult | undefined {
-    const known = "key" in call.name ? this.#recallKey(call.name.key, call) : this.#recallNumber(call.name, call);
+    const known =
+      "key" in call.name
+        ? this.#recallKey(call.name.key, call)
+        : this.#recallNumber(call.name, call);
     const { maxAnswerBytes } = this.limits;
     if (known !== undefined || this.#sizeBytes < maxAnswerBytes) return known;
     return refused(call, "QUORATE_BUSY", { maxAnswerBytes });
@@ -118,12 +138,14 @@ export class KeptAnswers {
 
   /** Returns everything of this moment; it stays as it is while calls go on. */
   view(): { readonly sessions: readonly SessionView[]; readonly keys: readonly KeptKey[] } {
-    const sessions = [...this.#sessions.values()].map(({ id, usedAt, acknowledgedBelow, calls }) => ({
-      id,
-      usedAt,
-      acknowledgedBelow,
-      calls: calls.entries().toSorted(([a], [b]) => a - b),
-    }));
+    const sessions = [...this.#sessions.values()].map(
+      ({ id, usedAt, acknowledgedBelow, calls }) => ({
+        id,
+        usedAt,
+        acknowledgedBelow,
+        calls: calls.entries().toSorted(([a], [b]) => a - b),
+      }),
+    );
     return { sessions, keys: this.#order.slice(this.#oldest) };
   }
 
@@ -144,11 +166,16 @@ export class KeptAnswers {
     this.#sizeBytes += kept.sizeBytes;
   }
 
-  #recallNumber(name: Extract<CallName, { session: number }>, call: NamedCall): CallResult | undefined {
+  #recallNumber(
+    name: Extract<CallName, { session: number }>,
+    call: NamedCall,
+  ): CallResult | undefined {
     const { sequence } = name;
     const session = this.use(name.session, name.acknowledgedBelow, call.now);
-    if (session === undefined) return refused(call, "QUORATE_SESSION_UNKNOWN", { session: name.session });
-    if (sequence < session.acknowledgedBelow) return refused(call, "QUORATE_ANSWER_DISCARDED", { sequence });
+    if (session === undefined)
+      return refused(call, "QUORATE_SESSION_UNKNOWN", { session: name.session });
+    if (sequence < session.acknowledgedBelow)
+      return refused(call, "QUORATE_ANSWER_DISCARDED", { sequence });
     const known = session.calls.get(sequence);
     if (known !== undefined) return { ...known.result, replayed: true };
     const { maxInFlight } = this.limits;

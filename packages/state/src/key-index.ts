@@ -18,7 +18,8 @@ export class KeyIndex<Item extends Keyed> {
     const bucket = at(this.#buckets, position);
     bucket.items.push(item);
     bucket.isSorted = false;
-    if (bucket.items.length >= MAX_BUCKET_ITEMS) this.#buckets.splice(position, 1, ...split(bucket));
+    if (bucket.items.length >= MAX_BUCKET_ITEMS)
+      this.#buckets.splice(position, 1, ...split(bucket));
   }
 
   /** Removes an item that was added. */
@@ -54,7 +55,11 @@ export class KeyIndex<Item extends Keyed> {
 function split<Item extends Keyed>({ from, items }: Bucket<Item>): readonly Bucket<Item>[] {
   const sample = items.filter((_item, position) => position % SAMPLE_STEP === 0).toSorted(byKey);
   const lower: Bucket<Item> = { from, items: [], isSorted: false };
-  const upper: Bucket<Item> = { from: at(sample, sample.length >>> 1).key, items: [], isSorted: false };
+  const upper: Bucket<Item> = {
+    from: at(sample, sample.length >>> 1).key,
+    items: [],
+    isSorted: false,
+  };
   for (const item of items) (item.key < upper.from ? lower : upper).items.push(item);
   return [lower, upper];
 }
@@ -65,6 +70,7 @@ function byKey(a: Keyed, b: Keyed): number {
 
 function at<Element>(list: readonly Element[], position: number): Element {
   const element = list[position];
-  if (element === undefined) throw new Error(`a list of ${list.length} has no position ${position}`);
+  if (element === undefined)
+    throw new Error(`a list of ${list.length} has no position ${position}`);
   return element;
 }

@@ -40,7 +40,8 @@ export class KeyTable<Item extends Chained<Item>> {
     }
     item.next = undefined;
     this.size -= 1;
-    if (this.#buckets.length > Math.max(MIN_BUCKETS, 16 * this.size)) this.#resize(this.#buckets.length / 2);
+    if (this.#buckets.length > Math.max(MIN_BUCKETS, 16 * this.size))
+      this.#resize(this.#buckets.length / 2);
   }
 
   #resize(count: number): void {

@@ -29,7 +29,10 @@ export type LocalState<S extends State> = {
  * const { call } = localState({ counters });
  * expect(await call.counters.add({ name: "hits", by: 1 })).toBe(1);
  */
-export function localState<S extends State>(state: S, given: LocalStateOptions = {}): LocalState<S> {
+export function localState<S extends State>(
+  state: S,
+  given: LocalStateOptions = {},
+): LocalState<S> {
   checkArgument(shape.object({ now: shape.optional(shape.callback) }), "options", given);
   const { now = Date.now, ...options } = given;
   const machine = new ReplicatedState(state, options);

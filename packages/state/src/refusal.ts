@@ -23,7 +23,10 @@ export type Refusal<Code extends string = string, Facts = unknown> = {
  * if (stock === 0) return refusal("OUT_OF_STOCK", { item });
  */
 export function refusal<const Code extends string>(code: Code): Refusal<Code, undefined>;
-export function refusal<const Code extends string, Facts>(code: Code, facts: Facts): Refusal<Code, Facts>;
+export function refusal<const Code extends string, Facts>(
+  code: Code,
+  facts: Facts,
+): Refusal<Code, Facts>;
 export function refusal(code: string, facts?: unknown): Refusal {
   checkArgument(shape.text, "code", code);
   return { [mark]: true, code, facts };
@@ -36,7 +39,9 @@ export function isRefusal(value: unknown): value is Refusal {
 
 /** Code and facts of a refusal, as its caller gets them. */
 export type RefusalFacts<R> =
-  R extends Refusal<infer Code, infer Facts> ? { readonly code: Code; readonly facts: Facts } : never;
+  R extends Refusal<infer Code, infer Facts>
+    ? { readonly code: Code; readonly facts: Facts }
+    : never;
 
 /** The refusals of a state's or a definition's commands. */
 export type RefusalsOf<S> = S extends { readonly commands: infer C }
@@ -56,8 +61,14 @@ export type RefusalsOf<S> = S extends { readonly commands: infer C }
  */
 export function refusalOf<S>(error: unknown): RefusalsOf<S> | undefined {
   const code = codeOf(error);
-  const details = typeof error === "object" && error !== null && "details" in error ? error.details : undefined;
-  if (code === undefined || typeof details !== "object" || details === null || !("refusal" in details))
+  const details =
+    typeof error === "object" && error !== null && "details" in error ? error.details : undefined;
+  if (
+    code === undefined ||
+    typeof details !== "object" ||
+    details === null ||
+    !("refusal" in details)
+  )
     return undefined;
   return { code, facts: details.refusal } as RefusalsOf<S>; // the type of what `refusalError` puts there
 }
@@ -73,5 +84,7 @@ export function refusalError(code: string, facts: unknown): QuorateError {
 }
 
 function describe(facts: unknown): string {
-  return JSON.stringify(facts, (_name, value: unknown) => (typeof value === "bigint" ? String(value) : value));
+  return JSON.stringify(facts, (_name, value: unknown) =>
+    typeof value === "bigint" ? String(value) : value,
+  );
 }

@@ -8,7 +8,14 @@ import { checkState, Contents } from "./contents.ts";
 import { plainData } from "./data.ts";
 import { DataHash, type EntryHash, haveSameHash, type StateHash } from "./data-hash.ts";
 import type { Context, State } from "./definition.ts";
-import { type Call, decodeCalls, decodeEntry, encodeCall, encodeConditions, type LoggedCall } from "./entry.ts";
+import {
+  type Call,
+  decodeCalls,
+  decodeEntry,
+  encodeCall,
+  encodeConditions,
+  type LoggedCall,
+} from "./entry.ts";
 import type { ReadObserver } from "./journal.ts";
 import type { CallResult } from "./result.ts";
 import { type Rules, rulesOf, type StateLimits } from "./rules.ts";
@@ -68,14 +75,20 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
 
   /** Throws `QUORATE_STATE_INVALID` for names that clash, and `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
   constructor(state: State, options: ReplicatedStateOptions = {}) {
-    checkArgument(shape.object({ onCommandFailed: shape.optional(shape.callback) }), "options", options);
+    checkArgument(
+      shape.object({ onCommandFailed: shape.optional(shape.callback) }),
+      "options",
+      options,
+    );
     const { limits, onCommandFailed = () => {} } = options;
     checkState(state);
     this.#state = state;
     this.#ownRules = rulesOf(state, limits);
     this.#observer = { onCommandFailed, watches: this.#watches };
     this.#contents = new Contents(state);
-    const withSchema = new Map([...this.#contents.commands].filter(([, { run }]) => hasSchema(run)));
+    const withSchema = new Map(
+      [...this.#contents.commands].filter(([, { run }]) => hasSchema(run)),
+    );
     this.#hasSchema = (path) => withSchema.has(path);
   }
 
@@ -119,7 +132,8 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   admit(data: Uint8Array): Uint8Array {
     // Only schemas look at inputs here.
     const entry = decodeEntry(data, this.#hasSchema);
-    if (entry === undefined || entry.type === "conditions" || entry.type === "restore") throw notACall();
+    if (entry === undefined || entry.type === "conditions" || entry.type === "restore")
+      throw notACall();
     if (entry.type === "call") {
       const call = this.#checked(entry);
       return call === entry ? data : encodeCall(call, entry.name);
@@ -129,7 +143,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     if (calls.every((call, at) => call === entry.calls[at])) return data;
     // The new bytes also need the inputs that were skipped.
     const sent = calls.every(({ path }) => this.#hasSchema(path)) ? calls : decodeCalls(data);
-    const completed = calls.map((call, at) => (this.#hasSchema(call.path) ? call : (sent[at] ?? call)));
+    const completed = calls.map((call, at) =>
+      this.#hasSchema(call.path) ? call : (sent[at] ?? call),
+    );
     return encodeCall(completed, entry.name);
   }
 
@@ -140,7 +156,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     if (command === undefined) throw unknownFunction("command", path, this.#contents.commands);
     if (!this.#contents.isInForce(path)) throw notInForce(path);
     const checkedInput = checkInput(path, command.run, input);
-    return checkedInput === input || haveSameHash(checkedInput, input) ? call : { path, input: checkedInput };
+    return checkedInput === input || haveSameHash(checkedInput, input)
+      ? call
+      : { path, input: checkedInput };
   }
 
   /**
@@ -155,13 +173,20 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     const inForce = this.#contents.rules;
     const time = Math.floor(now);
     const isRecent = time < Math.max(this.#contents.now, this.#proposedTime) + TIME_STEP_MS;
-    if (isRecent && termMs < this.#proposedTermMs + TIME_STEP_MS && inForce !== undefined) return undefined;
+    if (isRecent && termMs < this.#proposedTermMs + TIME_STEP_MS && inForce !== undefined)
+      return undefined;
     this.#proposedTermMs = Math.floor(termMs);
     this.#proposedTime = time;
     const { limits, definitions } = this.#ownRules;
-    const wanted = { limits, definitions: isUpgraded || inForce === undefined ? definitions : inForce.definitions };
+    const wanted = {
+      limits,
+      definitions: isUpgraded || inForce === undefined ? definitions : inForce.definitions,
+    };
     const isNew = inForce === undefined || !haveSameHash(wanted, inForce);
-    return encodeConditions({ now: time, termMs: this.#proposedTermMs }, isNew ? wanted : undefined);
+    return encodeConditions(
+      { now: time, termMs: this.#proposedTermMs },
+      isNew ? wanted : undefined,
+    );
   }
 
   /** Makes the time due again. Call it when the entry of `due` was rejected, and when the role of the server changes. */
@@ -190,7 +215,9 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     const hasRefused = freeBytes === journal.freeBytesAtRefusal && freeBytes < journal.sizeBytes;
     if (freeBytes <= 0 || hasRefused) return "maxStateBytes";
     // Kept answers expire with the next call, so their size is outdated in an idle cluster.
-    return answers.size.answerBytes >= maxAnswerBytes && now - this.#contents.now < 1000 ? "maxAnswerBytes" : undefined;
+    return answers.size.answerBytes >= maxAnswerBytes && now - this.#contents.now < 1000
+      ? "maxAnswerBytes"
+      : undefined;
   }
 
   /** Identifies the versions and commands of this program: 16 hexadecimal digits that are equal on servers with the same ones. */
@@ -231,7 +258,11 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
   /** How much the state holds, for metrics. */
   size(): StateSize {
     const { journal, tables, answers } = this.#contents;
-    return { bytes: journal.sizeBytes, keys: tables.reduce((sum, { size }) => sum + size, 0), ...answers.size };
+    return {
+      bytes: journal.sizeBytes,
+      keys: tables.reduce((sum, { size }) => sum + size, 0),
+      ...answers.size,
+    };
   }
 
   #query({ path, input }: Call, observer: ReadObserver | undefined): unknown {
@@ -265,7 +296,11 @@ function observed(context: Context, { onTime }: ReadObserver): Context {
   };
 }
 
-function unknownFunction(kind: "command" | "query", path: string, known: ReadonlyMap<string, unknown>): QuorateError {
+function unknownFunction(
+  kind: "command" | "query",
+  path: string,
+  known: ReadonlyMap<string, unknown>,
+): QuorateError {
   return new QuorateError({
     code: kind === "command" ? "QUORATE_COMMAND_UNKNOWN" : "QUORATE_QUERY_UNKNOWN",
     message: `there is no ${kind} ${path}; there are ${[...known.keys()].join(", ")}`,

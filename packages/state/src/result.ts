@@ -29,7 +29,10 @@ export function refused({ index, term }: Place, code: string, facts?: Data): Cal
   return { type: "refused", index, term, replayed: false, code, facts };
 }
 
-const resultShape = shape.is("a result", (result) => typeof result === "object" && result !== null && "type" in result);
+const resultShape = shape.is(
+  "a result",
+  (result) => typeof result === "object" && result !== null && "type" in result,
+);
 
 /** The first byte of a failure; those of results are smaller. */
 const FAILURE = 4;
@@ -59,9 +62,21 @@ export function answerOf(result: CallResult): unknown {
 }
 
 /** Returns the error that a caller gets for a refusal. */
-export function errorOf({ code, facts, index }: { code: string; facts: unknown; index: number }): QuorateError {
+export function errorOf({
+  code,
+  facts,
+  index,
+}: {
+  code: string;
+  facts: unknown;
+  index: number;
+}): QuorateError {
   if (!rejections.includes(code)) return refusalError(code, facts);
-  return new QuorateError({ code, message: errorCatalogue[code]?.title ?? code, details: { index, facts } });
+  return new QuorateError({
+    code,
+    message: errorCatalogue[code]?.title ?? code,
+    details: { index, facts },
+  });
 }
 
 /** Returns the bytes of a result, for a caller on another machine. */
@@ -72,7 +87,9 @@ export function encodeResult(result: CallResult): Uint8Array {
 
 /** Returns the bytes of an error that took the place of a result, such as that of a server that does not lead. */
 export function encodeFailure(error: unknown): Uint8Array {
-  const { message, hint, retryable, outcome, details } = isQuorateError(error) ? error : unexpected(error);
+  const { message, hint, retryable, outcome, details } = isQuorateError(error)
+    ? error
+    : unexpected(error);
   const facts = { code: codeOf(error) ?? "QUORATE_CALL_FAILED", message, hint, retryable, outcome };
   const data = transientData({ ...facts, details: plainDetails(details) });
   return bytesOf((writer) => {
@@ -96,7 +113,13 @@ export function decodeResult(bytes: Uint8Array): CallResult {
 function unexpected(cause: unknown): QuorateError {
   const message = cause instanceof Error ? cause.message : String(cause);
   const hint = "the log of the server that answered may explain it";
-  return new QuorateError({ code: "QUORATE_CALL_FAILED", message, hint, outcome: "unknown", cause });
+  return new QuorateError({
+    code: "QUORATE_CALL_FAILED",
+    message,
+    hint,
+    outcome: "unknown",
+    cause,
+  });
 }
 
 /** Details are for programs on this server as well, so some are not plain data. */

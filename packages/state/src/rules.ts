@@ -35,7 +35,9 @@ export const defaultStateLimits: StateLimits = {
 /** Everything that is in force. */
 export type Rules = {
   readonly limits: StateLimits;
-  readonly definitions: { readonly [name: string]: { readonly version: number; readonly commands: readonly string[] } };
+  readonly definitions: {
+    readonly [name: string]: { readonly version: number; readonly commands: readonly string[] };
+  };
 };
 
 /** Returns the rules of this program. Throws `QUORATE_OPTIONS_INVALID` for limits that cannot work. */

@@ -29,7 +29,10 @@ type SnapshotParts = {
   readonly keys: readonly KeptKey[];
 };
 
-function* writePieces(writer: DataWriter, { tables, sessions, keys }: SnapshotParts): Generator<Uint8Array> {
+function* writePieces(
+  writer: DataWriter,
+  { tables, sessions, keys }: SnapshotParts,
+): Generator<Uint8Array> {
   writer.value(tables.length);
   for (const { name, size, entries } of tables) {
     writer.values(name, size);
@@ -93,7 +96,8 @@ function read(reader: DataReader, contents: Contents): Contents {
   const hash = readHash(reader);
   contents.hashes.kept = reader.list(() => ({ index: reader.wholeNumber(1), hash: reader.text() }));
   for (let tables = reader.wholeNumber(0); tables > 0; tables -= 1) readTable(reader, contents);
-  for (const session of reader.list(() => readSession(reader))) contents.answers.loadSession(session);
+  for (const session of reader.list(() => readSession(reader)))
+    contents.answers.loadSession(session);
   for (const key of reader.list(() => readKey(reader))) contents.answers.addKey(key);
   reader.end();
   contents.journal.hash.parts = hash;
@@ -113,13 +117,22 @@ function readTable(reader: DataReader, contents: Contents): void {
 }
 
 function readSession(reader: DataReader): SessionView {
-  const [id, usedAt, acknowledgedBelow] = [reader.wholeNumber(1), reader.wholeNumber(0), reader.wholeNumber(1)];
+  const [id, usedAt, acknowledgedBelow] = [
+    reader.wholeNumber(1),
+    reader.wholeNumber(0),
+    reader.wholeNumber(1),
+  ];
   const calls = reader.list(() => [reader.wholeNumber(1), readCall(reader)] as const);
   return { id, usedAt, acknowledgedBelow, calls };
 }
 
 function readKey(reader: DataReader): KeptKey {
-  return { key: reader.text(), request: readHash(reader), keptUntil: reader.wholeNumber(0), ...readCall(reader) };
+  return {
+    key: reader.text(),
+    request: readHash(reader),
+    keptUntil: reader.wholeNumber(0),
+    ...readCall(reader),
+  };
 }
 
 function readHash(reader: DataReader): HashParts {

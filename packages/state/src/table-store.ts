@@ -81,7 +81,8 @@ export class TableStore implements WritableTable<Data> {
       if (!key.startsWith(prefix)) break;
       pageBytes += sizeBytes;
       const next = entries.at(-1)?.[0];
-      if (next !== undefined && (entries.length === limit || pageBytes > MAX_PAGE_BYTES)) return { entries, next };
+      if (next !== undefined && (entries.length === limit || pageBytes > MAX_PAGE_BYTES))
+        return { entries, next };
       if (value !== undefined) entries.push([key, detached(value)]);
     }
     return { entries };
@@ -154,10 +155,15 @@ export class TableStore implements WritableTable<Data> {
     return { name: this.name, size: this.#cells.size, entries };
   }
 
-  *#read(order: readonly Cell[], length: number, overwritten: Map<Cell, Data | undefined>): Generator<[string, Data]> {
+  *#read(
+    order: readonly Cell[],
+    length: number,
+    overwritten: Map<Cell, Data | undefined>,
+  ): Generator<[string, Data]> {
     try {
       for (let at = 0; at < length; at += 1) {
-        if (this.#overwritten !== overwritten) throw new Error(`a later view of table ${this.name} ended this one`);
+        if (this.#overwritten !== overwritten)
+          throw new Error(`a later view of table ${this.name} ended this one`);
         const cell = order[at];
         if (cell === undefined) continue;
         const value = overwritten.has(cell) ? overwritten.get(cell) : cell.value;
@@ -179,7 +185,8 @@ export class TableStore implements WritableTable<Data> {
   }
 
   #put(cell: Cell, value: Data | undefined, sizeBytes: number): void {
-    if (this.#overwritten !== undefined && !this.#overwritten.has(cell)) this.#overwritten.set(cell, cell.value);
+    if (this.#overwritten !== undefined && !this.#overwritten.has(cell))
+      this.#overwritten.set(cell, cell.value);
     cell.value = value;
     cell.sizeBytes = sizeBytes;
   }
@@ -199,12 +206,18 @@ export class TableStore implements WritableTable<Data> {
   }
 }
 
-function rangeOf(request: PageRequest): { readonly first: string; readonly prefix: string; readonly limit: number } {
-  if (typeof request !== "object" || request === null) throw invalidPage("the request is not an object");
+function rangeOf(request: PageRequest): {
+  readonly first: string;
+  readonly prefix: string;
+  readonly limit: number;
+} {
+  if (typeof request !== "object" || request === null)
+    throw invalidPage("the request is not an object");
   const { prefix = "", after, limit = 100 } = request;
   if (typeof prefix !== "string") throw invalidPage("prefix is not text");
   if (after !== undefined && typeof after !== "string") throw invalidPage("after is not text");
-  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries) throw invalidPage("limit is out of range");
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries)
+    throw invalidPage("limit is out of range");
   // Appending \0 gives the least text that is greater.
   return { first: after === undefined || after < prefix ? prefix : `${after}\0`, prefix, limit };
 }

@@ -22,7 +22,9 @@ export function writeUtf8(bytes: Uint8Array, text: string, start: number): numbe
 export function readUtf8(bytes: Uint8Array, start: number, end: number): string {
   const text = native?.utf8Slice.call(bytes, start, end);
   // `Buffer` replaces invalid bytes by this character.
-  return text === undefined || text.includes("\ufffd") ? decoder.decode(bytes.subarray(start, end)) : text;
+  return text === undefined || text.includes("\ufffd")
+    ? decoder.decode(bytes.subarray(start, end))
+    : text;
 }
 
 function workingFunctions(): BufferFunctions | undefined {

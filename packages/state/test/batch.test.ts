@@ -2,7 +2,15 @@
 import { snapshotBytes } from "@quorate/contracts/adapter-kit";
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
-import { checked, type Data, defineState, encodeCall, localState, refusal, table } from "../src/index.ts";
+import {
+  checked,
+  type Data,
+  defineState,
+  encodeCall,
+  localState,
+  refusal,
+  table,
+} from "../src/index.ts";
 import { Log } from "./log.ts";
 import { counters } from "./service-state.ts";
 
@@ -37,7 +45,10 @@ test("each call has its own result, and a refusal or a failure undoes only that 
   ]);
   expect(results).toMatchObject([
     { status: "fulfilled", value: undefined },
-    { status: "rejected", reason: { code: "NO", outcome: "none", details: { refusal: { why: "because" } } } },
+    {
+      status: "rejected",
+      reason: { code: "NO", outcome: "none", details: { refusal: { why: "because" } } },
+    },
     { status: "rejected", reason: { code: "QUORATE_COMMAND_FAILED" } },
     { status: "fulfilled", value: 1 },
     { status: "fulfilled", value: "xxx" },
@@ -61,7 +72,9 @@ test("a repeated batch gets its first results, also from a server that restored 
   const first = log.append(entry);
   restored.machine.restore(snapshotBytes(log.machine.snapshot()));
   expect(restored.append(entry)).toEqual({ ...first, replayed: true });
-  expect(restored.append(encodeCall([add], { key: "once" }))).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  expect(restored.append(encodeCall([add], { key: "once" }))).toMatchObject({
+    code: "QUORATE_KEY_REUSED",
+  });
   expect([restored.read("counters.get", "hits"), restored.read("notes.read")]).toEqual([1, null]);
 });
 
@@ -74,14 +87,25 @@ test("all results of a batch count towards the limit of stored answers", () => {
 test("calls behind 1 MiB of results do not run", async () => {
   const { batch, read } = localState(state);
   const results = await batch((call) => [call.notes.repeat(2 ** 20), call.counters.add(hit)]);
-  expect(results).toMatchObject([{ status: "fulfilled" }, { reason: { code: "QUORATE_BATCH_FULL", outcome: "none" } }]);
+  expect(results).toMatchObject([
+    { status: "fulfilled" },
+    { reason: { code: "QUORATE_BATCH_FULL", outcome: "none" } },
+  ]);
   expect(await read.counters.get("hits")).toBeUndefined();
 });
 
 test.each([
   ["an unknown command", [add, { path: "counters.subtract" }], "QUORATE_COMMAND_UNKNOWN"],
-  ["input that fails its schema", [add, { path: "notes.repeat", input: "3" }], "QUORATE_INPUT_INVALID"],
-  ["input that is not plain data", [add, { path: "notes.write", input: new Date() }], "QUORATE_DATA_INVALID"],
+  [
+    "input that fails its schema",
+    [add, { path: "notes.repeat", input: "3" }],
+    "QUORATE_INPUT_INVALID",
+  ],
+  [
+    "input that is not plain data",
+    [add, { path: "notes.write", input: new Date() }],
+    "QUORATE_DATA_INVALID",
+  ],
   ["a promise instead of a call", [add, Promise.resolve()], "QUORATE_ARGUMENT_INVALID"],
   ["no array", add, "QUORATE_ARGUMENT_INVALID"],
   ["1,001 calls", Array.from({ length: 1001 }, () => add), "QUORATE_ARGUMENT_INVALID"],

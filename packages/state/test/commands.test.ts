@@ -47,7 +47,8 @@ function endless(depth: number): number {
 
 function filled(options?: ConstructorParameters<typeof ReplicatedState>[1]): Log {
   const log = new Log(new ReplicatedState({ stock }, options));
-  for (const [count, name] of ["a", "b", "c"].entries()) log.call("stock.put", { name, item: { count } });
+  for (const [count, name] of ["a", "b", "c"].entries())
+    log.call("stock.put", { name, item: { count } });
   return log;
 }
 
@@ -55,7 +56,11 @@ test("counters add up and keep their value when a sum leaves the range", () => {
   const log = new Log(service);
   expect(answerOf(log.call("counters.add", { name: "hits", by: 2 ** 53 - 2 }))).toBe(2 ** 53 - 2);
   const refused = log.call("counters.add", { name: "hits", by: 2 });
-  expect(refused).toMatchObject({ type: "refused", code: "QUORATE_COUNTER_RANGE", facts: { value: 2 ** 53 - 2 } });
+  expect(refused).toMatchObject({
+    type: "refused",
+    code: "QUORATE_COUNTER_RANGE",
+    facts: { value: 2 ** 53 - 2 },
+  });
   expect(log.read("counters.get", "hits")).toBe(2 ** 53 - 2);
 });
 
@@ -71,13 +76,18 @@ test("registers are written under conditions, and their revisions never repeat",
   expect(log.call("registers.put", { key: "k", value: 1, expected: 7 })).toMatchObject({
     code: "QUORATE_PRECONDITION",
   });
-  expect(answerOf(log.call("registers.compareAndSet", { key: "k", expected: { b: 2, a: 1 }, value: 2 }))).toEqual({
+  expect(
+    answerOf(log.call("registers.compareAndSet", { key: "k", expected: { b: 2, a: 1 }, value: 2 })),
+  ).toEqual({
     revision: 4,
     created: false,
   });
   expect(answerOf(log.call("registers.remove", { key: "k", expected: 4 }))).toBe(4);
   expect(log.call("registers.remove", { key: "k" })).toMatchObject({ code: "QUORATE_NOT_FOUND" });
-  expect(answerOf(log.call("registers.put", { key: "k", value: 1 }))).toEqual({ revision: 7, created: true });
+  expect(answerOf(log.call("registers.put", { key: "k", value: 1 }))).toEqual({
+    revision: 7,
+    created: true,
+  });
 });
 
 test.each(["refuse", "throw refusal", "throw", "invalid answer"])(
@@ -108,7 +118,9 @@ test("the error that a command throws is reported here, and its caller gets a co
 });
 
 test("an exhausted stack stops the server, because another one may have more of it", () => {
-  expect(() => filled().call("stock.overflow")).toThrow(expect.objectContaining({ code: "QUORATE_EXHAUSTED" }));
+  expect(() => filled().call("stock.overflow")).toThrow(
+    expect.objectContaining({ code: "QUORATE_EXHAUSTED" }),
+  );
 });
 
 test("values cannot be changed in place", () => {
@@ -138,7 +150,9 @@ test("a full state refuses what makes it larger, and allows reads, deletions and
   const log = filled({ limits: { maxStateBytes: 700 } });
   log.at(1000);
   const large = { name: "d", item: { count: 1, tags: ["x".repeat(300)] } };
-  expect(errorOf(() => answerOf(log.call("stock.put", large)))).toMatchObject({ code: "QUORATE_STATE_FULL" });
+  expect(errorOf(() => answerOf(log.call("stock.put", large)))).toMatchObject({
+    code: "QUORATE_STATE_FULL",
+  });
   expect(answerOf(log.call("stock.put", { name: "a", item: { count: 7 } }))).toBeUndefined();
   expect(answerOf(log.call("stock.remove", "b"))).toBe(true);
   expect(answerOf(log.call("stock.remove", "c"))).toBe(true);
@@ -160,7 +174,9 @@ test.each([
   ["two tables with one name", { a: withTable("t"), b: withTable("t") }],
   ["a name with a dot", { "a.b": withTable("t") }],
 ])("a state is refused for %s", (_problem, state) => {
-  expect(() => new ReplicatedState(state)).toThrow(expect.objectContaining({ code: "QUORATE_STATE_INVALID" }));
+  expect(() => new ReplicatedState(state)).toThrow(
+    expect.objectContaining({ code: "QUORATE_STATE_INVALID" }),
+  );
 });
 
 function withTable(name: string) {

@@ -1,7 +1,13 @@
 // The definition of a state machine, tried on counters and registers with all ways to name a call.
 import { stateMachineConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
-import { type CallName, encodeCall, encodeCloseSession, encodeOpenSession, ReplicatedState } from "../src/index.ts";
+import {
+  type CallName,
+  encodeCall,
+  encodeCloseSession,
+  encodeOpenSession,
+  ReplicatedState,
+} from "../src/index.ts";
 import { service } from "./service-state.ts";
 
 const keys = ["a", "b", "ä", "__proto__"];
@@ -31,8 +37,16 @@ stateMachineConformance(
             nameFrom(random),
           ),
         () => encodeCall({ path: "registers.put", input: { key, value } }, nameFrom(random)),
-        () => encodeCall({ path: "registers.put", input: { key, value, expected: "absent" } }, nameFrom(random)),
-        () => encodeCall({ path: "registers.compareAndSet", input: { key, expected: 1, value } }, nameFrom(random)),
+        () =>
+          encodeCall(
+            { path: "registers.put", input: { key, value, expected: "absent" } },
+            nameFrom(random),
+          ),
+        () =>
+          encodeCall(
+            { path: "registers.compareAndSet", input: { key, expected: 1, value } },
+            nameFrom(random),
+          ),
         () => encodeCall({ path: "registers.remove", input: { key } }, nameFrom(random)),
         () => encodeOpenSession(),
         () => encodeCloseSession(1 + Math.floor(random() * 20)),
@@ -58,6 +72,8 @@ function nameFrom(random: () => number): CallName | undefined {
 
 /** The entry of some leader: time, and at first the rules. */
 function due(random: () => number): Uint8Array {
-  const leader = new ReplicatedState(service, { limits: { keyWindowMs: 1 + Math.floor(random() * 1000) } });
+  const leader = new ReplicatedState(service, {
+    limits: { keyWindowMs: 1 + Math.floor(random() * 1000) },
+  });
   return leader.due(Math.floor(random() * 10_000)) ?? new Uint8Array();
 }

@@ -18,7 +18,10 @@ const plain: fc.Arbitrary<Data> = fc.letrec<{ data: Data }>((tie) => ({
     fc.string({ unit: "grapheme", maxLength: 50 }),
     fc.uint8Array().map((bytes) => new Uint8Array(bytes)),
     fc.array(tie("data"), { maxLength: 20 }),
-    fc.dictionary(fc.oneof(fc.string(), fc.constant("__proto__")), tie("data"), { maxKeys: 20, noNullPrototype: true }),
+    fc.dictionary(fc.oneof(fc.string(), fc.constant("__proto__")), tie("data"), {
+      maxKeys: 20,
+      noNullPrototype: true,
+    }),
   ),
 })).data;
 
@@ -60,7 +63,9 @@ test("bytes that are no data are refused with a code, and never read beyond thei
     }
   };
   fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRefused));
-  fc.assert(fc.property(plain, fc.nat(), (value, end) => isRefused(encode(value).subarray(0, end))));
+  fc.assert(
+    fc.property(plain, fc.nat(), (value, end) => isRefused(encode(value).subarray(0, end))),
+  );
 });
 
 test("names that are not UTF-8 are refused, also if they look like a name read before", () => {
@@ -88,7 +93,10 @@ test.each([
   ["data without end", endless(), "levels"],
   ["data that is referred to too often", repeated(), "bytes"],
 ])("%s is not plain data", (_kind, value, reason) => {
-  const expected = expect.objectContaining({ code: "QUORATE_DATA_INVALID", message: expect.stringContaining(reason) });
+  const expected = expect.objectContaining({
+    code: "QUORATE_DATA_INVALID",
+    message: expect.stringContaining(reason),
+  });
   expect(() => new DataCopier().copy(value)).toThrow(expected);
 });
 
@@ -103,7 +111,24 @@ test("a copy is what a snapshot would reproduce: without undefined members and -
 });
 
 test("the hash depends on values and their order, and not on the order of members", () => {
-  const values = [1, -1, 1.5, 1n, "1", [1], [[1]], [1, 1], { a: 1 }, { b: 1 }, { a: { a: 1 } }, null, true, "", [], {}];
+  const values = [
+    1,
+    -1,
+    1.5,
+    1n,
+    "1",
+    [1],
+    [[1]],
+    [1, 1],
+    { a: 1 },
+    { b: 1 },
+    { a: { a: 1 } },
+    null,
+    true,
+    "",
+    [],
+    {},
+  ];
   expect(new Set(values.map((value) => hashOf(value).join())).size).toBe(values.length);
   expect(hashOf([1, 2])).not.toEqual(hashOf([2, 1]));
   expect(hashOf({ a: 1, b: 2 })).toEqual(hashOf({ b: 2, a: 1 }));

@@ -42,7 +42,10 @@ test("a repeated refusal is the first refusal, even if the call would succeed no
   const log = logWith();
   const refused = log.call("registers.remove", { key: "k" }, { key: "once" });
   log.call("registers.put", { key: "k", value: 1 });
-  expect(log.call("registers.remove", { key: "k" }, { key: "once" })).toEqual({ ...refused, replayed: true });
+  expect(log.call("registers.remove", { key: "k" }, { key: "once" })).toEqual({
+    ...refused,
+    replayed: true,
+  });
   expect(log.read("registers.get", "k")).toBeDefined();
 });
 
@@ -51,7 +54,9 @@ test("an acknowledged answer is discarded, and its call is never applied again",
   const session = open(log);
   log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 });
   log.call("counters.add", hit, { session, sequence: 2, acknowledgedBelow: 2 });
-  expect(log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 })).toMatchObject({
+  expect(
+    log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 }),
+  ).toMatchObject({
     code: "QUORATE_ANSWER_DISCARDED",
   });
   expect(log.read("counters.get", "hits")).toBe(2);
@@ -89,20 +94,27 @@ test("a session ends when it is closed, or not used for its time", () => {
     const result = log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 });
     expect(result).toMatchObject({ code: "QUORATE_SESSION_UNKNOWN", facts: { session } });
   }
-  expect(answerOf(log.call("counters.add", hit, { session: used, sequence: 2, acknowledgedBelow: 1 }))).toBe(2);
+  expect(
+    answerOf(log.call("counters.add", hit, { session: used, sequence: 2, acknowledgedBelow: 1 })),
+  ).toBe(2);
 });
 
 test("one more session than allowed is refused, and ends none", () => {
   const log = logWith({ maxSessions: 1 });
   const session = open(log);
   expect(log.append(encodeOpenSession())).toMatchObject({ code: "QUORATE_BUSY" });
-  expect(answerOf(log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 }))).toBe(1);
+  expect(
+    answerOf(log.call("counters.add", hit, { session, sequence: 1, acknowledgedBelow: 1 })),
+  ).toBe(1);
 });
 
 test("a key recognises a repetition whose members have another order, and refuses another request", () => {
   const log = logWith();
   const first = log.call("counters.add", { name: "hits", by: 1 }, { key: "payment-1" });
-  expect(log.call("counters.add", { by: 1, name: "hits" }, { key: "payment-1" })).toEqual({ ...first, replayed: true });
+  expect(log.call("counters.add", { by: 1, name: "hits" }, { key: "payment-1" })).toEqual({
+    ...first,
+    replayed: true,
+  });
   expect(log.call("counters.add", { name: "hits", by: 2 }, { key: "payment-1" })).toMatchObject({
     code: "QUORATE_KEY_REUSED",
     facts: { firstIndex: first.index },
@@ -113,7 +125,8 @@ test("a key recognises a repetition whose members have another order, and refuse
 test("the answer to a key is kept for the whole window, whatever happens meanwhile", () => {
   const log = logWith({ keyWindowMs: 1000 });
   log.call("counters.add", hit, { key: "payment-1" });
-  for (let number = 0; number < 1000; number += 1) log.call("counters.add", hit, { key: `other-${number}` });
+  for (let number = 0; number < 1000; number += 1)
+    log.call("counters.add", hit, { key: `other-${number}` });
   log.at(start + 1000);
   expect(log.call("counters.add", hit, { key: "payment-1" }).replayed).toBe(true);
   log.at(start + 1200);
@@ -143,14 +156,12 @@ test("a key from a clock that is ahead is kept until it is old", () => {
 
 test("when too many answers are kept, new named calls are refused and repetitions are answered", () => {
   const log = logWith({ maxAnswerBytes: 600, keyWindowMs: 1000 });
-  const results = [1, 2, 3, 4, 5].map((number) => log.call("counters.add", hit, { key: `key-${number}` }));
-  expect(results.map((result) => (result.type === "refused" ? result.code : result.answer))).toEqual([
-    1,
-    2,
-    3,
-    "QUORATE_BUSY",
-    "QUORATE_BUSY",
-  ]);
+  const results = [1, 2, 3, 4, 5].map((number) =>
+    log.call("counters.add", hit, { key: `key-${number}` }),
+  );
+  expect(
+    results.map((result) => (result.type === "refused" ? result.code : result.answer)),
+  ).toEqual([1, 2, 3, "QUORATE_BUSY", "QUORATE_BUSY"]);
   expect(log.call("counters.add", hit, { key: "key-1" }).replayed).toBe(true);
   expect(answerOf(log.call("counters.add", hit))).toBe(4);
   log.at(start + 1200);
@@ -160,10 +171,16 @@ test("when too many answers are kept, new named calls are refused and repetition
 test("a restored server recognises repetitions", () => {
   const log = logWith();
   const name = { session: open(log), sequence: 1, acknowledgedBelow: 1 };
-  const results = [log.call("counters.add", hit, name), log.call("counters.add", hit, { key: "k" })];
+  const results = [
+    log.call("counters.add", hit, name),
+    log.call("counters.add", hit, { key: "k" }),
+  ];
   const restored = new ReplicatedState(service);
   restored.restore(Buffer.concat([...log.machine.snapshot()]));
   const copy = new Log(restored);
-  const repeated = [copy.call("counters.add", hit, name), copy.call("counters.add", hit, { key: "k" })];
+  const repeated = [
+    copy.call("counters.add", hit, name),
+    copy.call("counters.add", hit, { key: "k" }),
+  ];
   expect(repeated).toEqual(results.map((result) => ({ ...result, replayed: true })));
 });

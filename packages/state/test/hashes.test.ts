@@ -4,9 +4,14 @@ import { hashOf } from "../src/data-hash.ts";
 import { encodeCall, ReplicatedState } from "../src/index.ts";
 import { service } from "./service-state.ts";
 
-function hit(machine: ReplicatedState, { from, to, by = 1 }: { from: number; to: number; by?: number }): void {
+function hit(
+  machine: ReplicatedState,
+  { from, to, by = 1 }: { from: number; to: number; by?: number },
+): void {
   const data = encodeCall({ path: "counters.add", input: { name: "hits", by } });
-  machine.apply(Array.from({ length: to - from + 1 }, (_, at) => ({ index: from + at, term: 1, data })));
+  machine.apply(
+    Array.from({ length: to - from + 1 }, (_, at) => ({ index: from + at, term: 1, data })),
+  );
 }
 
 function copyOf(machine: ReplicatedState): ReplicatedState {
@@ -65,7 +70,9 @@ test("a state has the hash before each entry of an interval, and the command of 
     [add, { path: "registers.remove", input: { key: "k" } }],
   ];
   hit(machine, { from: 1, to: 2044 });
-  machine.apply(batches.map((calls, at) => ({ index: 2045 + at, term: 1, data: encodeCall(calls) })));
+  machine.apply(
+    batches.map((calls, at) => ({ index: 2045 + at, term: 1, data: encodeCall(calls) })),
+  );
   const hash = Number.parseInt(machine.stateHash().slice(8), 16) | 0;
   expect(machine.entryHashes(2048), "the interval is incomplete").toEqual([]);
   hit(machine, { from: 2048, to: 2049 });
@@ -93,9 +100,19 @@ test("the hashes of entries are limited to the latest 65,536, and to those after
 test.each([0, 1, 62, 63, 64, 65, 66, 16_382, 16_383, 16_384])(
   "text and bytes that differ only behind %d equal units have different hashes",
   (length) => {
-    const texts = ["", "\0", "a", "b", "ab", "ba", "\u{1f600}", "\u{1f601}", "\u{1fa00}", "a....", "b...."].map(
-      (end) => ".".repeat(length) + end,
-    );
+    const texts = [
+      "",
+      "\0",
+      "a",
+      "b",
+      "ab",
+      "ba",
+      "\u{1f600}",
+      "\u{1f601}",
+      "\u{1fa00}",
+      "a....",
+      "b....",
+    ].map((end) => ".".repeat(length) + end);
     const values = [...texts, ...texts.map((text) => new TextEncoder().encode(text))];
     expect(new Set(values.map((value) => hashOf(value).join())).size).toBe(values.length);
   },

@@ -9,7 +9,9 @@ interface Item extends Chained<Item> {}
 
 const keys = ["", "\0", "__proto__", "é😀", ...Array.from({ length: 400 }, (_, at) => `key-${at}`)];
 /** Long runs of additions or removals, so that the table grows and shrinks. */
-const runs = fc.array(fc.record({ adds: fc.boolean(), run: fc.shuffledSubarray(keys) }), { maxLength: 8 });
+const runs = fc.array(fc.record({ adds: fc.boolean(), run: fc.shuffledSubarray(keys) }), {
+  maxLength: 8,
+});
 
 test("the table finds the same items as a Map after any additions and removals", () => {
   fc.assert(
@@ -34,14 +36,17 @@ test("the table finds the same items as a Map after any additions and removals",
   );
 });
 
-test.each([undefined, null, 1, ["1"]])("a query for the key %j, which is not text, finds nothing", async (key) => {
-  const numbers = defineState({
-    tables: { all: tableNamed<number>("numbers") },
-    commands: { fill: ({ all }) => all.set("1", 1) },
-    queries: { get: ({ all }, input: unknown) => all.get(input as string) },
-  });
-  const { call, read } = localState({ numbers });
-  await call.numbers.fill();
-  await read.numbers.get("2");
-  expect(await read.numbers.get(key)).toBeUndefined();
-});
+test.each([undefined, null, 1, ["1"]])(
+  "a query for the key %j, which is not text, finds nothing",
+  async (key) => {
+    const numbers = defineState({
+      tables: { all: tableNamed<number>("numbers") },
+      commands: { fill: ({ all }) => all.set("1", 1) },
+      queries: { get: ({ all }, input: unknown) => all.get(input as string) },
+    });
+    const { call, read } = localState({ numbers });
+    await call.numbers.fill();
+    await read.numbers.get("2");
+    expect(await read.numbers.get(key)).toBeUndefined();
+  },
+);

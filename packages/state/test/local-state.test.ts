@@ -7,8 +7,13 @@ test("a local state answers commands and queries, and rejects with refusals", as
   const { call, read } = localState(service);
   expect(await call.counters.add({ name: "hits", by: 2 ** 53 - 1 })).toBe(2 ** 53 - 1);
   expect(await read.counters.get("hits")).toBe(2 ** 53 - 1);
-  const error: unknown = await call.counters.add({ name: "hits", by: 1 }).catch((reason: unknown) => reason);
-  expect(refusalOf<typeof service>(error)).toEqual({ code: "QUORATE_COUNTER_RANGE", facts: { value: 2 ** 53 - 1 } });
+  const error: unknown = await call.counters
+    .add({ name: "hits", by: 1 })
+    .catch((reason: unknown) => reason);
+  expect(refusalOf<typeof service>(error)).toEqual({
+    code: "QUORATE_COUNTER_RANGE",
+    facts: { value: 2 ** 53 - 1 },
+  });
 });
 
 test("a local state has the time that it is given", async () => {

@@ -1,5 +1,12 @@
 // A log of one server: applies entries one after the other and returns their results.
-import { type Call, type CallName, type CallResult, encodeCall, ReplicatedState, type State } from "../src/index.ts";
+import {
+  type Call,
+  type CallName,
+  type CallResult,
+  encodeCall,
+  ReplicatedState,
+  type State,
+} from "../src/index.ts";
 
 export class Log {
   readonly machine: ReplicatedState;

@@ -29,7 +29,10 @@ function pageOf(log: Log, input?: unknown): Page<string> {
 
 function keysOf(log: Log, request: PageRequest = { limit: 777 }): readonly string[] {
   const { entries, next } = pageOf(log, request);
-  return [...entries.map(([key]) => key), ...(next === undefined ? [] : keysOf(log, { ...request, after: next }))];
+  return [
+    ...entries.map(([key]) => key),
+    ...(next === undefined ? [] : keysOf(log, { ...request, after: next })),
+  ];
 }
 
 const many = Array.from({ length: 10_007 }, (_, i) => String((i * 7919) % 10_007));
@@ -56,7 +59,10 @@ test("pages list every key once and in order, after whole ranges were deleted an
 });
 
 test("a refused command leaves the pages as they were", () => {
-  const log = logAfter({ set: many.slice(0, 3000) }, { remove: many, set: many.slice(2000), refuses: true });
+  const log = logAfter(
+    { set: many.slice(0, 3000) },
+    { remove: many, set: many.slice(2000), refuses: true },
+  );
   expect(keysOf(log)).toEqual(many.slice(0, 3000).toSorted());
 });
 
@@ -67,14 +73,24 @@ test("a restored snapshot has the same pages", () => {
 });
 
 test("a page ends before 1 MiB, but has at least one entry", () => {
-  const log = logAfter({ set: ["a", "b", "c"], value: "x".repeat(400_000) }, { set: ["d"], value: "x".repeat(2e6) });
+  const log = logAfter(
+    { set: ["a", "b", "c"], value: "x".repeat(400_000) },
+    { set: ["d"], value: "x".repeat(2e6) },
+  );
   expect(pageOf(log).next).toBe("b");
   expect(keysOf(log)).toEqual(["a", "b", "c", "d"]);
 });
 
-test.each([null, "a", { prefix: 1 }, { after: null }, { limit: 0 }, { limit: 1001 }, { limit: 1.5 }])(
-  "the request %j is refused",
-  (request) => {
-    expect(() => pageOf(logAfter(), request)).toThrow(expect.objectContaining({ code: "QUORATE_INPUT_INVALID" }));
-  },
-);
+test.each([
+  null,
+  "a",
+  { prefix: 1 },
+  { after: null },
+  { limit: 0 },
+  { limit: 1001 },
+  { limit: 1.5 },
+])("the request %j is refused", (request) => {
+  expect(() => pageOf(logAfter(), request)).toThrow(
+    expect.objectContaining({ code: "QUORATE_INPUT_INVALID" }),
+  );
+});

@@ -1,9 +1,20 @@
 // Random commands against the simplest model of a table, a Map: with undo, snapshots in between, and a second server.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Data, defineState, encodeCall, refusal, ReplicatedState, table } from "../src/index.ts";
+import {
+  type Data,
+  defineState,
+  encodeCall,
+  refusal,
+  ReplicatedState,
+  table,
+} from "../src/index.ts";
 
-type Step = { readonly table: "left" | "right"; readonly key: string; readonly value: Data | undefined };
+type Step = {
+  readonly table: "left" | "right";
+  readonly key: string;
+  readonly value: Data | undefined;
+};
 type Command = { readonly steps: readonly Step[]; readonly end: "commit" | "refuse" | "throw" };
 
 const tables = defineState({
@@ -28,13 +39,25 @@ type Event = "nothing" | "snapshot" | "restore";
 const step: fc.Arbitrary<Step> = fc.record({
   table: fc.constantFrom("left", "right"),
   key: fc.constantFrom("a", "b", "c", "d", "e"),
-  value: fc.oneof(fc.constant(undefined), fc.integer(), fc.string(), fc.record({ a: fc.integer() }), fc.uint8Array()),
+  value: fc.oneof(
+    fc.constant(undefined),
+    fc.integer(),
+    fc.string(),
+    fc.record({ a: fc.integer() }),
+    fc.uint8Array(),
+  ),
 });
 const command: fc.Arbitrary<Command> = fc.record({
   steps: fc.array(step, { maxLength: 8 }),
   end: fc.constantFrom("commit", "commit", "refuse", "throw"),
 });
-const event: fc.Arbitrary<Event> = fc.constantFrom("nothing", "nothing", "nothing", "snapshot", "restore");
+const event: fc.Arbitrary<Event> = fc.constantFrom(
+  "nothing",
+  "nothing",
+  "nothing",
+  "snapshot",
+  "restore",
+);
 
 class Model {
   #tables = { left: new Map<string, Data>(), right: new Map<string, Data>() };
@@ -84,9 +107,17 @@ test("deleted keys leave no memory behind, and a snapshot under way keeps its or
   let index = 0;
   const write = (from: number, to: number, value: Data | undefined): void => {
     const keys = Array.from({ length: to - from }, (_, at) => `key-${from + at}`);
-    const steps = keys.map((key) => ({ table: "left", key, ...(value !== undefined && { value }) }));
+    const steps = keys.map((key) => ({
+      table: "left",
+      key,
+      ...(value !== undefined && { value }),
+    }));
     machine.apply([
-      { index: (index += 1), term: 1, data: encodeCall({ path: "tables.run", input: { steps, end: "commit" } }) },
+      {
+        index: (index += 1),
+        term: 1,
+        data: encodeCall({ path: "tables.run", input: { steps, end: "commit" } }),
+      },
     ]);
   };
   write(0, 3000, 1);

@@ -1,7 +1,15 @@
 // What the leader adds to the log: the time, the limits, and the versions in force; and what it checks before a call enters it.
 import * as v from "valibot";
 import { expect, test } from "vitest";
-import { answerOf, checked, defineState, encodeCall, encodeOpenSession, ReplicatedState, table } from "../src/index.ts";
+import {
+  answerOf,
+  checked,
+  defineState,
+  encodeCall,
+  encodeOpenSession,
+  ReplicatedState,
+  table,
+} from "../src/index.ts";
 import type { WritableTable } from "../src/index.ts";
 import { Log } from "./log.ts";
 import { service } from "./service-state.ts";
@@ -13,13 +21,17 @@ const notes = table<string>("notes");
 const early = defineState({
   tables: { notes },
   commands: { write: (tables, text: string) => tables.notes.set("note", text) },
-  queries: { read: (tables) => tables.notes.get("note"), now: (_tables, _input: undefined, { now }) => now },
+  queries: {
+    read: (tables) => tables.notes.get("note"),
+    now: (_tables, _input: undefined, { now }) => now,
+  },
 });
 const late = defineState({
   tables: { notes },
   version: 2,
   commands: {
-    write: (tables, text: string, { version }) => tables.notes.set("note", version < 2 ? text : text.toUpperCase()),
+    write: (tables, text: string, { version }) =>
+      tables.notes.set("note", version < 2 ? text : text.toUpperCase()),
     clear: (tables) => tables.notes.delete("note"),
   },
   queries: early.queries,
@@ -48,7 +60,9 @@ test("a new version is in force when the leader says that all members have it", 
   next.call("notes.write", "b");
   expect(next.read("notes.read")).toBe("b");
   const clear = encodeCall({ path: "notes.clear" });
-  expect(() => upgraded.admit(clear)).toThrow(expect.objectContaining({ code: "QUORATE_COMMAND_NOT_IN_FORCE" }));
+  expect(() => upgraded.admit(clear)).toThrow(
+    expect.objectContaining({ code: "QUORATE_COMMAND_NOT_IN_FORCE" }),
+  );
 
   next.at(start + 2000, true);
   next.call("notes.write", "c");
@@ -87,7 +101,9 @@ test("a snapshot of a later version is refused, and the state stays as it was", 
   const log = new Log({ notes: early });
   log.call("notes.write", "a");
   const snapshot = Buffer.concat([...later.machine.snapshot()]);
-  expect(() => log.machine.restore(snapshot)).toThrow(expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN" }));
+  expect(() => log.machine.restore(snapshot)).toThrow(
+    expect.objectContaining({ code: "QUORATE_VERSION_UNKNOWN" }),
+  );
   expect(() => log.machine.restore(snapshot.subarray(9))).toThrow(
     expect.objectContaining({ code: "QUORATE_SNAPSHOT_CORRUPT" }),
   );
@@ -95,7 +111,9 @@ test("a snapshot of a later version is refused, and the state stays as it was", 
 });
 
 test("a snapshot that has a key twice is refused", () => {
-  const commands = { add: (tables: { notes: WritableTable<string> }, key: string) => tables.notes.set(key, "") };
+  const commands = {
+    add: (tables: { notes: WritableTable<string> }, key: string) => tables.notes.set(key, ""),
+  };
   const log = new Log({ notes: defineState({ tables: { notes }, commands, queries: {} }) });
   log.call("notes.add", "first");
   log.call("notes.add", "other");
@@ -108,10 +126,9 @@ test("the limits of the leader apply to every server", () => {
   const log = new Log(new ReplicatedState(service, { limits: { maxSessions: 5 } }));
   const leader = new ReplicatedState(service, { limits: { maxSessions: 1 } });
   log.append(leader.due(start) ?? new Uint8Array());
-  expect([encodeOpenSession(), encodeOpenSession()].map((entry) => log.append(entry).type)).toEqual([
-    "answered",
-    "refused",
-  ]);
+  expect([encodeOpenSession(), encodeOpenSession()].map((entry) => log.append(entry).type)).toEqual(
+    ["answered", "refused"],
+  );
   log.at(start + 1000);
   expect(log.append(encodeOpenSession()).type).toBe("answered");
 });
@@ -139,27 +156,43 @@ test("a checked call enters the log with the schema's defaults, and keeps its na
   const log = new Log({ stock });
   const complete = encodeCall({ path: "stock.put", input: { name: "a", count: 3 } });
   expect(log.machine.admit(complete), "the caller's own bytes").toBe(complete);
-  const admitted = log.machine.admit(encodeCall({ path: "stock.put", input: { name: "a" } }, { key: "once" }));
+  const admitted = log.machine.admit(
+    encodeCall({ path: "stock.put", input: { name: "a" } }, { key: "once" }),
+  );
   expect(answerOf(log.append(admitted))).toBe(1);
   expect(log.append(admitted).replayed).toBe(true);
 });
 
 test.each([
-  ["an input that its schema refuses", encodeCall({ path: "stock.put", input: { count: 1 } }), "QUORATE_INPUT_INVALID"],
+  [
+    "an input that its schema refuses",
+    encodeCall({ path: "stock.put", input: { count: 1 } }),
+    "QUORATE_INPUT_INVALID",
+  ],
   [
     "a schema that answers later",
     encodeCall({ path: "stock.putLater", input: { name: "a" } }),
     "QUORATE_STATE_INVALID",
   ],
   ["an unknown command", encodeCall({ path: "stock.buy" }), "QUORATE_COMMAND_UNKNOWN"],
-  ["the leader's own entry", new ReplicatedState({ stock }).due(start) ?? new Uint8Array(), "QUORATE_BYTES_MALFORMED"],
+  [
+    "the leader's own entry",
+    new ReplicatedState({ stock }).due(start) ?? new Uint8Array(),
+    "QUORATE_BYTES_MALFORMED",
+  ],
   ["bytes that are no call", new Uint8Array([1, 2, 3]), "QUORATE_BYTES_MALFORMED"],
 ])("%s does not enter the log", (_problem, data, code) => {
-  expect(() => new ReplicatedState({ stock }).admit(data)).toThrow(expect.objectContaining({ code }));
+  expect(() => new ReplicatedState({ stock }).admit(data)).toThrow(
+    expect.objectContaining({ code }),
+  );
 });
 
 test("a schema may be a function, as those of ArkType are", () => {
-  const standard = { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } as const;
+  const standard = {
+    version: 1,
+    vendor: "test",
+    validate: (value: unknown) => ({ value }),
+  } as const;
   const schema = Object.assign(() => {}, { "~standard": standard });
   expect(() => checked(schema, () => 1)).not.toThrow();
 });

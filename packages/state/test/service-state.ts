@@ -6,7 +6,8 @@ export const counters = defineState({
   commands: {
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
-      if (!Number.isSafeInteger(value)) return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
+      if (!Number.isSafeInteger(value))
+        return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
       counters.set(name, value);
       return value;
     },
@@ -29,7 +30,11 @@ export type Precondition = number | "absent" | undefined;
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
-    put({ registers }, { key, value, expected }: { key: string; value: Data; expected?: Precondition }, { index }) {
+    put(
+      { registers },
+      { key, value, expected }: { key: string; value: Data; expected?: Precondition },
+      { index },
+    ) {
       const revision = registers.get(key)?.revision;
       if (!holds(expected, revision)) return refusal("QUORATE_PRECONDITION", { revision });
       registers.set(key, { value, revision: index });
@@ -37,7 +42,8 @@ export const registers = defineState({
     },
     compareAndSet({ registers }, input: { key: string; expected?: Data; value: Data }, { index }) {
       const current = registers.get(input.key);
-      if (!isSameData(current?.value, input.expected)) return refusal("QUORATE_PRECONDITION", { current });
+      if (!isSameData(current?.value, input.expected))
+        return refusal("QUORATE_PRECONDITION", { current });
       registers.set(input.key, { value: input.value, revision: index });
       return { revision: index, created: current === undefined };
     },
@@ -58,5 +64,8 @@ export const registers = defineState({
 export const service = { counters, registers };
 
 function holds(expected: Precondition, revision: number | undefined): boolean {
-  return expected === undefined || (expected === "absent" ? revision === undefined : revision === expected);
+  return (
+    expected === undefined ||
+    (expected === "absent" ? revision === undefined : revision === expected)
+  );
 }

@@ -1,7 +1,15 @@
 // What callers and authors of definitions get from the compiler: inferred types, and errors where the mistake is.
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
-import { type Calls, checked, defineState, type Reads, refusal, refusalOf, table } from "../src/index.ts";
+import {
+  type Calls,
+  checked,
+  defineState,
+  type Reads,
+  refusal,
+  refusalOf,
+  table,
+} from "../src/index.ts";
 import { counters, type service } from "./service-state.ts";
 
 type Item = { name: string; count: number };
@@ -10,12 +18,15 @@ type Options = { readonly timeoutMs?: number };
 const stock = defineState({
   tables: { items: table<Item>("items") },
   commands: {
-    reserve: checked(v.object({ name: v.string(), count: v.optional(v.number(), 1) }), ({ items }, { name, count }) => {
-      const item = items.get(name);
-      if (item === undefined || item.count < count) return refusal("OUT_OF_STOCK", { name });
-      items.set(name, { ...item, count: item.count - count });
-      return { left: item.count - count };
-    }),
+    reserve: checked(
+      v.object({ name: v.string(), count: v.optional(v.number(), 1) }),
+      ({ items }, { name, count }) => {
+        const item = items.get(name);
+        if (item === undefined || item.count < count) return refusal("OUT_OF_STOCK", { name });
+        items.set(name, { ...item, count: item.count - count });
+        return { left: item.count - count };
+      },
+    ),
     clear({ items }) {
       for (const [name] of items.entries()) items.delete(name);
     },
@@ -50,7 +61,8 @@ test("commands and queries without an input are called without one", () => {
 test("the code of a refusal determines the type of its facts", () => {
   const refused = refusalOf<typeof stock>(new Error("not a refusal"));
   expect(refused).toBeUndefined();
-  if (refused?.code === "OUT_OF_STOCK") expectTypeOf(refused.facts).toEqualTypeOf<{ name: string }>();
+  if (refused?.code === "OUT_OF_STOCK")
+    expectTypeOf(refused.facts).toEqualTypeOf<{ name: string }>();
   const ofState = refusalOf<typeof service>(new Error("not a refusal"));
   if (ofState?.code === "QUORATE_COUNTER_RANGE")
     expectTypeOf(ofState.facts).toEqualTypeOf<{ value: number | undefined }>();
@@ -67,9 +79,9 @@ test("a command over two definitions gets the tables of both, and calls the othe
     },
     queries: {},
   });
-  expectTypeOf<ReturnType<Calls<{ readonly orders: typeof orders }, Options>["orders"]["order"]>>().toEqualTypeOf<
-    Promise<number>
-  >();
+  expectTypeOf<
+    ReturnType<Calls<{ readonly orders: typeof orders }, Options>["orders"]["order"]>
+  >().toEqualTypeOf<Promise<number>>();
 });
 
 test("callers' mistakes are errors at their place", () => {
@@ -87,13 +99,25 @@ test("authors' mistakes are errors at their place", () => {
   const [numbers, items] = [table<number>("numbers"), table<Item>("items")];
   const mistakes = () => [
     // @ts-expect-error: commands and queries are synchronous.
-    defineState({ tables: { numbers }, commands: { add: async () => Promise.resolve(1) }, queries: {} }),
+    defineState({
+      tables: { numbers },
+      commands: { add: async () => Promise.resolve(1) },
+      queries: {},
+    }),
     // @ts-expect-error: the definition has no such table.
     defineState({ tables: { numbers }, commands: { add: ({ number }) => number }, queries: {} }),
     // @ts-expect-error: a query cannot write.
-    defineState({ tables: { numbers }, commands: {}, queries: { get: (own) => own.numbers.set("a", 1) } }),
+    defineState({
+      tables: { numbers },
+      commands: {},
+      queries: { get: (own) => own.numbers.set("a", 1) },
+    }),
     // @ts-expect-error: the value has another type.
-    defineState({ tables: { numbers }, commands: { set: (own) => own.numbers.set("a", "1") }, queries: {} }),
+    defineState({
+      tables: { numbers },
+      commands: { set: (own) => own.numbers.set("a", "1") },
+      queries: {},
+    }),
     defineState({
       tables: { items },
       commands: {

@@ -19,7 +19,10 @@ test("text has the same bytes and the same hash without the functions of Buffer"
   const usual = await observe();
   const prototype = Buffer.prototype as { utf8Write: (...args: unknown[]) => number };
   const { utf8Write } = prototype;
-  using spy = vi.spyOn(prototype, "utf8Write").mockImplementation(function (this: unknown, ...args) {
+  using spy = vi.spyOn(prototype, "utf8Write").mockImplementation(function (
+    this: unknown,
+    ...args
+  ) {
     if (!Buffer.isBuffer(this)) throw new TypeError("not a Buffer");
     return utf8Write.apply(this, args);
   });

@@ -75,7 +75,10 @@ test("an answer comes with the index of the last entry that was applied before",
   const clock = new ManualClock();
   const indexes: number[] = [];
   const onAnswer = (_: unknown, index: number) => indexes.push(index);
-  log.machine.watch({ path: "counters.get", input: "hits" }, { clock, onAnswer, onError: () => {} });
+  log.machine.watch(
+    { path: "counters.get", input: "hits" },
+    { clock, onAnswer, onError: () => {} },
+  );
   clock.pass(0);
   const before = indexes.at(-1) ?? 0;
   log.call("counters.add", hit);

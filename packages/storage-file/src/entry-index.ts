@@ -8,7 +8,11 @@ const entriesPerChunk = 8192;
 const nowhere = 0;
 
 /** The term and the segment of the entries from `firstIndex` to the next run. The segment is 0 if it was deleted. */
-export type Run = { readonly firstIndex: number; readonly term: number; readonly segmentId: number };
+export type Run = {
+  readonly firstIndex: number;
+  readonly term: number;
+  readonly segmentId: number;
+};
 
 /** An entry and its location on disk. */
 export type EntryPlace = {
@@ -53,7 +57,9 @@ export class EntryIndex {
   }
 
   /** Returns the range of entries in a segment, or undefined if it has none. */
-  entriesIn(segmentId: number): { readonly firstIndex: number; readonly lastIndex: number } | undefined {
+  entriesIn(
+    segmentId: number,
+  ): { readonly firstIndex: number; readonly lastIndex: number } | undefined {
     const run = this.#runs.find((each) => each.segmentId === segmentId);
     return run && { firstIndex: run.firstIndex, lastIndex: this.#lastIndexUpTo(segmentId) };
   }
@@ -78,7 +84,8 @@ export class EntryIndex {
   append({ term, segmentId, offset, dataBytes }: EntryPlace): void {
     const index = this.#lastIndex + 1;
     const run = this.#runs.at(-1);
-    if (run?.term !== term || run.segmentId !== segmentId) this.#runs.push({ firstIndex: index, term, segmentId });
+    if (run?.term !== term || run.segmentId !== segmentId)
+      this.#runs.push({ firstIndex: index, term, segmentId });
     const number = chunkNumberOf(index);
     let chunk = this.#chunks.get(number);
     if (chunk === undefined) {
@@ -95,7 +102,8 @@ export class EntryIndex {
   assumeUpTo(tip: EntryId): void {
     const firstIndex = this.#base.index + 1;
     if (tip.index < firstIndex) return;
-    if (tip.index > firstIndex) this.#runs.push({ firstIndex, term: this.#base.term, segmentId: nowhere });
+    if (tip.index > firstIndex)
+      this.#runs.push({ firstIndex, term: this.#base.term, segmentId: nowhere });
     this.#runs.push({ firstIndex: tip.index, term: tip.term, segmentId: nowhere });
     this.#lastIndex = tip.index;
   }
@@ -112,7 +120,8 @@ export class EntryIndex {
     this.#base = base;
     this.#lastIndex = Math.max(this.#lastIndex, base.index);
     const firstIndex = base.index + 1;
-    const [first, ...later] = this.#lastIndex < firstIndex ? [] : this.#runs.slice(this.#countRunsUpTo(firstIndex) - 1);
+    const [first, ...later] =
+      this.#lastIndex < firstIndex ? [] : this.#runs.slice(this.#countRunsUpTo(firstIndex) - 1);
     this.#runs = first === undefined ? [] : [{ ...first, firstIndex }, ...later];
     this.#dropUnusedChunks();
   }
@@ -131,8 +140,14 @@ export class EntryIndex {
   placeAt(index: number): EntryPlace {
     const chunk = this.#chunks.get(chunkNumberOf(index));
     const position = positionOf(index);
-    const { term = this.#base.term, segmentId = nowhere } = this.#runs[this.#countRunsUpTo(index) - 1] ?? {};
-    return { term, segmentId, offset: chunk?.[position] ?? 0, dataBytes: chunk?.[position + 1] ?? 0 };
+    const { term = this.#base.term, segmentId = nowhere } =
+      this.#runs[this.#countRunsUpTo(index) - 1] ?? {};
+    return {
+      term,
+      segmentId,
+      offset: chunk?.[position] ?? 0,
+      dataBytes: chunk?.[position + 1] ?? 0,
+    };
   }
 
   /** Returns the last index before the entries of later segments. */

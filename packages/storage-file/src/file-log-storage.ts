@@ -21,7 +21,14 @@ import {
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./entry-index.ts";
-import { type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, numbersIn, overwrite } from "./file-system.ts";
+import {
+  type FileSystem,
+  loadLocked,
+  type LockedPlace,
+  nodeFileSystem,
+  numbersIn,
+  overwrite,
+} from "./file-system.ts";
 import { hexOf, LOG_ID_BYTES } from "./format.ts";
 import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
@@ -30,7 +37,12 @@ import { LogWriter } from "./log-writer.ts";
 import { NotesFile } from "./notes-file.ts";
 import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
-import { type LogPlace, removeSegment, segmentName, unfinishedSegmentName } from "./segment-files.ts";
+import {
+  type LogPlace,
+  removeSegment,
+  segmentName,
+  unfinishedSegmentName,
+} from "./segment-files.ts";
 
 /**
  * Durable log storage in a directory, for one server. `load` creates and locks the directory.
@@ -45,7 +57,10 @@ export function fileLogStorage(options: FileLogStorageOptions): LogStorage {
 }
 
 /** Like `fileLogStorage`, with any file system. */
-export function openFileLogStorage(options: FileLogStorageOptions, fileSystem: FileSystem): LogStorage {
+export function openFileLogStorage(
+  options: FileLogStorageOptions,
+  fileSystem: FileSystem,
+): LogStorage {
   return new FileLogStorage(checkOptions(options), fileSystem);
 }
 
@@ -83,7 +98,9 @@ class FileLogStorage implements LogStorage {
 
   async load(): Promise<StoredState> {
     const place = { fileSystem: this.#fileSystem, directory: this.#settings.directory };
-    return (await this.#lifecycle.load(() => loadLocked(place, "lock", (locked) => this.#load(locked)))).stored;
+    return (
+      await this.#lifecycle.load(() => loadLocked(place, "lock", (locked) => this.#load(locked)))
+    ).stored;
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
@@ -185,7 +202,13 @@ class FileLogStorage implements LogStorage {
     // The slot has made this compaction durable. Its record may wait for space, and a failure ends the store.
     if (slot !== undefined) void writer.compact(slot.base);
     const kept = configurations.filter((entry) => index.has(entry));
-    const stored = { identity: this.#identity, hardState, log: index.summary, configurations: kept, notes: noted };
+    const stored = {
+      identity: this.#identity,
+      hardState,
+      log: index.summary,
+      configurations: kept,
+      notes: noted,
+    };
     return { stored, place, index, writer, notes };
   }
 
@@ -194,17 +217,31 @@ class FileLogStorage implements LogStorage {
    * durable: a process may have ended between a write and its sync, or the sync may have failed. Linux then never writes the
    * data, and may drop it from its cache at any time. The bytes that recovery has verified are therefore written again.
    */
-  async #repair(place: LockedPlace, names: readonly string[], log: RecoveredLog | undefined): Promise<void> {
+  async #repair(
+    place: LockedPlace,
+    names: readonly string[],
+    log: RecoveredLog | undefined,
+  ): Promise<void> {
     const { fileSystem, directory } = place;
-    for (const name of names) if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
+    for (const name of names)
+      if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
     await fileSystem.syncDirectory(directory);
     if (log === undefined) return;
     if (log.lastGroup !== undefined) await overwrite(fileSystem, log.lastGroup);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {
       // After this, no part of the torn write can be mistaken for a later batch.
-      await overwrite(fileSystem, { path: segment.path, position: offset, bytes: new Uint8Array(log.tornBytes) });
-      this.#settings.onEvent({ type: "tornWriteRemoved", file: segment.path, offset, bytes: log.tornBytes });
+      await overwrite(fileSystem, {
+        path: segment.path,
+        position: offset,
+        bytes: new Uint8Array(log.tornBytes),
+      });
+      this.#settings.onEvent({
+        type: "tornWriteRemoved",
+        file: segment.path,
+        offset,
+        bytes: log.tornBytes,
+      });
     }
     // Only one unused segment is reused. The others may hold the space that is needed to create them again.
     for (const segmentId of numbersIn(names, segmentName).toReversed()) {

@@ -5,8 +5,19 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
-import { createSnapshotStore, creationFailed, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
-import { checkLock, type FileSystem, loadLocked, type LockedPlace, nodeFileSystem, numbersIn } from "./file-system.ts";
+import {
+  createSnapshotStore,
+  creationFailed,
+  type SnapshotDisk,
+} from "@quorate/contracts/adapter-kit";
+import {
+  checkLock,
+  type FileSystem,
+  loadLocked,
+  type LockedPlace,
+  nodeFileSystem,
+  numbersIn,
+} from "./file-system.ts";
 import { directoryOf } from "./options.ts";
 import {
   BLOCK_BYTES,
@@ -42,9 +53,14 @@ export function fileSnapshotStore(options: FileSnapshotStoreOptions): SnapshotSt
 }
 
 /** Like `fileSnapshotStore`, with any file system. */
-export function openFileSnapshotStore(options: FileSnapshotStoreOptions, fileSystem: FileSystem): SnapshotStore {
+export function openFileSnapshotStore(
+  options: FileSnapshotStoreOptions,
+  fileSystem: FileSystem,
+): SnapshotStore {
   const directory = directoryOf(options);
-  return createSnapshotStore(directory, () => loadLocked({ fileSystem, directory }, "snapshot-lock", loadDisk));
+  return createSnapshotStore(directory, () =>
+    loadLocked({ fileSystem, directory }, "snapshot-lock", loadDisk),
+  );
 }
 
 async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
@@ -75,7 +91,9 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
       const file = await fileSystem.open(path, "create").catch(notWritten);
       return {
         append: (block, number) =>
-          file.write(encodeBlock(id, number, block), blockStart(headerBytes, number)).catch(notWritten),
+          file
+            .write(encodeBlock(id, number, block), blockStart(headerBytes, number))
+            .catch(notWritten),
         async finish(stored) {
           await file.write(encodeSnapshotHeader(stored, id), 0).catch(notWritten);
           await file.sync();
@@ -92,7 +110,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
       const file = await fileSystem.open(snapshot.path, "read");
       return {
         snapshot: snapshot.stored,
-        read: (offsetBytes, lengthBytes) => readContent(file, snapshot, { offsetBytes, lengthBytes }),
+        read: (offsetBytes, lengthBytes) =>
+          readContent(file, snapshot, { offsetBytes, lengthBytes }),
         close: () => file.close(),
       };
     },
@@ -110,7 +129,8 @@ async function recover(place: LockedPlace): Promise<SnapshotFile | undefined> {
   if (latest !== undefined) await verifySnapshotFile(fileSystem, latest);
   // The latest snapshot may be visible but not durable: it may have been renamed just before the crash.
   await fileSystem.syncDirectory(directory);
-  for (const name of names) if (unfinishedSnapshotName.test(name)) await fileSystem.remove(join(directory, name));
+  for (const name of names)
+    if (unfinishedSnapshotName.test(name)) await fileSystem.remove(join(directory, name));
   for (const index of indexes.slice(0, -1)) await fileSystem.remove(snapshotPath(place, index));
   return latest;
 }

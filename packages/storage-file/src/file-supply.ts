@@ -69,7 +69,8 @@ export class FileSupply {
     if (file.create === undefined) return;
     this.#pending.add(file);
     await this.#create(file, freeSpace).finally(() => this.#pending.delete(file));
-    if (!this.#isShortOfSpace || [...this.#pending].some(({ create }) => create !== undefined)) return;
+    if (!this.#isShortOfSpace || [...this.#pending].some(({ create }) => create !== undefined))
+      return;
     this.#isShortOfSpace = false;
     this.#observer.onSpaceReturned(file);
   }

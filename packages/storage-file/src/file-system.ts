@@ -51,7 +51,11 @@ export type Place = { readonly fileSystem: FileSystem; readonly directory: strin
 export type LockedPlace = Place & { readonly lock: DirectoryLock };
 
 /** Bytes and their position in a file. */
-export type FilePart = { readonly path: string; readonly position: number; readonly bytes: Uint8Array };
+export type FilePart = {
+  readonly path: string;
+  readonly position: number;
+  readonly bytes: Uint8Array;
+};
 
 // Two calls need two round trips to the thread pool, half the cost of a small write. On Linux, O_DSYNC is equivalent to
 // fdatasync. On other systems it may stop at the disk's cache, unlike Node's datasync.
@@ -98,7 +102,8 @@ export async function loadLocked<Loaded>(
 
 /** Throws if the lock was lost, because another store may then use the directory. */
 export async function checkLock({ lock }: LockedPlace): Promise<void> {
-  if (!(await lock.isHeld())) throw new Error("the lock file was removed from the directory while it was in use");
+  if (!(await lock.isHeld()))
+    throw new Error("the lock file was removed from the directory while it was in use");
 }
 
 /** Keeps a file open while `work` runs. */
@@ -116,10 +121,16 @@ export async function withFile<Result>(
 }
 
 /** Returns the bytes of a file, at most `maxBytes`. Rejects with `QUORATE_STORAGE_FAILED`. */
-export function readFile(fileSystem: FileSystem, path: string, maxBytes: number = Infinity): Promise<Uint8Array> {
+export function readFile(
+  fileSystem: FileSystem,
+  path: string,
+  maxBytes: number = Infinity,
+): Promise<Uint8Array> {
   const read = async (file: OpenFile) =>
     readBytes(file, { position: 0, length: Math.min(maxBytes, await file.sizeBytes()) });
-  return withFile(fileSystem, { path, mode: "read" }, read).catch(failedTo({ action: "read", path }));
+  return withFile(fileSystem, { path, mode: "read" }, read).catch(
+    failedTo({ action: "read", path }),
+  );
 }
 
 /** Returns `length` bytes, or fewer at the end of the file. */
@@ -132,7 +143,11 @@ export async function readBytes(
 }
 
 /** Creates a file durably from its parts. It gets its name only when it is complete. */
-export async function createFile(fileSystem: FileSystem, path: string, parts: Iterable<Uint8Array>): Promise<void> {
+export async function createFile(
+  fileSystem: FileSystem,
+  path: string,
+  parts: Iterable<Uint8Array>,
+): Promise<void> {
   const temporary = `${path}.tmp`;
   try {
     await withFile(fileSystem, { path: temporary, mode: "create" }, async (file) => {
@@ -153,7 +168,10 @@ export async function createFile(fileSystem: FileSystem, path: string, parts: It
 }
 
 /** Replaces bytes inside a file durably. This changes no metadata and needs no space. */
-export function overwrite(fileSystem: FileSystem, { path, position, bytes }: FilePart): Promise<void> {
+export function overwrite(
+  fileSystem: FileSystem,
+  { path, position, bytes }: FilePart,
+): Promise<void> {
   return withFile(fileSystem, { path, mode: "write" }, async (file) => {
     await file.write(bytes, position);
     await file.datasync();
@@ -161,7 +179,10 @@ export function overwrite(fileSystem: FileSystem, { path, position, bytes }: Fil
 }
 
 /** Returns a handler for a rejection, which throws `QUORATE_STORAGE_FAILED`. */
-export function failedTo(facts: { readonly action: string; readonly path: string }): (cause: unknown) => never {
+export function failedTo(facts: {
+  readonly action: string;
+  readonly path: string;
+}): (cause: unknown) => never {
   return (cause) => {
     throw storageFailed({ ...facts, cause });
   };
@@ -181,7 +202,12 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
     async read(target, position) {
       let done = 0;
       while (done < target.length) {
-        const { bytesRead } = await handle.read(target, done, target.length - done, position + done);
+        const { bytesRead } = await handle.read(
+          target,
+          done,
+          target.length - done,
+          position + done,
+        );
         if (bytesRead === 0) break;
         done += bytesRead;
       }
@@ -217,10 +243,15 @@ async function makeDirectory(path: string): Promise<void> {
   const firstMade = (await mkdir(path, { recursive: true, mode: privateDirectory })) ?? path;
   // A new directory is durable after a sync of its parent. Also sync the parents of existing directories: the process that
   // created them may have ended before its sync.
-  for (let made = path; made.length >= firstMade.length && made !== dirname(made); made = dirname(made)) {
+  for (
+    let made = path;
+    made.length >= firstMade.length && made !== dirname(made);
+    made = dirname(made)
+  ) {
     await syncDirectory(dirname(made)).catch((error: unknown) => {
       // The parent need not be readable, nor on a file system that can be synced.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) throw error;
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? ""))
+        throw error;
     });
   }
 }

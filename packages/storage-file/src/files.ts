@@ -5,7 +5,10 @@ import { fileLogStorage } from "./file-log-storage.ts";
 import { fileSnapshotStore } from "./file-snapshot-store.ts";
 
 /** Everything that a node stores. */
-export type Files = { readonly storage: LogStorage; readonly snapshots: { readonly store: SnapshotStore } };
+export type Files = {
+  readonly storage: LogStorage;
+  readonly snapshots: { readonly store: SnapshotStore };
+};
 
 /**
  * Returns the log storage and the snapshot store of one server in a directory, which is made if it is missing.
@@ -15,5 +18,8 @@ export type Files = { readonly storage: LogStorage; readonly snapshots: { readon
  * await startNode({ ...files("./data"), … });
  */
 export function files(directory: string): Files {
-  return { storage: fileLogStorage({ directory }), snapshots: { store: fileSnapshotStore({ directory }) } };
+  return {
+    storage: fileLogStorage({ directory }),
+    snapshots: { store: fileSnapshotStore({ directory }) },
+  };
 }

@@ -88,7 +88,10 @@ const segmentHeaderCrcAt = 48;
 const batchHeaderCrcAt = BATCH_HEADER_BYTES - CRC_BYTES;
 
 /** Returns the header of a segment, and the seed for the checksums of its batches. */
-export function encodeSegmentHeader(header: SegmentHeader): { readonly bytes: Uint8Array; readonly seed: number } {
+export function encodeSegmentHeader(header: SegmentHeader): {
+  readonly bytes: Uint8Array;
+  readonly seed: number;
+} {
   const bytes = new Uint8Array(SEGMENT_HEADER_BYTES);
   const view = new DataView(bytes.buffer);
   bytes.set(segmentMagic, 0);
@@ -110,7 +113,8 @@ export function decodeSegmentHeader(
   if (!beginsWith(bytes, segmentMagic)) return { problem: "other leading bytes" };
   const view = viewOf(bytes);
   const seed = crc32(bytes.subarray(0, segmentHeaderCrcAt));
-  if (view.getUint32(segmentHeaderCrcAt, true) !== seed) return { problem: "a header that fails its checksum" };
+  if (view.getUint32(segmentHeaderCrcAt, true) !== seed)
+    return { problem: "a header that fails its checksum" };
   const header = {
     version: view.getUint32(8, true),
     segmentId: getUint53(view, 16),
@@ -121,7 +125,11 @@ export function decodeSegmentHeader(
 }
 
 /** Writes a batch header at `at` and returns its checksum, with which the checksums of its records continue. */
-export function putBatchHeader({ bytes, view, at }: Cursor, header: BatchHeader, seed: number): number {
+export function putBatchHeader(
+  { bytes, view, at }: Cursor,
+  header: BatchHeader,
+  seed: number,
+): number {
   view.setUint32(at, batchMagicNumber, true);
   view.setUint32(at + 4, header.kind, true);
   view.setUint32(at + 8, header.recordCount, true);
@@ -142,9 +150,11 @@ export function getBatchHeader(
   segment: { readonly segmentId: number; readonly seed: number },
 ): { readonly header: BatchHeader } | Problem {
   if (at + BATCH_HEADER_BYTES > bytes.length) return { problem: "the end of the file" };
-  if (view.getUint32(at, true) !== batchMagicNumber) return { problem: "bytes that do not begin a batch" };
+  if (view.getUint32(at, true) !== batchMagicNumber)
+    return { problem: "bytes that do not begin a batch" };
   const crc = crc32(bytes.subarray(at, at + batchHeaderCrcAt), segment.seed);
-  if (view.getUint32(at + batchHeaderCrcAt, true) !== crc) return { problem: "a batch header that fails its checksum" };
+  if (view.getUint32(at + batchHeaderCrcAt, true) !== crc)
+    return { problem: "a batch header that fails its checksum" };
   const header = {
     kind: view.getUint32(at + 4, true),
     recordCount: view.getUint32(at + 8, true),
@@ -162,7 +172,11 @@ export function getBatchHeader(
 }
 
 /** Writes a record at `at` and returns its checksum. */
-export function putRecord({ bytes, view, at }: Cursor, record: LogRecord, previousCrc: number): number {
+export function putRecord(
+  { bytes, view, at }: Cursor,
+  record: LogRecord,
+  previousCrc: number,
+): number {
   const dataBytes = record.data.length;
   view.setUint32(at, dataBytes, true);
   view.setUint32(at + 4, record.kind, true);
@@ -183,10 +197,18 @@ export function getRecord({ bytes, view, at }: Cursor, end: number): LogRecord |
   if (at + RECORD_OVERHEAD_BYTES > end) return undefined;
   const crcAt = at + RECORD_HEADER_BYTES + view.getUint32(at, true);
   if (crcAt + CRC_BYTES > end) return undefined;
-  if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(at, crcAt), view.getUint32(at - CRC_BYTES, true)))
+  if (
+    view.getUint32(crcAt, true) !==
+    crc32(bytes.subarray(at, crcAt), view.getUint32(at - CRC_BYTES, true))
+  )
     return undefined;
   const data = bytes.subarray(at + RECORD_HEADER_BYTES, crcAt);
-  return { kind: view.getUint32(at + 4, true), index: getUint53(view, at + 8), term: getUint53(view, at + 16), data };
+  return {
+    kind: view.getUint32(at + 4, true),
+    index: getUint53(view, at + 8),
+    term: getUint53(view, at + 16),
+    data,
+  };
 }
 
 export function beginsWith(bytes: Uint8Array, magic: Buffer): boolean {

@@ -58,7 +58,11 @@ export class HardStateSlots {
    */
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
-    if (newest?.hardState.term === hardState.term && newest.hardState.votedFor === hardState.votedFor) return;
+    if (
+      newest?.hardState.term === hardState.term &&
+      newest.hardState.votedFor === hardState.votedFor
+    )
+      return;
     await this.#write({ hardState, sequence, base: newest?.base ?? { index: 0, term: 0 } });
   }
 
@@ -116,7 +120,12 @@ export async function readHardStateSlots(
   const [newest] = found.toSorted((one, other) => other.generation - one.generation);
   if (newest !== undefined && bytes.length === 2 * pageBytes) return newest;
   const expected = `term and vote with their checksum, in a file of ${2 * pageBytes} bytes`;
-  throw logCorrupt({ file, offset: 0, expected, found: `${found.length} valid slots in ${bytes.length} bytes` });
+  throw logCorrupt({
+    file,
+    offset: 0,
+    expected,
+    found: `${found.length} valid slots in ${bytes.length} bytes`,
+  });
 }
 
 /**
@@ -152,7 +161,8 @@ function describe({ term, votedFor }: HardState): string {
 function encodeSlot({ hardState, sequence, base, generation, logId }: HardStateSlot): Uint8Array {
   const bytes = new Uint8Array(slotBytes);
   const view = viewOf(bytes);
-  const name = hardState.votedFor === undefined ? undefined : new TextEncoder().encode(hardState.votedFor);
+  const name =
+    hardState.votedFor === undefined ? undefined : new TextEncoder().encode(hardState.votedFor);
   bytes.set(magic);
   view.setUint32(8, SLOTS_VERSION, true);
   view.setUint32(12, name?.length ?? noVote, true);
@@ -174,9 +184,12 @@ function decodeSlot(file: Uint8Array, position: number, path: string): HardState
   const view = viewOf(bytes);
   if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(0, crcAt))) return undefined;
   const version = view.getUint32(8, true);
-  if (version > SLOTS_VERSION) throw formatUnsupported({ file: path, version, supported: SLOTS_VERSION });
+  if (version > SLOTS_VERSION)
+    throw formatUnsupported({ file: path, version, supported: SLOTS_VERSION });
   const nameBytes = view.getUint32(12, true);
-  const votedFor = new TextDecoder().decode(bytes.subarray(nameAt, Math.min(crcAt, nameAt + nameBytes)));
+  const votedFor = new TextDecoder().decode(
+    bytes.subarray(nameAt, Math.min(crcAt, nameAt + nameBytes)),
+  );
   return {
     logId: bytes.slice(40, baseAt),
     hardState: { term: getUint53(view, 24), votedFor: nameBytes === noVote ? undefined : votedFor },

@@ -17,15 +17,23 @@ const IDENTITY_VERSION = 1;
 /** An identity and the id of its log, in hexadecimal digits. */
 type StoredIdentity = { readonly identity: StoreIdentity; readonly logId: string };
 
-export async function writeIdentity({ fileSystem, directory }: Place, stored: StoredIdentity): Promise<void> {
+export async function writeIdentity(
+  { fileSystem, directory }: Place,
+  stored: StoredIdentity,
+): Promise<void> {
   const path = join(directory, identityFileName);
   const content = JSON.stringify(stored);
   const text = `${JSON.stringify({ format: IDENTITY_VERSION, checksum: crc32(content), content }, undefined, 2)}\n`;
-  await createFile(fileSystem, path, [Buffer.from(text)]).catch(failedTo({ action: "write the identity", path }));
+  await createFile(fileSystem, path, [Buffer.from(text)]).catch(
+    failedTo({ action: "write the identity", path }),
+  );
 }
 
 /** Returns the stored identity, or undefined. */
-export async function readIdentity(place: Place, names: readonly string[]): Promise<StoredIdentity | undefined> {
+export async function readIdentity(
+  place: Place,
+  names: readonly string[],
+): Promise<StoredIdentity | undefined> {
   if (!names.includes(identityFileName)) return undefined;
   const path = join(place.directory, identityFileName);
   const { format: version, checksum, content } = parse(await readFile(place.fileSystem, path));
@@ -33,7 +41,12 @@ export async function readIdentity(place: Place, names: readonly string[]): Prom
     throw formatUnsupported({ file: path, version, supported: IDENTITY_VERSION });
   }
   if (typeof content !== "string" || crc32(content) !== checksum) {
-    throw logCorrupt({ file: path, offset: 0, expected: "an identity with its checksum", found: "other content" });
+    throw logCorrupt({
+      file: path,
+      offset: 0,
+      expected: "an identity with its checksum",
+      found: "other content",
+    });
   }
   // The checksum proves that `writeIdentity` wrote this content.
   return JSON.parse(content) as StoredIdentity;
@@ -49,7 +62,12 @@ export function refuseOtherLog(
   if (identity === undefined || logId === identity.logId) return;
   const expected = `the log ${identity.logId} that the identity names`;
   const found = logId === undefined ? "no segment" : `segments of log ${logId}`;
-  throw logCorrupt({ file: segmentPath(place, log?.firstSegmentId ?? 1), offset: 0, expected, found });
+  throw logCorrupt({
+    file: segmentPath(place, log?.firstSegmentId ?? 1),
+    offset: 0,
+    expected,
+    found,
+  });
 }
 
 /** Returns the fields of a JSON object; none if the bytes are something else. */

@@ -64,7 +64,9 @@ export type LogReport = {
   readonly configurations: readonly Entry[];
   readonly segments: readonly SegmentReport[];
   /** The remains of a write that was torn by a crash and never acknowledged. The next start removes them. */
-  readonly torn: { readonly file: string; readonly offset: number; readonly bytes: number } | undefined;
+  readonly torn:
+    | { readonly file: string; readonly offset: number; readonly bytes: number }
+    | undefined;
   /** Whether the log ends with a seal. Damage to the last write is then not mistaken for a torn write. */
   readonly isSealed: boolean;
   /** Undefined if the log is intact. */
@@ -121,7 +123,9 @@ const meanings: Readonly<Record<string, string>> = {
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it changes the log;
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export async function inspectFileLog(options: { readonly directory: string }): Promise<LogInspection> {
+export async function inspectFileLog(options: {
+  readonly directory: string;
+}): Promise<LogInspection> {
   return inspectLogOn(directoryOf(options), nodeFileSystem);
 }
 
@@ -132,7 +136,9 @@ export async function inspectFileLog(options: { readonly directory: string }): P
  * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it replaces snapshots;
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export async function inspectFileSnapshots(options: { readonly directory: string }): Promise<SnapshotsReport> {
+export async function inspectFileSnapshots(options: {
+  readonly directory: string;
+}): Promise<SnapshotsReport> {
   return inspectSnapshotsOn(directoryOf(options), nodeFileSystem);
 }
 
@@ -142,16 +148,25 @@ export function inspectLogOn(directory: string, fileSystem: FileSystem): Promise
 }
 
 /** Like `inspectFileSnapshots`, with any file system. */
-export function inspectSnapshotsOn(directory: string, fileSystem: FileSystem): Promise<SnapshotsReport> {
+export function inspectSnapshotsOn(
+  directory: string,
+  fileSystem: FileSystem,
+): Promise<SnapshotsReport> {
   return whileUnlocked({ fileSystem, directory }, "snapshot-lock", async (place, names) => {
     const snapshots: SnapshotReport[] = [];
     for (const index of numbersIn(names, snapshotName)) {
       const file = snapshotPath(place, index);
       const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
-      const [, ofContent] = await orDamage(async () => snapshot && verifySnapshotFile(fileSystem, snapshot));
+      const [, ofContent] = await orDamage(
+        async () => snapshot && verifySnapshotFile(fileSystem, snapshot),
+      );
       snapshots.push({ file, index, stored: snapshot?.stored, damage: ofHeader ?? ofContent });
     }
-    return { directory, snapshots, unfinished: names.filter((name) => unfinishedSnapshotName.test(name)) };
+    return {
+      directory,
+      snapshots,
+      unfinished: names.filter((name) => unfinishedSnapshotName.test(name)),
+    };
   });
 }
 
@@ -186,7 +201,8 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
   });
   const { index, hardState, configurations } = recovery.replay;
   // The log may lack the record of an early compaction.
-  if (slot !== undefined && betweenFiles === undefined && index.has(slot.base)) index.compactTo(slot.base);
+  if (slot !== undefined && betweenFiles === undefined && index.has(slot.base))
+    index.compactTo(slot.base);
   const unread = { sizeBytes: 0, usedBytes: 0, state: "unread" } as const;
   const isTorn = log !== undefined && log.tornBytes > 0;
   const report: LogReport = {
@@ -201,17 +217,26 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
       ...(recovery.segments.get(id) ?? unread),
       entries: index.entriesIn(id),
     })),
-    torn: isTorn ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes } : undefined,
+    torn: isTorn
+      ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes }
+      : undefined,
     isSealed: log?.end.lastKind === batchKinds.seal,
     damage: ofSlots ?? ofLog ?? ofIdentity ?? betweenFiles,
   };
   return { report, entries: (range) => entriesOf(place, index, range) };
 }
 
-async function* entriesOf(place: Place, index: EntryIndex, range: IndexRange): AsyncIterable<ReportedEntry> {
+async function* entriesOf(
+  place: Place,
+  index: EntryIndex,
+  range: IndexRange,
+): AsyncIterable<ReportedEntry> {
   const lastIndex = Math.min(range.lastIndex, index.lastIndex);
   for (let next = Math.max(range.firstIndex, index.baseOfPlaces.index + 1); next <= lastIndex; ) {
-    const entries = await readEntries({ place, index }, { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes });
+    const entries = await readEntries(
+      { place, index },
+      { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes },
+    );
     for (const entry of entries) {
       const { segmentId, offset } = index.placeAt(entry.index);
       yield { ...entry, file: segmentPath(place, segmentId), offset };
@@ -221,7 +246,9 @@ async function* entriesOf(place: Place, index: EntryIndex, range: IndexRange): A
 }
 
 /** Returns the result, or the damage that its error reports. Throws other errors. */
-async function orDamage<Value>(read: () => Promise<Value>): Promise<[value?: Value | undefined, damage?: Damage]> {
+async function orDamage<Value>(
+  read: () => Promise<Value>,
+): Promise<[value?: Value | undefined, damage?: Damage]> {
   try {
     return [await read()];
   } catch (error) {

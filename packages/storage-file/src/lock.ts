@@ -29,9 +29,17 @@ const answerWithinMs = 150;
 /** The answer of a socket: its owner holds the lock, or is still looking for others. */
 type State = "announced" | "held";
 type Claim = DirectoryLock & { readonly name: string; state: State };
-type SocketPlace = { readonly directory: string; readonly descriptor: number; readonly name: string };
+type SocketPlace = {
+  readonly directory: string;
+  readonly descriptor: number;
+  readonly name: string;
+};
 /** The sockets of one lock. They end in `tmp` until they listen, and then in `sock`. */
-type Sockets = { readonly directory: string; readonly lockName: LockName; readonly ending: "sock" | "tmp" };
+type Sockets = {
+  readonly directory: string;
+  readonly lockName: LockName;
+  readonly ending: "sock" | "tmp";
+};
 
 /** Locks the directory, or rejects with `QUORATE_DATA_LOCKED` within a second. */
 export async function lockDirectory(directory: string, lockName: LockName): Promise<DirectoryLock> {
@@ -41,10 +49,12 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
   const startedAt = performance.now();
   for (;;) {
     const claim = await announce(directory, lockName);
-    const rival = await findRival({ directory, lockName, ending: "sock" }, claim).catch(async (error: unknown) => {
-      await claim.release();
-      throw error;
-    });
+    const rival = await findRival({ directory, lockName, ending: "sock" }, claim).catch(
+      async (error: unknown) => {
+        await claim.release();
+        throw error;
+      },
+    );
     if (rival === undefined) {
       claim.state = "held";
       // These are left by openers that ended before they became visible.
@@ -63,7 +73,10 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
 }
 
 /** Describes the holder of the lock, or returns undefined if the directory is not locked. Changes nothing. */
-export async function findHolder(directory: string, lockName: LockName): Promise<string | undefined> {
+export async function findHolder(
+  directory: string,
+  lockName: LockName,
+): Promise<string | undefined> {
   for await (const { state, holder } of probeAll({ directory, lockName, ending: "sock" })) {
     if (state !== "dead") return holder;
   }
@@ -90,7 +103,10 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
   try {
     // In a worker of node:cluster, listen in the worker itself: the primary could not resolve a path with the worker's
     // descriptor, and its socket would outlive the worker.
-    server.listen({ path: socketPath({ directory, descriptor: handle.fd, name: `${base}.tmp` }), exclusive: true });
+    server.listen({
+      path: socketPath({ directory, descriptor: handle.fd, name: `${base}.tmp` }),
+      exclusive: true,
+    });
     await once(server, "listening");
     // The lock must not keep the process alive.
     server.unref();
@@ -138,7 +154,9 @@ function probe(path: string): Promise<State | "dead"> {
   return new Promise<State | "dead">((resolve) => {
     socket.setTimeout(answerWithinMs, () => resolve("held"));
     socket.on("end", () => resolve(answer === "announced" ? "announced" : "held"));
-    socket.on("error", (error) => resolve(["ECONNREFUSED", "ENOENT"].includes(codeOf(error) ?? "") ? "dead" : "held"));
+    socket.on("error", (error) =>
+      resolve(["ECONNREFUSED", "ENOENT"].includes(codeOf(error) ?? "") ? "dead" : "held"),
+    );
   }).finally(() => socket.destroy());
 }
 

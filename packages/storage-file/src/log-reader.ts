@@ -31,7 +31,9 @@ export async function readEntries(source: Source, range: LogRange): Promise<read
   checkRange(source.index, range);
   // Look up everything that a later write could change before the first await.
   const spans = findSpans(source, range);
-  const queued = spans.map(({ group, start, end }) => group?.bytes.slice(start - group.start, end - group.start));
+  const queued = spans.map(({ group, start, end }) =>
+    group?.bytes.slice(start - group.start, end - group.start),
+  );
   const entries: Entry[] = [];
   for (const [position, span] of spans.entries()) {
     const path = segmentPath(source.place, span.segmentId);
@@ -51,14 +53,22 @@ function findSpans({ index, writer }: Source, range: LogRange): readonly Span[] 
     const end = place.offset + RECORD_OVERHEAD_BYTES + place.dataBytes;
     const group = writer?.findGroup(place);
     const span = spans.at(-1);
-    const isNear = span?.segmentId === place.segmentId && place.offset - span.end <= readThroughBytes;
+    const isNear =
+      span?.segmentId === place.segmentId && place.offset - span.end <= readThroughBytes;
     if (span !== undefined && isNear && span.group === group) {
       span.places.push(place);
       span.end = end;
     } else {
       // A record's checksum continues the previous checksum, which is before the record.
       const start = place.offset - CRC_BYTES;
-      spans.push({ segmentId: place.segmentId, firstIndex: at, places: [place], start, end, group });
+      spans.push({
+        segmentId: place.segmentId,
+        firstIndex: at,
+        places: [place],
+        start,
+        end,
+        group,
+      });
     }
   }
   return spans;
@@ -79,9 +89,19 @@ function decodeSpan(
     const index = span.firstIndex + position;
     const record = getRecord({ bytes, view, at: offset - span.start }, bytes.length);
     const kind = record && entryKinds[record.kind];
-    if (kind === undefined || record?.index !== index || record.term !== term || record.data.length !== dataBytes) {
+    if (
+      kind === undefined ||
+      record?.index !== index ||
+      record.term !== term ||
+      record.data.length !== dataBytes
+    ) {
       const expected = `entry ${index} of term ${term} with ${dataBytes} bytes of data`;
-      throw logCorrupt({ file: path, offset, expected, found: "another record, or one with a wrong checksum" });
+      throw logCorrupt({
+        file: path,
+        offset,
+        expected,
+        found: "another record, or one with a wrong checksum",
+      });
     }
     entries.push({ index, term, kind, data: record.data });
   }

@@ -6,7 +6,8 @@ import { EntryIndex } from "./entry-index.ts";
 import { entryKinds, type LogRecord, recordKinds } from "./format.ts";
 
 /** A record of a complete batch, with its location and the number of its batch. */
-export type ScannedRecord = LogRecord & Readonly<Record<"segmentId" | "offset" | "sequence", number>>;
+export type ScannedRecord = LogRecord &
+  Readonly<Record<"segmentId" | "offset" | "sequence", number>>;
 
 export class LogReplay {
   readonly index: EntryIndex = new EntryIndex();
@@ -27,7 +28,10 @@ export class LogReplay {
     switch (kind) {
       case recordKinds.vote:
       case recordKinds.noVote:
-        this.hardState = { term, votedFor: kind === recordKinds.vote ? new TextDecoder().decode(data) : undefined };
+        this.hardState = {
+          term,
+          votedFor: kind === recordKinds.vote ? new TextDecoder().decode(data) : undefined,
+        };
         this.hardStateSequence = record.sequence;
         return undefined;
       case recordKinds.truncateFrom:
@@ -46,7 +50,8 @@ export class LogReplay {
         if (index === base.index && term === base.term) return undefined;
         return `a segment of a log that begins after entry ${index}, not after ${base.index}`;
       case recordKinds.tip:
-        if (index === lastIndex && (isLastWithoutPlace ? term >= lastTerm : term === lastTerm)) return undefined;
+        if (index === lastIndex && (isLastWithoutPlace ? term >= lastTerm : term === lastTerm))
+          return undefined;
         return `a segment that continues entry ${index} of term ${term} after entry ${lastIndex}`;
       default:
         return `a record of kind ${kind}`;
@@ -56,19 +61,24 @@ export class LogReplay {
   /** Adopts the checkpoint of the first remaining segment without a check: there is nothing to compare it with. */
   #adopt({ kind, index, term }: ScannedRecord): string | undefined {
     if (this.adopts === "base" && kind === recordKinds.base) this.index.compactTo({ index, term });
-    else if (this.adopts === "tip" && kind === recordKinds.tip) this.index.assumeUpTo({ index, term });
+    else if (this.adopts === "tip" && kind === recordKinds.tip)
+      this.index.assumeUpTo({ index, term });
     else return `a record of kind ${kind} instead of a checkpoint`;
     this.adopts = this.adopts === "base" ? "tip" : undefined;
     return undefined;
   }
 
-  #takeEntry({ index, term, segmentId, offset, data }: ScannedRecord, kind: EntryKind): string | undefined {
+  #takeEntry(
+    { index, term, segmentId, offset, data }: ScannedRecord,
+    kind: EntryKind,
+  ): string | undefined {
     const { lastIndex, lastTerm } = this.index;
     if (index !== lastIndex + 1) return `entry ${index} after entry ${lastIndex}`;
     if (term < lastTerm) return `an entry of term ${term} after one of term ${lastTerm}`;
     this.index.append({ term, segmentId, offset, dataBytes: data.length });
     // Copy the data, so that the segment's bytes can be freed.
-    if (kind === "configuration") this.configurations.push({ index, term, kind, data: data.slice() });
+    if (kind === "configuration")
+      this.configurations.push({ index, term, kind, data: data.slice() });
     return undefined;
   }
 }

@@ -1,7 +1,13 @@
 // Writes to disk in call order with group commit: while one group is being written and synced, new writes are encoded into
 // the next one. A failed flush is never retried: it ends the writer.
 
-import { type Entry, type EntryId, type HardState, isQuorateError, type LogWrite } from "@quorate/contracts";
+import {
+  type Entry,
+  type EntryId,
+  type HardState,
+  isQuorateError,
+  type LogWrite,
+} from "@quorate/contracts";
 import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
 import { ensureFile, FileSupply } from "./file-supply.ts";
@@ -93,14 +99,18 @@ export class LogWriter {
     if (isTruncating) records.push(marker("truncateFrom", { index: truncateFrom, term: 0 }));
     if (records.length === 0 && entries.length === 0) return this.#flushed();
     const bodyBytes = bytesOf(records) + bytesOf(entries);
-    if (bodyBytes > maxWriteBytes) throw writeTooLarge({ bytes: bodyBytes, maxBytes: maxWriteBytes });
+    if (bodyBytes > maxWriteBytes)
+      throw writeTooLarge({ bytes: bodyBytes, maxBytes: maxWriteBytes });
     // Always accept a write into an empty queue: otherwise a write above the limit could never succeed.
     const { maxQueuedBytes } = settings;
     if (this.#queuedBytes > 0 && this.#queuedBytes + bodyBytes > maxQueuedBytes) {
       throw queueFull({ queuedBytes: this.#queuedBytes, maxQueuedBytes });
     }
     // Index and hard state change only after this: a checkpoint that it adds describes the log before the write.
-    const group = this.#addBatch(batchKinds.write, records, { entryCount: entries.length, bodyBytes });
+    const group = this.#addBatch(batchKinds.write, records, {
+      entryCount: entries.length,
+      bodyBytes,
+    });
     if (isTruncating) index.truncateFrom(truncateFrom);
     for (const entry of entries) this.#addEntry(group, entry);
     if (hardState !== undefined) {
@@ -119,7 +129,10 @@ export class LogWriter {
     const isEmptying = !index.has(base) && index.lastIndex >= firstIndex;
     const truncation = isEmptying ? [marker("truncateFrom", { index: firstIndex, term: 0 })] : [];
     const group = this.#addBatch(batchKinds.write, [...truncation, marker("compaction", base)]);
-    group.compactedRuns = [...(group.compactedRuns ?? []), ...index.runsUpTo(isEmptying ? base.index - 1 : base.index)];
+    group.compactedRuns = [
+      ...(group.compactedRuns ?? []),
+      ...index.runsUpTo(isEmptying ? base.index - 1 : base.index),
+    ];
     if (isEmptying) index.truncateFrom(firstIndex);
     index.compactTo(base);
     // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
@@ -134,14 +147,16 @@ export class LogWriter {
   /** If the queue is empty, records that all batches are durable. Damage to them is then not mistaken for a torn write. */
   async seal(): Promise<void> {
     // A seal confirms batches that were durable before its own group, so it must not share a group with a write.
-    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0) return;
+    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0)
+      return;
     await this.#addBatch(batchKinds.seal, []).durable.promise;
   }
 
   /** Returns the queued group with the record at this location, or undefined if it is on disk. */
   findGroup({ segmentId, offset }: EntryPlace): WriteGroup | undefined {
     return this.#groups.find(
-      (group) => group.segment.segmentId === segmentId && offset >= group.start && offset < group.offset,
+      (group) =>
+        group.segment.segmentId === segmentId && offset >= group.start && offset < group.offset,
     );
   }
 
@@ -175,7 +190,8 @@ export class LogWriter {
     { entryCount = 0, bodyBytes = bytesOf(records) } = {},
   ): WriteGroup {
     if (kind === batchKinds.write) this.#makeRoom(BATCH_HEADER_BYTES + bodyBytes);
-    if (this.#end.offset === SEGMENT_HEADER_BYTES && kind !== batchKinds.checkpoint) this.#addCheckpoint();
+    if (this.#end.offset === SEGMENT_HEADER_BYTES && kind !== batchKinds.checkpoint)
+      this.#addCheckpoint();
     const group = this.#openGroup();
     group.beginBatch({ kind, recordCount: records.length + entryCount, bodyBytes });
     for (const record of records) group.addRecord(record);
@@ -188,7 +204,12 @@ export class LogWriter {
 
   #addEntry(group: WriteGroup, { kind, index, term, data }: Entry): void {
     const { segment, offset } = group;
-    this.#parts.index.append({ term, segmentId: segment.segmentId, offset, dataBytes: data.length });
+    this.#parts.index.append({
+      term,
+      segmentId: segment.segmentId,
+      offset,
+      dataBytes: data.length,
+    });
     group.addRecord({ kind: recordKinds[kind], index, term, data });
   }
 
@@ -196,24 +217,36 @@ export class LogWriter {
   #addCheckpoint(): void {
     const { base, lastIndex, lastTerm } = this.#parts.index;
     const tip = marker("tip", { index: lastIndex, term: lastTerm });
-    this.#addBatch(batchKinds.checkpoint, [marker("base", base), tip, hardStateRecord(this.#hardState)]);
+    this.#addBatch(batchKinds.checkpoint, [
+      marker("base", base),
+      tip,
+      hardStateRecord(this.#hardState),
+    ]);
   }
 
   /** Ends the segment if the batch does not fit, and prepares the next one before it is needed. */
   #makeRoom(batchBytes: number): void {
     const { offset, segment } = this.#end;
-    const usedBytes = offset + batchBytes + reservedBytes + (offset === SEGMENT_HEADER_BYTES ? checkpointBytes : 0);
+    const usedBytes =
+      offset + batchBytes + reservedBytes + (offset === SEGMENT_HEADER_BYTES ? checkpointBytes : 0);
     if (usedBytes <= segment.sizeBytes) {
       if (usedBytes > segment.sizeBytes / 2) this.#prepareNext(0);
       return;
     }
-    const next = this.#prepareNext(SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes);
+    const next = this.#prepareNext(
+      SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes,
+    );
     // The end batch waits for the next file, perhaps for disk space. The batches before it must not.
     const before = this.#groups.at(-1);
     if (before !== undefined && next.create !== undefined) before.isClosed = true;
     const last = this.#addBatch(batchKinds.end, []);
     last.next = next;
-    this.#end = { segment: next, offset: SEGMENT_HEADER_BYTES, crc: last.crc, sequence: last.sequence };
+    this.#end = {
+      segment: next,
+      offset: SEGMENT_HEADER_BYTES,
+      crc: last.crc,
+      sequence: last.sequence,
+    };
     this.#next = undefined;
   }
 
@@ -221,8 +254,13 @@ export class LogWriter {
     if (this.#next !== undefined && this.#next.sizeBytes >= neededBytes) return this.#next;
     const { place, settings } = this.#parts;
     const sizeBytes =
-      Math.ceil(Math.max(settings.segmentBytes, neededBytes) / segmentGranuleBytes) * segmentGranuleBytes;
-    this.#next = planSegment(place, { sizeBytes, previous: this.#end.segment, replaced: this.#next });
+      Math.ceil(Math.max(settings.segmentBytes, neededBytes) / segmentGranuleBytes) *
+      segmentGranuleBytes;
+    this.#next = planSegment(place, {
+      sizeBytes,
+      previous: this.#end.segment,
+      replaced: this.#next,
+    });
     this.supply.prepare(this.#next);
     return this.#next;
   }
@@ -276,7 +314,8 @@ export class LogWriter {
   async #writeGroup(group: WriteGroup): Promise<void> {
     const { segment, hardState } = group;
     // An end batch guarantees that the next segment exists.
-    if (group.next !== undefined) await this.supply.provide(group.next, () => this.#compactEarly(segment));
+    if (group.next !== undefined)
+      await this.supply.provide(group.next, () => this.#compactEarly(segment));
     const file = this.#open?.segment === segment ? this.#open.file : await this.#switchTo(segment);
     try {
       await file.write(group.bytes, group.start);
@@ -284,7 +323,8 @@ export class LogWriter {
     } catch (cause) {
       throw storageFailed({ action: "write and sync", path: segment.path, cause });
     }
-    if (hardState !== undefined) await this.#parts.slots.record(hardState.value, hardState.sequence);
+    if (hardState !== undefined)
+      await this.#parts.slots.record(hardState.value, hardState.sequence);
   }
 
   /**
@@ -305,7 +345,10 @@ export class LogWriter {
     await this.#open?.file.close();
     this.#open = undefined;
     const opening = this.#parts.place.fileSystem.open(path, "writeThrough");
-    this.#open = { segment, file: await opening.catch(failedTo({ action: "open the segment", path })) };
+    this.#open = {
+      segment,
+      file: await opening.catch(failedTo({ action: "open the segment", path })),
+    };
     return this.#open.file;
   }
 

@@ -4,9 +4,21 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { maxNotesBytes } from "@quorate/contracts";
-import { creationFailed, formatUnsupported, logCorrupt, writeRefused } from "@quorate/contracts/adapter-kit";
+import {
+  creationFailed,
+  formatUnsupported,
+  logCorrupt,
+  writeRefused,
+} from "@quorate/contracts/adapter-kit";
 import type { FileSupply } from "./file-supply.ts";
-import { createFile, failedTo, type FileSystem, overwrite, type Place, readFile } from "./file-system.ts";
+import {
+  createFile,
+  failedTo,
+  type FileSystem,
+  overwrite,
+  type Place,
+  readFile,
+} from "./file-system.ts";
 import { beginsWith, viewOf } from "./format.ts";
 
 export const notesFileName = "notes.bin";
@@ -36,7 +48,9 @@ export class NotesFile {
     if (!names.includes(notesFileName)) return undefined;
     this.#exists = true;
     const bytes = await readFile(this.#fileSystem, this.#path);
-    const [first, second] = [0, copyBytes].map((at) => decode(bytes.subarray(at, at + copyBytes), this.#path));
+    const [first, second] = [0, copyBytes].map((at) =>
+      decode(bytes.subarray(at, at + copyBytes), this.#path),
+    );
     const notes = first ?? second;
     if (notes === undefined) {
       const expected = "notes with their checksum";
@@ -50,8 +64,11 @@ export class NotesFile {
   async write(notes: string): Promise<void> {
     const bytes = encode(notes);
     const textBytes = bytes.length - headerBytes;
-    if (textBytes > maxNotesBytes) throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
-    this.#latest = this.#latest.then(() => (this.#exists ? this.#replace(bytes) : this.#create(bytes)));
+    if (textBytes > maxNotesBytes)
+      throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
+    this.#latest = this.#latest.then(() =>
+      this.#exists ? this.#replace(bytes) : this.#create(bytes),
+    );
     return this.#latest;
   }
 
@@ -63,14 +80,19 @@ export class NotesFile {
   async #replace(bytes: Uint8Array): Promise<void> {
     const path = this.#path;
     const failed = failedTo({ action: "write", path });
-    for (const position of [0, copyBytes]) await overwrite(this.#fileSystem, { path, position, bytes }).catch(failed);
+    for (const position of [0, copyBytes])
+      await overwrite(this.#fileSystem, { path, position, bytes }).catch(failed);
   }
 
   async #create(bytes: Uint8Array): Promise<void> {
     const path = this.#path;
     const copy = Buffer.concat([bytes], copyBytes);
-    const failed = (cause: unknown) => Promise.reject(creationFailed({ action: "write", path, cause }));
-    await this.#supply.provide({ path, create: () => createFile(this.#fileSystem, path, [copy, copy]).catch(failed) });
+    const failed = (cause: unknown) =>
+      Promise.reject(creationFailed({ action: "write", path, cause }));
+    await this.#supply.provide({
+      path,
+      create: () => createFile(this.#fileSystem, path, [copy, copy]).catch(failed),
+    });
     this.#exists = true;
   }
 }
@@ -94,7 +116,8 @@ function decode(copy: Uint8Array, path: string): string | undefined {
   const bytes = copy.subarray(0, headerBytes + view.getUint32(12, true));
   if (view.getUint32(checksumAt, true) !== checksumOf(bytes)) return undefined;
   const version = view.getUint32(8, true);
-  if (version > NOTES_VERSION) throw formatUnsupported({ file: path, version, supported: NOTES_VERSION });
+  if (version > NOTES_VERSION)
+    throw formatUnsupported({ file: path, version, supported: NOTES_VERSION });
   return new TextDecoder().decode(bytes.subarray(headerBytes));
 }
 

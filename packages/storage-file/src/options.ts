@@ -51,7 +51,9 @@ export type FileLogStorageOptions = {
 };
 
 /** The options with defaults applied. */
-export type LogSettings = { readonly [Key in keyof FileLogStorageOptions]-?: NonNullable<FileLogStorageOptions[Key]> };
+export type LogSettings = {
+  readonly [Key in keyof FileLogStorageOptions]-?: NonNullable<FileLogStorageOptions[Key]>;
+};
 
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
@@ -82,6 +84,10 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
 
 /** Returns the absolute path of the option `directory`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function directoryOf(options: { readonly directory: string }): string {
-  check(shape.object({ directory: shape.text }), { name: "", value: options, hint: "Pass { directory }." });
+  check(shape.object({ directory: shape.text }), {
+    name: "",
+    value: options,
+    hint: "Pass { directory }.",
+  });
   return resolve(options.directory);
 }

@@ -13,7 +13,12 @@ import {
 } from "./format.ts";
 import { LogReplay } from "./log-replay.ts";
 import { type Segment, segmentName, segmentPath } from "./segment-files.ts";
-import { endOfContent, findProofOfDurability, type SegmentScan, scanSegment } from "./segment-scan.ts";
+import {
+  endOfContent,
+  findProofOfDurability,
+  type SegmentScan,
+  scanSegment,
+} from "./segment-scan.ts";
 import type { LogEnd } from "./write-group.ts";
 
 export type RecoveredLog = {
@@ -30,7 +35,11 @@ export type RecoveredLog = {
   readonly tornBytes: number;
 };
 
-type OpenedSegment = { readonly segment: Segment; readonly logId: Uint8Array; readonly bytes: Uint8Array };
+type OpenedSegment = {
+  readonly segment: Segment;
+  readonly logId: Uint8Array;
+  readonly bytes: Uint8Array;
+};
 
 /** Reads the segments of a directory once. Changes nothing. After a failure, its fields describe the log before the damage. */
 export class Recovery {
@@ -38,7 +47,10 @@ export class Recovery {
   /** The ids of all segment files, ascending. */
   readonly segmentIds: readonly number[];
   /** The segments that were read, by id. A spare one was created ahead of time and has not been used. */
-  readonly segments: Map<number, { sizeBytes: number; usedBytes: number; state: "used" | "spare" }> = new Map();
+  readonly segments: Map<
+    number,
+    { sizeBytes: number; usedBytes: number; state: "used" | "spare" }
+  > = new Map();
   readonly #place: Place;
 
   constructor(place: Place, names: readonly string[]) {
@@ -63,10 +75,15 @@ export class Recovery {
       const { sizeBytes } = segment;
       logId = opened.logId;
       if (end !== undefined && end.lastKind !== batchKinds.end) {
-        this.segments.set(segmentId, { sizeBytes, usedBytes: SEGMENT_HEADER_BYTES, state: "spare" });
+        this.segments.set(segmentId, {
+          sizeBytes,
+          usedBytes: SEGMENT_HEADER_BYTES,
+          state: "spare",
+        });
         // A segment is used only after the end batch of the previous one is durable.
         const isUsed = endOfContent(bytes, SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES;
-        if (isUsed) throw damageAt(end, `${end.problem}, although segment ${segmentId} continues the log`);
+        if (isUsed)
+          throw damageAt(end, `${end.problem}, although segment ${segmentId} continues the log`);
         // A long queue may have created several segments ahead of time. Only the first is reused; the others are deleted.
         spare ??= segment;
         continue;
@@ -75,16 +92,21 @@ export class Recovery {
       end = scanSegment(bytes, { segment, offset: SEGMENT_HEADER_BYTES, crc, sequence }, replay);
       this.segments.set(segmentId, { sizeBytes, usedBytes: end.offset, state: "used" });
       const { groupOffset: at, offset } = end;
-      if (at !== undefined) lastGroup = { path: segment.path, position: at, bytes: bytes.subarray(at, offset) };
+      if (at !== undefined)
+        lastGroup = { path: segment.path, position: at, bytes: bytes.subarray(at, offset) };
       if (end.lastKind !== batchKinds.end) tornBytes = measureTornWrite(bytes, end);
       if (replay.adopts !== undefined) throw checkpointMissing(segment, end.problem ?? "none");
     }
     if (logId === undefined || end === undefined) return undefined;
-    if (end.lastKind === batchKinds.end) throw this.#missing(end.segment.segmentId + 1, "the end of the log");
+    if (end.lastKind === batchKinds.end)
+      throw this.#missing(end.segment.segmentId + 1, "the end of the log");
     // Compaction deletes a segment only if the base is at or after its last entry.
     const { base, baseOfPlaces } = replay.index;
     if (baseOfPlaces.index > base.index && baseOfPlaces.index >= slotBaseIndex) {
-      throw this.#missing(firstSegmentId - 1, `a log that begins with entry ${base.index + 1}, without it`);
+      throw this.#missing(
+        firstSegmentId - 1,
+        `a log that begins with entry ${base.index + 1}, without it`,
+      );
     }
     return { logId, firstSegmentId, replay, end, lastGroup, spare, tornBytes };
   }
@@ -101,23 +123,32 @@ export class Recovery {
   async #open(segmentId: number, logId: Uint8Array | undefined): Promise<OpenedSegment> {
     const path = segmentPath(this.#place, segmentId);
     const bytes = await readFile(this.#place.fileSystem, path);
-    const corrupt = (expected: string, found: string) => logCorrupt({ file: path, offset: 0, expected, found });
+    const corrupt = (expected: string, found: string) =>
+      logCorrupt({ file: path, offset: 0, expected, found });
     const decoded = decodeSegmentHeader(bytes);
     if ("problem" in decoded) throw corrupt("a segment header", decoded.problem);
     const { header, seed } = decoded;
     const { version, sizeBytes } = header;
-    if (version !== FORMAT_VERSION) throw formatUnsupported({ file: path, version, supported: FORMAT_VERSION });
-    if (header.segmentId !== segmentId) throw corrupt(`segment ${segmentId}`, `segment ${header.segmentId}`);
+    if (version !== FORMAT_VERSION)
+      throw formatUnsupported({ file: path, version, supported: FORMAT_VERSION });
+    if (header.segmentId !== segmentId)
+      throw corrupt(`segment ${segmentId}`, `segment ${header.segmentId}`);
     if (logId !== undefined && Buffer.compare(header.logId, logId) !== 0) {
       throw corrupt("a segment of the same log as the one before", "a segment of another log");
     }
-    if (bytes.length !== sizeBytes) throw corrupt(`a file of ${sizeBytes} bytes`, `${bytes.length} bytes`);
+    if (bytes.length !== sizeBytes)
+      throw corrupt(`a file of ${sizeBytes} bytes`, `${bytes.length} bytes`);
     return { segment: { segmentId, path, sizeBytes, seed }, logId: header.logId, bytes };
   }
 
   #missing(segmentId: number, found: string): Error {
     const file = segmentPath(this.#place, segmentId);
-    return logCorrupt({ file, offset: 0, expected: `segment ${segmentId}`, found: `${found}: the file is missing` });
+    return logCorrupt({
+      file,
+      offset: 0,
+      expected: `segment ${segmentId}`,
+      found: `${found}: the file is missing`,
+    });
   }
 }
 
@@ -131,7 +162,10 @@ function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
   const proof = findProofOfDurability(bytes, end);
   if (proof === undefined) return endOfContent(bytes, end.offset) - end.offset;
   const { sequence, offset } = proof;
-  throw damageAt(end, `${end.problem}, and batch ${sequence} at offset ${offset} proves that it was durable`);
+  throw damageAt(
+    end,
+    `${end.problem}, and batch ${sequence} at offset ${offset} proves that it was durable`,
+  );
 }
 
 function damageAt({ segment, offset, sequence }: LogEnd, found: string): Error {

@@ -32,14 +32,23 @@ export function segmentPath({ directory }: Place, segmentId: number): string {
  */
 export function planSegment(
   place: LogPlace,
-  plan: { readonly sizeBytes: number; readonly previous?: Segment; readonly replaced?: Segment | undefined },
+  plan: {
+    readonly sizeBytes: number;
+    readonly previous?: Segment;
+    readonly replaced?: Segment | undefined;
+  },
 ): Segment {
   const { sizeBytes, previous, replaced } = plan;
   // A later attempt, after a full disk, would put an empty file in the place of this segment and its entries.
   if (replaced !== undefined) replaced.create = undefined;
   const segmentId = (previous?.segmentId ?? 0) + 1;
   const path = segmentPath(place, segmentId);
-  const { bytes, seed } = encodeSegmentHeader({ version: FORMAT_VERSION, segmentId, sizeBytes, logId: place.logId });
+  const { bytes, seed } = encodeSegmentHeader({
+    version: FORMAT_VERSION,
+    segmentId,
+    sizeBytes,
+    logId: place.logId,
+  });
   const create = async (): Promise<void> => {
     if (previous !== undefined) await ensureFile(previous);
     await replaced?.creating?.catch(() => undefined);
@@ -67,5 +76,6 @@ export async function removeSegment(place: LockedPlace, segmentId: number): Prom
 
 function* padded(header: Uint8Array, sizeBytes: number): Iterable<Uint8Array> {
   yield header;
-  for (let at = header.length; at < sizeBytes; at += zeros.length) yield zeros.subarray(0, sizeBytes - at);
+  for (let at = header.length; at < sizeBytes; at += zeros.length)
+    yield zeros.subarray(0, sizeBytes - at);
 }

@@ -48,7 +48,11 @@ export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay)
 export function findProofOfDurability(bytes: Uint8Array, end: LogEnd): BatchHeader | undefined {
   const view = viewOf(bytes);
   const haystack = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  for (let at = haystack.indexOf(batchMagic, end.offset); at >= 0; at = haystack.indexOf(batchMagic, at + 1)) {
+  for (
+    let at = haystack.indexOf(batchMagic, end.offset);
+    at >= 0;
+    at = haystack.indexOf(batchMagic, at + 1)
+  ) {
     const found = getBatchHeader({ bytes, view, at }, end.segment);
     if ("header" in found && found.header.durableSequence > end.sequence) return found.header;
   }
@@ -72,25 +76,42 @@ export function endOfContent(bytes: Uint8Array, from: number): number {
 function readBatch(
   bytes: Uint8Array,
   before: SegmentScan,
-): { readonly records: readonly ScannedRecord[]; readonly after: SegmentScan } | { readonly problem: string } {
+):
+  | { readonly records: readonly ScannedRecord[]; readonly after: SegmentScan }
+  | { readonly problem: string } {
   const view = viewOf(bytes);
   const found = getBatchHeader({ bytes, view, at: before.offset }, before.segment);
   if ("problem" in found) return found;
-  const { kind: lastKind, segmentId, sequence, durableSequence, previousCrc, recordCount, bodyBytes } = found.header;
+  const {
+    kind: lastKind,
+    segmentId,
+    sequence,
+    durableSequence,
+    previousCrc,
+    recordCount,
+    bodyBytes,
+  } = found.header;
   if (sequence !== before.sequence + 1) return { problem: `batch ${sequence}` };
-  if (previousCrc !== before.crc) return { problem: `a batch ${sequence} that continues another log` };
+  if (previousCrc !== before.crc)
+    return { problem: `a batch ${sequence} that continues another log` };
   let offset = before.offset + BATCH_HEADER_BYTES;
   const end = offset + bodyBytes;
   if (end > bytes.length) return { problem: "a batch that is longer than the file" };
   const records: ScannedRecord[] = [];
   for (let count = 1; count <= recordCount; count += 1) {
     const record = getRecord({ bytes, view, at: offset }, end);
-    if (record === undefined) return { problem: `a batch whose record ${count} of ${recordCount} fails its checksum` };
+    if (record === undefined)
+      return { problem: `a batch whose record ${count} of ${recordCount} fails its checksum` };
     records.push({ segmentId, offset, sequence, ...record });
     offset += RECORD_OVERHEAD_BYTES + record.data.length;
   }
-  if (offset !== end) return { problem: `a batch whose records end at ${offset} and not at ${end}` };
+  if (offset !== end)
+    return { problem: `a batch whose records end at ${offset} and not at ${end}` };
   const crc = view.getUint32(end - CRC_BYTES, true);
-  const groupOffset = durableSequence === before.sequence ? before.offset : (before.groupOffset ?? before.offset);
-  return { records, after: { segment: before.segment, offset, crc, sequence, lastKind, groupOffset } };
+  const groupOffset =
+    durableSequence === before.sequence ? before.offset : (before.groupOffset ?? before.offset);
+  return {
+    records,
+    after: { segment: before.segment, offset, crc, sequence, lastKind, groupOffset },
+  };
 }

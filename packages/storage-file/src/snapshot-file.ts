@@ -5,7 +5,14 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { Configuration, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import { formatUnsupported, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
-import { type FileSystem, type OpenFile, type Place, readBytes, readFile, withFile } from "./file-system.ts";
+import {
+  type FileSystem,
+  type OpenFile,
+  type Place,
+  readBytes,
+  readFile,
+  withFile,
+} from "./file-system.ts";
 import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "./format.ts";
 
 /** Content bytes of every block except the last. */
@@ -91,19 +98,23 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
   const view = viewOf(bytes);
   const headerBytes = view.getUint32(12, true);
   const crcAt = headerBytes - CRC_BYTES;
-  if (crcAt < fixedBytes || headerBytes > bytes.length) throw corrupt(`a header of ${headerBytes} bytes`);
+  if (crcAt < fixedBytes || headerBytes > bytes.length)
+    throw corrupt(`a header of ${headerBytes} bytes`);
   if (crc32(bytes.subarray(0, crcAt)) !== view.getUint32(crcAt, true))
     throw corrupt("a header that fails its checksum");
   const version = view.getUint32(8, true);
   if (version !== SNAPSHOT_FORMAT_VERSION)
     throw formatUnsupported({ file: path, version, supported: SNAPSHOT_FORMAT_VERSION });
   const foundIndex = getUint53(view, 16);
-  if (foundIndex !== index) throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
+  if (foundIndex !== index)
+    throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
   const stored = {
     index,
     term: getUint53(view, 24),
     // The checksum proves that `encodeConfiguration` wrote these bytes.
-    configuration: JSON.parse(new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt))) as Configuration,
+    configuration: JSON.parse(
+      new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt)),
+    ) as Configuration,
     sizeBytes: getUint53(view, 32),
     checksum: view.getUint32(40, true),
   };
@@ -116,7 +127,8 @@ export async function readContent(
   { path, stored, id, headerBytes }: SnapshotFile,
   { offsetBytes, lengthBytes }: { readonly offsetBytes: number; readonly lengthBytes: number },
 ): Promise<Uint8Array> {
-  const bytesIn = (block: number): number => Math.min(BLOCK_BYTES, stored.sizeBytes - block * BLOCK_BYTES);
+  const bytesIn = (block: number): number =>
+    Math.min(BLOCK_BYTES, stored.sizeBytes - block * BLOCK_BYTES);
   const end = Math.min(offsetBytes + lengthBytes, stored.sizeBytes);
   const firstBlock = Math.floor(offsetBytes / BLOCK_BYTES);
   const lastBlock = Math.floor((end - 1) / BLOCK_BYTES);
@@ -132,7 +144,12 @@ export async function readContent(
     const isWhole = at + length + CRC_BYTES <= raw.length;
     if (!isWhole || view.getUint32(at + length, true) !== blockCrc(id, block, bytes)) {
       const reason = isWhole ? "bytes with a wrong checksum" : "the end of the file";
-      throw snapshotCorrupt({ file: path, offset: start + at, expected: `block ${block}`, found: reason });
+      throw snapshotCorrupt({
+        file: path,
+        offset: start + at,
+        expected: `block ${block}`,
+        found: reason,
+      });
     }
     const blockOffset = block * BLOCK_BYTES;
     const from = Math.max(0, offsetBytes - blockOffset);
@@ -145,7 +162,8 @@ export async function readContent(
 export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFile): Promise<void> {
   const { path, stored, headerBytes } = snapshot;
   return withFile(fileSystem, { path, mode: "read" }, async (file) => {
-    const fileBytes = headerBytes + stored.sizeBytes + Math.ceil(stored.sizeBytes / BLOCK_BYTES) * CRC_BYTES;
+    const fileBytes =
+      headerBytes + stored.sizeBytes + Math.ceil(stored.sizeBytes / BLOCK_BYTES) * CRC_BYTES;
     const foundBytes = await file.sizeBytes();
     if (foundBytes !== fileBytes) {
       const offset = Math.min(foundBytes, fileBytes);
@@ -154,11 +172,19 @@ export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFil
     }
     let checksum = 0;
     for (let offsetBytes = 0; offsetBytes < stored.sizeBytes; offsetBytes += verifiedAtOnceBytes) {
-      checksum = crc32(await readContent(file, snapshot, { offsetBytes, lengthBytes: verifiedAtOnceBytes }), checksum);
+      checksum = crc32(
+        await readContent(file, snapshot, { offsetBytes, lengthBytes: verifiedAtOnceBytes }),
+        checksum,
+      );
     }
     if (checksum === stored.checksum) return;
     const expected = `content with checksum ${stored.checksum}`;
-    throw snapshotCorrupt({ file: path, offset: 0, expected, found: `content with checksum ${checksum}` });
+    throw snapshotCorrupt({
+      file: path,
+      offset: 0,
+      expected,
+      found: `content with checksum ${checksum}`,
+    });
   });
 }
 

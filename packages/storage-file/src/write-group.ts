@@ -84,19 +84,40 @@ export class WriteGroup implements LogEnd {
   }
 
   /** Begins a batch; exactly `recordCount` records must follow. */
-  beginBatch({ kind, recordCount, bodyBytes }: Pick<BatchHeader, "kind" | "recordCount" | "bodyBytes">): void {
+  beginBatch({
+    kind,
+    recordCount,
+    bodyBytes,
+  }: Pick<BatchHeader, "kind" | "recordCount" | "bodyBytes">): void {
     this.#reserve(this.sizeBytes + BATCH_HEADER_BYTES + bodyBytes);
     this.sequence += 1;
     const { offset, sequence, crc: previousCrc } = this;
     const { segmentId, seed } = this.segment;
     const durableSequence = this.#durableSequence;
-    const header = { kind, recordCount, bodyBytes, segmentId, offset, previousCrc, sequence, durableSequence };
-    this.crc = putBatchHeader({ bytes: this.#bytes, view: this.#view, at: this.sizeBytes }, header, seed);
+    const header = {
+      kind,
+      recordCount,
+      bodyBytes,
+      segmentId,
+      offset,
+      previousCrc,
+      sequence,
+      durableSequence,
+    };
+    this.crc = putBatchHeader(
+      { bytes: this.#bytes, view: this.#view, at: this.sizeBytes },
+      header,
+      seed,
+    );
     this.offset += BATCH_HEADER_BYTES;
   }
 
   addRecord(record: LogRecord): void {
-    this.crc = putRecord({ bytes: this.#bytes, view: this.#view, at: this.sizeBytes }, record, this.crc);
+    this.crc = putRecord(
+      { bytes: this.#bytes, view: this.#view, at: this.sizeBytes },
+      record,
+      this.crc,
+    );
     this.offset += RECORD_OVERHEAD_BYTES + record.data.length;
   }
 

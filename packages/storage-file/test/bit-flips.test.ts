@@ -34,14 +34,26 @@ beforeAll(async () => {
   await log.write({ entries: [command(21, 1, 1700)] });
   await take(snapshots, { index: 20, sizeBytes: 700 });
   await log.compact({ index: 20, term: 1 });
-  await log.write({ hardState: { term: 2, votedFor: undefined }, truncateFrom: 21, entries: [configuration(21, 2)] });
-  await log.write({ hardState: { term: 3, votedFor: "n2" }, entries: [command(22, 3, 100), command(23, 3, 0)] });
+  await log.write({
+    hardState: { term: 2, votedFor: undefined },
+    truncateFrom: 21,
+    entries: [configuration(21, 2)],
+  });
+  await log.write({
+    hardState: { term: 3, votedFor: "n2" },
+    entries: [command(22, 3, 100), command(23, 3, 0)],
+  });
   await log.close();
   await snapshots.close();
 });
 
 function configuration(index: number, term: number): Entry {
-  return { index, term, kind: "configuration", data: new TextEncoder().encode('{"voters":["n1","n2"]}') };
+  return {
+    index,
+    term,
+    kind: "configuration",
+    data: new TextEncoder().encode('{"voters":["n1","n2"]}'),
+  };
 }
 
 type Outcomes = { readonly detected: ReadonlyMap<string, number>; readonly harmless: number };
@@ -62,18 +74,28 @@ async function flipEveryBit(
     const flipped = bytes.slice();
     flipped[at] = (flipped[at] ?? 0) ^ (1 << (bit & 7));
     const copy = new TestDisk();
-    for (const other of disk.fileNames) copy.replace(other, other === name ? flipped : disk.bytesOf(other));
+    for (const other of disk.fileNames)
+      copy.replace(other, other === name ? flipped : disk.bytesOf(other));
     const outcome = await look(copy).then(JSON.stringify, codeOfDamage);
-    if (typeof outcome === "object") detected.set(outcome.code, (detected.get(outcome.code) ?? 0) + 1);
+    if (typeof outcome === "object")
+      detected.set(outcome.code, (detected.get(outcome.code) ?? 0) + 1);
     else if (outcome === original) harmless += 1;
-    else throw new Error(`bit ${bit & 7} of byte ${at} of ${name} changes what is found:\n${outcome}\n${original}`);
+    else
+      throw new Error(
+        `bit ${bit & 7} of byte ${at} of ${name} changes what is found:\n${outcome}\n${original}`,
+      );
   }
   return { detected, harmless };
 }
 
 /** The code of an error that names the file and a remedy; anything else is thrown on. */
 function codeOfDamage(error: unknown): { readonly code: string } {
-  if (error instanceof Error && "code" in error && "hint" in error && /\/disk\/\S+/.test(error.message)) {
+  if (
+    error instanceof Error &&
+    "code" in error &&
+    "hint" in error &&
+    /\/disk\/\S+/.test(error.message)
+  ) {
     return { code: String(error.code) };
   }
   throw error;
@@ -109,7 +131,9 @@ describe("a flipped bit is detected or harmless", () => {
 
   test("wherever it is in the identity", async () => {
     const { detected } = await flipEveryBit("identity.json", findOn, 8);
-    expect(new Set(detected.keys())).toEqual(new Set(["QUORATE_FORMAT_UNSUPPORTED", "QUORATE_LOG_CORRUPT"]));
+    expect(new Set(detected.keys())).toEqual(
+      new Set(["QUORATE_FORMAT_UNSUPPORTED", "QUORATE_LOG_CORRUPT"]),
+    );
   });
 
   test("wherever it is in the slots of term and vote: the log has them too, and one of the slots is enough", async () => {
@@ -119,10 +143,13 @@ describe("a flipped bit is detected or harmless", () => {
   });
 
   test("wherever it is in the snapshot", async () => {
-    const { detected, harmless } = await flipEveryBit("snapshot-0000000000000020.bin", async (copy) => {
-      const found = await findSnapshotOn(copy);
-      return { ...found?.stored, content: Buffer.from(found?.content ?? []).toString("base64") };
-    });
+    const { detected, harmless } = await flipEveryBit(
+      "snapshot-0000000000000020.bin",
+      async (copy) => {
+        const found = await findSnapshotOn(copy);
+        return { ...found?.stored, content: Buffer.from(found?.content ?? []).toString("base64") };
+      },
+    );
     expect([...detected.keys()]).toEqual(["QUORATE_SNAPSHOT_CORRUPT"]);
     expect(harmless).toBe(0);
   });

@@ -12,7 +12,9 @@ const name = (segmentId: number): string => `segment-${String(segmentId).padStar
 
 /** The ids of the segments that are there. */
 function segmentIds(disk: TestDisk): readonly number[] {
-  return disk.fileNames.filter((one) => segmentName.test(one)).map((one) => Number(one.slice(8, 18)));
+  return disk.fileNames
+    .filter((one) => segmentName.test(one))
+    .map((one) => Number(one.slice(8, 18)));
 }
 
 /** A closed log of 60 entries of 5,000 bytes, about a dozen to a segment, compacted to entry 40. */
@@ -42,7 +44,11 @@ describe("a compacted log", () => {
     for (let index = 61; index <= 100; index += 1) {
       const storage = storageOn(disk);
       const { base, entries } = await findIn(storage);
-      expect([base.index, entries.at(0)?.index, entries.at(-1)?.index]).toEqual([index - 21, index - 20, index - 1]);
+      expect([base.index, entries.at(0)?.index, entries.at(-1)?.index]).toEqual([
+        index - 21,
+        index - 20,
+        index - 1,
+      ]);
       await storage.write({ entries: [command(index, 1, 5000)] });
       await storage.compact({ index: index - 20, term: 1 });
       await storage.close();
@@ -63,7 +69,9 @@ describe("a compacted log", () => {
     // What is kept, what is compacted next, the segment that is made ahead, and those that are being deleted.
     expect(most).toBeLessThanOrEqual(6);
     expect(Math.max(...segmentIds(disk))).toBeGreaterThan(60);
-    expect((await findOn(disk)).entries).toEqual(commands({ firstIndex: 991, lastIndex: 1000, term: 1, bytes: 4000 }));
+    expect((await findOn(disk)).entries).toEqual(
+      commands({ firstIndex: 991, lastIndex: 1000, term: 1, bytes: 4000 }),
+    );
   });
 
   test("that holds no entry keeps one segment, and what it knows besides", async () => {
@@ -115,14 +123,21 @@ describe("a compacted log", () => {
     ]);
     expect(syncs).toBe(1);
     await storage.close();
-    expect(await findOn(disk)).toMatchObject({ base: { index: 4, term: 1 }, entries: [command(5, 2)] });
+    expect(await findOn(disk)).toMatchObject({
+      base: { index: 4, term: 1 },
+      entries: [command(5, 2)],
+    });
   });
 
   test("refuses a base that is none", async () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
-    expect(await codeOfRejection(storage.compact({ index: 1.5, term: 1 }))).toBe("QUORATE_WRITE_REFUSED");
-    expect(await codeOfRejection(storage.compact({ index: 1, term: -1 }))).toBe("QUORATE_WRITE_REFUSED");
+    expect(await codeOfRejection(storage.compact({ index: 1.5, term: 1 }))).toBe(
+      "QUORATE_WRITE_REFUSED",
+    );
+    expect(await codeOfRejection(storage.compact({ index: 1, term: -1 }))).toBe(
+      "QUORATE_WRITE_REFUSED",
+    );
     await storage.close();
   });
 });
@@ -136,7 +151,8 @@ describe("segments that are no longer needed", () => {
     for (const one of log) await storage.write({ entries: [one] });
     const steps: string[] = [];
     disk.onOperation = (operation, file) => {
-      if (operation === "remove" || operation === "syncDirectory") steps.push(`${operation} ${file}`);
+      if (operation === "remove" || operation === "syncDirectory")
+        steps.push(`${operation} ${file}`);
     };
     await storage.compact({ index: 30, term: 1 });
     await storage.close();
@@ -157,7 +173,9 @@ describe("segments that are no longer needed", () => {
     disk.onOperation = (operation) => {
       if (operation === "sync") throw Object.assign(new Error("EIO"), { code: "EIO" });
     };
-    expect(await codeOfRejection(storage.compact({ index: 30, term: 1 }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.compact({ index: 30, term: 1 }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
     expect(segmentIds(disk)[0]).toBe(1);
   });
@@ -215,7 +233,9 @@ describe("segments that are no longer needed", () => {
     await storage.compact({ index: 40, term: 1 });
     await tried.promise;
     await new Promise((resolve) => setImmediate(resolve));
-    const error: unknown = await storage.write({ entries: [command(61, 1)] }).catch((reason: unknown) => reason);
+    const error: unknown = await storage
+      .write({ entries: [command(61, 1)] })
+      .catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
       message: expect.stringContaining(`delete the segment /disk/${name(1)}`),
@@ -225,40 +245,44 @@ describe("segments that are no longer needed", () => {
 });
 
 describe("damage to a compacted log", () => {
-  const refused: readonly { readonly title: string; readonly damage: (disk: TestDisk) => void }[] = [
-    { title: "the first segment that is needed missing", damage: (disk) => disk.replace(name(4), undefined) },
-    { title: "one in the middle missing", damage: (disk) => disk.replace(name(5), undefined) },
-    { title: "the first one zeroed", damage: (disk) => void disk.bytesOf(name(4)).fill(0, 4096) },
-    {
-      title: "the head of the first checkpoint damaged",
-      damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
-    },
-    {
-      title: "the body of the first checkpoint damaged",
-      damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
-    },
-    {
-      title: "nothing left but a torn checkpoint",
-      damage: (disk) => {
-        for (const id of segmentIds(disk).slice(1)) disk.replace(name(id), undefined);
-        disk.bytesOf(name(4)).fill(0, 4096 + 60);
+  const refused: readonly { readonly title: string; readonly damage: (disk: TestDisk) => void }[] =
+    [
+      {
+        title: "the first segment that is needed missing",
+        damage: (disk) => disk.replace(name(4), undefined),
       },
-    },
-    {
-      title: "nothing but the first segment left",
-      damage: (disk) =>
-        segmentIds(disk)
-          .slice(1)
-          .forEach((id) => disk.replace(name(id), undefined)),
-    },
-    {
-      title: "nothing but its last segments left",
-      damage: (disk) =>
-        segmentIds(disk)
-          .slice(0, 2)
-          .forEach((id) => disk.replace(name(id), undefined)),
-    },
-  ];
+      { title: "one in the middle missing", damage: (disk) => disk.replace(name(5), undefined) },
+      { title: "the first one zeroed", damage: (disk) => void disk.bytesOf(name(4)).fill(0, 4096) },
+      {
+        title: "the head of the first checkpoint damaged",
+        damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4100, 4101),
+      },
+      {
+        title: "the body of the first checkpoint damaged",
+        damage: (disk) => void disk.bytesOf(name(4)).fill(0xff, 4160, 4161),
+      },
+      {
+        title: "nothing left but a torn checkpoint",
+        damage: (disk) => {
+          for (const id of segmentIds(disk).slice(1)) disk.replace(name(id), undefined);
+          disk.bytesOf(name(4)).fill(0, 4096 + 60);
+        },
+      },
+      {
+        title: "nothing but the first segment left",
+        damage: (disk) =>
+          segmentIds(disk)
+            .slice(1)
+            .forEach((id) => disk.replace(name(id), undefined)),
+      },
+      {
+        title: "nothing but its last segments left",
+        damage: (disk) =>
+          segmentIds(disk)
+            .slice(0, 2)
+            .forEach((id) => disk.replace(name(id), undefined)),
+      },
+    ];
 
   test.each(refused)("with $title is refused", async ({ damage }) => {
     const disk = await compactedLog();
@@ -302,7 +326,10 @@ test("a log whose first segment is gone although nothing was compacted is refuse
   await storage.close();
   disk.replace(name(1), undefined);
   const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
-  expect(error).toMatchObject({ code: "QUORATE_LOG_CORRUPT", message: expect.stringContaining(name(1)) });
+  expect(error).toMatchObject({
+    code: "QUORATE_LOG_CORRUPT",
+    message: expect.stringContaining(name(1)),
+  });
 });
 
 test("a truncation that reaches into deleted segments, and a segment begun right after it, are understood", async () => {
@@ -310,7 +337,8 @@ test("a truncation that reaches into deleted segments, and a segment begun right
   const storage = storageOn(disk);
   await storage.load();
   const term = (index: number): number => Math.ceil(index / 10);
-  for (let index = 1; index <= 40; index += 1) await storage.write({ entries: [command(index, term(index), 5000)] });
+  for (let index = 1; index <= 40; index += 1)
+    await storage.write({ entries: [command(index, term(index), 5000)] });
   // The log now ends with an old entry, and votes fill the rest of the segment, so that the next checkpoint names it.
   await storage.write({ truncateFrom: 16, entries: [] });
   const first = Math.max(...segmentIds(disk));

@@ -16,18 +16,24 @@ import { crashImages, diskWith, recording, type Step } from "./recorded-disk.ts"
 import { TestDisk } from "./test-disk.ts";
 
 const segmentBytes = 256 * 1024;
-const open = (fileSystem: FileSystem) => openFileLogStorage({ directory: "/disk", segmentBytes }, fileSystem);
+const open = (fileSystem: FileSystem) =>
+  openFileLogStorage({ directory: "/disk", segmentBytes }, fileSystem);
 
-async function* crashesOfLog(calls: readonly StorageCall[]): AsyncGenerator<StorageCrash<TestDisk>> {
+async function* crashesOfLog(
+  calls: readonly StorageCall[],
+): AsyncGenerator<StorageCrash<TestDisk>> {
   const steps: Step[] = [];
   const storage = open(recording(new TestDisk(), steps));
   await storage.load();
-  for (const [done, call] of calls.entries()) await noted(steps, done, () => callStorage(storage, call));
+  for (const [done, call] of calls.entries())
+    await noted(steps, done, () => callStorage(storage, call));
   await storage.close();
   yield* crashesOf(steps);
 }
 
-async function* crashesOfSnapshots(snapshots: readonly SnapshotToWrite[]): AsyncGenerator<StorageCrash<TestDisk>> {
+async function* crashesOfSnapshots(
+  snapshots: readonly SnapshotToWrite[],
+): AsyncGenerator<StorageCrash<TestDisk>> {
   const steps: Step[] = [];
   const store = openFileSnapshotStore({ directory: "/disk" }, recording(new TestDisk(), steps));
   await store.load();

@@ -2,8 +2,21 @@
 // tries more: unfinished files cut at every byte, many more crashes in recoveries, and QUORATE_CRASH_SCRIPTS scripts (20).
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { expectRecovered, goOnAfter, recordScript, recover, type RecordedScript } from "./crash-script.ts";
-import { type CrashImage, type CrashKind, crashImages, diskWith, recording, type Step } from "./recorded-disk.ts";
+import {
+  expectRecovered,
+  goOnAfter,
+  recordScript,
+  recover,
+  type RecordedScript,
+} from "./crash-script.ts";
+import {
+  type CrashImage,
+  type CrashKind,
+  crashImages,
+  diskWith,
+  recording,
+  type Step,
+} from "./recorded-disk.ts";
 
 const everywhere = process.env["QUORATE_CRASH_POINTS"] === "full";
 /** Of the places where a write can be cut off, and of the crashes in further scripts, one in so many is tried. */
@@ -25,7 +38,11 @@ beforeAll(async () => {
 });
 
 /** Recovers from every crash of a kind, or from one in `sampleEvery`; returns how many crashes there are. */
-async function crashEverywhere(recorded: RecordedScript, kind: CrashKind, sampleEvery = 1): Promise<number> {
+async function crashEverywhere(
+  recorded: RecordedScript,
+  kind: CrashKind,
+  sampleEvery = 1,
+): Promise<number> {
   let crashes = 0;
   for (const image of crashImages(recorded.steps, { kind, everywhere })) {
     if (crashes % sampleEvery === 0) {
@@ -43,14 +60,18 @@ async function crashWhileRecovering(image: CrashImage, found: string): Promise<v
   expect(await recover(recording(diskWith(image.files), steps))).toBe(found);
   for (const kind of ["boundaries", "lost sectors"] as const) {
     for (const second of crashImages(steps, { kind, start: image.files })) {
-      await expectRecovered({ ...second, what: `${image.what}, then ${second.what}` }, { steps, states: [found] });
+      await expectRecovered(
+        { ...second, what: `${image.what}, then ${second.what}` },
+        { steps, states: [found] },
+      );
     }
   }
 }
 
 describe("after a crash, everything acknowledged is there and nothing in part", () => {
   test("the script does everything that a log and its snapshots can do", () => {
-    const count = (type: Step["type"]): number => script.steps.filter((step) => step.type === type).length;
+    const count = (type: Step["type"]): number =>
+      script.steps.filter((step) => step.type === type).length;
     expect(script.states.length).toBeGreaterThan(operations * 0.9);
     // Segments and snapshots come and go by renaming and removal.
     expect(count("rename")).toBeGreaterThan(15);

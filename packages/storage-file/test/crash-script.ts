@@ -6,7 +6,15 @@ import type { LogStorage, SnapshotStore, StoreIdentity } from "@quorate/contract
 import { openFileLogStorage } from "../src/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
 import type { FileSystem } from "../src/file-system.ts";
-import { apply, type Change, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
+import {
+  apply,
+  type Change,
+  emptyState,
+  mulberry,
+  randomBase,
+  randomWrite,
+  type State,
+} from "./histories.ts";
 import { findIn } from "./logs.ts";
 import { type CrashImage, diskWith, filesAfter, recording, type Step } from "./recorded-disk.ts";
 import { contentOf, take } from "./snapshots.ts";
@@ -23,10 +31,17 @@ const identity: StoreIdentity = {
 };
 
 /** All that both stores hold. */
-type Whole = { readonly log: State; readonly hasIdentity: boolean; readonly snapshot: Uint8Array | undefined };
+type Whole = {
+  readonly log: State;
+  readonly hasIdentity: boolean;
+  readonly snapshot: Uint8Array | undefined;
+};
 
 /** A script that was run: what it did to the disk, and the states that it went through, in one line each. */
-export type RecordedScript = { readonly steps: readonly Step[]; readonly states: readonly string[] };
+export type RecordedScript = {
+  readonly steps: readonly Step[];
+  readonly states: readonly string[];
+};
 
 type Stores = { readonly log: LogStorage; readonly snapshots: SnapshotStore };
 
@@ -129,7 +144,11 @@ class ScriptRun {
   }
 
   #note(): void {
-    this.#steps.push({ type: "allowed", acknowledged: this.#acknowledged, issued: this.states.length - 1 });
+    this.#steps.push({
+      type: "allowed",
+      acknowledged: this.#acknowledged,
+      issued: this.states.length - 1,
+    });
   }
 }
 
@@ -144,7 +163,10 @@ function storesOn(fileSystem: FileSystem): Stores {
  * Lets a new process go on after the first `until` steps of a script: it recovers, writes, and ends. Returns the script that
  * the two processes make together.
  */
-export async function goOnAfter({ steps, states }: RecordedScript, until: number): Promise<RecordedScript> {
+export async function goOnAfter(
+  { steps, states }: RecordedScript,
+  until: number,
+): Promise<RecordedScript> {
   const both = steps.slice(0, until);
   const { files, numbers } = filesAfter(both);
   const fileSystem = recording(diskWith(files), both, numbers);
@@ -182,11 +204,16 @@ export async function recover(fileSystem: FileSystem): Promise<string> {
 }
 
 /** Fails unless what a crash left recovers to one of the states that are allowed there; returns the state. */
-export async function expectRecovered(image: CrashImage, { states }: RecordedScript): Promise<string> {
+export async function expectRecovered(
+  image: CrashImage,
+  { states }: RecordedScript,
+): Promise<string> {
   const found = await recover(diskWith(image.files).fileSystem).catch((error: unknown) => error);
   const allowed = states.slice(image.acknowledged, image.issued + 1);
   if (typeof found === "string" && allowed.includes(found)) return found;
-  throw new Error(`${image.what}: found ${String(found)}, allowed are\n${allowed.join("\n")}`, { cause: found });
+  throw new Error(`${image.what}: found ${String(found)}, allowed are\n${allowed.join("\n")}`, {
+    cause: found,
+  });
 }
 
 /** As short as it can be and still tell any two states apart. */
@@ -196,7 +223,10 @@ function lineOf({ log, hasIdentity, snapshot }: Whole): string {
     checksum = crc32(data, crc32(`${index} ${term} ${kind}`, checksum));
   }
   const { hardState, base, entries } = log;
-  const kept = snapshot === undefined ? "no snapshot" : `snapshot of ${snapshot.length} bytes, ${crc32(snapshot)}`;
+  const kept =
+    snapshot === undefined
+      ? "no snapshot"
+      : `snapshot of ${snapshot.length} bytes, ${crc32(snapshot)}`;
   const vote = `term ${hardState.term}, vote ${hardState.votedFor}`;
   return `${hasIdentity ? "" : "nobody's, "}${vote}, ${entries.length} entries from ${base.index}/${base.term}, ${checksum}, ${kept}`;
 }

@@ -3,7 +3,15 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { batchMagic, SEGMENT_HEADER_BYTES } from "../src/format.ts";
 import { endOfContent } from "../src/segment-scan.ts";
-import { codeOfRejection, command, type Found, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
+import {
+  codeOfRejection,
+  command,
+  type Found,
+  endOfBatches,
+  findIn,
+  findOn,
+  storageOn,
+} from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const identity = {
@@ -25,7 +33,10 @@ beforeAll(async () => {
   await storage.load();
   await storage.initialise(identity);
   for (let index = 1; index <= 6; index += 1) {
-    await storage.write({ hardState: { term: index, votedFor: "n1" }, entries: [command(index, index, 20)] });
+    await storage.write({
+      hardState: { term: index, votedFor: "n1" },
+      entries: [command(index, index, 20)],
+    });
   }
   await storage.write({ truncateFrom: 5, entries: [command(5, 7, 20)] });
   await storage.close();
@@ -37,7 +48,8 @@ async function severalSegments(): Promise<TestDisk> {
   const disk = new TestDisk();
   const storage = storageOn(disk);
   await storage.load();
-  for (let index = 1; index <= 60; index += 1) await storage.write({ entries: [command(index, 1, 5000)] });
+  for (let index = 1; index <= 60; index += 1)
+    await storage.write({ entries: [command(index, 1, 5000)] });
   await storage.close();
   expect(disk.fileNames.length).toBeGreaterThanOrEqual(5);
   return disk;
@@ -75,9 +87,15 @@ describe("damage", () => {
     const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: expect.stringMatching(/segment-0000000001\.log is damaged at offset 4\d\d\d: expected batch \d/),
+      message: expect.stringMatching(
+        /segment-0000000001\.log is damaged at offset 4\d\d\d: expected batch \d/,
+      ),
       hint: expect.stringContaining("must not vote"),
-      details: { file: `/disk/${name(1)}`, offset: expect.any(Number), expected: expect.stringMatching(/^batch \d$/) },
+      details: {
+        file: `/disk/${name(1)}`,
+        offset: expect.any(Number),
+        expected: expect.stringMatching(/^batch \d$/),
+      },
     });
   });
 
@@ -102,7 +120,9 @@ describe("damage", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     await storage.close();
-    const future = async (term: number): Promise<{ readonly disk: TestDisk; readonly second: number }> => {
+    const future = async (
+      term: number,
+    ): Promise<{ readonly disk: TestDisk; readonly second: number }> => {
       const disk = past.clone();
       const reopened = storageOn(disk);
       await reopened.load();
@@ -129,7 +149,10 @@ describe("damage", () => {
     const sealSynced = Promise.withResolvers<void>();
     disk.onOperation = (operation) => operation === "sync" && sealSynced.resolve();
     await sealSynced.promise;
-    const crashed = damaged(disk, (copy) => void copy.bytesOf(name(1)).fill(0xee, end - 10, end - 8));
+    const crashed = damaged(
+      disk,
+      (copy) => void copy.bytesOf(name(1)).fill(0xee, end - 10, end - 8),
+    );
     await storage.close();
     expect(await codeOfRejection(findOn(crashed))).toBe("QUORATE_LOG_CORRUPT");
   });
@@ -142,7 +165,9 @@ describe("damage", () => {
     const range = { firstIndex: 1, lastIndex: 5, maxBytes: 1_000_000 };
     expect(await codeOfRejection(storage.read(range))).toBe("QUORATE_LOG_CORRUPT");
     expect(await codeOfRejection(storage.read(range))).toBe("QUORATE_STORAGE_FAILED");
-    expect(await codeOfRejection(storage.write({ entries: [command(6, 7)] }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.write({ entries: [command(6, 7)] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
   });
 });
@@ -155,8 +180,14 @@ describe("segments", () => {
       title: "one in the middle cut short",
       damage: (copy) => copy.replace(name(3), copy.bytesOf(name(3)).slice(0, 30_000)),
     },
-    { title: "one in the middle empty", damage: (copy) => copy.replace(name(3), new Uint8Array(0)) },
-    { title: "one in the middle zeroed", damage: (copy) => void copy.bytesOf(name(3)).fill(0, SEGMENT_HEADER_BYTES) },
+    {
+      title: "one in the middle empty",
+      damage: (copy) => copy.replace(name(3), new Uint8Array(0)),
+    },
+    {
+      title: "one in the middle zeroed",
+      damage: (copy) => void copy.bytesOf(name(3)).fill(0, SEGMENT_HEADER_BYTES),
+    },
     {
       title: "two exchanged",
       damage: (copy) => {
@@ -165,7 +196,10 @@ describe("segments", () => {
         copy.replace(name(3), second);
       },
     },
-    { title: "one of them twice", damage: (copy) => copy.replace(name(3), copy.bytesOf(name(2)).slice()) },
+    {
+      title: "one of them twice",
+      damage: (copy) => copy.replace(name(3), copy.bytesOf(name(2)).slice()),
+    },
   ];
 
   test.each(cases)("with $title are refused", async ({ damage }) => {
@@ -195,7 +229,9 @@ describe("segments", () => {
   });
 
   test("with the identity of another log are refused", async () => {
-    const disk = damaged(large, (copy) => copy.replace("identity.json", small.bytesOf("identity.json").slice()));
+    const disk = damaged(large, (copy) =>
+      copy.replace("identity.json", small.bytesOf("identity.json").slice()),
+    );
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 

@@ -1,6 +1,14 @@
 // The store in a real directory: what it makes there, what it leaves alone, and what it says when it cannot work there.
 
-import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { nodeFileSystem } from "../src/file-system.ts";
@@ -22,7 +30,11 @@ test("a directory is made with those above it, and holds an identity, term and v
   await storage.initialise(identity);
   await storage.write({ entries: [command(1, 1)] });
   await storage.close();
-  expect(readdirSync(directory).toSorted()).toEqual(["hard-state.bin", "identity.json", "segment-0000000001.log"]);
+  expect(readdirSync(directory).toSorted()).toEqual([
+    "hard-state.bin",
+    "identity.json",
+    "segment-0000000001.log",
+  ]);
   expect(statSync(join(directory, "segment-0000000001.log")).size).toBe(8 * 1024 * 1024);
 });
 
@@ -33,14 +45,22 @@ test("no other user can read the directory and the files that a store makes", as
   await storage.load();
   await storage.initialise(identity);
   await snapshots.load();
-  const writer = await snapshots.create({ index: 1, term: 1, configuration: identity.configuration });
+  const writer = await snapshots.create({
+    index: 1,
+    term: 1,
+    configuration: identity.configuration,
+  });
   await writer.write(new Uint8Array(10));
   const unfinished = readdirSync(directory).filter((name) => name.endsWith(".tmp"));
-  expect([...unfinished, "..", "."].filter((name) => isOpenToOthers(join(directory, name)))).toEqual([]);
+  expect(
+    [...unfinished, "..", "."].filter((name) => isOpenToOthers(join(directory, name))),
+  ).toEqual([]);
   await writer.commit();
   await snapshots.close();
   await storage.close();
-  expect(readdirSync(directory).filter((name) => isOpenToOthers(join(directory, name)))).toEqual([]);
+  expect(readdirSync(directory).filter((name) => isOpenToOthers(join(directory, name)))).toEqual(
+    [],
+  );
 });
 
 function isOpenToOthers(path: string): boolean {
@@ -49,7 +69,13 @@ function isOpenToOthers(path: string): boolean {
 
 test("foreign files are left alone, and what a crash left unfinished is removed", async () => {
   const directory = temporaryDirectory();
-  const foreign = ["notes.txt", "segment-1.log", "segment-0000000002.log.bak", "lock-1.sock", "identity.json.old"];
+  const foreign = [
+    "notes.txt",
+    "segment-1.log",
+    "segment-0000000002.log.bak",
+    "lock-1.sock",
+    "identity.json.old",
+  ];
   for (const name of foreign) writeFileSync(join(directory, name), name);
   mkdirSync(join(directory, "segments"));
   writeFileSync(join(directory, "segment-0000000009.log.tmp"), "unfinished");
@@ -68,15 +94,21 @@ test("a path that is a file is refused with a remedy", async () => {
   const error: unknown = await fileLogStorage({ directory: join(path, "data") })
     .load()
     .catch((reason: unknown) => reason);
-  expect(error).toMatchObject({ code: "QUORATE_STORAGE_FAILED", hint: expect.stringContaining("another directory") });
+  expect(error).toMatchObject({
+    code: "QUORATE_STORAGE_FAILED",
+    hint: expect.stringContaining("another directory"),
+  });
 });
 
-test.runIf(process.platform === "linux")("the parent of a directory need not support syncs", async () => {
-  const descriptor = openSync(temporaryDirectory(), "r");
-  const code = await codeOfRejection(nodeFileSystem.makeDirectory(`/proc/self/fd/${descriptor}`));
-  closeSync(descriptor);
-  expect(code).toBeUndefined();
-});
+test.runIf(process.platform === "linux")(
+  "the parent of a directory need not support syncs",
+  async () => {
+    const descriptor = openSync(temporaryDirectory(), "r");
+    const code = await codeOfRejection(nodeFileSystem.makeDirectory(`/proc/self/fd/${descriptor}`));
+    closeSync(descriptor);
+    expect(code).toBeUndefined();
+  },
+);
 
 test("a log that spans real segments is found again", async () => {
   const directory = temporaryDirectory();

@@ -36,8 +36,12 @@ describe("after a failed sync", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     const failed = failOn(disk, "sync", { name: /log$/, code: "EIO" });
-    const writes = [2, 3, 4].map(async (index) => codeOfRejection(storage.write({ entries: [command(index, 1)] })));
-    expect(await Promise.all(writes)).toEqual(Array.from({ length: 3 }, () => "QUORATE_STORAGE_FAILED"));
+    const writes = [2, 3, 4].map(async (index) =>
+      codeOfRejection(storage.write({ entries: [command(index, 1)] })),
+    );
+    expect(await Promise.all(writes)).toEqual(
+      Array.from({ length: 3 }, () => "QUORATE_STORAGE_FAILED"),
+    );
     await storage.close();
     expect(failed).toHaveLength(1);
   });
@@ -50,7 +54,9 @@ describe("after a failed sync", () => {
     failOn(disk, "sync", { name: /log$/, code: "EIO" });
     await codeOfRejection(storage.write({ entries: [command(2, 1)] }));
     disk.onOperation = () => {};
-    expect(await codeOfRejection(storage.write({ entries: [command(3, 1)] }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.write({ entries: [command(3, 1)] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     expect(await codeOfRejection(storage.read(someRange))).toBe("QUORATE_STORAGE_FAILED");
     const error: unknown = await storage.write({ entries: [] }).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
@@ -68,7 +74,9 @@ describe("after a failed sync", () => {
     await storage.load();
     await storage.writeNotes("first");
     const failed = failOn(disk, "sync", { name: /notes/, code: "EIO" });
-    const writes = ["second", "third"].map(async (notes) => codeOfRejection(storage.writeNotes(notes)));
+    const writes = ["second", "third"].map(async (notes) =>
+      codeOfRejection(storage.writeNotes(notes)),
+    );
     expect(await Promise.all(writes)).toEqual(["QUORATE_STORAGE_FAILED", "QUORATE_STORAGE_FAILED"]);
     await storage.close();
     expect(failed).toHaveLength(1);
@@ -89,7 +97,11 @@ describe("after a failed sync", () => {
 
 describe("a full disk", () => {
   /** Both segments fit; the next one does not. */
-  async function shortOfSpace(): Promise<{ disk: TestDisk; storage: LogStorage; events: FileLogEvent[] }> {
+  async function shortOfSpace(): Promise<{
+    disk: TestDisk;
+    storage: LogStorage;
+    events: FileLogEvent[];
+  }> {
     const disk = new TestDisk();
     const events: FileLogEvent[] = [];
     const storage = storageOn(disk, { onEvent: (event) => events.push(event) });
@@ -164,7 +176,9 @@ describe("a full disk", () => {
 
   test("does not keep a store from being closed, nor from being opened: what waited was not written", async () => {
     const { disk, storage } = await shortOfSpace();
-    const waiting = storage.write({ entries: [command(3, 1, 40_000)] }).catch((reason: unknown) => reason);
+    const waiting = storage
+      .write({ entries: [command(3, 1, 40_000)] })
+      .catch((reason: unknown) => reason);
     await storage.close();
     expect(await waiting).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
@@ -185,7 +199,12 @@ describe("a full disk", () => {
     disk.capacityBytes = 20_000;
     const storage = storageOn(disk);
     await storage.load();
-    const identity = { clusterId: "c", nodeId: "n", incarnation: "i", configuration: { voters: ["n"], learners: [] } };
+    const identity = {
+      clusterId: "c",
+      nodeId: "n",
+      incarnation: "i",
+      configuration: { voters: ["n"], learners: [] },
+    };
     expect(await codeOfRejection(storage.initialise(identity))).toBe("QUORATE_STORAGE_FAILED");
     await storage.close();
   });
@@ -198,7 +217,9 @@ test("a next segment that cannot be made for another reason than space is a fail
   await storage.load();
   failOn(disk, "write", { name: /0002.log.tmp$/, code: "EIO" });
   await storage.write({ entries: [command(1, 1, 40_000)] });
-  expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 40_000)] }))).toBe("QUORATE_STORAGE_FAILED");
+  expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 40_000)] }))).toBe(
+    "QUORATE_STORAGE_FAILED",
+  );
   expect(storage.isShortOfSpace).toBe(false);
   expect(events).toEqual([expect.objectContaining({ type: "nextSegmentFailed", reason: "EIO" })]);
   await storage.close();
@@ -214,7 +235,10 @@ describe("a directory that cannot be used", () => {
     const error: unknown = await storageOn(disk)
       .load()
       .catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "QUORATE_STORAGE_FAILED", hint: expect.stringContaining(remedy) });
+    expect(error).toMatchObject({
+      code: "QUORATE_STORAGE_FAILED",
+      hint: expect.stringContaining(remedy),
+    });
   });
 });
 
@@ -225,9 +249,16 @@ describe("an identity that cannot be written", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     failOn(disk, operation, { name: /./, code: "EROFS" });
-    const identity = { clusterId: "c", nodeId: "n", incarnation: "i", configuration: { voters: ["n"], learners: [] } };
+    const identity = {
+      clusterId: "c",
+      nodeId: "n",
+      incarnation: "i",
+      configuration: { voters: ["n"], learners: [] },
+    };
     expect(await codeOfRejection(storage.initialise(identity))).toBe("QUORATE_STORAGE_FAILED");
-    expect(await codeOfRejection(storage.write({ entries: [command(2, 1)] }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.write({ entries: [command(2, 1)] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
   });
 });
@@ -238,7 +269,9 @@ describe("limits", () => {
     const storage = storageOn(disk, { maxQueuedBytes: 1024 * 1024 });
     await storage.load();
     const first = storage.write({ entries: [command(1, 1, 700_000)] });
-    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 700_000)] }))).toBe("QUORATE_BUSY");
+    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 700_000)] }))).toBe(
+      "QUORATE_BUSY",
+    );
     await first;
     await storage.write({ entries: [command(2, 1, 700_000)] });
     await storage.close();
@@ -259,13 +292,21 @@ describe("limits", () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
     const hardState = { term: 1, votedFor: "n".repeat(513) };
-    expect(await codeOfRejection(storage.write({ hardState, entries: [] }))).toBe("QUORATE_WRITE_REFUSED");
+    expect(await codeOfRejection(storage.write({ hardState, entries: [] }))).toBe(
+      "QUORATE_WRITE_REFUSED",
+    );
     await storage.close();
   });
 
   test.each([
-    [{ segmentBytes: 1000 }, "segmentBytes must be a whole number from 8192 to 1073741824, not 1000."],
-    [{ segmentBytes: 2 ** 31 }, "segmentBytes must be a whole number from 8192 to 1073741824, not 2147483648."],
+    [
+      { segmentBytes: 1000 },
+      "segmentBytes must be a whole number from 8192 to 1073741824, not 1000.",
+    ],
+    [
+      { segmentBytes: 2 ** 31 },
+      "segmentBytes must be a whole number from 8192 to 1073741824, not 2147483648.",
+    ],
     [{ maxQueuedBytes: 0 }, "maxQueuedBytes must be a whole number of at least 1048576, not 0."],
     [{ sealAfterMs: 0 }, "sealAfterMs must be a whole number from 1 to 60000, not 0."],
     [{ sealAfterMs: 1.5 }, "sealAfterMs must be a whole number from 1 to 60000, not 1.5."],

@@ -8,7 +8,11 @@ test("a directory keeps the log and the snapshots of a server", async () => {
   await storage.load();
   await snapshots.store.load();
   await storage.write({ hardState: { term: 1, votedFor: "a" }, entries: [] });
-  const writer = await snapshots.store.create({ index: 1, term: 1, configuration: { voters: ["a"], learners: [] } });
+  const writer = await snapshots.store.create({
+    index: 1,
+    term: 1,
+    configuration: { voters: ["a"], learners: [] },
+  });
   await writer.write(new Uint8Array([1, 2, 3]));
   expect(await writer.commit()).toMatchObject({ index: 1, sizeBytes: 3 });
   await snapshots.store.close();

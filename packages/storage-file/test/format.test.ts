@@ -25,7 +25,10 @@ const header: BatchHeader = {
   durableSequence: 2 ** 40 - 1,
 };
 
-function encoded(at: number, what: BatchHeader = header): { bytes: Uint8Array; view: DataView; at: number } {
+function encoded(
+  at: number,
+  what: BatchHeader = header,
+): { bytes: Uint8Array; view: DataView; at: number } {
   const bytes = new Uint8Array(at + BATCH_HEADER_BYTES);
   const place = { bytes, view: viewOf(bytes), at };
   putBatchHeader(place, what, seed);
@@ -37,16 +40,25 @@ test("a batch header in its place is read as it was written", () => {
 });
 
 test("a batch header at another offset is refused", () => {
-  expect(getBatchHeader(encoded(200), { segmentId: 3, seed })).toEqual({ problem: "a batch of segment 3, offset 100" });
+  expect(getBatchHeader(encoded(200), { segmentId: 3, seed })).toEqual({
+    problem: "a batch of segment 3, offset 100",
+  });
 });
 
 test("a batch header that names another segment is refused", () => {
   const other = encoded(100, { ...header, segmentId: 4 });
-  expect(getBatchHeader(other, { segmentId: 3, seed })).toEqual({ problem: "a batch of segment 4, offset 100" });
+  expect(getBatchHeader(other, { segmentId: 3, seed })).toEqual({
+    problem: "a batch of segment 4, offset 100",
+  });
 });
 
 test("a batch header of another log is refused", () => {
-  const other = encodeSegmentHeader({ version: 1, segmentId: 3, sizeBytes, logId: new Uint8Array(16).fill(8) });
+  const other = encodeSegmentHeader({
+    version: 1,
+    segmentId: 3,
+    sizeBytes,
+    logId: new Uint8Array(16).fill(8),
+  });
   const problem = "a batch header that fails its checksum";
   expect(getBatchHeader(encoded(100), { segmentId: 3, seed: other.seed })).toEqual({ problem });
 });

@@ -24,7 +24,10 @@ async function fullLog(): Promise<{ disk: TestDisk; storage: LogStorage }> {
 async function compactedEarly(): Promise<TestDisk> {
   const { disk, storage } = await fullLog();
   disk.capacityBytes = 0;
-  const calls = [storage.write({ entries: [large(4)] }), storage.compact({ index: 3, term: 1 })].map(codeOfRejection);
+  const calls = [
+    storage.write({ entries: [large(4)] }),
+    storage.compact({ index: 3, term: 1 }),
+  ].map(codeOfRejection);
   await vi.waitUntil(() => !disk.fileNames.includes(segment(2)), 5000);
   await Promise.all([storage.close(), ...calls]);
   disk.restart({ losesPower: true });
@@ -56,24 +59,37 @@ test("a compaction does not wait for a later write of the same turn", async () =
 }, 5000);
 
 test("a log that has deleted segments ahead of its compaction is opened on a full disk", async () => {
-  expect(await findOn(await compactedEarly())).toMatchObject({ base: { index: 3, term: 1 }, entries: [] });
+  expect(await findOn(await compactedEarly())).toMatchObject({
+    base: { index: 3, term: 1 },
+    entries: [],
+  });
 });
 
 test("an inspection of such a log reports the base that a start finds", async () => {
   const { report } = await inspectLogOn("/disk", (await compactedEarly()).fileSystem);
-  expect(report).toMatchObject({ base: { index: 3, term: 1 }, last: { index: 3, term: 1 }, damage: undefined });
+  expect(report).toMatchObject({
+    base: { index: 3, term: 1 },
+    last: { index: 3, term: 1 },
+    damage: undefined,
+  });
 });
 
-test.each([0, 4096])("damage to the slot at offset %i of such a log is harmless", async (offset) => {
-  const disk = await compactedEarly();
-  disk.bytesOf("hard-state.bin").fill(0, offset, offset + 512);
-  expect(await findOn(disk)).toMatchObject({ base: { index: 3, term: 1 }, entries: [] });
-});
+test.each([0, 4096])(
+  "damage to the slot at offset %i of such a log is harmless",
+  async (offset) => {
+    const disk = await compactedEarly();
+    disk.bytesOf("hard-state.bin").fill(0, offset, offset + 512);
+    expect(await findOn(disk)).toMatchObject({ base: { index: 3, term: 1 }, entries: [] });
+  },
+);
 
 test("a missing segment after the base of such a log is damage", async () => {
   const { disk, storage } = await fullLog();
   disk.capacityBytes = 0;
-  const calls = [storage.write({ entries: [large(4)] }), storage.compact({ index: 2, term: 1 })].map(codeOfRejection);
+  const calls = [
+    storage.write({ entries: [large(4)] }),
+    storage.compact({ index: 2, term: 1 }),
+  ].map(codeOfRejection);
   await vi.waitUntil(() => !disk.fileNames.includes(segment(1)), 5000);
   await Promise.all([storage.close(), ...calls]);
   disk.replace(segment(2), undefined);

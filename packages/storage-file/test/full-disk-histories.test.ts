@@ -6,14 +6,28 @@ import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
 import timers from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { codeOf, type Entry, type EntryId, type LogStorage, type SnapshotStore } from "@quorate/contracts";
+import {
+  codeOf,
+  type Entry,
+  type EntryId,
+  type LogStorage,
+  type SnapshotStore,
+} from "@quorate/contracts";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
 import type { FileSystem } from "../src/file-system.ts";
 import { inspectLogOn } from "../src/inspect.ts";
 import type { FileLogEvent } from "../src/options.ts";
-import { apply, type Change, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
+import {
+  apply,
+  type Change,
+  emptyState,
+  mulberry,
+  randomBase,
+  randomWrite,
+  type State,
+} from "./histories.ts";
 import { take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -36,7 +50,9 @@ beforeEach(() => {
     return timer;
   });
   // Fake timers do not replace this module.
-  vi.spyOn(timers, "setTimeout").mockImplementation((ms, _value, options) => sleep(ms, options?.signal));
+  vi.spyOn(timers, "setTimeout").mockImplementation((ms, _value, options) =>
+    sleep(ms, options?.signal),
+  );
   syncBuiltinESMExports();
 });
 
@@ -109,14 +125,24 @@ class History {
     const inspected = [report.hardState, report.base, report.last.index, report.damage];
     const isAgreed = isDeepStrictEqual(inspected, [hardState, log.base, log.lastIndex, undefined]);
     if (!isAgreed) this.problems.push("the inspection differs from the loaded log");
-    const range = { firstIndex: log.base.index + 1, lastIndex: log.lastIndex, maxBytes: Number.MAX_SAFE_INTEGER };
-    const entries = log.lastIndex === log.base.index ? [] : await completed(this.#stores.log.read(range));
+    const range = {
+      firstIndex: log.base.index + 1,
+      lastIndex: log.lastIndex,
+      maxBytes: Number.MAX_SAFE_INTEGER,
+    };
+    const entries =
+      log.lastIndex === log.base.index ? [] : await completed(this.#stores.log.read(range));
     const snapshot = await completed(this.#stores.snapshots.load());
     this.#state = { hardState, base: log.base, entries };
-    const states = this.#states.values.flatMap((state) => [state, this.#compactedEarly(state, log.base)]);
-    if (!states.some((state) => isDeepStrictEqual(state, this.#state))) throw new Error("the log has lost a change");
+    const states = this.#states.values.flatMap((state) => [
+      state,
+      this.#compactedEarly(state, log.base),
+    ]);
+    if (!states.some((state) => isDeepStrictEqual(state, this.#state)))
+      throw new Error("the log has lost a change");
     if (!this.#notes.values.includes(notes)) throw new Error("the log has lost its notes");
-    if (!this.#snapshotIndexes.values.includes(snapshot?.index)) throw new Error("a snapshot was lost");
+    if (!this.#snapshotIndexes.values.includes(snapshot?.index))
+      throw new Error("a snapshot was lost");
     this.#states = new Allowed(this.#state);
     this.#notes = new Allowed(notes);
     this.#snapshotIndexes = new Allowed(snapshot?.index);
@@ -131,7 +157,8 @@ class History {
     else if (choice < 0.53) this.#change({ base: randomBase(this.#state, this.#random) });
     else if (choice < 0.57) this.#writeNotes();
     else if (choice < 0.61) this.#takeSnapshot();
-    else if (choice < 0.71) this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
+    else if (choice < 0.71)
+      this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
     else if (choice < 0.77) this.#disk.capacityBytes = Infinity;
     else if (choice < 0.8) await this.#checkFreedSpace();
     else await vi.advanceTimersByTimeAsync(Math.floor(this.#random() ** 2 * 600));
@@ -182,7 +209,8 @@ class History {
     this.#disk.capacityBytes = Infinity;
     await completed(Promise.all(this.#calls));
     await vi.advanceTimersByTimeAsync(2000);
-    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage) this.problems.push("the shortage did not end");
+    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage)
+      this.problems.push("the shortage did not end");
   }
 
   /** After a while, no segment is left before one with a compacted entry, even if writes wait. */
@@ -194,15 +222,21 @@ class History {
     // Without the slots, the inspection also yields the entries that were compacted early.
     copy.replace("hard-state.bin", undefined);
     const inspection = await inspectLogOn("/disk", copy.fileSystem);
-    for await (const { file, offset: _, ...entry } of inspection.entries({ firstIndex: 1, lastIndex: Infinity })) {
+    for await (const { file, offset: _, ...entry } of inspection.entries({
+      firstIndex: 1,
+      lastIndex: Infinity,
+    })) {
       const isCompacted = this.#compacted.some((other) => isDeepStrictEqual(other, entry));
-      if (isCompacted && file !== segments[0]?.file) this.problems.push(`the segments before ${file} were not deleted`);
+      if (isCompacted && file !== segments[0]?.file)
+        this.problems.push(`the segments before ${file} were not deleted`);
     }
   }
 
   /** The state with this base, if that is one of its entries and a compaction has removed it. */
   #compactedEarly(state: State, base: EntryId): State {
-    const entry = state.entries.find(({ index, term }) => index === base.index && term === base.term);
+    const entry = state.entries.find(
+      ({ index, term }) => index === base.index && term === base.term,
+    );
     return entry !== undefined && this.#compacted.includes(entry) ? apply(state, { base }) : state;
   }
 
@@ -210,11 +244,17 @@ class History {
     const { log } = this.#stores;
     if ("base" in change) {
       const { index, term } = change.base;
-      const isCovered = (entry: Entry) => entry.index < index || (entry.index === index && entry.term === term);
+      const isCovered = (entry: Entry) =>
+        entry.index < index || (entry.index === index && entry.term === term);
       this.#compacted.push(...this.#state.entries.filter(isCovered));
     }
     this.#state = apply(this.#state, change);
-    this.#track(this.#states.add(this.#state, "write" in change ? log.write(change.write) : log.compact(change.base)));
+    this.#track(
+      this.#states.add(
+        this.#state,
+        "write" in change ? log.write(change.write) : log.compact(change.base),
+      ),
+    );
   }
 
   #writeNotes(): void {
@@ -224,8 +264,14 @@ class History {
 
   #takeSnapshot(): void {
     const index = this.#steps;
-    const taking = take(this.#stores.snapshots, { index, sizeBytes: Math.floor(this.#random() * 2 * segmentBytes) });
-    this.#track(this.#snapshotIndexes.add(index, taking), ["QUORATE_STORAGE_FULL", "QUORATE_SNAPSHOT_STALE"]);
+    const taking = take(this.#stores.snapshots, {
+      index,
+      sizeBytes: Math.floor(this.#random() * 2 * segmentBytes),
+    });
+    this.#track(this.#snapshotIndexes.add(index, taking), [
+      "QUORATE_STORAGE_FULL",
+      "QUORATE_SNAPSHOT_STALE",
+    ]);
   }
 
   #track(call: Promise<void>, toleratedCodes: readonly unknown[] = []): void {
@@ -240,7 +286,8 @@ class History {
     if (type === "tornWriteRemoved" || this.#mayReject) return;
     const isShort = type === "nextSegmentFailed";
     if (isShort === this.#wasToldOfShortage) this.problems.push(`${type} was repeated`);
-    if (!isShort && !this.#disk.fileNames.includes(basename(file))) this.problems.push(`${type} without ${file}`);
+    if (!isShort && !this.#disk.fileNames.includes(basename(file)))
+      this.problems.push(`${type} without ${file}`);
     this.#wasToldOfShortage = isShort;
   }
 

@@ -36,7 +36,10 @@ const hardState = { term: 2 ** 40 + 2, votedFor: "n2" };
 
 /** A golden file holds the used bytes of a segment, in lines of hexadecimal digits. */
 function goldenBytes(name: string): Uint8Array {
-  const digits = readFileSync(join(import.meta.dirname, "golden", name), "utf8").replaceAll(/\s/g, "");
+  const digits = readFileSync(join(import.meta.dirname, "golden", name), "utf8").replaceAll(
+    /\s/g,
+    "",
+  );
   return Uint8Array.from(Buffer.from(digits, "hex"));
 }
 
@@ -65,14 +68,26 @@ function goldenDisk(): TestDisk {
 /** The used bytes of both slots, as in the golden file. */
 function slotsOf(disk: TestDisk): string {
   const bytes = disk.bytesOf(hardStateFileName);
-  return toLines([bytes.subarray(0, slotBytes), bytes.subarray(slotPageBytes, slotPageBytes + slotBytes)]);
+  return toLines([
+    bytes.subarray(0, slotBytes),
+    bytes.subarray(slotPageBytes, slotPageBytes + slotBytes),
+  ]);
 }
 
 /** A disk with a segment of these batches, and an empty slot. */
 async function newDisk(batches: Uint8Array = new Uint8Array(0)): Promise<TestDisk> {
-  const { bytes } = encodeSegmentHeader({ version: 2, segmentId: 1, sizeBytes: segmentBytes, logId });
+  const { bytes } = encodeSegmentHeader({
+    version: 2,
+    segmentId: 1,
+    sizeBytes: segmentBytes,
+    logId,
+  });
   const disk = diskWith(bytes, batches);
-  const slots = new HardStateSlots({ fileSystem: disk.fileSystem, directory: "/disk" }, logId, undefined);
+  const slots = new HardStateSlots(
+    { fileSystem: disk.fileSystem, directory: "/disk" },
+    logId,
+    undefined,
+  );
   await slots.record({ term: 0, votedFor: undefined }, 0);
   return disk;
 }
@@ -81,7 +96,10 @@ async function writeAll(disk: TestDisk): Promise<void> {
   const storage = storageOn(disk);
   await storage.load();
   await storage.initialise(identity);
-  await storage.write({ hardState: { term: 1, votedFor: undefined }, entries: [...kept, ...replaced] });
+  await storage.write({
+    hardState: { term: 1, votedFor: undefined },
+    entries: [...kept, ...replaced],
+  });
   await storage.write({ hardState, truncateFrom: 3, entries: fresh });
   await storage.close();
 }
@@ -94,7 +112,11 @@ function usedBytes(disk: TestDisk): string {
 }
 
 test("a segment holds what was put in", async () => {
-  expect(await findOn(goldenDisk())).toEqual({ hardState, base: { index: 0, term: 0 }, entries: [...kept, ...fresh] });
+  expect(await findOn(goldenDisk())).toEqual({
+    hardState,
+    base: { index: 0, term: 0 },
+    entries: [...kept, ...fresh],
+  });
 });
 
 test("the same writes give the same bytes in a segment", async () => {
@@ -124,14 +146,19 @@ test("the same compactions give the same bytes", async () => {
   await storage.write({ hardState, entries: kept });
   await storage.compact({ index: 1, term: 1 });
   await storage.compact({ index: 2 ** 33, term: 8 });
-  await storage.write({ entries: [{ index: 2 ** 33 + 1, term: 9, kind: "command", data: text("after") }] });
+  await storage.write({
+    entries: [{ index: 2 ** 33 + 1, term: 9, kind: "command", data: text("after") }],
+  });
   await storage.close();
   expect(usedBytes(disk)).toBe(toLines([goldenBytes("compacted-v2.hex")]));
 });
 
 test("an identity of version 1 is read", async () => {
   const disk = goldenDisk();
-  disk.replace("identity.json", readFileSync(join(import.meta.dirname, "golden", "identity-v1.json")));
+  disk.replace(
+    "identity.json",
+    readFileSync(join(import.meta.dirname, "golden", "identity-v1.json")),
+  );
   const storage = storageOn(disk);
   const loaded = await storage.load();
   expect(loaded.identity).toEqual(identity);
@@ -139,7 +166,12 @@ test("an identity of version 1 is read", async () => {
 });
 
 test("a log of a later version is refused as such", async () => {
-  const { bytes } = encodeSegmentHeader({ version: FORMAT_VERSION + 1, segmentId: 1, sizeBytes: segmentBytes, logId });
+  const { bytes } = encodeSegmentHeader({
+    version: FORMAT_VERSION + 1,
+    segmentId: 1,
+    sizeBytes: segmentBytes,
+    logId,
+  });
   const storage = storageOn(diskWith(bytes, new Uint8Array(0)));
   expect(await codeOfRejection(findIn(storage))).toBe("QUORATE_FORMAT_UNSUPPORTED");
   await storage.close();

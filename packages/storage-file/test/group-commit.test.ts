@@ -20,7 +20,9 @@ describe("group commit", () => {
     await storage.load();
     const syncs = countSyncs(disk);
     await Promise.all(
-      commands({ firstIndex: 1, lastIndex: 200, term: 1 }).map((one) => storage.write({ entries: [one] })),
+      commands({ firstIndex: 1, lastIndex: 200, term: 1 }).map((one) =>
+        storage.write({ entries: [one] }),
+      ),
     );
     expect(syncs.count).toBe(1);
     await storage.close();
@@ -38,7 +40,9 @@ describe("group commit", () => {
       if (operation === "sync" && name.endsWith(".log")) syncs.count += 1;
     };
     await writing.promise;
-    const later = commands({ firstIndex: 2, lastIndex: 100, term: 1 }).map((one) => storage.write({ entries: [one] }));
+    const later = commands({ firstIndex: 2, lastIndex: 100, term: 1 }).map((one) =>
+      storage.write({ entries: [one] }),
+    );
     await first;
     expect(syncs.count).toBe(1);
     await Promise.all(later);
@@ -51,7 +55,8 @@ describe("group commit", () => {
     const storage = storageOn(disk);
     await storage.load();
     const syncs = countSyncs(disk);
-    for (const one of commands({ firstIndex: 1, lastIndex: 10, term: 1 })) await storage.write({ entries: [one] });
+    for (const one of commands({ firstIndex: 1, lastIndex: 10, term: 1 }))
+      await storage.write({ entries: [one] });
     expect(syncs.count).toBe(10);
     await storage.close();
   });
@@ -119,13 +124,18 @@ describe("segments", () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
-    await storage.write({ entries: commands({ firstIndex: 1, lastIndex: 8, term: 1, bytes: 5000 }) });
+    await storage.write({
+      entries: commands({ firstIndex: 1, lastIndex: 8, term: 1, bytes: 5000 }),
+    });
     for (const one of commands({ firstIndex: 9, lastIndex: 40, term: 1, bytes: 5000 })) {
       await storage.write({ entries: [one] });
     }
     await storage.write({ truncateFrom: 3, entries: [command(3, 2)] });
     await storage.close();
-    const expected = [...commands({ firstIndex: 1, lastIndex: 2, term: 1, bytes: 5000 }), command(3, 2)];
+    const expected = [
+      ...commands({ firstIndex: 1, lastIndex: 2, term: 1, bytes: 5000 }),
+      command(3, 2),
+    ];
     expect((await findOn(disk)).entries).toEqual(expected);
   });
 

@@ -13,7 +13,11 @@ const pageBytes = 4096;
 const vote = { term: 2, votedFor: "n2" };
 
 /** A log whose last write is a vote that was acknowledged, just now: it is not sealed. */
-async function diskWithVote(): Promise<{ readonly disk: TestDisk; readonly start: number; readonly end: number }> {
+async function diskWithVote(): Promise<{
+  readonly disk: TestDisk;
+  readonly start: number;
+  readonly end: number;
+}> {
   const live = new TestDisk();
   const storage = storageOn(live);
   await storage.load();
@@ -48,7 +52,11 @@ describe("a vote that was acknowledged", () => {
       const error: unknown = await findOn(rotten).catch((reason: unknown) => reason);
       expect(error, `byte ${at}`).toMatchObject({
         code: "QUORATE_LOG_CORRUPT",
-        details: { file: `/disk/${segment}`, offset: start, expected: expect.stringContaining("a vote for n2") },
+        details: {
+          file: `/disk/${segment}`,
+          offset: start,
+          expected: expect.stringContaining("a vote for n2"),
+        },
       });
     }
   });
@@ -105,13 +113,19 @@ describe("the slots", () => {
 
   test.each([
     { title: "both damaged", damage: (disk: TestDisk) => void disk.bytesOf(slots).fill(0xa5) },
-    { title: "cut short", damage: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)) },
+    {
+      title: "cut short",
+      damage: (disk: TestDisk) => disk.replace(slots, disk.bytesOf(slots).slice(0, 5000)),
+    },
     { title: "missing", damage: (disk: TestDisk) => disk.replace(slots, undefined) },
   ])("are refused when they are $title", async ({ damage }) => {
     const { disk } = await diskWithVote();
     damage(disk);
     const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "QUORATE_LOG_CORRUPT", details: { file: `/disk/${slots}` } });
+    expect(error).toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      details: { file: `/disk/${slots}` },
+    });
   });
 
   test("of another log are refused", async () => {
@@ -164,10 +178,15 @@ describe("the slots", () => {
     const storage = storageOn(disk);
     await storage.load();
     disk.onOperation = (operation, name) => {
-      if (operation === "sync" && name === slots) throw Object.assign(new Error("EIO"), { code: "EIO" });
+      if (operation === "sync" && name === slots)
+        throw Object.assign(new Error("EIO"), { code: "EIO" });
     };
-    expect(await codeOfRejection(storage.write({ hardState: vote, entries: [] }))).toBe("QUORATE_STORAGE_FAILED");
-    expect(await codeOfRejection(storage.write({ entries: [command(1, 2)] }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.write({ hardState: vote, entries: [] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
+    expect(await codeOfRejection(storage.write({ entries: [command(1, 2)] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
   });
 });

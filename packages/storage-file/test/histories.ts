@@ -2,7 +2,11 @@
 
 import type { Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
 
-export type State = { readonly hardState: HardState; readonly base: EntryId; readonly entries: readonly Entry[] };
+export type State = {
+  readonly hardState: HardState;
+  readonly base: EntryId;
+  readonly entries: readonly Entry[];
+};
 /** What is asked of a log: a write, or a compaction. */
 export type Change = { readonly write: LogWrite } | { readonly base: EntryId };
 
@@ -17,13 +21,18 @@ export function apply(state: State, change: Change): State {
 }
 
 function applyWrite({ hardState, base, entries }: State, write: LogWrite): State {
-  const kept = write.truncateFrom === undefined ? entries : entries.slice(0, write.truncateFrom - base.index - 1);
+  const kept =
+    write.truncateFrom === undefined
+      ? entries
+      : entries.slice(0, write.truncateFrom - base.index - 1);
   return { hardState: write.hardState ?? hardState, base, entries: [...kept, ...write.entries] };
 }
 
 function applyCompaction(state: State, base: EntryId): State {
   if (base.index <= state.base.index) return state;
-  const isInLog = state.entries.some(({ index, term }) => index === base.index && term === base.term);
+  const isInLog = state.entries.some(
+    ({ index, term }) => index === base.index && term === base.term,
+  );
   const kept = isInLog ? state.entries.filter(({ index }) => index > base.index) : [];
   return { hardState: state.hardState, base, entries: kept };
 }
@@ -43,7 +52,8 @@ export function randomWrite(
 ): LogWrite {
   const first = state.base.index + 1;
   const last = state.base.index + state.entries.length;
-  const truncateFrom = random() < 0.2 ? first + Math.floor(random() * (last - first + 2)) : undefined;
+  const truncateFrom =
+    random() < 0.2 ? first + Math.floor(random() * (last - first + 2)) : undefined;
   const keptLast = truncateFrom === undefined ? last : truncateFrom - 1;
   const term = Math.max(state.hardState.term, state.base.term) + (random() < 0.3 ? 1 : 0);
   const count = Math.floor(random() * 4);

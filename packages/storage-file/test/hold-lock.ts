@@ -9,5 +9,7 @@ try {
   process.stdout.write("open\n");
   setInterval(() => {}, 60_000);
 } catch (error) {
-  process.stdout.write(`${codeOf(error)}: ${error instanceof Error ? error.message : String(error)}\n`);
+  process.stdout.write(
+    `${codeOf(error)}: ${error instanceof Error ? error.message : String(error)}\n`,
+  );
 }

@@ -81,7 +81,11 @@ describe("an intact log", () => {
   test("is not changed by the look at it, nor is one with a torn write or with damage", async () => {
     const torn = disk.clone();
     const last = torn.bytesOf(
-      name(Math.max(...torn.fileNames.flatMap((file) => Number(/segment-0*(\d+)/.exec(file)?.[1] ?? [])))),
+      name(
+        Math.max(
+          ...torn.fileNames.flatMap((file) => Number(/segment-0*(\d+)/.exec(file)?.[1] ?? [])),
+        ),
+      ),
     );
     last.fill(0xee, last.length - 100);
     const damaged = disk.clone();
@@ -110,7 +114,10 @@ describe("a torn write", () => {
     const bytes = crashed.bytesOf(name(1));
     bytes.fill(0xee, 5000, 5100);
     const { report } = await inspectLogOn("/disk", crashed.fileSystem);
-    expect(report).toMatchObject({ damage: undefined, torn: { file: `/disk/${name(1)}`, offset: expect.any(Number) } });
+    expect(report).toMatchObject({
+      damage: undefined,
+      torn: { file: `/disk/${name(1)}`, offset: expect.any(Number) },
+    });
     expect((await findOn(crashed)).entries).toHaveLength(report.last.index);
   });
 });
@@ -142,14 +149,21 @@ describe("damage", () => {
     disk.bytesOf("snapshot-0000000000000010.bin").fill(1, 70_000, 70_010);
     const { snapshots } = await inspectSnapshotsOn("/disk", disk.fileSystem);
     expect(snapshots).toMatchObject([
-      { index: 10, stored: { index: 10, term: 2 }, damage: { code: "QUORATE_SNAPSHOT_CORRUPT", expected: "block 1" } },
+      {
+        index: 10,
+        stored: { index: 10, term: 2 },
+        damage: { code: "QUORATE_SNAPSHOT_CORRUPT", expected: "block 1" },
+      },
     ]);
   });
 
   test("of the identity is reported even if the log is intact", async () => {
     disk.bytesOf("identity.json").fill(0x20, 40, 60);
     const { report } = await inspectLogOn("/disk", disk.fileSystem);
-    expect(report.damage).toMatchObject({ code: "QUORATE_LOG_CORRUPT", file: "/disk/identity.json" });
+    expect(report.damage).toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      file: "/disk/identity.json",
+    });
     expect(report.last.index).toBe(40);
   });
 
@@ -163,15 +177,21 @@ describe("damage", () => {
 describe("a directory that is in use", () => {
   test("is refused, with the process that uses it", async () => {
     disk.holder = "process 42";
-    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe("QUORATE_DATA_LOCKED");
-    expect(await codeOfRejection(inspectSnapshotsOn("/disk", disk.fileSystem))).toBe("QUORATE_DATA_LOCKED");
+    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe(
+      "QUORATE_DATA_LOCKED",
+    );
+    expect(await codeOfRejection(inspectSnapshotsOn("/disk", disk.fileSystem))).toBe(
+      "QUORATE_DATA_LOCKED",
+    );
   });
 
   test("is refused by a look that a server began beside", async () => {
     disk.onOperation = () => {
       disk.holder = "process 42";
     };
-    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe("QUORATE_DATA_LOCKED");
+    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe(
+      "QUORATE_DATA_LOCKED",
+    );
   });
 
   test("is told from one that is not, on a real file system", async () => {
@@ -180,8 +200,13 @@ describe("a directory that is in use", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     expect(await codeOfRejection(inspectFileLog({ directory }))).toBe("QUORATE_DATA_LOCKED");
-    await expect(inspectFileSnapshots({ directory })).resolves.toMatchObject({ snapshots: [], unfinished: [] });
+    await expect(inspectFileSnapshots({ directory })).resolves.toMatchObject({
+      snapshots: [],
+      unfinished: [],
+    });
     await storage.close();
-    await expect(inspectFileLog({ directory })).resolves.toMatchObject({ report: { last: { index: 1, term: 1 } } });
+    await expect(inspectFileLog({ directory })).resolves.toMatchObject({
+      report: { last: { index: 1, term: 1 } },
+    });
   });
 });

@@ -18,7 +18,9 @@ afterEach(() => {
 });
 
 /** Starts a process that opens the directory; resolves with the line that it says. */
-async function startHolder(directory: string): Promise<{ readonly child: ChildProcess; readonly said: string }> {
+async function startHolder(
+  directory: string,
+): Promise<{ readonly child: ChildProcess; readonly said: string }> {
   const script = join(import.meta.dirname, "hold-lock.ts");
   const child = spawn(process.execPath, ["--conditions=quorate-source", script, directory], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -46,7 +48,9 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
     execArgv: ["--conditions=quorate-source"],
   };
   const primary = `const cluster = require("node:cluster"); cluster.setupPrimary(${JSON.stringify(settings)}); cluster.fork();`;
-  const child = spawn(process.execPath, ["--eval", primary], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, ["--eval", primary], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   children.push(child);
   const [chunk]: unknown[] = await once(child.stdout, "data");
   expect(String(chunk).trim()).toBe("open");
@@ -77,16 +81,19 @@ describe("a directory that another process has open", () => {
     expect(performance.now() - startedAt).toBeLessThan(1000);
   });
 
-  test.each(["SIGKILL", "SIGTERM"] as const)("is free as soon as that process died of %s", async (signal) => {
-    const directory = temporaryDirectory();
-    const { child } = await startHolder(directory);
-    await kill(child, signal);
-    const storage = small(directory);
-    await storage.load();
-    await storage.write({ entries: [command(1, 1)] });
-    await storage.close();
-    expect(readdirSync(directory).filter((name) => name.startsWith("lock-"))).toEqual([]);
-  });
+  test.each(["SIGKILL", "SIGTERM"] as const)(
+    "is free as soon as that process died of %s",
+    async (signal) => {
+      const directory = temporaryDirectory();
+      const { child } = await startHolder(directory);
+      await kill(child, signal);
+      const storage = small(directory);
+      await storage.load();
+      await storage.write({ entries: [command(1, 1)] });
+      await storage.close();
+      expect(readdirSync(directory).filter((name) => name.startsWith("lock-"))).toEqual([]);
+    },
+  );
 
   test("is refused for the other process too", async () => {
     const directory = temporaryDirectory();
@@ -113,7 +120,9 @@ describe("the lock", () => {
 
   test("lets one of many openers in, at most", async () => {
     const directory = temporaryDirectory();
-    const claims = await Promise.allSettled(Array.from({ length: 12 }, async () => lockDirectory(directory, "lock")));
+    const claims = await Promise.allSettled(
+      Array.from({ length: 12 }, async () => lockDirectory(directory, "lock")),
+    );
     const held = claims.flatMap((claim) => (claim.status === "fulfilled" ? [claim.value] : []));
     expect(held.length).toBeLessThanOrEqual(1);
     await Promise.all(held.map(async (claim) => claim.release()));
@@ -121,7 +130,10 @@ describe("the lock", () => {
 
   test("is free after everybody who tried has given up", async () => {
     const directory = temporaryDirectory();
-    const claims = await Promise.allSettled([lockDirectory(directory, "lock"), lockDirectory(directory, "lock")]);
+    const claims = await Promise.allSettled([
+      lockDirectory(directory, "lock"),
+      lockDirectory(directory, "lock"),
+    ]);
     const held = claims.flatMap((claim) => (claim.status === "fulfilled" ? [claim.value] : []));
     await Promise.all(held.map(async (claim) => claim.release()));
     const last = await lockDirectory(directory, "lock");
@@ -143,8 +155,11 @@ describe("the lock", () => {
     const storage = small(directory);
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
-    for (const name of readdirSync(directory)) if (name.startsWith("lock-")) rmSync(join(directory, name));
-    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 100_000)] }))).toBe("QUORATE_STORAGE_FAILED");
+    for (const name of readdirSync(directory))
+      if (name.startsWith("lock-")) rmSync(join(directory, name));
+    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 100_000)] }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
   });
 });

@@ -14,7 +14,10 @@ export type Found = {
 };
 
 /** A store on the disk with small segments, which is sealed when it is closed and not before. */
-export function storageOn(disk: TestDisk, options: Partial<FileLogStorageOptions> = {}): LogStorage {
+export function storageOn(
+  disk: TestDisk,
+  options: Partial<FileLogStorageOptions> = {},
+): LogStorage {
   const settings = { directory: "/disk", segmentBytes: 64 * 1024, sealAfterMs: 60_000, ...options };
   return openFileLogStorage(settings, disk.fileSystem);
 }
@@ -23,12 +26,16 @@ export function storageOn(disk: TestDisk, options: Partial<FileLogStorageOptions
 export function endOfBatches(segment: Uint8Array): number {
   const bodyBytesAt = 12;
   let end = SEGMENT_HEADER_BYTES;
-  while (segment[end] !== 0) end += BATCH_HEADER_BYTES + viewOf(segment).getUint32(end + bodyBytesAt, true);
+  while (segment[end] !== 0)
+    end += BATCH_HEADER_BYTES + viewOf(segment).getUint32(end + bodyBytesAt, true);
   return end;
 }
 
 /** Opens the disk, reads everything and closes it. Rejects if the store refuses the disk. */
-export async function findOn(disk: TestDisk, onEvent: (event: FileLogEvent) => void = () => {}): Promise<Found> {
+export async function findOn(
+  disk: TestDisk,
+  onEvent: (event: FileLogEvent) => void = () => {},
+): Promise<Found> {
   const storage = storageOn(disk, { onEvent });
   try {
     return await findIn(storage);
@@ -48,7 +55,12 @@ export async function findIn(storage: LogStorage): Promise<Found> {
 
 /** A command with `bytes` bytes that differ from one entry to the next. */
 export function command(index: number, term: number, bytes = 40): Entry {
-  return { index, term, kind: "command", data: new Uint8Array(bytes).fill((index * 31 + term) % 256) };
+  return {
+    index,
+    term,
+    kind: "command",
+    data: new Uint8Array(bytes).fill((index * 31 + term) % 256),
+  };
 }
 
 export function commands(range: {
@@ -58,7 +70,9 @@ export function commands(range: {
   readonly bytes?: number;
 }): readonly Entry[] {
   const { firstIndex, lastIndex, term, bytes } = range;
-  return Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) => command(firstIndex + offset, term, bytes));
+  return Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) =>
+    command(firstIndex + offset, term, bytes),
+  );
 }
 
 /** The code a promise rejects with; undefined if it resolves. */

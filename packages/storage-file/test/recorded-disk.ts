@@ -12,7 +12,12 @@ const allSubsetsUpTo = 8;
 /** One change to a disk. A file keeps its number when it is renamed. */
 export type Step =
   | { readonly type: "create"; readonly file: number; readonly name: string }
-  | { readonly type: "write"; readonly file: number; readonly position: number; readonly bytes: Uint8Array }
+  | {
+      readonly type: "write";
+      readonly file: number;
+      readonly position: number;
+      readonly bytes: Uint8Array;
+    }
   | { readonly type: "sync"; readonly file: number }
   | { readonly type: "rename"; readonly from: string; readonly to: string }
   | { readonly type: "remove"; readonly name: string }
@@ -36,12 +41,17 @@ export type CrashKind = "boundaries" | "cut writes" | "lost sectors";
 export function recording(
   disk: TestDisk,
   steps: Step[],
-  known: ReadonlyMap<string, number> = new Map(disk.fileNames.map((name, number) => [name, number])),
+  known: ReadonlyMap<string, number> = new Map(
+    disk.fileNames.map((name, number) => [name, number]),
+  ),
 ): FileSystem {
   const inner = disk.fileSystem;
   const numbers = new Map(known);
   // Numbers of files that are gone are not used again.
-  let made = Math.max(known.size, ...steps.map((step) => (step.type === "create" ? step.file + 1 : 0)));
+  let made = Math.max(
+    known.size,
+    ...steps.map((step) => (step.type === "create" ? step.file + 1 : 0)),
+  );
   return {
     ...inner,
     open: async (path, mode) => {
@@ -135,7 +145,11 @@ export function filesAfter(steps: readonly Step[]): {
 function* imagesAfter(
   model: DiskModel,
   step: Step,
-  options: { readonly kind: CrashKind; readonly before: Content | undefined; readonly everywhere?: boolean },
+  options: {
+    readonly kind: CrashKind;
+    readonly before: Content | undefined;
+    readonly everywhere?: boolean;
+  },
 ): Generator<{ readonly files: ReadonlyMap<string, Uint8Array>; readonly what: string }> {
   if (options.kind === "boundaries") yield* model.boundaryImages();
   if (step.type !== "write" || options.before === undefined) return;
@@ -168,7 +182,10 @@ class DiskModel {
         return this.#change((names) => names.set(step.name, step.file));
       case "write": {
         const { durable, current } = this.contentOf(step.file);
-        this.#files.set(step.file, { durable, current: overwritten(current, step.position, step.bytes) });
+        this.#files.set(step.file, {
+          durable,
+          current: overwritten(current, step.position, step.bytes),
+        });
         return;
       }
       case "sync": {
@@ -203,17 +220,25 @@ class DiskModel {
   }
 
   nameOf(file: number): string {
-    return [...(this.#names.at(-1) ?? new Map<string, number>())].find(([, one]) => one === file)?.[0] ?? "";
+    return (
+      [...(this.#names.at(-1) ?? new Map<string, number>())].find(([, one]) => one === file)?.[0] ??
+      ""
+    );
   }
 
   /** The process gone; or the power, with nothing of what was not synced, or with all of the data or of its size alone. */
-  *boundaryImages(): Generator<{ readonly files: ReadonlyMap<string, Uint8Array>; readonly what: string }> {
+  *boundaryImages(): Generator<{
+    readonly files: ReadonlyMap<string, Uint8Array>;
+    readonly what: string;
+  }> {
     for (const [kept, names] of this.#names.entries()) {
       const what = `${kept} of ${this.#names.length - 1} unsynced names kept, data`;
       yield { files: this.#image(names, ({ current }) => current), what: `${what} written` };
       if (!this.#hasUnsyncedData(names)) continue;
       yield { files: this.#image(names, ({ durable }) => durable), what: `${what} lost` };
-      const zeros = this.#image(names, (one) => overwritten(new Uint8Array(one.current.length), 0, one.durable));
+      const zeros = this.#image(names, (one) =>
+        overwritten(new Uint8Array(one.current.length), 0, one.durable),
+      );
       yield { files: zeros, what: `${what} lost but for its size` };
     }
   }
@@ -278,7 +303,8 @@ function* lostSectors(file: number, { durable, current }: Content): Generator<Va
   const sectors: number[] = [];
   for (let at = 0; at < current.length; at += sectorBytes) {
     const end = at + sectorBytes;
-    if (Buffer.compare(current.subarray(at, end), durable.subarray(at, end)) !== 0) sectors.push(at);
+    if (Buffer.compare(current.subarray(at, end), durable.subarray(at, end)) !== 0)
+      sectors.push(at);
   }
   for (const isLost of subsets(sectors.length)) {
     const bytes = current.slice();

@@ -11,27 +11,31 @@ import { TestDisk } from "./test-disk.ts";
 
 type Write = (storage: LogStorage, version: number) => Promise<void>;
 
-const writeVote: Write = (storage, term) => storage.write({ hardState: { term, votedFor: "n1" }, entries: [] });
+const writeVote: Write = (storage, term) =>
+  storage.write({ hardState: { term, votedFor: "n1" }, entries: [] });
 const writeNotes: Write = (storage, version) => storage.writeNotes(String(version).repeat(2000));
 
 test.each([
   { file: "hard-state.bin", write: writeVote, syncsBeforeCrash: [Infinity, 0, 0] },
   { file: "notes.bin", write: writeNotes, syncsBeforeCrash: [Infinity, 1, 0] },
-])("two crashes in a row leave a sound copy in $file", async ({ file, write, syncsBeforeCrash }) => {
-  for (let seed = 1; seed <= 20; seed += 1) {
-    const disk = new TestDisk(mulberry(seed));
-    for (const [life, syncs] of syncsBeforeCrash.entries()) {
-      const storage = storageOn(disk);
-      await storage.load();
-      crashAtSync(disk, file, syncs);
-      await codeOfRejection(write(storage, life + 1));
-      await storage.close();
-      disk.onOperation = () => {};
-      disk.restart({ losesPower: life === 2 });
+])(
+  "two crashes in a row leave a sound copy in $file",
+  async ({ file, write, syncsBeforeCrash }) => {
+    for (let seed = 1; seed <= 20; seed += 1) {
+      const disk = new TestDisk(mulberry(seed));
+      for (const [life, syncs] of syncsBeforeCrash.entries()) {
+        const storage = storageOn(disk);
+        await storage.load();
+        crashAtSync(disk, file, syncs);
+        await codeOfRejection(write(storage, life + 1));
+        await storage.close();
+        disk.onOperation = () => {};
+        disk.restart({ losesPower: life === 2 });
+      }
+      expect(await codeOfRejection(findOn(disk)), `seed ${seed}`).toBeUndefined();
     }
-    expect(await codeOfRejection(findOn(disk)), `seed ${seed}`).toBeUndefined();
-  }
-});
+  },
+);
 
 test("a segment is deleted only when the checkpoint of the next one is durable, also if that is sealed", async () => {
   const disk = new TestDisk();
@@ -57,49 +61,58 @@ test("a segment is deleted only when the checkpoint of the next one is durable, 
 test.each([
   { title: "keeps", evicts: false },
   { title: "evicts", evicts: true },
-])("entries whose sync failed are durable once they are reported, if the cache $title them", async ({ evicts }) => {
-  const disk = new TestDisk();
-  const first = storageOn(disk);
-  await first.load();
-  await first.write({ entries: [command(1, 1)] });
-  disk.onOperation = (operation) => {
-    if (operation === "sync") throw Object.assign(new Error("EIO"), { code: "EIO" });
-  };
-  await codeOfRejection(first.write({ entries: [command(2, 1, 5000)] }));
-  await first.close();
-  // The directory is synced after the segments were read.
-  disk.onOperation = (operation) => {
-    if (evicts && operation === "syncDirectory") disk.evictCache();
-  };
-  const second = storageOn(disk);
-  expect((await findIn(second)).entries).toHaveLength(2);
-  await second.close();
-  disk.restart({ losesPower: true });
-  expect((await findOn(disk)).entries).toHaveLength(2);
-});
-
-test.each(["hard-state.bin", "notes.bin"])("a start writes one copy in %s at a time", async (file) => {
-  const disk = new TestDisk();
-  const first = storageOn(disk);
-  await first.load();
-  await Promise.all([writeVote(first, 1), writeNotes(first, 1)]);
-  await first.close();
-  // The power fails during the first write, and leaves all of its bytes invalid.
-  const open: FileSystem["open"] = async (path, mode) => {
-    const opened = await disk.fileSystem.open(path, mode);
-    const write = async (bytes: Uint8Array, position: number): Promise<void> => {
-      disk.bytesOf(file).fill(0xff, position, position + bytes.length);
-      disk.crashAfter(0);
+])(
+  "entries whose sync failed are durable once they are reported, if the cache $title them",
+  async ({ evicts }) => {
+    const disk = new TestDisk();
+    const first = storageOn(disk);
+    await first.load();
+    await first.write({ entries: [command(1, 1)] });
+    disk.onOperation = (operation) => {
+      if (operation === "sync") throw Object.assign(new Error("EIO"), { code: "EIO" });
     };
-    return path.endsWith(file) ? { ...opened, write } : opened;
-  };
-  const second = openFileLogStorage({ directory: "/disk" }, { ...disk.fileSystem, open });
-  expect(await codeOfRejection(second.load())).toBe("QUORATE_STORAGE_FAILED");
-  disk.restart({ losesPower: true });
-  const third = storageOn(disk);
-  expect(await third.load()).toMatchObject({ hardState: { term: 1, votedFor: "n1" }, notes: "1".repeat(2000) });
-  await third.close();
-});
+    await codeOfRejection(first.write({ entries: [command(2, 1, 5000)] }));
+    await first.close();
+    // The directory is synced after the segments were read.
+    disk.onOperation = (operation) => {
+      if (evicts && operation === "syncDirectory") disk.evictCache();
+    };
+    const second = storageOn(disk);
+    expect((await findIn(second)).entries).toHaveLength(2);
+    await second.close();
+    disk.restart({ losesPower: true });
+    expect((await findOn(disk)).entries).toHaveLength(2);
+  },
+);
+
+test.each(["hard-state.bin", "notes.bin"])(
+  "a start writes one copy in %s at a time",
+  async (file) => {
+    const disk = new TestDisk();
+    const first = storageOn(disk);
+    await first.load();
+    await Promise.all([writeVote(first, 1), writeNotes(first, 1)]);
+    await first.close();
+    // The power fails during the first write, and leaves all of its bytes invalid.
+    const open: FileSystem["open"] = async (path, mode) => {
+      const opened = await disk.fileSystem.open(path, mode);
+      const write = async (bytes: Uint8Array, position: number): Promise<void> => {
+        disk.bytesOf(file).fill(0xff, position, position + bytes.length);
+        disk.crashAfter(0);
+      };
+      return path.endsWith(file) ? { ...opened, write } : opened;
+    };
+    const second = openFileLogStorage({ directory: "/disk" }, { ...disk.fileSystem, open });
+    expect(await codeOfRejection(second.load())).toBe("QUORATE_STORAGE_FAILED");
+    disk.restart({ losesPower: true });
+    const third = storageOn(disk);
+    expect(await third.load()).toMatchObject({
+      hardState: { term: 1, votedFor: "n1" },
+      notes: "1".repeat(2000),
+    });
+    await third.close();
+  },
+);
 
 /** Lets this many syncs of the file succeed, and crashes before the next. */
 function crashAtSync(disk: TestDisk, file: string, syncs: number): void {

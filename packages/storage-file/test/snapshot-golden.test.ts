@@ -23,7 +23,10 @@ const stored: StoredSnapshot = {
 };
 
 function goldenBytes(): Uint8Array {
-  const digits = readFileSync(join(import.meta.dirname, "golden", "snapshot-v1.hex"), "utf8").replaceAll(/\s/g, "");
+  const digits = readFileSync(
+    join(import.meta.dirname, "golden", "snapshot-v1.hex"),
+    "utf8",
+  ).replaceAll(/\s/g, "");
   return Uint8Array.from(Buffer.from(digits, "hex"));
 }
 

@@ -54,7 +54,10 @@ describe("a crash", () => {
         expect(found?.content).toEqual(contentOf(index, index === 20 ? 150_000 : 70_000));
         expect(disk.fileNames, "leftovers are gone").toEqual([name(index)]);
         disk.restart({ losesPower: true });
-        expect((await findSnapshotOn(disk))?.stored.index, "what was found once is found again").toBe(index);
+        expect(
+          (await findSnapshotOn(disk))?.stored.index,
+          "what was found once is found again",
+        ).toBe(index);
       }
       expect(committedAt).toBeGreaterThan(8);
     },
@@ -102,7 +105,9 @@ describe("damage", () => {
       bytes[at] = (bytes[at] ?? 0) ^ (1 << (at % 8));
       disk.replace(name(10), bytes);
       disk.replace("snapshot-0000000000000011-1.tmp", new Uint8Array(1));
-      expect(await codeOfRejection(findSnapshotOn(disk)), `byte ${at}`).toBe("QUORATE_SNAPSHOT_CORRUPT");
+      expect(await codeOfRejection(findSnapshotOn(disk)), `byte ${at}`).toBe(
+        "QUORATE_SNAPSHOT_CORRUPT",
+      );
       expect(disk.fileNames).toHaveLength(2);
     }
   });
@@ -112,7 +117,9 @@ describe("damage", () => {
     const whole = disk.bytesOf(name(10)).slice();
     for (let size = 0; size < whole.length; size += 1) {
       disk.replace(name(10), whole.slice(0, size));
-      expect(await codeOfRejection(findSnapshotOn(disk)), `${size} bytes`).toBe("QUORATE_SNAPSHOT_CORRUPT");
+      expect(await codeOfRejection(findSnapshotOn(disk)), `${size} bytes`).toBe(
+        "QUORATE_SNAPSHOT_CORRUPT",
+      );
     }
     disk.replace(name(10), Uint8Array.of(...whole, 0));
     expect(await codeOfRejection(findSnapshotOn(disk))).toBe("QUORATE_SNAPSHOT_CORRUPT");
@@ -134,7 +141,9 @@ describe("damage", () => {
       const error: unknown = await findSnapshotOn(disk).catch((reason: unknown) => reason);
       expect(error).toMatchObject({
         code: "QUORATE_SNAPSHOT_CORRUPT",
-        message: expect.stringMatching(/snapshot-0000000000000010\.bin is damaged at offset \d+: expected block 0/),
+        message: expect.stringMatching(
+          /snapshot-0000000000000010\.bin is damaged at offset \d+: expected block 0/,
+        ),
         details: { file: `/disk/${name(10)}`, offset: start },
       });
     }
@@ -152,7 +161,9 @@ describe("damage", () => {
     await store.load();
     const reader = await store.openLatest();
     disk.bytesOf(name(10)).fill(0, 100_000, 100_001);
-    expect(await codeOfRejection(reader?.read(0, 200_000) ?? Promise.resolve())).toBe("QUORATE_SNAPSHOT_CORRUPT");
+    expect(await codeOfRejection(reader?.read(0, 200_000) ?? Promise.resolve())).toBe(
+      "QUORATE_SNAPSHOT_CORRUPT",
+    );
     expect(await reader?.read(0, 60_000)).toEqual(contentOf(10, 60_000));
     await take(store, { index: 20, sizeBytes: 100 });
     await store.close();
@@ -177,7 +188,9 @@ describe("a failed write", () => {
       disk.onOperation = () => {};
       expect(await codeOfRejection(store.create(positionAt(30)))).toBe("QUORATE_STORAGE_FAILED");
       expect(await codeOfRejection(store.openLatest())).toBe("QUORATE_STORAGE_FAILED");
-      expect(await codeOfRejection(reader?.read(0, 1) ?? Promise.resolve())).toBe("QUORATE_STORAGE_FAILED");
+      expect(await codeOfRejection(reader?.read(0, 1) ?? Promise.resolve())).toBe(
+        "QUORATE_STORAGE_FAILED",
+      );
       await store.close();
       expect((await findSnapshotOn(disk))?.stored.index).toBeGreaterThanOrEqual(10);
     },
@@ -192,7 +205,9 @@ describe("a failed write", () => {
     disk.onOperation = (operation) => {
       if (operation === "write") throw Object.assign(new Error("ENOSPC"), { code: "ENOSPC" });
     };
-    const error: unknown = await writer.write(contentOf(20, 100_000)).catch((reason: unknown) => reason);
+    const error: unknown = await writer
+      .write(contentOf(20, 100_000))
+      .catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FULL",
       message: expect.stringContaining("snapshot-0000000000000020-1.tmp: ENOSPC"),
@@ -218,7 +233,9 @@ describe("a failed write", () => {
     disk.onOperation = (operation) => {
       if (operation === "sync") throw Object.assign(new Error("ENOSPC"), { code: "ENOSPC" });
     };
-    expect(await codeOfRejection(take(store, { index: 20, sizeBytes: 10 }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(take(store, { index: 20, sizeBytes: 10 }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     expect(await codeOfRejection(store.openLatest())).toBe("QUORATE_STORAGE_FAILED");
     await store.close();
   });
@@ -227,7 +244,12 @@ describe("a failed write", () => {
 describe("a directory", () => {
   test("may hold a log, snapshots and foreign files, and each leaves the others alone", async () => {
     const directory = temporaryDirectory();
-    const foreign = ["notes.txt", "snapshot-1.bin", "snapshot-0000000000000001.bin.bak", "snapshot-new.tmp"];
+    const foreign = [
+      "notes.txt",
+      "snapshot-1.bin",
+      "snapshot-0000000000000001.bin.bak",
+      "snapshot-new.tmp",
+    ];
     for (const one of foreign) writeFileSync(join(directory, one), one);
     writeFileSync(join(directory, "snapshot-0000000000000009-3.tmp"), "unfinished");
     writeFileSync(join(directory, "segment-0000000009.log.tmp"), "unfinished");

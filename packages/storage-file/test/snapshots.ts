@@ -25,7 +25,8 @@ export async function take(
 ): Promise<void> {
   const writer = await store.create(positionAt(index));
   const content = contentOf(index, sizeBytes);
-  for (let at = 0; at < sizeBytes; at += 50_000) await writer.write(content.subarray(at, at + 50_000));
+  for (let at = 0; at < sizeBytes; at += 50_000)
+    await writer.write(content.subarray(at, at + 50_000));
   await writer.commit();
 }
 

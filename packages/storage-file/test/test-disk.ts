@@ -12,7 +12,14 @@ class Crash extends Error {}
 
 /** `dropped` has the offsets of the sectors whose sync failed, until they are written again. */
 type Inode = { durable: Uint8Array; current: Uint8Array; dropped?: Set<number> };
-type Operation = "open" | "write" | "sync" | "rename" | "remove" | "syncDirectory" | "makeDirectory";
+type Operation =
+  | "open"
+  | "write"
+  | "sync"
+  | "rename"
+  | "remove"
+  | "syncDirectory"
+  | "makeDirectory";
 type Names = ReadonlyMap<string, Inode>;
 
 export class TestDisk {
@@ -83,7 +90,8 @@ export class TestDisk {
   restart({ losesPower }: { readonly losesPower: boolean }): void {
     this.#crashAt = Number.POSITIVE_INFINITY;
     if (!losesPower) return;
-    const survived = this.#names[Math.floor(this.#random() * this.#names.length)] ?? new Map<string, Inode>();
+    const survived =
+      this.#names[Math.floor(this.#random() * this.#names.length)] ?? new Map<string, Inode>();
     this.#names = [survived];
     for (const inode of survived.values()) this.#losePower(inode);
   }
@@ -135,7 +143,8 @@ export class TestDisk {
     // No more than the system promises.
     const syncOwnWrites = async (): Promise<void> => {
       beginSync();
-      for (const { bytes, position } of written.splice(0)) inode.durable = withBytes(inode.durable, bytes, position);
+      for (const { bytes, position } of written.splice(0))
+        inode.durable = withBytes(inode.durable, bytes, position);
     };
     if (mode === "writeThrough") inode.durable = withoutDropped(inode);
     return {
@@ -148,7 +157,8 @@ export class TestDisk {
         this.#step("write", name);
         this.#refuseBeyondCapacity(Math.max(0, position + bytes.length - inode.current.length));
         inode.current = withBytes(inode.current, bytes, position);
-        if (inode.dropped) for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
+        if (inode.dropped)
+          for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
         written.push({ bytes: bytes.slice(), position });
       },
       datasync: mode === "writeThrough" ? syncOwnWrites : sync,
@@ -205,7 +215,8 @@ export class TestDisk {
 /** The bytes that a sync makes durable. */
 function withoutDropped({ durable, current, dropped }: Inode): Uint8Array {
   const bytes = current.slice();
-  for (const at of dropped ?? []) bytes.fill(0, at, at + sectorBytes).set(durable.subarray(at, at + sectorBytes), at);
+  for (const at of dropped ?? [])
+    bytes.fill(0, at, at + sectorBytes).set(durable.subarray(at, at + sectorBytes), at);
   return bytes;
 }
 

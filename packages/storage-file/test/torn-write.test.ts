@@ -44,7 +44,11 @@ function firstDifference(one: Uint8Array, other: Uint8Array): number {
 
 async function describeDisk(live: TestDisk): Promise<typeof before> {
   const disk = live.clone();
-  return { disk, found: await findOn(disk.clone()), end: endOfContent(disk.bytesOf(segment), SEGMENT_HEADER_BYTES) };
+  return {
+    disk,
+    found: await findOn(disk.clone()),
+    end: endOfContent(disk.bytesOf(segment), SEGMENT_HEADER_BYTES),
+  };
 }
 
 /** The disk after the crash, with other bytes in place of those of the last write. Its term and vote had no slot yet. */
@@ -90,7 +94,8 @@ describe("a torn write", () => {
       const bytes = disk.bytesOf(segment);
       for (let sector = 0; sector < sectors; sector += 1) {
         const start = (firstSector + sector) * sectorBytes;
-        if ((missing & (1 << sector)) !== 0) bytes.fill(0, Math.max(start, before.end), start + sectorBytes);
+        if ((missing & (1 << sector)) !== 0)
+          bytes.fill(0, Math.max(start, before.end), start + sectorBytes);
       }
       expect(await findOn(disk), `missing sectors ${missing.toString(2)}`).toEqual(before.found);
     }
@@ -101,7 +106,12 @@ describe("a torn write", () => {
     const disk = tear((written) => written.fill(0, 1000));
     await findOn(disk, (event) => events.push(event));
     expect(events).toEqual([
-      { type: "tornWriteRemoved", file: `/disk/${segment}`, offset: before.end, bytes: 1000 - trailingZeros(1000) },
+      {
+        type: "tornWriteRemoved",
+        file: `/disk/${segment}`,
+        offset: before.end,
+        bytes: 1000 - trailingZeros(1000),
+      },
     ]);
   });
 
@@ -131,7 +141,10 @@ describe("a torn write", () => {
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
     const start = endOfContent(disk.bytesOf(segment), SEGMENT_HEADER_BYTES);
-    await Promise.all([storage.write({ entries: [command(2, 1)] }), storage.write({ entries: [command(3, 1)] })]);
+    await Promise.all([
+      storage.write({ entries: [command(2, 1)] }),
+      storage.write({ entries: [command(3, 1)] }),
+    ]);
     const crashed = disk.clone();
     await storage.close();
     crashed.bytesOf(segment).fill(0, start, start + 30);

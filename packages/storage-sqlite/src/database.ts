@@ -51,7 +51,10 @@ export class Database {
       const tables = this.statement("SELECT sql FROM sqlite_schema ORDER BY rowid")
         .all()
         .map(({ sql }) => String(sql));
-      const isFresh = this.#pragma("application_id") === 0 && this.#pragma("user_version") === 0 && tables.length === 0;
+      const isFresh =
+        this.#pragma("application_id") === 0 &&
+        this.#pragma("user_version") === 0 &&
+        tables.length === 0;
       if (!isFresh) this.#checkFormat(tables);
       this.#configure();
       if (isFresh) this.#createTables(initialState);
@@ -85,7 +88,11 @@ export class Database {
 
   /** Replaces a row of the table `state`. */
   putText(id: number, text: string): void {
-    this.statement("INSERT OR REPLACE INTO state (id, content, checksum) VALUES (?, ?, ?)").run(id, text, crc32(text));
+    this.statement("INSERT OR REPLACE INTO state (id, content, checksum) VALUES (?, ?, ?)").run(
+      id,
+      text,
+      crc32(text),
+    );
   }
 
   /** Returns a verified row of the table `state`; undefined if there is none. `what` names it in errors. */
@@ -113,7 +120,11 @@ export class Database {
   moveWalIntoDatabase(): void {
     const { busy, log } = this.#sqlite.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get() ?? {};
     if (busy === 0 && log === 0) return;
-    throw storageFailed({ action: "empty the write-ahead log of", path: this.#file, reason: "EIO" });
+    throw storageFailed({
+      action: "empty the write-ahead log of",
+      path: this.#file,
+      reason: "EIO",
+    });
   }
 
   corrupt(expected: string, found: string): Error {
@@ -187,12 +198,17 @@ function makePrivateFile(file: string): void {
 function makeDirectory(directory: string): void {
   const firstMade = mkdirSync(directory, { recursive: true, mode: 0o700 }) ?? directory;
   // Also sync the parent of an existing directory: the process that created it may have ended before its sync.
-  for (let made = directory; made.length >= firstMade.length && made !== dirname(made); made = dirname(made)) {
+  for (
+    let made = directory;
+    made.length >= firstMade.length && made !== dirname(made);
+    made = dirname(made)
+  ) {
     try {
       withFile(dirname(made), fsyncSync);
     } catch (error) {
       // The parent need not be readable, nor on a file system that can be synced.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) throw error;
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? ""))
+        throw error;
     }
   }
 }
@@ -205,7 +221,11 @@ function checkWal(kind: DatabaseKind, file: string): void {
   const wal = `${file}-wal`;
   const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (sizeOf(file) === 0 && sizeOf(wal) > 0) {
-    throw kind.damaged({ file, expected: "a database", found: "a write-ahead log without its database" });
+    throw kind.damaged({
+      file,
+      expected: "a database",
+      found: "a write-ahead log without its database",
+    });
   }
   const damage = findWalDamage(wal);
   if (damage === undefined) return;

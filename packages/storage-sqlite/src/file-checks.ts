@@ -18,9 +18,12 @@ export function findHeaderDamage(path: string): Damage | undefined {
   const header = Buffer.alloc(100);
   withFile(path, (descriptor) => readSync(descriptor, header, { position: 0 }));
   const version = header.readUint8(18);
-  if (version > 2) return { expected: "a write version up to 2 in the header", found: String(version) };
+  if (version > 2)
+    return { expected: "a write version up to 2 in the header", found: String(version) };
   const format = header.readUint32BE(44);
-  return format > 4 ? { expected: "a schema format up to 4 in the header", found: String(format) } : undefined;
+  return format > 4
+    ? { expected: "a schema format up to 4 in the header", found: String(format) }
+    : undefined;
 }
 
 /**
@@ -33,7 +36,9 @@ export function findHeaderDamage(path: string): Damage | undefined {
  */
 export function findWalDamage(path: string): Damage | undefined {
   const sizeBytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
-  return sizeBytes <= walHeaderBytes ? undefined : withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
+  return sizeBytes <= walHeaderBytes
+    ? undefined
+    : withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
 }
 
 /** Opens a file or directory for reading while `work` runs. */
@@ -64,7 +69,11 @@ function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
     const hasFirstSalt = frame.readUint32BE(8) === header.readUint32BE(16);
     const hasSecondSalt = frame.readUint32BE(12) === header.readUint32BE(20);
     if (firstBad === undefined) {
-      checksum = extend(extend(checksum, frame.subarray(0, 8), littleEndian), frame.subarray(24), littleEndian);
+      checksum = extend(
+        extend(checksum, frame.subarray(0, 8), littleEndian),
+        frame.subarray(24),
+        littleEndian,
+      );
       if (hasFirstSalt && hasSecondSalt && isStored(checksum, frame, 16)) continue;
       firstBad = number;
     }

@@ -32,7 +32,8 @@ export const snapshotDatabase: DatabaseKind = {
   // "QrtS"
   applicationId: 0x51727453,
   formatVersion: 1,
-  table: "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
+  table:
+    "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
   damaged: snapshotCorrupt,
 };
 

@@ -4,10 +4,22 @@
 
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
-import type { Entry, EntryId, EntryKind, StoredState, StoreIdentity, TermRun } from "@quorate/contracts";
+import type {
+  Entry,
+  EntryId,
+  EntryKind,
+  StoredState,
+  StoreIdentity,
+  TermRun,
+} from "@quorate/contracts";
 import { Database, type DatabasePlace } from "./database.ts";
 import { logDatabase } from "./formats.ts";
-import { type LogOperation, type PackedEntries, packEntries, unpackEntries } from "./log-protocol.ts";
+import {
+  type LogOperation,
+  type PackedEntries,
+  packEntries,
+  unpackEntries,
+} from "./log-protocol.ts";
 
 /** An index of the log, with the checksum of everything up to it. */
 type ChainLink = { readonly index: number; readonly term: number; readonly checksum: number };
@@ -61,12 +73,16 @@ export class LogEngine {
     const configurations: Entry[] = [];
     let end: ChainLink = base;
     for (const { entry, link } of this.#checkedRows(base, Number.MAX_SAFE_INTEGER)) {
-      if (entry.term !== termRuns.at(-1)?.term) termRuns.push({ firstIndex: entry.index, term: entry.term });
+      if (entry.term !== termRuns.at(-1)?.term)
+        termRuns.push({ firstIndex: entry.index, term: entry.term });
       if (entry.kind === "configuration") configurations.push(entry);
       end = link;
     }
     if (end.index !== last.index || end.checksum !== last.checksum) {
-      throw database.corrupt(`a log that ends with entry ${last.index}`, `one that ends with entry ${end.index}`);
+      throw database.corrupt(
+        `a log that ends with entry ${last.index}`,
+        `one that ends with entry ${end.index}`,
+      );
     }
     return {
       identity: identity ?? undefined,
@@ -79,7 +95,9 @@ export class LogEngine {
   }
 
   /** Runs the operations in order, and returns the results of the reads. Changes are durable when it returns. */
-  run(operations: readonly LogOperation[]): { readonly reads: readonly PackedEntries[] } & Leftovers {
+  run(
+    operations: readonly LogOperation[],
+  ): { readonly reads: readonly PackedEntries[] } & Leftovers {
     const reads: PackedEntries[] = [];
     const hasChanges = operations.some(({ type }) => type !== "read" && type !== "seal");
     const work = (): void => {
@@ -141,7 +159,9 @@ export class LogEngine {
 
   #linkAt(index: number): ChainLink {
     if (index === this.#state.base.index) return this.#state.base;
-    const row = this.#database.statement("SELECT term, checksum FROM entries WHERE entry_index = ?").get(index);
+    const row = this.#database
+      .statement("SELECT term, checksum FROM entries WHERE entry_index = ?")
+      .get(index);
     const { term, checksum } = row ?? {};
     if (typeof term === "number" && typeof checksum === "number") return { index, term, checksum };
     throw this.#database.corrupt(`entry ${index}`, "no such row");
@@ -157,19 +177,34 @@ export class LogEngine {
     }
     const end = entries.at(-1)?.index;
     if (end === lastIndex) return entries;
-    throw this.#database.corrupt(`entries up to ${lastIndex}`, `a last one at ${end ?? "no index"}`);
+    throw this.#database.corrupt(
+      `entries up to ${lastIndex}`,
+      `a last one at ${end ?? "no index"}`,
+    );
   }
 
   /** Yields the entries after a link, each with its own link. Throws at the first damaged row. */
-  *#checkedRows(after: ChainLink, lastIndex: number): Generator<{ readonly entry: Entry; readonly link: ChainLink }> {
+  *#checkedRows(
+    after: ChainLink,
+    lastIndex: number,
+  ): Generator<{ readonly entry: Entry; readonly link: ChainLink }> {
     const range = this.#database.statement(
       "SELECT * FROM entries WHERE entry_index BETWEEN ? AND ? ORDER BY entry_index",
     );
     let previous = after;
-    const corrupt = (found: string) => this.#database.corrupt(`entry ${previous.index + 1} as it was written`, found);
-    for (const { entry_index: index, term, kind, data, checksum } of range.iterate(after.index + 1, lastIndex)) {
+    const corrupt = (found: string) =>
+      this.#database.corrupt(`entry ${previous.index + 1} as it was written`, found);
+    for (const { entry_index: index, term, kind, data, checksum } of range.iterate(
+      after.index + 1,
+      lastIndex,
+    )) {
       if (index !== previous.index + 1) throw corrupt(`entry ${String(index)}`);
-      if (typeof term !== "number" || term < previous.term || !isKind(kind) || !(data instanceof Uint8Array)) {
+      if (
+        typeof term !== "number" ||
+        term < previous.term ||
+        !isKind(kind) ||
+        !(data instanceof Uint8Array)
+      ) {
         throw corrupt("other values");
       }
       const entry = { index, term, kind, data };
@@ -191,7 +226,8 @@ export class LogEngine {
   }
 
   #findFirstRow(): void {
-    const { first } = this.#database.statement("SELECT min(entry_index) AS first FROM entries").get() ?? {};
+    const { first } =
+      this.#database.statement("SELECT min(entry_index) AS first FROM entries").get() ?? {};
     this.#firstRow = typeof first === "number" ? first : Infinity;
   }
 }

@@ -1,13 +1,23 @@
 // The messages between the log storage and its worker. The bytes of entries are joined in one buffer that is transferred.
 // This avoids copying larger buffers of which entries may be views.
 
-import type { Entry, EntryId, EntryKind, LogRange, LogWrite, StoreIdentity } from "@quorate/contracts";
+import type {
+  Entry,
+  EntryId,
+  EntryKind,
+  LogRange,
+  LogWrite,
+  StoreIdentity,
+} from "@quorate/contracts";
 
 /**
  * Entries in a message. `bytes` contains their data in sequence; `heads` has four numbers for each entry: index, term, kind,
  * bytes of data. Sending an object for each entry would cost more than writing it.
  */
-export type PackedEntries = { readonly heads: Float64Array; readonly bytes: Uint8Array<ArrayBuffer> };
+export type PackedEntries = {
+  readonly heads: Float64Array;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+};
 
 /** A call that was validated against the log after the preceding calls. */
 export type LogOperation =
@@ -51,7 +61,12 @@ export function unpackEntries({ heads, bytes }: PackedEntries): readonly Entry[]
   for (let head = 0; head < heads.length; head += headNumbers) {
     const end = at + number(head + 3);
     const kind = kinds[number(head + 2)] ?? "empty";
-    entries.push({ index: number(head), term: number(head + 1), kind, data: bytes.subarray(at, end) });
+    entries.push({
+      index: number(head),
+      term: number(head + 1),
+      kind,
+      data: bytes.subarray(at, end),
+    });
     at = end;
   }
   return entries;

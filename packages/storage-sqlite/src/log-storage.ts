@@ -4,7 +4,15 @@
 
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Entry, EntryId, LogRange, LogStorage, LogWrite, StoredState, StoreIdentity } from "@quorate/contracts";
+import type {
+  Entry,
+  EntryId,
+  LogRange,
+  LogStorage,
+  LogWrite,
+  StoredState,
+  StoreIdentity,
+} from "@quorate/contracts";
 import {
   alreadyInitialised,
   check,
@@ -20,7 +28,12 @@ import {
 import { logDatabase } from "./formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";
-import { type LogOperation, type PackedEntries, packEntries, unpackEntries } from "./log-protocol.ts";
+import {
+  type LogOperation,
+  type PackedEntries,
+  packEntries,
+  unpackEntries,
+} from "./log-protocol.ts";
 import { WorkerLink } from "./worker-link.ts";
 import type { WorkerStart } from "./worker.ts";
 
@@ -64,7 +77,10 @@ export function sqliteLogStorage(options: SqliteLogStorageOptions): LogStorage {
 }
 
 /** Like `sqliteLogStorage`, with a maximum number of database pages, to simulate a full disk. */
-export function openSqliteLogStorage(options: SqliteLogStorageOptions, maxPages?: number): LogStorage {
+export function openSqliteLogStorage(
+  options: SqliteLogStorageOptions,
+  maxPages?: number,
+): LogStorage {
   const hint = "Correct this option of the store. The options after it were not checked yet.";
   check(logOptions, { name: "", value: options, hint });
   return new SqliteLogStorage(options, maxPages);
@@ -79,7 +95,11 @@ type Call = {
 
 type Link = WorkerLink<LogEngine>;
 /** The state after a successful `load`. */
-type LoadedLog = { readonly link: Link; readonly outline: LogOutline; readonly stored: StoredState };
+type LoadedLog = {
+  readonly link: Link;
+  readonly outline: LogOutline;
+  readonly stored: StoredState;
+};
 
 class SqliteLogStorage implements LogStorage {
   readonly supports = { durable: true, reservesSpace: false };
@@ -98,7 +118,12 @@ class SqliteLogStorage implements LogStorage {
 
   constructor(options: SqliteLogStorageOptions, maxPages: number | undefined) {
     const directory = resolve(options.directory);
-    this.#start = { engine: "log", directory, file: join(directory, logDatabase.fileName), maxPages };
+    this.#start = {
+      engine: "log",
+      directory,
+      file: join(directory, logDatabase.fileName),
+      maxPages,
+    };
     this.#maxQueuedBytes = options.maxQueuedBytes ?? 256 * mebibyte;
     this.#sealAfterMs = options.sealAfterMs ?? 100;
     this.#lifecycle = new StoreLifecycle(this.#start.file);
@@ -108,7 +133,11 @@ class SqliteLogStorage implements LogStorage {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;
       // Opening the database creates a missing directory, and reports an unreadable one.
-      refuseOtherLogStorage({ directory, names: await readdir(directory).catch(() => []), own: logDatabase.fileName });
+      refuseOtherLogStorage({
+        directory,
+        names: await readdir(directory).catch(() => []),
+        own: logDatabase.fileName,
+      });
       const worker: Link = new WorkerLink(this.#start);
       const { hasLeftovers, ...found } = await worker.load();
       this.#identity = found.identity;
@@ -136,7 +165,10 @@ class SqliteLogStorage implements LogStorage {
     // Always accept a write into an empty queue, even above the limit.
     if (this.#waitingBytes > 0 && queue.queuedBytes > queue.maxQueuedBytes) throw queueFull(queue);
     outline.write(write);
-    await this.#enqueue({ type: "write", hardState, truncateFrom, entries: packEntries(entries) }, bytes);
+    await this.#enqueue(
+      { type: "write", hardState, truncateFrom, entries: packEntries(entries) },
+      bytes,
+    );
   }
 
   async writeNotes(notes: string): Promise<void> {
@@ -182,7 +214,8 @@ class SqliteLogStorage implements LogStorage {
     // Calls of the same turn join the first group.
     await Promise.resolve();
     const isOpen = () => this.#lifecycle.failure === undefined && !this.#lifecycle.isClosed;
-    while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen())) await this.#sendGroup(link, this.#takeGroup());
+    while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen()))
+      await this.#sendGroup(link, this.#takeGroup());
     this.#working = undefined;
     if (this.#isSealed || !isOpen()) return;
     // A failed seal ends the store, so the next call reports it.
@@ -203,18 +236,22 @@ class SqliteLogStorage implements LogStorage {
   async #sendGroup(link: Link, calls: readonly Call[]): Promise<void> {
     const operations: LogOperation[] =
       calls.length > 0 ? calls.map(({ operation }) => operation) : [{ type: "collect" }];
-    const buffers = operations.flatMap((each) => (each.type === "write" ? each.entries.bytes.buffer : []));
+    const buffers = operations.flatMap((each) =>
+      each.type === "write" ? each.entries.bytes.buffer : [],
+    );
     try {
       const { reads, hasLeftovers } = await link.call("run", [operations], buffers);
       this.#hasLeftovers = hasLeftovers;
-      if (operations.some(({ type }) => type !== "read")) this.#isSealed = operations.at(-1)?.type === "seal";
+      if (operations.some(({ type }) => type !== "read"))
+        this.#isSealed = operations.at(-1)?.type === "seal";
       const found = reads.values();
       for (const { operation, result } of calls)
         result.resolve(operation.type === "read" ? found.next().value : undefined);
     } catch (error) {
       const failure = this.#lifecycle.fail(error);
       // Reads of this group reject with the damage that was found; all other calls reject with the failure of the store.
-      for (const { operation, result } of calls) result.reject(operation.type === "read" ? error : failure);
+      for (const { operation, result } of calls)
+        result.reject(operation.type === "read" ? error : failure);
       for (const { result } of this.#waiting.splice(0)) result.reject(failure);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);

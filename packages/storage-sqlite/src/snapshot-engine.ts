@@ -36,7 +36,9 @@ export class SnapshotEngine {
   }
 
   append(key: SnapshotKey, blockNumber: number, data: Uint8Array): void {
-    const insert = this.#database.statement("INSERT INTO blocks (block_id, checksum, data) VALUES (?, ?, ?)");
+    const insert = this.#database.statement(
+      "INSERT INTO blocks (block_id, checksum, data) VALUES (?, ?, ?)",
+    );
     insert.run(blockIds(key)[0] + blockNumber, blockChecksum(key, blockNumber, data), data);
   }
 
@@ -49,14 +51,21 @@ export class SnapshotEngine {
   }
 
   /** The range must be within the content. */
-  read(key: SnapshotKey, range: { readonly offsetBytes: number; readonly lengthBytes: number }): Uint8Array {
+  read(
+    key: SnapshotKey,
+    range: { readonly offsetBytes: number; readonly lengthBytes: number },
+  ): Uint8Array {
     const { offsetBytes, lengthBytes } = range;
     const bytes = new Uint8Array(lengthBytes);
     for (let done = 0; done < lengthBytes; ) {
       const at = offsetBytes + done;
       const start = at % blockBytes;
-      const part = this.#block(key, Math.floor(at / blockBytes)).subarray(start, start + lengthBytes - done);
-      if (part.length === 0) throw this.#database.corrupt(`content at ${at}`, "the end of its block");
+      const part = this.#block(key, Math.floor(at / blockBytes)).subarray(
+        start,
+        start + lengthBytes - done,
+      );
+      if (part.length === 0)
+        throw this.#database.corrupt(`content at ${at}`, "the end of its block");
       bytes.set(part, done);
       done += part.length;
     }
@@ -69,8 +78,11 @@ export class SnapshotEngine {
 
   #verify({ key, stored }: InstalledSnapshot): void {
     const expected = Math.ceil(stored.sizeBytes / blockBytes);
-    const { blocks } = this.#database.statement(`SELECT count(*) AS blocks ${ofSnapshot}`).get(...blockIds(key)) ?? {};
-    if (blocks !== expected) throw this.#database.corrupt(`${expected} blocks of the latest snapshot`, String(blocks));
+    const { blocks } =
+      this.#database.statement(`SELECT count(*) AS blocks ${ofSnapshot}`).get(...blockIds(key)) ??
+      {};
+    if (blocks !== expected)
+      throw this.#database.corrupt(`${expected} blocks of the latest snapshot`, String(blocks));
     let checksum = 0;
     let sizeBytes = 0;
     for (let blockNumber = 0; blockNumber < expected; blockNumber += 1) {
@@ -88,7 +100,8 @@ export class SnapshotEngine {
   #block(key: SnapshotKey, blockNumber: number): Uint8Array {
     const select = this.#database.statement("SELECT checksum, data FROM blocks WHERE block_id = ?");
     const { checksum, data } = select.get(blockIds(key)[0] + blockNumber) ?? {};
-    if (data instanceof Uint8Array && checksum === blockChecksum(key, blockNumber, data)) return data;
+    if (data instanceof Uint8Array && checksum === blockChecksum(key, blockNumber, data))
+      return data;
     const found = data === undefined ? "no such row" : "other bytes";
     throw this.#database.corrupt(`block ${blockNumber} as it was written`, found);
   }

@@ -5,7 +5,12 @@ import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
 import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
-import { check, createSnapshotStore, shape, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
+import {
+  check,
+  createSnapshotStore,
+  shape,
+  type SnapshotDisk,
+} from "@quorate/contracts/adapter-kit";
 import { blockBytes, snapshotDatabase } from "./formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "./worker-link.ts";
@@ -28,12 +33,21 @@ export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): Snapsh
 }
 
 /** Like `sqliteSnapshotStore`, with a maximum number of database pages, to simulate a full disk. */
-export function openSqliteSnapshotStore(options: SqliteSnapshotStoreOptions, maxPages?: number): SnapshotStore {
+export function openSqliteSnapshotStore(
+  options: SqliteSnapshotStoreOptions,
+  maxPages?: number,
+): SnapshotStore {
   const hint = "Correct this option of the store.";
-  check(shape.object<SqliteSnapshotStoreOptions>({ directory: shape.text }), { name: "", value: options, hint });
+  check(shape.object<SqliteSnapshotStoreOptions>({ directory: shape.text }), {
+    name: "",
+    value: options,
+    hint,
+  });
   const directory = resolve(options.directory);
   const file = join(directory, snapshotDatabase.fileName);
-  return createSnapshotStore(file, () => loadDisk(new WorkerLink({ engine: "snapshots", directory, file, maxPages })));
+  return createSnapshotStore(file, () =>
+    loadDisk(new WorkerLink({ engine: "snapshots", directory, file, maxPages })),
+  );
 }
 
 /** The blocks of a snapshot are kept while it has users: its readers, and the store while it is the latest one. */
@@ -79,7 +93,8 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
       used.users += 1;
       return {
         snapshot: used.snapshot.stored,
-        read: (offsetBytes, lengthBytes) => link.call("read", [used.snapshot.key, { offsetBytes, lengthBytes }]),
+        read: (offsetBytes, lengthBytes) =>
+          link.call("read", [used.snapshot.key, { offsetBytes, lengthBytes }]),
         close: async () => release(used),
       };
     },

@@ -25,7 +25,11 @@ const resultCodes = {
  */
 export function translateError(
   error: unknown,
-  context: { readonly action: string; readonly file: string; readonly damaged: (found: string) => QuorateError },
+  context: {
+    readonly action: string;
+    readonly file: string;
+    readonly damaged: (found: string) => QuorateError;
+  },
 ): QuorateError {
   if (isQuorateError(error)) return error;
   const { action, file } = context;
@@ -34,8 +38,10 @@ export function translateError(
   const code = resultCodeOf(error);
   const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
   if (code === undefined) return storageFailed({ action, path: file, cause: error });
-  if (resultCodes.locked.includes(code)) return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
-  if (resultCodes.damaged.includes(code)) return context.damaged(`an error of SQLite: ${String(error)}`);
+  if (resultCodes.locked.includes(code))
+    return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
+  if (resultCodes.damaged.includes(code))
+    return context.damaged(`an error of SQLite: ${String(error)}`);
   if (resultCodes.inaccessible.includes(code)) return failed(whyInaccessible(file) ?? "EACCES");
   if (code === resultCodes.full) return failed("ENOSPC");
   return failed(code === resultCodes.diskIo ? "EIO" : `SQLite reports ${String(error)}`);
@@ -47,7 +53,8 @@ export function mayMeanDamagedHeader(error: unknown): boolean {
 }
 
 function resultCodeOf(error: unknown): number | undefined {
-  if (!(error instanceof Error) || !("errcode" in error) || typeof error.errcode !== "number") return undefined;
+  if (!(error instanceof Error) || !("errcode" in error) || typeof error.errcode !== "number")
+    return undefined;
   // The upper bytes are an extended code.
   return error.errcode & 0xff;
 }
@@ -73,7 +80,8 @@ function describeHolder(file: string): string {
       .map((line) => line.trim().split(/\s+/))
       .find((fields) => fields[5]?.endsWith(`:${ino}`) === true);
     const processId = lock?.[4];
-    if (processId !== undefined) return Number(processId) === process.pid ? "this process" : `process ${processId}`;
+    if (processId !== undefined)
+      return Number(processId) === process.pid ? "this process" : `process ${processId}`;
   } catch {
     // Not Linux, or no permission.
   }

@@ -17,7 +17,10 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
 
   constructor(start: WorkerStart) {
     // The worker is in the same directory, compiled or not.
-    const file = new URL(import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js", import.meta.url);
+    const file = new URL(
+      import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js",
+      import.meta.url,
+    );
     this.#worker = new Worker(file, { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));

@@ -10,29 +10,41 @@ import { SnapshotEngine } from "./snapshot-engine.ts";
 import { translateError } from "./sqlite-errors.ts";
 
 /** `file` is the path of the database, for errors. */
-export type WorkerStart = DatabasePlace & { readonly engine: "log" | "snapshots"; readonly file: string };
+export type WorkerStart = DatabasePlace & {
+  readonly engine: "log" | "snapshots";
+  readonly file: string;
+};
 
 /** A call of a method of the engine. The first is `load`, the last is `close`. */
-export type WorkerRequest = { readonly method: PropertyKey; readonly parameters: readonly unknown[] };
+export type WorkerRequest = {
+  readonly method: PropertyKey;
+  readonly parameters: readonly unknown[];
+};
 
 export type WorkerAnswer = { readonly answer: unknown } | { readonly refusal: ErrorFacts };
 
 // `WorkerLink` passes these values.
 const start = workerData as WorkerStart;
-const [Engine, kind] = start.engine === "log" ? [LogEngine, logDatabase] : [SnapshotEngine, snapshotDatabase];
+const [Engine, kind] =
+  start.engine === "log" ? [LogEngine, logDatabase] : [SnapshotEngine, snapshotDatabase];
 let engine: object | undefined;
 
 parentPort?.on("message", ({ method, parameters }: WorkerRequest) => {
   try {
     if (method === "load") engine = new Engine(start);
-    const answer: unknown = engine && Reflect.apply(Reflect.get(engine, method), engine, parameters);
+    const answer: unknown =
+      engine && Reflect.apply(Reflect.get(engine, method), engine, parameters);
     parentPort?.postMessage({ answer }, buffersOf(answer));
   } catch (error) {
     const { file } = start;
     const action = method === "load" ? "open" : "read or write";
     const damaged = (found: string) => kind.damaged({ file, expected: "a sound database", found });
     // An error loses its own fields on the way to another thread.
-    const { code, message, hint, details, cause } = translateError(error, { action, file, damaged });
+    const { code, message, hint, details, cause } = translateError(error, {
+      action,
+      file,
+      damaged,
+    });
     parentPort?.postMessage({ refusal: { code, message, hint, details, cause } }, []);
   }
   if (method === "close") parentPort?.close();

@@ -11,7 +11,9 @@ const storage = sqliteLogStorage({ directory });
 await storage.load();
 say("done 0");
 // The one who starts this program has written the calls.
-for (const [position, call] of (deserialize(readFileSync(file)) as readonly StorageCall[]).entries()) {
+for (const [position, call] of (
+  deserialize(readFileSync(file)) as readonly StorageCall[]
+).entries()) {
   say(`call ${position + 1}`);
   await callStorage(storage, call);
   say(`done ${position + 1}`);

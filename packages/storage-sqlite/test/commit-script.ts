@@ -14,11 +14,14 @@ say("term and vote");
 await storage.write({ hardState: { term: 2, votedFor: "n1" }, entries: [] });
 say("together");
 await Promise.all(
-  Array.from({ length: 50 }, async (_, offset) => storage.write({ entries: [command(21 + offset, 2)] })),
+  Array.from({ length: 50 }, async (_, offset) =>
+    storage.write({ entries: [command(21 + offset, 2)] }),
+  ),
 );
 say("compaction");
 await storage.compact({ index: 10, term: 1 });
 say("reads");
-for (let index = 11; index <= 20; index += 1) await storage.read({ firstIndex: index, lastIndex: index, maxBytes: 1 });
+for (let index = 11; index <= 20; index += 1)
+  await storage.read({ firstIndex: index, lastIndex: index, maxBytes: 1 });
 say("end");
 await storage.close();

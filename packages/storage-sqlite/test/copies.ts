@@ -6,7 +6,11 @@ import { join } from "node:path";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 /** A copy in which a file has other bytes. */
-export function copyWith(directory: string, name: string, change: (bytes: Buffer) => Uint8Array): string {
+export function copyWith(
+  directory: string,
+  name: string,
+  change: (bytes: Buffer) => Uint8Array,
+): string {
   const copy = temporaryDirectory();
   cpSync(directory, copy, { recursive: true });
   writeFileSync(join(copy, name), change(readFileSync(join(copy, name))));

@@ -14,11 +14,17 @@ export type CrashImage = {
 
 type Loss = "nothing" | "everything" | "some sectors" | "everything but names" | "names alone";
 const whole: readonly Loss[] = ["nothing", "everything", "everything but names", "names alone"];
-const losses: readonly Loss[] = [...whole, ...Array.from({ length: 6 }, () => "some sectors" as const)];
+const losses: readonly Loss[] = [
+  ...whole,
+  ...Array.from({ length: 6 }, () => "some sectors" as const),
+];
 const sectorBytes = 512;
 
 /** Every crash, between any two calls that change something. */
-export function* crashImages(calls: readonly SystemCall[], random: () => number): Generator<CrashImage> {
+export function* crashImages(
+  calls: readonly SystemCall[],
+  random: () => number,
+): Generator<CrashImage> {
   const disk = new Disk();
   let acknowledged = 0;
   let begun = 0;
@@ -46,7 +52,10 @@ class Disk {
       this.#durableNames = new Map(this.#names);
       return;
     }
-    const inode = this.#names.get(call.name) ?? { durable: new Uint8Array(0), current: new Uint8Array(0) };
+    const inode = this.#names.get(call.name) ?? {
+      durable: new Uint8Array(0),
+      current: new Uint8Array(0),
+    };
     switch (call.type) {
       case "create":
         this.#names.set(call.name, inode);
@@ -80,7 +89,8 @@ function contentAfter({ durable, current }: Inode, loss: Loss, random: () => num
   if (loss !== "some sectors" || durable === current) return durable;
   const survived = resized(durable, random() < 0.5 ? durable.length : current.length);
   for (let at = 0; at < survived.length; at += sectorBytes) {
-    if (random() < 0.5) survived.set(current.subarray(at, Math.min(at + sectorBytes, survived.length)), at);
+    if (random() < 0.5)
+      survived.set(current.subarray(at, Math.min(at + sectorBytes, survived.length)), at);
   }
   return survived;
 }

@@ -11,7 +11,9 @@ export type CrashStep =
   | "reopen";
 
 const run = (firstIndex: number, lastIndex: number, term: number, bytes = 200): readonly Entry[] =>
-  Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) => command(firstIndex + offset, term, bytes));
+  Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) =>
+    command(firstIndex + offset, term, bytes),
+  );
 
 /** Small and large appends, votes, truncations, compactions of both kinds, seals and restarts. */
 export const crashSteps: readonly CrashStep[] = [
@@ -19,7 +21,9 @@ export const crashSteps: readonly CrashStep[] = [
   { write: { entries: run(1, 3, 1) } },
   { write: { entries: run(4, 4, 1, 60_000) } },
   "seal",
-  { write: { hardState: { term: 2, votedFor: undefined }, truncateFrom: 3, entries: run(3, 9, 2) } },
+  {
+    write: { hardState: { term: 2, votedFor: undefined }, truncateFrom: 3, entries: run(3, 9, 2) },
+  },
   { write: { entries: run(10, 12, 2, 5000) } },
   "reopen",
   { base: { index: 6, term: 2 }, keepsEntries: true },
@@ -37,7 +41,11 @@ export const crashSteps: readonly CrashStep[] = [
 
 /** What the log holds before the first step and after each. */
 export function statesOf(steps: readonly CrashStep[]): readonly Found[] {
-  let state: Found = { hardState: { term: 0, votedFor: undefined }, base: { index: 0, term: 0 }, entries: [] };
+  let state: Found = {
+    hardState: { term: 0, votedFor: undefined },
+    base: { index: 0, term: 0 },
+    entries: [],
+  };
   return [state, ...steps.map((step) => (state = after(state, step)))];
 }
 
@@ -49,6 +57,8 @@ function after(state: Found, step: CrashStep): Found {
     return { hardState, base: step.base, entries: kept };
   }
   const { write } = step;
-  const kept = entries.filter(({ index }) => index < (write.truncateFrom ?? Number.POSITIVE_INFINITY));
+  const kept = entries.filter(
+    ({ index }) => index < (write.truncateFrom ?? Number.POSITIVE_INFINITY),
+  );
   return { hardState: write.hardState ?? hardState, base, entries: [...kept, ...write.entries] };
 }

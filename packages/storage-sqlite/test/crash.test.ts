@@ -22,7 +22,8 @@ let place: string;
 
 beforeAll(async () => {
   place = mkdtempSync(join(fastPlace, "quorate-crash-"));
-  if (process.platform === "linux") calls = await traceScript("crash-script.ts", temporaryDirectory());
+  if (process.platform === "linux")
+    calls = await traceScript("crash-script.ts", temporaryDirectory());
 });
 
 afterAll(() => rmSync(place, { recursive: true, force: true }));
@@ -36,7 +37,12 @@ function recover({ files }: Pick<CrashImage, "files">): Found {
     const { hardState, log } = engine.load();
     const { base, lastIndex } = log;
     const firstIndex = base.index + 1;
-    const read = { type: "read", firstIndex, lastIndex, maxBytes: Number.MAX_SAFE_INTEGER } as const;
+    const read = {
+      type: "read",
+      firstIndex,
+      lastIndex,
+      maxBytes: Number.MAX_SAFE_INTEGER,
+    } as const;
     const [packed] = lastIndex < firstIndex ? [] : engine.run([read]).reads;
     return { hardState, base, entries: packed === undefined ? [] : unpackEntries(packed) };
   } finally {

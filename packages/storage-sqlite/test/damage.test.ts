@@ -15,7 +15,12 @@ import { copyOf, copyWith, flipped } from "./copies.ts";
 import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-const identity = { clusterId: "c", nodeId: "n1", incarnation: "i", configuration: { voters: ["n1"], learners: [] } };
+const identity = {
+  clusterId: "c",
+  nodeId: "n1",
+  incarnation: "i",
+  configuration: { voters: ["n1"], learners: [] },
+};
 
 /** A closed log, and one whose process died with five commits in its write-ahead log. */
 let closedLog: string;
@@ -26,9 +31,13 @@ beforeAll(async () => {
   const storage = sqliteLogStorage({ directory: closedLog, sealAfterMs: 60_000 });
   await storage.load();
   await storage.initialise(identity);
-  await storage.write({ hardState: { term: 2, votedFor: "n1" }, entries: [command(1, 1, 3000), command(2, 1)] });
+  await storage.write({
+    hardState: { term: 2, votedFor: "n1" },
+    entries: [command(1, 1, 3000), command(2, 1)],
+  });
   await storage.compact({ index: 1, term: 1 });
-  for (let index = 3; index <= 5; index += 1) await storage.write({ entries: [command(index, 2, 100)] });
+  for (let index = 3; index <= 5; index += 1)
+    await storage.write({ entries: [command(index, 2, 100)] });
   crashedLog = copyOf(closedLog);
   await storage.close();
 });
@@ -40,7 +49,12 @@ function look(directory: string): string {
     engine = new LogEngine({ directory });
     const { hasLeftovers: _, ...found } = engine.load();
     const { base, lastIndex } = found.log;
-    const read = { type: "read", firstIndex: base.index + 1, lastIndex, maxBytes: 1_000_000 } as const;
+    const read = {
+      type: "read",
+      firstIndex: base.index + 1,
+      lastIndex,
+      maxBytes: 1_000_000,
+    } as const;
     const entries = lastIndex > base.index ? engine.run([read]).reads.map(unpackEntries) : [];
     return JSON.stringify({ found, entries });
   } catch (error) {
@@ -66,7 +80,11 @@ function flipBits(directory: string, name: string, step: number): ReadonlyMap<st
 describe("a flipped bit", () => {
   test("of a closed log is refused, or it is harmless", () => {
     const outcomes = flipBits(closedLog, "log.sqlite", 331);
-    const allowed = new Set([look(copyOf(closedLog)), "QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"]);
+    const allowed = new Set([
+      look(copyOf(closedLog)),
+      "QUORATE_LOG_CORRUPT",
+      "QUORATE_FORMAT_UNSUPPORTED",
+    ]);
     expect([...outcomes.keys()].filter((outcome) => !allowed.has(outcome))).toEqual([]);
     expect(outcomes.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(20);
   });
@@ -75,7 +93,9 @@ describe("a flipped bit", () => {
     const whole = look(copyOf(closedLog));
     for (let bit = 0; bit < 800; bit += 3) {
       const outcome = look(copyWith(closedLog, "log.sqlite", (bytes) => flipped(bytes, bit)));
-      expect([whole, "QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"], `bit ${bit}`).toContain(outcome);
+      expect([whole, "QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"], `bit ${bit}`).toContain(
+        outcome,
+      );
     }
   });
 
@@ -99,7 +119,10 @@ describe("rows", () => {
     { what: "a changed term", sql: "UPDATE entries SET term = 3 WHERE entry_index = 5" },
     { what: "a term beyond 2^53", sql: "UPDATE entries SET term = 1 << 60 WHERE entry_index = 5" },
     { what: "a changed kind", sql: "UPDATE entries SET kind = 'empty' WHERE entry_index = 3" },
-    { what: "a changed byte", sql: "UPDATE entries SET data = zeroblob(100) WHERE entry_index = 4" },
+    {
+      what: "a changed byte",
+      sql: "UPDATE entries SET data = zeroblob(100) WHERE entry_index = 4",
+    },
     { what: "a missing last row", sql: "DELETE FROM entries WHERE entry_index = 5" },
     { what: "a missing row", sql: "DELETE FROM entries WHERE entry_index = 3" },
     { what: "no rows at all", sql: "DELETE FROM entries" },
@@ -111,7 +134,10 @@ describe("rows", () => {
       what: "two rows that changed places",
       sql: "UPDATE entries SET entry_index = 9 - entry_index + 900 WHERE entry_index IN (4, 5); UPDATE entries SET entry_index = entry_index - 900 WHERE entry_index > 900",
     },
-    { what: "another vote", sql: "UPDATE state SET content = replace(content, '\"n1\"', '\"n2\"')" },
+    {
+      what: "another vote",
+      sql: "UPDATE state SET content = replace(content, '\"n1\"', '\"n2\"')",
+    },
     { what: "no state", sql: "DELETE FROM state" },
     { what: "another table", sql: "CREATE TABLE more (x)" },
     { what: "no application id", sql: "PRAGMA application_id = 0" },
@@ -189,9 +215,13 @@ describe("a healthy log is not called damaged", () => {
     const program = `import { sqliteLogStorage } from ${JSON.stringify(join(import.meta.dirname, "../src/index.ts"))};
       await sqliteLogStorage({ directory: ${JSON.stringify(directory)} }).load().catch(({ code, hint }) => console.log(code, hint));`;
     const flags = ["--permission", "--allow-fs-read=*", "--allow-fs-write=*", "--allow-worker"];
-    const { stdout } = spawnSync(process.execPath, [...flags, "--conditions=quorate-source", "--eval", program], {
-      encoding: "utf8",
-    });
+    const { stdout } = spawnSync(
+      process.execPath,
+      [...flags, "--conditions=quorate-source", "--eval", program],
+      {
+        encoding: "utf8",
+      },
+    );
     expect(stdout).toMatch(/^QUORATE_STORAGE_FAILED .*permission model/);
   });
 });
@@ -203,7 +233,9 @@ function sqliteError(errcode: number): Error {
 describe("the write-ahead log of a crashed process", () => {
   test("is whole, and is found to be", async () => {
     expect(findWalDamage(join(crashedLog, "log.sqlite-wal"))).toBeUndefined();
-    expect((await findIn(sqliteLogStorage({ directory: copyOf(crashedLog) }))).entries).toHaveLength(4);
+    expect(
+      (await findIn(sqliteLogStorage({ directory: copyOf(crashedLog) }))).entries,
+    ).toHaveLength(4);
   });
 
   test("is dropped from its torn end on", () => {
@@ -221,10 +253,15 @@ describe("the write-ahead log of a crashed process", () => {
     const headless = copyWith(crashedLog, name, (bytes) => bytes.fill(0, 0, 32));
     const bytes = readFileSync(join(headless, name));
     const error = await rejectionOf(sqliteLogStorage({ directory: headless }).load());
-    expect(error).toMatchObject({ code: "QUORATE_LOG_CORRUPT", message: expect.stringContaining("log.sqlite-wal") });
+    expect(error).toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      message: expect.stringContaining("log.sqlite-wal"),
+    });
     expect(readFileSync(join(headless, name))).toEqual(bytes);
     const orphaned = copyWith(crashedLog, "log.sqlite", () => new Uint8Array(0));
-    expect(await codeOfRejection(sqliteLogStorage({ directory: orphaned }).load())).toBe("QUORATE_LOG_CORRUPT");
+    expect(await codeOfRejection(sqliteLogStorage({ directory: orphaned }).load())).toBe(
+      "QUORATE_LOG_CORRUPT",
+    );
   });
 });
 

@@ -20,7 +20,9 @@ test("a call that waits for a seal is rejected if the seal fails", async () => {
   await storage.write({ entries: [command(1, 1)] });
   const waiting = Promise.withResolvers<void>();
   // The next request to the worker is the seal.
-  const requests = vi.spyOn(Worker.prototype, "postMessage").mockImplementationOnce(function (this: Worker) {
+  const requests = vi.spyOn(Worker.prototype, "postMessage").mockImplementationOnce(function (
+    this: Worker,
+  ) {
     queueMicrotask(() => waiting.resolve(storage.write({ entries: [command(2, 1)] })));
     void this.terminate();
   });
@@ -35,7 +37,9 @@ describe("a full disk", () => {
     const storage = openSqliteLogStorage({ directory }, fewPages);
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
-    const writes = [2, 3].map(async (index) => rejectionOf(storage.write({ entries: [command(index, 1, 150_000)] })));
+    const writes = [2, 3].map(async (index) =>
+      rejectionOf(storage.write({ entries: [command(index, 1, 150_000)] })),
+    );
     for (const error of await Promise.all(writes)) {
       expect(error).toMatchObject({
         code: "QUORATE_STORAGE_FAILED",
@@ -47,7 +51,9 @@ describe("a full disk", () => {
     const range = { firstIndex: 1, lastIndex: 1, maxBytes: 1 };
     expect(await codeOfRejection(storage.read(range))).toBe("QUORATE_STORAGE_FAILED");
     expect(await codeOfRejection(storage.write({ entries: [] }))).toBe("QUORATE_STORAGE_FAILED");
-    expect(await codeOfRejection(storage.compact({ index: 1, term: 1 }))).toBe("QUORATE_STORAGE_FAILED");
+    expect(await codeOfRejection(storage.compact({ index: 1, term: 1 }))).toBe(
+      "QUORATE_STORAGE_FAILED",
+    );
     await storage.close();
     expect(await codeOfRejection(storage.read(range))).toBe("QUORATE_CLOSED");
     const again = sqliteLogStorage({ directory });
@@ -112,7 +118,9 @@ describe("a file that is not ours", () => {
     const directory = temporaryDirectory();
     const text = "Not a database at all. ".repeat(300);
     writeFileSync(join(directory, "log.sqlite"), text);
-    expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe("QUORATE_LOG_CORRUPT");
+    expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe(
+      "QUORATE_LOG_CORRUPT",
+    );
     expect(readFileSync(join(directory, "log.sqlite"), "utf8")).toBe(text);
   });
 
@@ -136,7 +144,9 @@ describe("a file that is not ours", () => {
     await snapshots.load();
     await snapshots.close();
     writeFileSync(join(directory, "log.sqlite"), readFileSync(join(directory, "snapshots.sqlite")));
-    expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe("QUORATE_LOG_CORRUPT");
+    expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe(
+      "QUORATE_LOG_CORRUPT",
+    );
   });
 
   test("of a later version is refused as such", async () => {
@@ -156,10 +166,15 @@ describe("a file that is not ours", () => {
 
 describe("limits", () => {
   test("writes beyond maxQueuedBytes are refused, change nothing, and may be sent again later", async () => {
-    const storage = sqliteLogStorage({ directory: temporaryDirectory(), maxQueuedBytes: 1024 * 1024 });
+    const storage = sqliteLogStorage({
+      directory: temporaryDirectory(),
+      maxQueuedBytes: 1024 * 1024,
+    });
     await storage.load();
     const first = storage.write({ entries: [command(1, 1, 700_000)] });
-    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 700_000)] }))).toBe("QUORATE_BUSY");
+    expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 700_000)] }))).toBe(
+      "QUORATE_BUSY",
+    );
     await first;
     await storage.write({ entries: [command(2, 1, 3_000_000)] });
     await storage.close();
@@ -175,7 +190,9 @@ describe("limits", () => {
       storage.write({ entries: [command(1, Number.NaN)] }),
       storage.compact({ index: -1, term: 0 }),
     ];
-    expect(await Promise.all(refused.map(codeOfRejection))).toEqual(refused.map(() => "QUORATE_WRITE_REFUSED"));
+    expect(await Promise.all(refused.map(codeOfRejection))).toEqual(
+      refused.map(() => "QUORATE_WRITE_REFUSED"),
+    );
     await storage.close();
   });
 
@@ -204,7 +221,9 @@ test("compacted rows are deleted in the background, a thousand at a time, and th
   const storage = sqliteLogStorage({ directory });
   await storage.load();
   for (let index = 1; index <= 5000; index += 1000) {
-    await storage.write({ entries: Array.from({ length: 1000 }, (_, offset) => command(index + offset, 1)) });
+    await storage.write({
+      entries: Array.from({ length: 1000 }, (_, offset) => command(index + offset, 1)),
+    });
   }
   await storage.compact({ index: 4990, term: 1 });
   await storage.write({ entries: [command(5001, 1)] });
@@ -212,9 +231,15 @@ test("compacted rows are deleted in the background, a thousand at a time, and th
   const before = sqliteLogStorage({ directory });
   expect((await findIn(before)).entries).toHaveLength(11);
   // Deleting goes on without anybody asking.
-  await expect.poll(async () => (await before.read({ firstIndex: 4991, lastIndex: 4991, maxBytes: 1 })).length).toBe(1);
+  await expect
+    .poll(
+      async () => (await before.read({ firstIndex: 4991, lastIndex: 4991, maxBytes: 1 })).length,
+    )
+    .toBe(1);
   await before.close();
   const database = new DatabaseSync(join(directory, "log.sqlite"));
-  expect(database.prepare("SELECT count(*) AS rows FROM entries").get()?.["rows"]).toBeLessThan(5001);
+  expect(database.prepare("SELECT count(*) AS rows FROM entries").get()?.["rows"]).toBeLessThan(
+    5001,
+  );
   database.close();
 });

@@ -16,7 +16,10 @@ const content = new TextEncoder().encode("the state after entry 3; ".repeat(200)
 function goldenDirectory(): string {
   const directory = temporaryDirectory();
   for (const name of ["log", "snapshots"]) {
-    cpSync(join(import.meta.dirname, "golden", `${name}-v1.sqlite`), join(directory, `${name}.sqlite`));
+    cpSync(
+      join(import.meta.dirname, "golden", `${name}-v1.sqlite`),
+      join(directory, `${name}.sqlite`),
+    );
   }
   return directory;
 }
@@ -44,7 +47,12 @@ test("an identity of version 1 is found", async () => {
 
 test("a snapshot of version 1 holds what was put in", async () => {
   const store = sqliteSnapshotStore({ directory: goldenDirectory() });
-  expect(await store.load()).toMatchObject({ index: 3, term: 1, configuration, sizeBytes: content.length });
+  expect(await store.load()).toMatchObject({
+    index: 3,
+    term: 1,
+    configuration,
+    sizeBytes: content.length,
+  });
   const reader = await store.openLatest();
   expect(await reader?.read(0, content.length)).toEqual(content);
   await store.close();

@@ -16,7 +16,9 @@ afterEach(() => {
 });
 
 /** Starts a process that opens the directory; resolves with what it says. */
-async function startHolder(directory: string): Promise<{ readonly child: ChildProcess; readonly said: string }> {
+async function startHolder(
+  directory: string,
+): Promise<{ readonly child: ChildProcess; readonly said: string }> {
   const script = join(import.meta.dirname, "hold-lock.ts");
   const child = spawn(process.execPath, ["--conditions=quorate-source", script, directory], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -34,7 +36,9 @@ describe("a directory that is open", () => {
     const error = await rejectionOf(sqliteLogStorage({ directory }).load());
     expect(error).toMatchObject({
       code: "QUORATE_DATA_LOCKED",
-      message: expect.stringContaining(process.platform === "linux" ? `process ${child.pid}` : "another process"),
+      message: expect.stringContaining(
+        process.platform === "linux" ? `process ${child.pid}` : "another process",
+      ),
       hint: expect.stringContaining("directory of its own"),
       retryable: true,
     });
@@ -52,7 +56,9 @@ describe("a directory that is open", () => {
     const storage = sqliteLogStorage({ directory });
     await storage.load();
     for (let attempt = 0; attempt < 3; attempt += 1) {
-      expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe("QUORATE_DATA_LOCKED");
+      expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe(
+        "QUORATE_DATA_LOCKED",
+      );
     }
     const { said } = await startHolder(directory);
     expect(said).toContain(
@@ -70,7 +76,9 @@ describe("a directory that is open", () => {
     const storage = sqliteLogStorage({ directory });
     const snapshots = sqliteSnapshotStore({ directory });
     await Promise.all([storage.load(), snapshots.load()]);
-    expect(await codeOfRejection(sqliteSnapshotStore({ directory }).load())).toBe("QUORATE_DATA_LOCKED");
+    expect(await codeOfRejection(sqliteSnapshotStore({ directory }).load())).toBe(
+      "QUORATE_DATA_LOCKED",
+    );
     await Promise.all([storage.close(), snapshots.close()]);
   });
 });

@@ -14,7 +14,9 @@ storageConformance(
     newLocation: temporaryDirectory,
     open: (directory) => sqliteLogStorage({ directory }),
     supports: { durable: true, reservesSpace: false },
-    ...(process.env["CI"] === "true" ? { runs: 8, flipsPerFile: 30 } : { runs: 3, flipsPerFile: 10 }),
+    ...(process.env["CI"] === "true"
+      ? { runs: 8, flipsPerFile: 30 }
+      : { runs: 3, flipsPerFile: 10 }),
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteLogStorage({ directory }, 500),
     readOnlyLocation: () => readOnlyDirectory,

@@ -3,7 +3,11 @@
 import type { Entry, EntryId, HardState, LogStorage } from "@quorate/contracts";
 
 /** All that a log storage holds. */
-export type Found = { readonly hardState: HardState; readonly base: EntryId; readonly entries: readonly Entry[] };
+export type Found = {
+  readonly hardState: HardState;
+  readonly base: EntryId;
+  readonly entries: readonly Entry[];
+};
 
 /** Loads a store and reads everything. */
 export async function findIn(storage: LogStorage): Promise<Found> {
@@ -16,7 +20,12 @@ export async function findIn(storage: LogStorage): Promise<Found> {
 
 /** A command with `bytes` bytes that differ from one entry to the next. */
 export function command(index: number, term: number, bytes = 40): Entry {
-  return { index, term, kind: "command", data: new Uint8Array(bytes).fill((index * 31 + term) % 256) };
+  return {
+    index,
+    term,
+    kind: "command",
+    data: new Uint8Array(bytes).fill((index * 31 + term) % 256),
+  };
 }
 
 /** The error that a promise rejects with; undefined if it resolves. */

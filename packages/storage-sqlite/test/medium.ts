@@ -3,7 +3,12 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { serialize } from "node:v8";
-import type { SnapshotToWrite, StorageCall, StorageCrash, StoreFiles } from "@quorate/contracts/conformance";
+import type {
+  SnapshotToWrite,
+  StorageCall,
+  StorageCrash,
+  StoreFiles,
+} from "@quorate/contracts/conformance";
 import { crashImages } from "./crash-images.ts";
 import { traceScript } from "./system-calls.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
@@ -31,8 +36,9 @@ export const crashesOfLog = (calls: readonly StorageCall[]): AsyncGenerator<Stor
   crashesOf("calls-script.ts", calls);
 
 /** Crashes of a snapshot store between the system calls that write these snapshots. */
-export const crashesOfSnapshots = (snapshots: readonly SnapshotToWrite[]): AsyncGenerator<StorageCrash<string>> =>
-  crashesOf("snapshots-script.ts", snapshots);
+export const crashesOfSnapshots = (
+  snapshots: readonly SnapshotToWrite[],
+): AsyncGenerator<StorageCrash<string>> => crashesOf("snapshots-script.ts", snapshots);
 
 /** Runs a script in a process whose system calls are recorded, and plays crashes between these. */
 async function* crashesOf(script: string, steps: unknown): AsyncGenerator<StorageCrash<string>> {
@@ -41,7 +47,10 @@ async function* crashesOf(script: string, steps: unknown): AsyncGenerator<Storag
   writeFileSync(file, serialize(steps));
   const systemCalls = await traceScript(script, join(place, "store"), file);
   let count = 0;
-  for (const { what: moment, files, acknowledged, begun } of crashImages(systemCalls, () => (count * 0.618) % 1)) {
+  for (const { what: moment, files, acknowledged, begun } of crashImages(
+    systemCalls,
+    () => (count * 0.618) % 1,
+  )) {
     count += 1;
     if (count % crashEvery !== 0) continue;
     const location = mkdtempSync(join(place, "crash-"));

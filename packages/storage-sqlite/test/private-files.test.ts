@@ -16,7 +16,9 @@ test("no other user can read the directory and the files that a store makes", as
   await snapshots.load();
   const names = readdirSync(directory);
   expect(names).toContain("log.sqlite-wal");
-  expect([".", ...names].filter((name) => (statSync(join(directory, name)).mode & 0o077) !== 0)).toEqual([]);
+  expect(
+    [".", ...names].filter((name) => (statSync(join(directory, name)).mode & 0o077) !== 0),
+  ).toEqual([]);
   await snapshots.close();
   await storage.close();
 });

@@ -11,7 +11,9 @@ const store = sqliteSnapshotStore({ directory });
 await store.load();
 say("done 0");
 // The one who starts this program has written the snapshots.
-for (const [at, { position, content }] of (deserialize(readFileSync(file)) as readonly SnapshotToWrite[]).entries()) {
+for (const [at, { position, content }] of (
+  deserialize(readFileSync(file)) as readonly SnapshotToWrite[]
+).entries()) {
   say(`call ${at + 1}`);
   const writer = await store.create(position);
   await writer.write(content);

@@ -38,7 +38,9 @@ describe.runIf(process.platform === "linux")("flushes", () => {
     await storage.close();
     const calls = await traceScript("load-script.ts", left);
     const loaded = calls.findIndex((call) => call.type === "said");
-    const synced = calls.slice(0, loaded).flatMap((call) => (call.type === "sync" ? call.name : []));
+    const synced = calls
+      .slice(0, loaded)
+      .flatMap((call) => (call.type === "sync" ? call.name : []));
     expect(synced).toEqual(expect.arrayContaining(["log.sqlite-wal", "log.sqlite", directoryName]));
   });
 

@@ -15,7 +15,12 @@ export const directoryName = ".";
 /** One call, in the order in which the system finished them. */
 export type SystemCall =
   | { readonly type: "create" | "unlink" | "sync"; readonly name: string }
-  | { readonly type: "write"; readonly name: string; readonly offset: number; readonly bytes: Uint8Array }
+  | {
+      readonly type: "write";
+      readonly name: string;
+      readonly offset: number;
+      readonly bytes: Uint8Array;
+    }
   | { readonly type: "truncate"; readonly name: string; readonly sizeBytes: number }
   /** A line that the program printed. */
   | { readonly type: "said"; readonly line: string };
@@ -33,10 +38,30 @@ export async function traceScript(
   const place = mkdtempSync(join(tmpdir(), "quorate-trace-"));
   const output = join(place, "calls");
   const calls = "openat,close,pwrite64,write,ftruncate,fsync,fdatasync,unlink,unlinkat";
-  const node = [process.execPath, "--conditions=quorate-source", join(import.meta.dirname, script), directory, ...more];
+  const node = [
+    process.execPath,
+    "--conditions=quorate-source",
+    join(import.meta.dirname, script),
+    directory,
+    ...more,
+  ];
   try {
-    const options = ["-f", "-xx", "-s", "10000000", "-e", `trace=${calls}`, "-e", "signal=none", "-o", output];
-    await execute(strace.path, [...options, ...node], { env: strace.env, maxBuffer: 64 * 1024 * 1024 });
+    const options = [
+      "-f",
+      "-xx",
+      "-s",
+      "10000000",
+      "-e",
+      `trace=${calls}`,
+      "-e",
+      "signal=none",
+      "-o",
+      output,
+    ];
+    await execute(strace.path, [...options, ...node], {
+      env: strace.env,
+      maxBuffer: 64 * 1024 * 1024,
+    });
     return [...parse(readFileSync(output, "latin1").split("\n"), directory)];
   } finally {
     rmSync(place, { recursive: true });
@@ -55,7 +80,8 @@ function* parse(lines: readonly string[], directory: string): Generator<SystemCa
       continue;
     }
     const resumed = /^<\.\.\. \w+ resumed>/.exec(text);
-    const whole = resumed === null ? text : `${unfinished.get(thread) ?? ""}${text.slice(resumed[0].length)}`;
+    const whole =
+      resumed === null ? text : `${unfinished.get(thread) ?? ""}${text.slice(resumed[0].length)}`;
     const call = parseCall(whole, { open, directory });
     if (call !== undefined) yield call;
   }
@@ -73,7 +99,8 @@ function parseCall(
   if (call === undefined || result.startsWith("-")) return undefined;
   const args = given.split(", ");
   const file = open.get(args[0] ?? "");
-  const onFile = (make: (name: string) => SystemCall) => (file === undefined ? undefined : make(file));
+  const onFile = (make: (name: string) => SystemCall) =>
+    file === undefined ? undefined : make(file);
   const named = decode(args.find((each) => each.startsWith('"'))).toString();
   switch (call) {
     case "openat":
@@ -87,7 +114,12 @@ function parseCall(
     case "unlinkat":
       return dirname(named) === directory ? { type: "unlink", name: basename(named) } : undefined;
     case "pwrite64":
-      return onFile((name) => ({ type: "write", name, offset: Number(args[3]), bytes: decode(args[1]) }));
+      return onFile((name) => ({
+        type: "write",
+        name,
+        offset: Number(args[3]),
+        bytes: decode(args[1]),
+      }));
     case "ftruncate":
       return onFile((name) => ({ type: "truncate", name, sizeBytes: Number(args[1]) }));
     default:

@@ -69,7 +69,8 @@ export class BrokerLink {
   /** Resolves after the first answer of a broker, or without one; rejects if the broker refuses this server. */
   async start(): Promise<void> {
     const { reach, timeouts, limits } = this.#owner.settings;
-    this.#running = "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
+    this.#running =
+      "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
     if (obstacle === undefined || obstacle.failure.code === "QUORATE_NATS_UNAVAILABLE") return;
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
@@ -105,7 +106,8 @@ export class BrokerLink {
     this.#closing.abort();
     // A given connection outlives this link: its list of statuses then has no end of its own.
     const statuses = this.#statuses;
-    if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function") statuses.stop();
+    if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function")
+      statuses.stop();
     const connection = this.#connection;
     if (connection !== undefined && !connection.isClosed()) {
       if (wasUp) await within(connection.flush().catch(ignore), closeMs);
@@ -145,7 +147,8 @@ export class BrokerLink {
     for await (const status of this.#statuses) {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
-      if (status.type === "disconnect") this.#lose(isSilent ? "it does not answer" : "the connection was lost");
+      if (status.type === "disconnect")
+        this.#lose(isSilent ? "it does not answer" : "the connection was lost");
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {
         isSilent = false;
@@ -209,7 +212,8 @@ export class BrokerLink {
     }
     // A refused login while reconnecting; everything else is followed by a disconnect.
     const failure = this.#describe(error);
-    if (failure.code === "QUORATE_NATS_REFUSED" && !this.#isUp) this.#fail({ failure, cause: error });
+    if (failure.code === "QUORATE_NATS_REFUSED" && !this.#isUp)
+      this.#fail({ failure, cause: error });
   }
 
   #succeed(): void {
@@ -253,7 +257,10 @@ export class BrokerLink {
   }
 
   #notPermitted(action: string): Failure {
-    return { code: "QUORATE_NATS_REFUSED", detail: `${this.#broker} does not permit this user to ${action}` };
+    return {
+      code: "QUORATE_NATS_REFUSED",
+      detail: `${this.#broker} does not permit this user to ${action}`,
+    };
   }
 
   #describe(error: unknown): Failure {

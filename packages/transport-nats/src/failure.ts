@@ -7,10 +7,15 @@ import { printable } from "@quorate/contracts/adapter-kit";
 export type Failure = { readonly code: string; readonly detail: string };
 
 /** Describes why an attempt to connect to `broker` failed, or a connection was lost. */
-export function describeBrokerError(error: unknown, { broker, inbox }: { broker: string; inbox: string }): Failure {
-  const isRefusal = error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
+export function describeBrokerError(
+  error: unknown,
+  { broker, inbox }: { broker: string; inbox: string },
+): Failure {
+  const isRefusal =
+    error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
   const problem = `for ${inbox}: ${reasonOf(error)}`;
-  if (isRefusal) return { code: "QUORATE_NATS_REFUSED", detail: `${broker} refused the login ${problem}` };
+  if (isRefusal)
+    return { code: "QUORATE_NATS_REFUSED", detail: `${broker} refused the login ${problem}` };
   return { code: "QUORATE_NATS_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
 }
 
@@ -25,8 +30,11 @@ export function startError({ code, detail }: Failure, neededBytes: number, cause
 
 function reasonOf(error: unknown): string {
   const code = codeOf(error) ?? (error instanceof Error ? codeOf(error.cause) : undefined);
-  if (code === "ECONNREFUSED") return "the connection was refused, no broker listens there (ECONNREFUSED)";
+  if (code === "ECONNREFUSED")
+    return "the connection was refused, no broker listens there (ECONNREFUSED)";
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `the name was not found (${code})`;
   if (code !== undefined) return code;
-  return error instanceof Error && error.message !== "" ? printable(error.message) : "the connection was lost";
+  return error instanceof Error && error.message !== ""
+    ? printable(error.message)
+    : "the connection was lost";
 }

@@ -27,7 +27,9 @@ export function readArrival(
   if (tokenOf(from) !== sender || from === nodeId) {
     return garbage("QUORATE_SENDER_FORGED", `a message from ${from}, published as ${sender}`);
   }
-  return to === nodeId ? envelope : garbage("QUORATE_SENDER_FORGED", `a message for ${to}, published for ${nodeId}`);
+  return to === nodeId
+    ? envelope
+    : garbage("QUORATE_SENDER_FORGED", `a message for ${to}, published for ${nodeId}`);
 }
 
 function garbage(code: string, detail: string): Failure {

@@ -15,7 +15,12 @@ import { laneOf, notStartable, printable, Reports } from "@quorate/contracts/ada
 import { BrokerLink } from "./broker-link.ts";
 import type { Failure } from "./failure.ts";
 import { Incarnations, readArrival } from "./inbox.ts";
-import { maxControlBytes, type NatsTransportOptions, readOptions, type Settings } from "./options.ts";
+import {
+  maxControlBytes,
+  type NatsTransportOptions,
+  readOptions,
+  type Settings,
+} from "./options.ts";
 import { Outflow } from "./outflow.ts";
 import { Subjects, tokenOf } from "./subjects.ts";
 
@@ -75,7 +80,8 @@ class RunningTransport implements NatsTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#parts !== undefined || this.#closing !== undefined) throw notStartable("natsTransport");
+    if (this.#parts !== undefined || this.#closing !== undefined)
+      throw notStartable("natsTransport");
     const { clusterId, nodeId } = receiver.identity;
     const settings = this.#settings;
     const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterId, nodeId });
@@ -89,9 +95,14 @@ class RunningTransport implements NatsTransport {
       },
       onPublishRefused: (subject, failure) => this.#reportPublishRefused(subject, failure),
       onMessage: (subject, data) => this.#onArrival(parts, subject, data),
-      onRefusal: (subject, configurationIndex) => this.#onRefusal(subjects.senderToken(subject), configurationIndex),
+      onRefusal: (subject, configurationIndex) =>
+        this.#onRefusal(subjects.senderToken(subject), configurationIndex),
     });
-    const outflow = new Outflow({ link, limits: settings.limits, onDropped: (...drop) => this.#reportDrop(...drop) });
+    const outflow = new Outflow({
+      link,
+      limits: settings.limits,
+      onDropped: (...drop) => this.#reportDrop(...drop),
+    });
     const parts: Parts = { receiver, subjects, link, outflow };
     this.#parts = parts;
     try {
@@ -127,7 +138,11 @@ class RunningTransport implements NatsTransport {
     try {
       bytes = this.#settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
     } catch (error) {
-      return this.#reportDrop(to, lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
+      return this.#reportDrop(
+        to,
+        lane,
+        codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable",
+      );
     }
     const maxBytes = lane === "control" ? maxControlBytes : this.maxMessageBytes;
     if (bytes.length > maxBytes) this.#reportDrop(to, lane, "tooLarge");
@@ -156,10 +171,15 @@ class RunningTransport implements NatsTransport {
   #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
     if (this.#closing !== undefined) return;
     const { receiver, subjects } = parts;
-    const found = readArrival({ sender: subjects.senderToken(subject), data }, receiver.identity, this.#settings.codec);
+    const found = readArrival(
+      { sender: subjects.senderToken(subject), data },
+      receiver.identity,
+      this.#settings.codec,
+    );
     if (!("message" in found)) return this.#reportGarbage(printable(subject), found);
     const { message, incarnation } = found;
-    if (this.#peers?.has(message.from) === false) return this.#refuseUnknown(parts, message, subject);
+    if (this.#peers?.has(message.from) === false)
+      return this.#refuseUnknown(parts, message, subject);
     if (this.#incarnations.admit(message.from, incarnation, performance.now()))
       receiver.onMessage(message, incarnation);
     else this.#reportDuplicate(message.from, subject);
@@ -175,7 +195,14 @@ class RunningTransport implements NatsTransport {
   #refuseUnknown({ link, subjects }: Parts, { from: peer, term }: Message, from: string): void {
     this.#reports.add(`unknown ${peer}`, (count) => {
       const detail = `${count} messages of ${printable(peer)}, which is not among the peers`;
-      this.#emit({ type: "peerRefused", peer: printable(peer), from, code: "QUORATE_PEER_UNKNOWN", detail, term });
+      this.#emit({
+        type: "peerRefused",
+        peer: printable(peer),
+        from,
+        code: "QUORATE_PEER_UNKNOWN",
+        detail,
+        term,
+      });
       const subject = subjects.outbox(peer);
       if (subject === undefined || this.#configurationIndex === undefined || !link.isUp) return;
       link.publishRefusal(subject, this.#configurationIndex);
@@ -187,7 +214,13 @@ class RunningTransport implements NatsTransport {
     if (peer === undefined || this.#refusals.get(peer) === configurationIndex) return;
     this.#refusals.set(peer, configurationIndex);
     const detail = `${peer} refuses this server: it is not a member as of index ${configurationIndex}`;
-    this.#emit({ type: "peerUnreachable", peer, code: "QUORATE_PEER_UNKNOWN", detail, configurationIndex });
+    this.#emit({
+      type: "peerUnreachable",
+      peer,
+      code: "QUORATE_PEER_UNKNOWN",
+      detail,
+      configurationIndex,
+    });
   }
 
   #reportDuplicate(peer: string, from: string): void {
@@ -205,7 +238,9 @@ class RunningTransport implements NatsTransport {
 
   #reportPublishRefused(subject: string, failure: Failure): void {
     const peer = [...this.#outboxes].find(([, outbox]) => outbox === subject)?.[0] ?? subject;
-    this.#reports.add(`publish ${subject}`, () => this.#emit({ type: "peerUnreachable", peer, ...failure }));
+    this.#reports.add(`publish ${subject}`, () =>
+      this.#emit({ type: "peerUnreachable", peer, ...failure }),
+    );
   }
 
   #emit(event: TransportEvent): void {

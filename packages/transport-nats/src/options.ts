@@ -1,6 +1,11 @@
 // The options with their units, defaults and bounds, and the check that rejects invalid ones before anything is opened.
 
-import type { Authenticator, ConnectionOptions, NatsConnection, TlsOptions } from "@nats-io/transport-node";
+import type {
+  Authenticator,
+  ConnectionOptions,
+  NatsConnection,
+  TlsOptions,
+} from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
 import { check, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 
@@ -116,7 +121,10 @@ export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
   return {
-    reach: options.connection === undefined ? readOwnConnection(options) : { connection: options.connection },
+    reach:
+      options.connection === undefined
+        ? readOwnConnection(options)
+        : { connection: options.connection },
     codec: options.codec,
     subjectPrefix: options.subjectPrefix ?? "raft",
     limits: readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB)),
@@ -127,7 +135,10 @@ export function readOptions(options: NatsTransportOptions): Settings {
 
 function readLimits(given: NatsLimits, defaultMessageBytes: number): Required<NatsLimits> {
   const read = wholeNumbersOf("limits", given, hint);
-  const maxMessageBytes = read("maxMessageBytes", defaultMessageBytes, { from: maxControlBytes, to: 64 * MiB });
+  const maxMessageBytes = read("maxMessageBytes", defaultMessageBytes, {
+    from: maxControlBytes,
+    to: 64 * MiB,
+  });
   const appendQueueBytes = read("appendQueueBytes", 16 * MiB, { from: maxMessageBytes });
   return {
     maxMessageBytes,
@@ -181,9 +192,13 @@ export function readOwnConnection({ servers, authenticator, tls }: OwnConnection
 function readUrl(text: string, position: number): URL {
   const full = text.includes("://") ? text : `nats://${text}`;
   const url = URL.canParse(full) ? new URL(full) : undefined;
-  const isBroker = url !== undefined && ["nats:", "tls:"].includes(url.protocol) && url.hostname !== "";
-  if (isBroker && ["", "/"].includes(url.pathname) && url.search === "" && url.hash === "") return url;
-  throw invalid(`servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`);
+  const isBroker =
+    url !== undefined && ["nats:", "tls:"].includes(url.protocol) && url.hostname !== "";
+  if (isBroker && ["", "/"].includes(url.pathname) && url.search === "" && url.hash === "")
+    return url;
+  throw invalid(
+    `servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`,
+  );
 }
 
 function loginOf(url: URL): Pick<OwnReach, "user" | "pass" | "token"> {

@@ -48,7 +48,8 @@ export class Outflow {
     if (!link.isUp) return;
     if (link.epoch !== this.#epoch) this.clear();
     const peer = this.#peer(name);
-    const isTaken = lane === "control" ? this.#sendControl(peer, parcel) : this.#queue(peer, lane, parcel);
+    const isTaken =
+      lane === "control" ? this.#sendControl(peer, parcel) : this.#queue(peer, lane, parcel);
     if (!isTaken) this.#facts.onDropped(name, lane, "queueFull");
   }
 
@@ -73,7 +74,8 @@ export class Outflow {
   }
 
   #sendControl(peer: Peer, parcel: Parcel): boolean {
-    if (peer.controlBytes + parcel.bytes.length > this.#facts.limits.controlInFlightBytes) return false;
+    if (peer.controlBytes + parcel.bytes.length > this.#facts.limits.controlInFlightBytes)
+      return false;
     peer.controlBytes += parcel.bytes.length;
     this.#publish(parcel);
     return true;
@@ -84,7 +86,8 @@ export class Outflow {
     const queue = peer[lane];
     const size = parcel.bytes.length;
     const maxBytes = lane === "append" ? limits.appendQueueBytes : limits.snapshotQueueBytes;
-    if (queue.bytes + size > maxBytes || this.#queuedBytes + size > limits.totalQueueBytes) return false;
+    if (queue.bytes + size > maxBytes || this.#queuedBytes + size > limits.totalQueueBytes)
+      return false;
     queue.parcels.push(parcel);
     queue.bytes += size;
     this.#queuedBytes += size;
@@ -98,7 +101,8 @@ export class Outflow {
     for (const queue of this.#waiting) {
       const [parcel] = queue.parcels;
       const size = parcel?.bytes.length ?? 0;
-      if (this.#windowBytes > 0 && this.#windowBytes + size > this.#facts.limits.windowBytes) return;
+      if (this.#windowBytes > 0 && this.#windowBytes + size > this.#facts.limits.windowBytes)
+        return;
       this.#waiting.delete(queue);
       if (parcel === undefined) continue;
       queue.parcels.shift();
@@ -126,7 +130,10 @@ export class Outflow {
     const epoch = this.#epoch;
     if (link.epoch !== epoch || !link.isUp) return;
     const windowBytes = this.#windowBytes;
-    const controlBytes = [...this.#peers.values()].map((peer) => ({ peer, bytes: peer.controlBytes }));
+    const controlBytes = [...this.#peers.values()].map((peer) => ({
+      peer,
+      bytes: peer.controlBytes,
+    }));
     try {
       await link.confirm();
     } catch {
@@ -150,7 +157,11 @@ export class Outflow {
   #peer(name: string): Peer {
     const known = this.#peers.get(name);
     if (known !== undefined) return known;
-    const peer = { append: { parcels: [], bytes: 0 }, snapshot: { parcels: [], bytes: 0 }, controlBytes: 0 };
+    const peer = {
+      append: { parcels: [], bytes: 0 },
+      snapshot: { parcels: [], bytes: 0 },
+      controlBytes: 0,
+    };
     this.#peers.set(name, peer);
     return peer;
   }

@@ -14,14 +14,22 @@ export class Subjects {
   readonly #self: string;
 
   /** @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. */
-  constructor(facts: { readonly prefix: string; readonly clusterId: string; readonly nodeId: string }) {
+  constructor(facts: {
+    readonly prefix: string;
+    readonly clusterId: string;
+    readonly nodeId: string;
+  }) {
     const cluster = tokenOf(facts.clusterId);
     const self = tokenOf(facts.nodeId);
     if (!prefixPattern.test(facts.prefix)) {
-      throw invalid(`subjectPrefix "${facts.prefix}" is not made of letters, digits, "_" and "-", with dots between.`);
+      throw invalid(
+        `subjectPrefix "${facts.prefix}" is not made of letters, digits, "_" and "-", with dots between.`,
+      );
     }
-    if (cluster === undefined) throw invalid(`The cluster's name "${facts.clusterId}" is empty or not text.`);
-    if (self === undefined) throw invalid(`The server's name "${facts.nodeId}" is empty or not text.`);
+    if (cluster === undefined)
+      throw invalid(`The cluster's name "${facts.clusterId}" is empty or not text.`);
+    if (self === undefined)
+      throw invalid(`The server's name "${facts.nodeId}" is empty or not text.`);
     this.#root = `${facts.prefix}.${cluster}`;
     this.#self = self;
     if (`${this.inbox}${self}`.length > maxSubjectBytes) {
@@ -55,7 +63,8 @@ export class Subjects {
 export function tokenOf(name: string): string | undefined {
   checkArgument(shape.string, "name", name);
   if (name === "" || !name.isWellFormed()) return undefined;
-  const escape = (character: string) => Buffer.from(character).toString("hex").toUpperCase().replaceAll(/../g, "=$&");
+  const escape = (character: string) =>
+    Buffer.from(character).toString("hex").toUpperCase().replaceAll(/../g, "=$&");
   return name.replaceAll(/[^A-Za-z0-9_-]/gu, escape);
 }
 

@@ -85,7 +85,8 @@ export class NatsServer {
   /** Stops it in the middle of whatever it does: connections stay open, nothing moves. */
   async pause(): Promise<void> {
     this.#child?.kill("SIGSTOP");
-    while (await hasRunningThread(this.#child?.pid)) await new Promise((next) => setTimeout(next, 1));
+    while (await hasRunningThread(this.#child?.pid))
+      await new Promise((next) => setTimeout(next, 1));
   }
 
   resume(): void {
@@ -115,7 +116,14 @@ export class NatsServer {
   }
 
   async #run(): Promise<void> {
-    const args = ["-c", join(this.#directory, "nats.conf"), "-a", "127.0.0.1", "-p", String(this.#port)];
+    const args = [
+      "-c",
+      join(this.#directory, "nats.conf"),
+      "-a",
+      "127.0.0.1",
+      "-p",
+      String(this.#port),
+    ];
     const { NATS_SERVER: named = "", PATH = "" } = process.env;
     const program = named === "" ? "nats-server" : named;
     // Debian installs it in a folder that only the administrator has in the PATH.
@@ -125,12 +133,24 @@ export class NatsServer {
     killWithParent(child);
     const lines: string[] = [];
     const ready = Promise.withResolvers<void>();
-    const fail = (problem: string) => ready.reject(notStarted(`${problem}\n${lines.join("\n")}`, outputHint));
-    const timer = setTimeout(() => fail(`nats-server was not ready within ${readyWithinMs} ms.`), readyWithinMs);
-    child.once("error", (error) =>
-      ready.reject(notStarted(`The program ${program} cannot be started: ${error.message}.`, installHint, error)),
+    const fail = (problem: string) =>
+      ready.reject(notStarted(`${problem}\n${lines.join("\n")}`, outputHint));
+    const timer = setTimeout(
+      () => fail(`nats-server was not ready within ${readyWithinMs} ms.`),
+      readyWithinMs,
     );
-    child.once("close", (code, signal) => fail(`nats-server ended with ${signal ?? `exit code ${code}`}.`));
+    child.once("error", (error) =>
+      ready.reject(
+        notStarted(
+          `The program ${program} cannot be started: ${error.message}.`,
+          installHint,
+          error,
+        ),
+      ),
+    );
+    child.once("close", (code, signal) =>
+      fail(`nats-server ended with ${signal ?? `exit code ${code}`}.`),
+    );
     createInterface({ input: child.stderr }).on("line", (line) => {
       lines.push(line);
       if (lines.length > keptLines) lines.shift();
@@ -182,6 +202,8 @@ function notStarted(message: string, hint: string, cause?: unknown): QuorateErro
 /** On a busy machine, threads continue for a while after SIGSTOP. Always false on other systems than Linux. */
 async function hasRunningThread(pid: number | undefined): Promise<boolean> {
   const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
-  const states = threads.map((id) => readFile(`/proc/${pid}/task/${id}/status`, "utf8").catch(() => ""));
+  const states = threads.map((id) =>
+    readFile(`/proc/${pid}/task/${id}/status`, "utf8").catch(() => ""),
+  );
   return (await Promise.all(states)).some((status) => /^State:\s[RSD]/m.test(status));
 }

@@ -69,7 +69,10 @@ test("what was sent while the broker was away is not sent when it is back", asyn
 
 test("what was sent while a connection was being made is not sent when it stands", async () => {
   await using stage = await Stage.open();
-  const [n1, n2] = [await stage.start("n1"), await stage.start("n2", { timeouts: { pingMs: 600_000 } })];
+  const [n1, n2] = [
+    await stage.start("n1"),
+    await stage.start("n2", { timeouts: { pingMs: 600_000 } }),
+  ];
   await stage.untilDelivered(n1, n2);
   await stage.broker.pause();
   await eventually(() => expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1));
@@ -83,7 +86,11 @@ test("what was sent while a connection was being made is not sent when it stands
 
 test("while the broker sleeps, what is held stays bounded, drops are told, and all goes on when it wakes", async () => {
   await using stage = await Stage.open();
-  const limits = { maxMessageBytes: 262_144, appendQueueBytes: 1_048_576, controlInFlightBytes: 65_536 };
+  const limits = {
+    maxMessageBytes: 262_144,
+    appendQueueBytes: 1_048_576,
+    controlInFlightBytes: 65_536,
+  };
   const settings = { limits, timeouts: { pingMs: 600_000 } };
   const [n1, n2] = [await stage.start("n1", settings), await stage.start("n2", settings)];
   await stage.untilDelivered(n1, n2);
@@ -113,7 +120,9 @@ test("a message above the limit is dropped and told, the connection stays", asyn
   n1.transport.send(append("n1", "n2", 65_536));
   n1.transport.send(append("n1", "n2", 10));
   n1.transport.send(append("n1", "n2", 65_000));
-  await eventually(() => expect(n2.messages).toEqual([append("n1", "n2", 10), append("n1", "n2", 65_000)]));
+  await eventually(() =>
+    expect(n2.messages).toEqual([append("n1", "n2", 10), append("n1", "n2", 65_000)]),
+  );
   await eventually(() =>
     expect(eventsOf(n1, "messagesDropped")).toEqual([
       { type: "messagesDropped", peer: "n2", lane: "append", count: 1, reason: "tooLarge" },
@@ -139,7 +148,9 @@ test("a broker that comes back with too small a limit is not used until it is co
   await stage.broker.configure("max_payload: 65536");
   await stage.broker.restart();
   await eventually(() =>
-    expect(eventsOf(n1, "brokerUnreachable").at(-1)).toMatchObject({ code: "QUORATE_NATS_PAYLOAD_LIMIT" }),
+    expect(eventsOf(n1, "brokerUnreachable").at(-1)).toMatchObject({
+      code: "QUORATE_NATS_PAYLOAD_LIMIT",
+    }),
   );
   n1.transport.send(beat("n1", "n2", 1));
   await stage.broker.configure("");

@@ -110,9 +110,13 @@ test("a given connection whose broker carries less than a control message ends t
   onTestFinished(() => connection.close());
   const identity = { clusterId: "c-1", nodeId: "n1", incarnation: "i" };
   const transport = natsTransport({ connection, codec: plainCodec() });
-  await expect(transport.start({ identity, onMessage: () => {}, onEvent: () => {} })).rejects.toMatchObject({
+  await expect(
+    transport.start({ identity, onMessage: () => {}, onEvent: () => {} }),
+  ).rejects.toMatchObject({
     code: "QUORATE_NATS_PAYLOAD_LIMIT",
-    message: expect.stringContaining("at most 8192 bytes (max_payload), this server sends up to 16384"),
+    message: expect.stringContaining(
+      "at most 8192 bytes (max_payload), this server sends up to 16384",
+    ),
   });
   expect(connection.isClosed()).toBe(false);
 });

@@ -19,7 +19,8 @@ async function sendNoise({ nodeId }: TestServer, bytes: Uint8Array): Promise<voi
   await stranger.drain();
 }
 
-const openHandles = () => process.getActiveResourcesInfo().filter((kind) => kind.startsWith("TCP")).length;
+const openHandles = () =>
+  process.getActiveResourcesInfo().filter((kind) => kind.startsWith("TCP")).length;
 
 transportConformance(
   { describe, test },
@@ -54,5 +55,10 @@ async function sharedConnection(): Promise<TransportNetwork> {
 
 transportConformance(
   { describe, test },
-  { name: "transport-nats with a given connection", newNetwork: sharedConnection, sendNoise, openHandles },
+  {
+    name: "transport-nats with a given connection",
+    newNetwork: sharedConnection,
+    sendNoise,
+    openHandles,
+  },
 );

@@ -36,16 +36,36 @@ test("noise is reported with its subject and code, and nothing else happens", as
 
 test.each([
   ["a forged sender", "raft.c-1.n2.n3", beat("n1", "n2", 1), "c-1", "QUORATE_SENDER_FORGED"],
-  ["a message from the server itself", "raft.c-1.n2.n2", beat("n2", "n2", 1), "c-1", "QUORATE_SENDER_FORGED"],
-  ["a message for somebody else", "raft.c-1.n2.n1", beat("n1", "n3", 1), "c-1", "QUORATE_SENDER_FORGED"],
-  ["P56 a message of another cluster", "raft.c-1.n2.n1", beat("n1", "n2", 1), "c-2", "QUORATE_CLUSTER_MISMATCH"],
+  [
+    "a message from the server itself",
+    "raft.c-1.n2.n2",
+    beat("n2", "n2", 1),
+    "c-1",
+    "QUORATE_SENDER_FORGED",
+  ],
+  [
+    "a message for somebody else",
+    "raft.c-1.n2.n1",
+    beat("n1", "n3", 1),
+    "c-1",
+    "QUORATE_SENDER_FORGED",
+  ],
+  [
+    "P56 a message of another cluster",
+    "raft.c-1.n2.n1",
+    beat("n1", "n2", 1),
+    "c-2",
+    "QUORATE_CLUSTER_MISMATCH",
+  ],
 ])("%s is not delivered, and is reported", async (_what, subject, message, clusterId, code) => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   await using stranger = await strangerAt(stage);
   stranger.publish(subject, bytesOf(message, clusterId));
   await stranger.flush();
-  await eventually(() => expect(eventsOf(n2, "garbageReceived")).toMatchObject([{ from: subject, code }]));
+  await eventually(() =>
+    expect(eventsOf(n2, "garbageReceived")).toMatchObject([{ from: subject, code }]),
+  );
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
 });
@@ -77,7 +97,9 @@ test("a name is free for another store when its owner was silent for six seconds
 
 test("the list of names has an end", () => {
   const incarnations = new Incarnations();
-  const admitted = Array.from({ length: 2000 }, (_value, count) => incarnations.admit(`n${count}`, "a", 0));
+  const admitted = Array.from({ length: 2000 }, (_value, count) =>
+    incarnations.admit(`n${count}`, "a", 0),
+  );
   expect(admitted.filter(Boolean)).toHaveLength(1024);
 });
 
@@ -85,7 +107,8 @@ test("a flood of noise becomes few events", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   await using stranger = await strangerAt(stage);
-  for (let count = 0; count < 5000; count += 1) stranger.publish(`raft.c-1.n2.s${count}`, Uint8Array.of(1));
+  for (let count = 0; count < 5000; count += 1)
+    stranger.publish(`raft.c-1.n2.s${count}`, Uint8Array.of(1));
   await stranger.flush();
   await stage.untilDelivered(n1, n2);
   await eventually(() => expect(eventsOf(n2, "garbageReceived").length).toBeGreaterThan(0));
@@ -106,5 +129,7 @@ test("two clusters and two prefixes on one broker do not hear each other, whatev
   expect(foreign.flatMap(({ messages }) => messages)).toEqual([]);
   expect(foreign.flatMap((actor) => eventsOf(actor, "garbageReceived"))).toEqual([]);
   expect(home.flatMap((actor) => eventsOf(actor, "garbageReceived"))).toEqual([]);
-  expect(home.every((actor) => actor.messages.every((message) => message.to === actor.nodeId))).toBe(true);
+  expect(
+    home.every((actor) => actor.messages.every((message) => message.to === actor.nodeId)),
+  ).toBe(true);
 });

@@ -53,7 +53,11 @@ class FakeLink {
 function makeOutflow() {
   const link = new FakeLink();
   const dropped: string[] = [];
-  const outflow = new Outflow({ link, limits, onDropped: (...facts) => dropped.push(facts.join(" ")) });
+  const outflow = new Outflow({
+    link,
+    limits,
+    onDropped: (...facts) => dropped.push(facts.join(" ")),
+  });
   const send = (peer: string, lane: Lane, size: number) =>
     outflow.send(peer, lane, { subject: `${peer} ${lane} ${size}`, bytes: new Uint8Array(size) });
   return { link, dropped, outflow, send };
@@ -87,7 +91,13 @@ test("peers take turns in the window", async () => {
   for (const size of [90, 91, 92]) send("n2", "append", size);
   for (const size of [90, 91]) send("n3", "append", size);
   for (let count = 0; count < 6; count += 1) await link.answer();
-  expect(link.published).toEqual(["n2 append 90", "n2 append 91", "n3 append 90", "n2 append 92", "n3 append 91"]);
+  expect(link.published).toEqual([
+    "n2 append 90",
+    "n2 append 91",
+    "n3 append 90",
+    "n2 append 92",
+    "n3 append 91",
+  ]);
 });
 
 test("a message larger than the window goes alone", async () => {
@@ -139,7 +149,9 @@ test("a snapshot takes turns with the log, and has a bound of its own", async ()
   for (const size of [90, 91, 92]) send("n2", "snapshot", size);
   for (const size of [80, 81]) send("n2", "append", size);
   for (let count = 0; count < 4; count += 1) await link.answer();
-  expect(link.published).toEqual([90, 91, 80, 92, 81].map((size) => `n2 ${size < 85 ? "append" : "snapshot"} ${size}`));
+  expect(link.published).toEqual(
+    [90, 91, 80, 92, 81].map((size) => `n2 ${size < 85 ? "append" : "snapshot"} ${size}`),
+  );
   await link.answer();
   for (let count = 0; count < 5; count += 1) send("n2", "snapshot", 100);
   expect(dropped).toEqual(["n2 snapshot queueFull"]);

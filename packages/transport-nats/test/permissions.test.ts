@@ -9,7 +9,10 @@ import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
 /** The broker's configuration in the README, with its cluster's name replaced by the one of these tests. */
-const config = (/```hcl\n([^]*?)```/.exec(readme)?.[1] ?? "").replaceAll("raft.orders.", "raft.c-1.");
+const config = (/```hcl\n([^]*?)```/.exec(readme)?.[1] ?? "").replaceAll(
+  "raft.orders.",
+  "raft.c-1.",
+);
 
 function serversFor(stage: Stage, user: string): string {
   return `nats://${user}:secret-of-${user}@127.0.0.1:${stage.broker.port}`;
@@ -21,7 +24,10 @@ test("servers with the permissions of the README talk to each other", async () =
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
   await stage.untilDelivered(n1, n2);
   await stage.untilDelivered(n2, n1);
-  expect([...n1.events, ...n2.events].map(({ type }) => type)).toEqual(["brokerConnected", "brokerConnected"]);
+  expect([...n1.events, ...n2.events].map(({ type }) => type)).toEqual([
+    "brokerConnected",
+    "brokerConnected",
+  ]);
 });
 
 test("the broker discards what a server publishes as somebody else, and tells who tries", async () => {
@@ -31,7 +37,10 @@ test("the broker discards what a server publishes as somebody else, and tells wh
   const pretender = await connect({ servers: stage.broker.url, user: "n3", pass: "secret-of-n3" });
   onTestFinished(() => pretender.close());
   const message = beat("n1", "n2", 1);
-  pretender.publish("raft.c-1.n2.n1", plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }));
+  pretender.publish(
+    "raft.c-1.n2.n1",
+    plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }),
+  );
   await pretender.flush();
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
@@ -66,7 +75,9 @@ test("a login that is refused after a restart is told once, and tried again unti
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
   await stage.broker.configure(config.replaceAll("secret-of-", "other-secret-of-"));
   await stage.broker.restart();
-  await eventually(() => expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_NATS_REFUSED" }]));
+  await eventually(() =>
+    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_NATS_REFUSED" }]),
+  );
   await stage.broker.configure(config);
   await stage.broker.restart();
   await stage.untilDelivered(n1, n2);
@@ -81,7 +92,11 @@ test("what a server may not publish is told with the peer it was for", async () 
   n1.transport.send(beat("n1", "n2", 1));
   await eventually(() =>
     expect(eventsOf(n1, "peerUnreachable")).toMatchObject([
-      { peer: "n2", code: "QUORATE_NATS_REFUSED", detail: expect.stringContaining("raft.c-1.n2.n1") },
+      {
+        peer: "n2",
+        code: "QUORATE_NATS_REFUSED",
+        detail: expect.stringContaining("raft.c-1.n2.n1"),
+      },
     ]),
   );
 });

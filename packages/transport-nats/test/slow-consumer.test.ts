@@ -45,7 +45,9 @@ test("a server that stops reading is cut off by the broker, and is heard again w
     n1.transport.send(beat("n1", "n2", 2));
     expect(lines.some(({ round }) => round === 2)).toBe(true);
   });
-  await eventually(() => expect(typesHeard().filter((type) => type === "brokerConnected")).toHaveLength(2));
+  await eventually(() =>
+    expect(typesHeard().filter((type) => type === "brokerConnected")).toHaveLength(2),
+  );
   expect(eventsOf(n1, "brokerDisconnected")).toEqual([]);
   expect(eventsOf(n3, "brokerDisconnected")).toEqual([]);
 });

@@ -2,7 +2,12 @@
 
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { type NatsTransport, natsTransport, type NatsTransportOptions, type OwnConnection } from "../src/index.ts";
+import {
+  type NatsTransport,
+  natsTransport,
+  type NatsTransportOptions,
+  type OwnConnection,
+} from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
 import { eventually } from "./eventually.ts";
 
@@ -38,7 +43,12 @@ export class Stage {
   }
 
   make(settings: Settings = {}): NatsTransport {
-    const transport = natsTransport({ servers: this.broker.url, codec: plainCodec(), ...quick, ...settings });
+    const transport = natsTransport({
+      servers: this.broker.url,
+      codec: plainCodec(),
+      ...quick,
+      ...settings,
+    });
     this.#transports.push(transport);
     return transport;
   }
@@ -68,7 +78,8 @@ export class Stage {
     await eventually(() => {
       this.#round += 1;
       from.transport.send(beat(from.nodeId, to.nodeId, this.#round));
-      if (!roundsOf(to).some((round) => round >= first)) throw new Error(`nothing from ${from.nodeId} at ${to.nodeId}`);
+      if (!roundsOf(to).some((round) => round >= first))
+        throw new Error(`nothing from ${from.nodeId} at ${to.nodeId}`);
     });
   }
 
@@ -86,7 +97,12 @@ export function beat(from: string, to: string, round = 1): Message {
 
 /** A message on the append lane that carries this many bytes. */
 export function append(from: string, to: string, dataBytes: number): Message {
-  const entry = { index: 1, term: 1, kind: "command", data: new Uint8Array(dataBytes).fill(7) } as const;
+  const entry = {
+    index: 1,
+    term: 1,
+    kind: "command",
+    data: new Uint8Array(dataBytes).fill(7),
+  } as const;
   return {
     type: "appendRequest",
     from,
@@ -101,7 +117,9 @@ export function append(from: string, to: string, dataBytes: number): Message {
 
 /** Rounds of the heartbeats that arrived, in order of arrival. */
 export function roundsOf(actor: Actor): readonly number[] {
-  return actor.messages.flatMap((message) => (message.type === "heartbeatRequest" ? [message.round] : []));
+  return actor.messages.flatMap((message) =>
+    message.type === "heartbeatRequest" ? [message.round] : [],
+  );
 }
 
 /** The rounds that are not markers. */
@@ -114,5 +132,7 @@ export function eventsOf<Type extends TransportEvent["type"]>(
   actor: Actor,
   type: Type,
 ): readonly Extract<TransportEvent, { type: Type }>[] {
-  return actor.events.filter((event): event is Extract<TransportEvent, { type: Type }> => event.type === type);
+  return actor.events.filter(
+    (event): event is Extract<TransportEvent, { type: Type }> => event.type === type,
+  );
 }

@@ -43,12 +43,16 @@ test.each([
   { prefix: "raft", clusterId: "c", nodeId: "" },
   { prefix: "raft", clusterId: "c", nodeId: "n".repeat(2000) },
 ])("refuses %j", (facts) => {
-  expect(() => new Subjects(facts)).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
+  expect(() => new Subjects(facts)).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
+  );
 });
 
 test("reads addresses and logins, and keeps the login out of the address", () => {
   expect(readOwnConnection({ servers: "broker" })).toStrictEqual({ servers: ["broker:4222"] });
-  expect(readOwnConnection({ servers: ["nats://u%40x:p@a:1", "nats://u%40x:p@[::1]:2"] })).toStrictEqual({
+  expect(
+    readOwnConnection({ servers: ["nats://u%40x:p@a:1", "nats://u%40x:p@[::1]:2"] }),
+  ).toStrictEqual({
     servers: ["a:1", "[::1]:2"],
     user: "u@x",
     pass: "p",

@@ -23,18 +23,21 @@ async function isListening(port: number): Promise<boolean> {
   }
 }
 
-test.each(["running", "paused"])("a broker that is %s is gone when its parent was killed", async (state) => {
-  const script = new URL("./fixtures/start-broker.ts", import.meta.url).pathname;
-  const parent = spawn(process.execPath, ["--conditions=quorate-source", script, state], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  onTestFinished(() => void parent.kill("SIGKILL"));
-  const [line] = await once(createInterface({ input: parent.stdout }), "line");
-  const port = Number(line);
-  expect(await isListening(port)).toBe(true);
-  parent.kill("SIGKILL");
-  await eventually(async () => expect(await isListening(port)).toBe(false));
-});
+test.each(["running", "paused"])(
+  "a broker that is %s is gone when its parent was killed",
+  async (state) => {
+    const script = new URL("./fixtures/start-broker.ts", import.meta.url).pathname;
+    const parent = spawn(process.execPath, ["--conditions=quorate-source", script, state], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    onTestFinished(() => void parent.kill("SIGKILL"));
+    const [line] = await once(createInterface({ input: parent.stdout }), "line");
+    const port = Number(line);
+    expect(await isListening(port)).toBe(true);
+    parent.kill("SIGKILL");
+    await eventually(async () => expect(await isListening(port)).toBe(false));
+  },
+);
 
 test("a broker whose program is missing rejects with instructions to install it", async () => {
   vi.stubEnv("NATS_SERVER", "/nowhere/nats-server");

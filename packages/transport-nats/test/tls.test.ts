@@ -46,7 +46,10 @@ test("servers reach a broker by TLS, are known by their certificates, and cannot
   const pretender = await connect({ servers: `localhost:${stage.broker.port}`, tls: tlsOf("n3") });
   onTestFinished(() => pretender.close());
   const message = beat("n1", "n2", 1);
-  pretender.publish("raft.c-1.n2.n1", plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }));
+  pretender.publish(
+    "raft.c-1.n2.n1",
+    plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }),
+  );
   await pretender.flush();
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
@@ -55,7 +58,10 @@ test("servers reach a broker by TLS, are known by their certificates, and cannot
 test("a server without a certificate, or with one of another authority, does not get in", async () => {
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;
-  const stranger = new Authority("Another authority").issue({ name: "n1", dnsNames: ["localhost"] });
+  const stranger = new Authority("Another authority").issue({
+    name: "n1",
+    dnsNames: ["localhost"],
+  });
   const settings = { servers, timeouts: { startMs: 500, connectMs: 500, pingMs: 200 } };
   const without = stage.prepare("n1", { ...settings, tls: { ca } });
   const foreign = stage.prepare("n2", { ...settings, tls: { ca, ...stranger } });
@@ -69,7 +75,11 @@ test("a broker whose certificate is of another authority is not trusted", async 
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;
   const { pem: other } = new Authority("Another authority");
-  const n1 = stage.prepare("n1", { servers, tls: { ...tlsOf("n1"), ca: other }, timeouts: { startMs: 1000 } });
+  const n1 = stage.prepare("n1", {
+    servers,
+    tls: { ...tlsOf("n1"), ca: other },
+    timeouts: { startMs: 1000 },
+  });
   await n1.start();
   expect(n1.transport.isConnected).toBe(false);
   expect(eventsOf(n1, "brokerUnreachable")[0]?.detail).toMatch(/certificate|CERT|SIGNATURE/);

@@ -43,7 +43,13 @@ export class AcceptedConnection {
       if (type === "message") this.#onMessage(context.settings.codec.decode(payload));
     });
     const onOverdue = (what: Overdue): void => this.#onOverdue(what);
-    this.#liveness = new Liveness({ clock, timeouts, reader: this.#reader, onCheck: () => {}, onOverdue });
+    this.#liveness = new Liveness({
+      clock,
+      timeouts,
+      reader: this.#reader,
+      onCheck: () => {},
+      onOverdue,
+    });
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     // An error is always followed by `close`, and what to do about both is the same.
     socket.on("error", () => {});
@@ -110,8 +116,10 @@ export class AcceptedConnection {
   #findForgery({ message, clusterId, incarnation, groupId }: Envelope): string | undefined {
     const { identity } = this.#context;
     const hello = this.#hello;
-    if (message.from !== hello?.nodeId) return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
-    if (message.to !== identity.nodeId) return `a message to ${message.to}, but this is ${identity.nodeId}`;
+    if (message.from !== hello?.nodeId)
+      return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
+    if (message.to !== identity.nodeId)
+      return `a message to ${message.to}, but this is ${identity.nodeId}`;
     if (clusterId !== identity.clusterId) return `a message of cluster ${clusterId}`;
     if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
     return groupId === 0 ? undefined : `a message of group ${groupId}`;
@@ -146,7 +154,8 @@ export class AcceptedConnection {
 
   #refuseGarbage(failure: Failure): void {
     if (this.#isEnded) return;
-    const from = this.#hello === undefined ? this.#remote : `${this.#hello.nodeId} (${this.#remote})`;
+    const from =
+      this.#hello === undefined ? this.#remote : `${this.#hello.nodeId} (${this.#remote})`;
     this.refuse(failure);
     this.#context.emit({ type: "garbageReceived", from: printable(from), ...failure });
   }
@@ -155,7 +164,13 @@ export class AcceptedConnection {
     const isCutOff = !this.#isEnded && !this.isIdentified && this.#hasReceived;
     this.#stop();
     const detail = "it ended in the middle of the handshake";
-    if (isCutOff) this.#context.emit({ type: "garbageReceived", from: this.#remote, code: codes.garbage, detail });
+    if (isCutOff)
+      this.#context.emit({
+        type: "garbageReceived",
+        from: this.#remote,
+        code: codes.garbage,
+        detail,
+      });
   }
 
   #stop(): void {
@@ -169,5 +184,8 @@ export class AcceptedConnection {
 
 /** Describes the other end of a socket. */
 export function remoteOf(socket: Socket): string {
-  return describeAddress({ host: socket.remoteAddress ?? "an unknown address", port: socket.remotePort ?? 0 });
+  return describeAddress({
+    host: socket.remoteAddress ?? "an unknown address",
+    port: socket.remotePort ?? 0,
+  });
 }

@@ -21,8 +21,10 @@ type Owner = Pick<Context, "identity" | "settings" | "emit">;
 export class Certificates {
   readonly files: CertificateFiles;
   /** The open connections. `onUntrusted` is called if a certificate has expired or its authority is no longer trusted. */
-  readonly watched: Map<Socket, { readonly nodeId: string; readonly onUntrusted: (failure: Failure) => void }> =
-    new Map();
+  readonly watched: Map<
+    Socket,
+    { readonly nodeId: string; readonly onUntrusted: (failure: Failure) => void }
+  > = new Map();
   readonly #owner: Owner;
   readonly #trust: PeerTrust;
   #credentials: Credentials | undefined;
@@ -71,7 +73,8 @@ export class Certificates {
 
   /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
   refusalOf(socket: Socket, nodeId: string): Failure | undefined {
-    if (!(socket instanceof TLSSocket)) return { code: codes.certificateRefused, detail: "it is not encrypted" };
+    if (!(socket instanceof TLSSocket))
+      return { code: codes.certificateRefused, detail: "it is not encrypted" };
     const reason = this.#trust.refusalOf(socket);
     if (reason !== undefined) return { code: codes.certificateRefused, detail: printable(reason) };
     const { clusterId } = this.#owner.identity;

@@ -57,7 +57,11 @@ export class DialledConnection {
   #isFull = false;
 
   /** @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain text. */
-  constructor(context: Context, route: Route & { readonly address: TcpAddress }, events: DialEvents) {
+  constructor(
+    context: Context,
+    route: Route & { readonly address: TcpAddress },
+    events: DialEvents,
+  ) {
     const { certificates, closings, settings } = context;
     const { host, port } = route.address;
     if (certificates === undefined) checkPlainText(route.address, settings.insecure);
@@ -66,10 +70,13 @@ export class DialledConnection {
     this.#events = events;
     this.#name = `${route.peer} at ${describeAddress(route.address)}`;
     this.#attempt = `dialled ${describeAddress(route.address)} expecting ${route.peer}`;
-    this.#reader = new FrameReader({ welcome: maxHandshakeBytes, refusal: maxHandshakeBytes }, (type, payload) => {
-      if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
-      if (type === "welcome") this.#onWelcome(readWelcome(payload));
-    });
+    this.#reader = new FrameReader(
+      { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes },
+      (type, payload) => {
+        if (type === "refusal") this.#end(this.#describeRefusal(readRefusal(payload)));
+        if (type === "welcome") this.#onWelcome(readWelcome(payload));
+      },
+    );
     const socket = certificates?.dial(route.address) ?? connect({ host, port, noDelay: true });
     this.#socket = socket;
     const closing = new Promise<void>((resolve) => socket.once("close", () => resolve()));
@@ -86,7 +93,8 @@ export class DialledConnection {
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("drain", () => this.#onDrain());
     socket.on("error", (error) => this.#lose(describeSocketError(error)));
-    for (const event of ["end", "close"]) socket.on(event, () => this.#lose(" closed the connection"));
+    for (const event of ["end", "close"])
+      socket.on(event, () => this.#lose(" closed the connection"));
   }
 
   /** Whether the handshake is complete and the socket has room. */
@@ -116,7 +124,14 @@ export class DialledConnection {
     if (untrusted !== undefined) return this.#onUntrusted(untrusted);
     this.#state = "greeting";
     const codec = { name: settings.codec.name, version: settings.codec.version };
-    const hello = { ...identity, expects: peer, lane, versions: [protocolVersion], codec, ...(term > 0 && { term }) };
+    const hello = {
+      ...identity,
+      expects: peer,
+      lane,
+      versions: [protocolVersion],
+      codec,
+      ...(term > 0 && { term }),
+    };
     try {
       this.#socket.write(handshakeFrame("hello", hello));
     } catch (error) {
@@ -160,12 +175,19 @@ export class DialledConnection {
       const detail = `${this.#name} chose protocol ${welcome.version}, but this server offered ${protocolVersion}`;
       return { code: codes.versionMismatch, detail };
     }
-    if (welcome.clusterId !== this.#context.identity.clusterId) return this.#otherCluster(welcome.clusterId);
+    if (welcome.clusterId !== this.#context.identity.clusterId)
+      return this.#otherCluster(welcome.clusterId);
     if (welcome.nodeId !== this.#route.peer) return this.#otherNode(welcome.nodeId);
     return findDuplicate(this.#context, welcome);
   }
 
-  #describeRefusal({ code, clusterId, nodeId, configurationIndex, detail: reason }: Refusal): Failure {
+  #describeRefusal({
+    code,
+    clusterId,
+    nodeId,
+    configurationIndex,
+    detail: reason,
+  }: Refusal): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterId);
     if (code === codes.peerMismatch) return this.#otherNode(nodeId);
     const detail = `${this.#name} refuses this server: ${reason}`;
@@ -181,7 +203,10 @@ export class DialledConnection {
 
   #otherNode(nodeId: string): Failure {
     const self = nodeId === this.#context.identity.nodeId ? ", this server itself," : "";
-    return { code: codes.peerMismatch, detail: `${this.#attempt}, but ${printable(nodeId)}${self} answered` };
+    return {
+      code: codes.peerMismatch,
+      detail: `${this.#attempt}, but ${printable(nodeId)}${self} answered`,
+    };
   }
 
   #onUntrusted({ code, detail }: Failure): void {
@@ -190,7 +215,10 @@ export class DialledConnection {
 
   #onOverdue(what: Overdue): void {
     const { handshakeMs, frameMs, idleMs } = this.#context.settings.timeouts;
-    const missing = this.#state === "greeting" ? "it accepted the connection but did not answer" : "no connection";
+    const missing =
+      this.#state === "greeting"
+        ? "it accepted the connection but did not answer"
+        : "no connection";
     const problems = {
       handshake: ` timed out: ${missing} within ${handshakeMs} ms`,
       frame: ` sent a frame that was not complete after ${frameMs} ms`,

@@ -84,7 +84,10 @@ export class LaneLink {
     const { peer, lane } = this.#route;
     const address = this.#context.directory.lookUp(peer);
     if (address === undefined)
-      return this.#retryLater({ code: codes.unknownPeer, detail: `no address is known for ${peer}` });
+      return this.#retryLater({
+        code: codes.unknownPeer,
+        detail: `no address is known for ${peer}`,
+      });
     const target = { peer, lane, address };
     this.#connection = new DialledConnection(this.#context, target, {
       onOpen: () => this.#owner.onOpen(),

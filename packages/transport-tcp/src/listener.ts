@@ -27,7 +27,9 @@ export class Listener {
     this.#server = context.certificates?.createServer() ?? createServer({ noDelay: true });
     this.#server.on("connection", (socket) => this.#onConnection(socket));
     this.#server.on("secureConnection", (socket: Socket) => this.#onReadable(socket));
-    this.#server.on("tlsClientError", (error: Error, socket: Socket) => this.#onTlsError(socket, error));
+    this.#server.on("tlsClientError", (error: Error, socket: Socket) =>
+      this.#onTlsError(socket, error),
+    );
   }
 
   /** Resolves with the address in use; rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. */
@@ -37,7 +39,10 @@ export class Listener {
       this.#server.on("error", (error) => reject(listenError(error, { host, port }, "listen")));
       this.#server.listen({ host, port, exclusive: true }, () => {
         const address = this.#server.address();
-        resolve({ host, port: typeof address === "object" && address !== null ? address.port : port });
+        resolve({
+          host,
+          port: typeof address === "object" && address !== null ? address.port : port,
+        });
       });
     });
   }
@@ -76,7 +81,14 @@ export class Listener {
     const peer = printable(hello.nodeId);
     const term = code === codes.unknownPeer ? hello.term : undefined;
     if (!this.#refusals.isNew(peer, failure, term)) return;
-    this.#context.emit({ type: "peerRefused", peer, from, code, detail, ...(term !== undefined && { term }) });
+    this.#context.emit({
+      type: "peerRefused",
+      peer,
+      from,
+      code,
+      detail,
+      ...(term !== undefined && { term }),
+    });
   }
 
   #refusalOf(hello: Hello): Failure | undefined {
@@ -84,15 +96,25 @@ export class Listener {
     const { clusterId, nodeId } = identity;
     const peer = hello.nodeId;
     if (chooseVersion(hello.versions) === undefined) {
-      return { code: codes.versionMismatch, detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1` };
+      return {
+        code: codes.versionMismatch,
+        detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1`,
+      };
     }
     if (hello.clusterId !== clusterId) {
-      return { code: codes.clusterMismatch, detail: `${peer} is in cluster ${hello.clusterId}, not ${clusterId}` };
+      return {
+        code: codes.clusterMismatch,
+        detail: `${peer} is in cluster ${hello.clusterId}, not ${clusterId}`,
+      };
     }
     if (hello.expects !== nodeId) {
-      return { code: codes.peerMismatch, detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}` };
+      return {
+        code: codes.peerMismatch,
+        detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
+      };
     }
-    if (peer === nodeId) return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
+    if (peer === nodeId)
+      return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
     if (!directory.isKnown(peer)) return this.#unknown(peer);
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
@@ -108,7 +130,11 @@ export class Listener {
     const configurationIndex = this.#context.directory.removalIndex(nodeId);
     if (configurationIndex === undefined) return { code: codes.unknownPeer, detail };
     // With the index in the text, a refusal because of another configuration is reported as a new one.
-    return { code: codes.unknownPeer, detail: `${detail} as of index ${configurationIndex}`, configurationIndex };
+    return {
+      code: codes.unknownPeer,
+      detail: `${detail} as of index ${configurationIndex}`,
+      configurationIndex,
+    };
   }
 
   #onConnection(socket: Socket): void {
@@ -142,7 +168,12 @@ export class Listener {
     const detail = isLate
       ? "no complete TLS handshake in time"
       : `not the beginning of a TLS 1.3 connection (${reason})`;
-    this.#context.emit({ type: "garbageReceived", from: remoteOf(accepted), code: codes.garbage, detail });
+    this.#context.emit({
+      type: "garbageReceived",
+      from: remoteOf(accepted),
+      code: codes.garbage,
+      detail,
+    });
   }
 
   /** At the limit, closes a connection without a handshake, so that idle connections cannot block peers. */
@@ -159,7 +190,10 @@ export class Listener {
 }
 
 /** Detects two stores with the same id, by the open connections of that peer. The second may be a copy or a mistake. */
-export function findDuplicate({ admitted }: Context, { nodeId, incarnation }: TransportIdentity): Failure | undefined {
+export function findDuplicate(
+  { admitted }: Context,
+  { nodeId, incarnation }: TransportIdentity,
+): Failure | undefined {
   const live = [...admitted.values()].find((hello) => hello.nodeId === nodeId)?.incarnation;
   if (live === undefined || live === incarnation) return undefined;
   const detail = `two servers have the name ${nodeId}: incarnations ${live} and ${printable(incarnation)}`;
@@ -185,7 +219,8 @@ export class RefusalLog {
     this.#reported.delete(peer);
     this.#reported.set(peer, reason);
     const [oldest] = this.#reported.keys();
-    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined) this.#reported.delete(oldest);
+    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined)
+      this.#reported.delete(oldest);
     return true;
   }
 

@@ -2,7 +2,14 @@
 
 import { isIP } from "node:net";
 import { type Address, describeAddress } from "@quorate/connection";
-import { type Clock, type Codec, type Lane, QuorateError, type Random, systemClock } from "@quorate/contracts";
+import {
+  type Clock,
+  type Codec,
+  type Lane,
+  QuorateError,
+  type Random,
+  systemClock,
+} from "@quorate/contracts";
 import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { codes } from "./handshake.ts";
@@ -15,7 +22,9 @@ export type TcpAddress = Address;
  * address are refused. An address for the server itself is ignored. After `setPeers`, this option is used only for peers that have
  * no address there.
  */
-export type TcpPeers = Readonly<Record<string, TcpAddress>> | ((nodeId: string) => TcpAddress | undefined);
+export type TcpPeers =
+  | Readonly<Record<string, TcpAddress>>
+  | ((nodeId: string) => TcpAddress | undefined);
 
 /** Bounds of what the transport holds. */
 export type TcpLimits = {
@@ -115,13 +124,22 @@ const transportOptions = object<TcpTransportOptions>({
 /** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
 export function readOptions(options: TcpTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
-  const { listen, peers, codec, insecure = false, clock = systemClock, random = Math.random } = options;
+  const {
+    listen,
+    peers,
+    codec,
+    insecure = false,
+    clock = systemClock,
+    random = Math.random,
+  } = options;
   const fixedPeers = typeof peers === "function" ? {} : peers;
   checkAddress("listen", listen, 0);
-  for (const [peer, address] of Object.entries(fixedPeers)) checkAddress(`peers.${peer}`, address, 1);
+  for (const [peer, address] of Object.entries(fixedPeers))
+    checkAddress(`peers.${peer}`, address, 1);
   const limits = readLimits(options.limits);
   const timeouts = readTimeouts(options.timeouts);
-  if (options.tls !== undefined && insecure) throw invalid("insecure has no meaning together with tls.");
+  if (options.tls !== undefined && insecure)
+    throw invalid("insecure has no meaning together with tls.");
   const tls = options.tls && readTls(options.tls);
   if (tls === undefined)
     for (const address of [listen, ...Object.values(fixedPeers)]) checkPlainText(address, insecure);
@@ -136,7 +154,9 @@ export function maxBytesOn(lane: Lane, { limits }: Settings): number {
 
 /** Parses `HOST:PORT`, or `[HOST]:PORT` for IPv6. Returns undefined if it is not a valid address. */
 export function parseAddress(text: string): TcpAddress | undefined {
-  const parts = /^(?:\[(?<bracketed>[^\]\s]+)\]|(?<plain>[^:\s[\]]+)):(?<port>\d{1,5})$/.exec(text)?.groups;
+  const parts = /^(?:\[(?<bracketed>[^\]\s]+)\]|(?<plain>[^:\s[\]]+)):(?<port>\d{1,5})$/.exec(
+    text,
+  )?.groups;
   const host = parts?.["bracketed"] ?? parts?.["plain"];
   const port = Number(parts?.["port"]);
   return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
@@ -145,7 +165,8 @@ export function parseAddress(text: string): TcpAddress | undefined {
 /** @throws QuorateError `QUORATE_TLS_REQUIRED` unless the address never leaves the machine or plain text is allowed. */
 export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean): void {
   const { host } = address;
-  const isLoopback = host === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."));
+  const isLoopback =
+    host === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."));
   if (isAllowedAnywhere || isLoopback) return;
   throw new QuorateError({
     code: codes.tlsRequired,
@@ -157,7 +178,11 @@ export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean):
 function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {
   const { reloadMs = 5000, expiryWarningDays = 14, wallClock = Date.now } = given;
   check(wholeNumber({ from: 100, to: 3_600_000 }), { name: "tls.reloadMs", value: reloadMs, hint });
-  check(wholeNumber({ from: 0, to: 365 }), { name: "tls.expiryWarningDays", value: expiryWarningDays, hint });
+  check(wholeNumber({ from: 0, to: 365 }), {
+    name: "tls.expiryWarningDays",
+    value: expiryWarningDays,
+    hint,
+  });
   check(callback, { name: "tls.wallClock", value: wallClock, hint });
   return { ca, cert, key, reloadMs, expiryWarningDays, wallClock };
 }
@@ -189,8 +214,13 @@ function readBackoff(given: TcpBackoff = {}): Required<TcpBackoff> {
 }
 
 function checkAddress(name: string, address: TcpAddress | undefined, firstPort: number): void {
-  if (typeof address?.host !== "string" || address.host === "") throw invalid(`${name} needs a host.`);
-  check(wholeNumber({ from: firstPort, to: 65_535 }), { name: `${name}.port`, value: address.port, hint });
+  if (typeof address?.host !== "string" || address.host === "")
+    throw invalid(`${name} needs a host.`);
+  check(wholeNumber({ from: firstPort, to: 65_535 }), {
+    name: `${name}.port`,
+    value: address.port,
+    hint,
+  });
 }
 
 function invalid(message: string): QuorateError {

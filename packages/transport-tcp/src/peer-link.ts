@@ -26,7 +26,11 @@ export class PeerLink {
     this.#context = context;
     this.#peer = peer;
     this.#drops = new Reports(context.settings.clock);
-    this.#lanes = { control: this.#link("control"), append: this.#link("append"), snapshot: this.#link("snapshot") };
+    this.#lanes = {
+      control: this.#link("control"),
+      append: this.#link("append"),
+      snapshot: this.#link("snapshot"),
+    };
   }
 
   /** Bytes that wait to be written on all lanes. */
@@ -64,7 +68,8 @@ export class PeerLink {
 
   /** Closes the link because the peer was removed or its address changed. */
   retire(failure: Failure): void {
-    if (this.#isConnected) this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
+    if (this.#isConnected)
+      this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
     this.close();
   }
 
@@ -86,7 +91,9 @@ export class PeerLink {
     const { directory, settings } = this.#context;
     const route = { peer: this.#peer, lane };
     return new LaneLink(this.#context, route, {
-      isWanted: () => directory.standing.includes(this.#peer) || settings.clock.now() - this.#lastSentMs < interestMs,
+      isWanted: () =>
+        directory.standing.includes(this.#peer) ||
+        settings.clock.now() - this.#lastSentMs < interestMs,
       onOpen: () => this.#onOpen(lane),
       onFailure: (failure) => this.#onFailure(lane, failure),
     });

@@ -18,7 +18,13 @@ import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
 import { codes, type Hello } from "./handshake.ts";
 import { Listener } from "./listener.ts";
-import { parseAddress, readOptions, type Settings, type TcpAddress, type TcpTransportOptions } from "./options.ts";
+import {
+  parseAddress,
+  readOptions,
+  type Settings,
+  type TcpAddress,
+  type TcpTransportOptions,
+} from "./options.ts";
 import { PeerLink } from "./peer-link.ts";
 
 /** A transport over TCP. `await using` closes it. */
@@ -124,10 +130,16 @@ class RunningTransport implements TcpTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#context !== undefined || this.#closing !== undefined) throw notStartable("tcpTransport");
+    if (this.#context !== undefined || this.#closing !== undefined)
+      throw notStartable("tcpTransport");
     const { identity } = receiver;
     // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
-    const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec, term: Number.MAX_SAFE_INTEGER };
+    const longest = {
+      lane: "snapshot",
+      versions: [1],
+      codec: this.#settings.codec,
+      term: Number.MAX_SAFE_INTEGER,
+    };
     handshakeFrame("hello", { ...identity, expects: identity.nodeId, ...longest });
     const context = this.#makeContext(receiver);
     this.#context = context;
@@ -142,22 +154,30 @@ class RunningTransport implements TcpTransport {
   setPeers(peers: PeerDirectory, configurationIndex?: number): void {
     if (this.#closing !== undefined) return;
     const links = this.#context?.links;
-    const places = [...(links?.keys() ?? [])].map((peer) => [peer, this.#directory.whereabouts(peer)] as const);
+    const places = [...(links?.keys() ?? [])].map(
+      (peer) => [peer, this.#directory.whereabouts(peer)] as const,
+    );
     this.#directory.replace(peers, configurationIndex);
     for (const [peer, place] of places) {
       const next = this.#directory.whereabouts(peer);
       if (next === place) continue;
       const link = links?.get(peer);
       links?.delete(peer);
-      if (next === undefined) link?.retire({ code: codes.unknownPeer, detail: `${peer} is no longer a peer` });
-      else link?.retire({ code: codes.unreachable, detail: `${peer} has the address ${printable(next)} now` });
+      if (next === undefined)
+        link?.retire({ code: codes.unknownPeer, detail: `${peer} is no longer a peer` });
+      else
+        link?.retire({
+          code: codes.unreachable,
+          detail: `${peer} has the address ${printable(next)} now`,
+        });
     }
     this.#listener?.disconnectUnknownPeers();
     if (this.#address !== undefined) this.#dialStanding();
   }
 
   send(message: Message): void {
-    if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined) return;
+    if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined)
+      return;
     this.#context.term = Math.max(this.#context.term, message.term);
     if (this.#directory.isAllowed(message.to)) this.#link(message.to)?.send(message);
   }
@@ -199,7 +219,8 @@ class RunningTransport implements TcpTransport {
 
   async #listen(context: Context, listener: Listener): Promise<TcpAddress> {
     if (this.#settings.insecure) {
-      const detail = "plain TCP between the servers: any device in that network can read and change the data";
+      const detail =
+        "plain TCP between the servers: any device in that network can read and change the data";
       context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();

@@ -4,7 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type CertificateAndKey, Authority as Signer } from "@quorate/certificates";
-import { certificateIdentity, type CertificateUse, type TlsFiles } from "@quorate/connection/certificates";
+import {
+  certificateIdentity,
+  type CertificateUse,
+  type TlsFiles,
+} from "@quorate/connection/certificates";
 
 /** What a certificate says. */
 export type Wish = {
@@ -35,7 +39,11 @@ export class Authority {
 
   /** Certificate and key of a server. */
   issue({ nodeId = "n1", clusterId = "c-1", ...wish }: Wish = {}): CertificateAndKey {
-    return this.#signer.issue({ name: nodeId, uris: [certificateIdentity({ clusterId, nodeId })], ...wish });
+    return this.#signer.issue({
+      name: nodeId,
+      uris: [certificateIdentity({ clusterId, nodeId })],
+      ...wish,
+    });
   }
 }
 

@@ -64,6 +64,7 @@ transportConformance(
     name: "transport-tcp with TLS",
     sendNoise,
     openHandles,
-    newNetwork: () => networkOf((nodeId) => ({ tls: files.get(nodeId)?.paths ?? { ca: "", cert: "", key: "" } })),
+    newNetwork: () =>
+      networkOf((nodeId) => ({ tls: files.get(nodeId)?.paths ?? { ca: "", cert: "", key: "" } })),
   },
 );

@@ -8,7 +8,16 @@ import { afterAll, describe, expect, test, vi } from "vitest";
 import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection";
 import { Authority, Files } from "./authority.ts";
 import { type Cut, Cutter, type Scissors } from "./cutter.ts";
-import { type Actor, addressOf, append, beat, chunk, eventOf, type Message, Stage } from "./stage.ts";
+import {
+  type Actor,
+  addressOf,
+  append,
+  beat,
+  chunk,
+  eventOf,
+  type Message,
+  Stage,
+} from "./stage.ts";
 
 const authority = new Authority();
 const files = new Map(
@@ -31,15 +40,24 @@ const messages = messagesOf("n1");
 const codec = plainCodec();
 const identityOf = (nodeId: string) => ({ clusterId: "c-1", nodeId, incarnation: `${nodeId}-i` });
 
-const helloOn = (lane: Lane) => ({ ...identityOf("n1"), expects: "n2", lane, versions: [1], codec });
+const helloOn = (lane: Lane) => ({
+  ...identityOf("n1"),
+  expects: "n2",
+  lane,
+  versions: [1],
+  codec,
+});
 
 /** The length of each frame, as the servers of this file write them. */
 const sizes = {
   hello: (lane: Lane) => handshakeFrame("hello", helloOn(lane)).length,
   /** Of a server that has sent a message before. */
-  laterHello: (lane: Lane) => handshakeFrame("hello", { ...helloOn(lane), term: messages[lane].term }).length,
+  laterHello: (lane: Lane) =>
+    handshakeFrame("hello", { ...helloOn(lane), term: messages[lane].term }).length,
   message: (lane: Lane) =>
-    headerBytes + codec.encode({ clusterId: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] }).length,
+    headerBytes +
+    codec.encode({ clusterId: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
+      .length,
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   refusal: refusalFrame({
     code: "QUORATE_PEER_UNKNOWN",
@@ -57,7 +75,11 @@ const deadline = { timeout: 500_000, interval: 5 };
 /** n2, which dials nobody, behind a wire through which others dial it, and dial again at once. */
 async function wired(
   stage: Stage,
-  settings: { readonly isEncrypted?: boolean; readonly isStrange?: boolean; readonly keepAliveMs?: number } = {},
+  settings: {
+    readonly isEncrypted?: boolean;
+    readonly isStrange?: boolean;
+    readonly keepAliveMs?: number;
+  } = {},
 ) {
   const tlsOf = (nodeId: string) => {
     const paths = files.get(nodeId)?.paths;
@@ -70,7 +92,12 @@ async function wired(
   const cutter = await Cutter.between(addressOf(n2));
   const begin = (nodeId = "n1") => {
     const peers = { n2: cutter.address };
-    return stage.start(nodeId, { ...tlsOf(nodeId), timeouts, backoff: { minMs: 1, maxMs: 1 }, peers });
+    return stage.start(nodeId, {
+      ...tlsOf(nodeId),
+      timeouts,
+      backoff: { minMs: 1, maxMs: 1 },
+      peers,
+    });
   };
   return { n2, cutter, begin, [Symbol.asyncDispose]: () => cutter[Symbol.asyncDispose]() };
 }
@@ -169,7 +196,10 @@ describe("connections that are reset after any byte of", () => {
     cutter.scissors = scissors;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
-    await vi.waitFor(() => expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_PEER_UNKNOWN" }), deadline);
+    await vi.waitFor(
+      () => expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_PEER_UNKNOWN" }),
+      deadline,
+    );
     n2.transport.setPeers(new Map([["n1", "127.0.0.1:1"]]));
     await expectWhole(n1, n2);
   });

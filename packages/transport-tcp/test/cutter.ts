@@ -24,7 +24,9 @@ export class Cutter implements AsyncDisposable {
   private constructor(target: TcpAddress, scissors: Scissors) {
     this.#target = target;
     this.scissors = scissors;
-    this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (near) => this.#join(near));
+    this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (near) =>
+      this.#join(near),
+    );
   }
 
   static async between(target: TcpAddress, scissors: Scissors = () => undefined): Promise<Cutter> {

@@ -17,7 +17,9 @@ const megabyte = 1024 * 1024;
 /** Messages that were dropped because a queue was full, over all events. */
 function droppedBy(actor: Actor): number {
   const drops = actor.events.flatMap((event) => (event.type === "messagesDropped" ? [event] : []));
-  return drops.filter((event) => event.reason === "queueFull").reduce((sum, event) => sum + event.count, 0);
+  return drops
+    .filter((event) => event.reason === "queueFull")
+    .reduce((sum, event) => sum + event.count, 0);
 }
 
 /** Lets everything that is due in this turn of the event loop happen. */
@@ -55,7 +57,9 @@ test("messages arrive in the order in which they were sent", async () => {
   await eventually(() => expect(n2.messages.length).toBe(1));
   for (let round = 1; round <= 500; round += 1) n1.transport.send(beat("n1", "n2", round));
   await eventually(() => expect(n2.messages.length).toBe(501));
-  expect(n2.messages).toEqual(Array.from({ length: 501 }, (_value, round) => beat("n1", "n2", round)));
+  expect(n2.messages).toEqual(
+    Array.from({ length: 501 }, (_value, round) => beat("n1", "n2", round)),
+  );
 });
 
 test("the log and heartbeats pass while the snapshot lane is stuck", async () => {
@@ -119,11 +123,16 @@ test("a peer that reads nothing delays nobody else, and costs no more than its q
   await eventually(() => {
     sendBulk();
     n1.transport.send(beat("n1", "n3", 0));
-    expect(eventOf(n1, "messagesDropped")).toMatchObject({ peer: "n2", lane: "append", reason: "queueFull" });
+    expect(eventOf(n1, "messagesDropped")).toMatchObject({
+      peer: "n2",
+      lane: "append",
+      reason: "queueFull",
+    });
     expect(n3.messages.length).toBeGreaterThan(0);
   });
   const arrived = () =>
-    n3.messages.filter((message) => message.type !== "heartbeatRequest" || message.round > 0).length;
+    n3.messages.filter((message) => message.type !== "heartbeatRequest" || message.round > 0)
+      .length;
   for (let round = 1; round <= 50; round += 1) {
     sendBulk();
     n1.transport.send(beat("n1", "n3", round));

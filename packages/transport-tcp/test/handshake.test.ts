@@ -54,12 +54,18 @@ test("a peer address that is one's own is recognised as such", async () => {
   stage.tell("n2", addressOf(n1));
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-  expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/expecting n2, but n1, this server itself, answered/);
+  expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
+    /expecting n2, but n1, this server itself, answered/,
+  );
 });
 
 test.each([
   ["another codec", plainCodec({ name: "other" }), /n1 writes messages as other 1/],
-  ["a newer codec version", plainCodec({ version: 2 }), /n1 writes messages as plain 2, but only plain up to 1/],
+  [
+    "a newer codec version",
+    plainCodec({ version: 2 }),
+    /n1 writes messages as plain 2, but only plain up to 1/,
+  ],
 ])("a peer with %s is refused", async (_what, codec, detail) => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { codec });
@@ -89,29 +95,46 @@ test.each([
   ["another cluster", { clusterId: "other" }, "QUORATE_CLUSTER_MISMATCH"],
   ["another node expected", { expects: "n7" }, "QUORATE_PEER_MISMATCH"],
   ["this server's own name", { nodeId: "n1" }, "QUORATE_DUPLICATE_ID"],
-])("a hello with %s gets a refusal with a code and the connection ends", async (_what, changes, code) => {
-  await using stage = new Stage();
-  const n1 = await stage.start("n1");
-  const raw = await RawPeer.dial(addressOf(n1));
-  raw.socket.write(helloBytes(changes));
-  await raw.closed;
-  const [refusal = "{}"] = raw.texts("refusal");
-  expect(JSON.parse(refusal)).toMatchObject({ code, nodeId: "n1", clusterId: "c-1" });
-  expect(eventOf(n1, "peerRefused")?.code).toBe(code);
-});
+])(
+  "a hello with %s gets a refusal with a code and the connection ends",
+  async (_what, changes, code) => {
+    await using stage = new Stage();
+    const n1 = await stage.start("n1");
+    const raw = await RawPeer.dial(addressOf(n1));
+    raw.socket.write(helloBytes(changes));
+    await raw.closed;
+    const [refusal = "{}"] = raw.texts("refusal");
+    expect(JSON.parse(refusal)).toMatchObject({ code, nodeId: "n1", clusterId: "c-1" });
+    expect(eventOf(n1, "peerRefused")?.code).toBe(code);
+  },
+);
 
 test.each([
   ["another node", { nodeId: "n5" }, "QUORATE_PEER_MISMATCH", /expecting n2, but n5 answered/],
-  ["another cluster", { clusterId: "x" }, "QUORATE_CLUSTER_MISMATCH", /of cluster c-1, but it is in cluster x/],
-  ["a version that was not offered", { version: 2 }, "QUORATE_VERSION_MISMATCH", /chose protocol 2/],
+  [
+    "another cluster",
+    { clusterId: "x" },
+    "QUORATE_CLUSTER_MISMATCH",
+    /of cluster c-1, but it is in cluster x/,
+  ],
+  [
+    "a version that was not offered",
+    { version: 2 },
+    "QUORATE_VERSION_MISMATCH",
+    /chose protocol 2/,
+  ],
 ])("a peer that welcomes everybody as %s is not trusted", async (_what, changes, code, detail) => {
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
   const welcome = { clusterId: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
-  peer.answer = ({ socket }) => socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
+  peer.answer = ({ socket }) =>
+    socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
   const n1 = await stage.start("n1", { peers: { n2: peer.address } });
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-  expect(eventOf(n1, "peerUnreachable")).toMatchObject({ code, detail: expect.stringMatching(detail) });
+  expect(eventOf(n1, "peerUnreachable")).toMatchObject({
+    code,
+    detail: expect.stringMatching(detail),
+  });
 });
 
 test("a peer that dials as one incarnation and answers as another is told", async () => {
@@ -198,7 +221,9 @@ test.each([
 
 test("names that do not fit into a handshake are refused at start", async () => {
   await using stage = new Stage();
-  await expect(stage.start("n1", { identity: { clusterId: "x".repeat(1000) } })).rejects.toMatchObject({
+  await expect(
+    stage.start("n1", { identity: { clusterId: "x".repeat(1000) } }),
+  ).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
     message: expect.stringContaining("too long"),
   });

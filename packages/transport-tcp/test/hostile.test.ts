@@ -21,7 +21,11 @@ beforeAll(() => {
 });
 
 /** A header with a checksum that fits, so that only what it says is wrong. */
-function header(facts: { readonly type?: number; readonly version?: number; readonly length: number }): Buffer {
+function header(facts: {
+  readonly type?: number;
+  readonly version?: number;
+  readonly length: number;
+}): Buffer {
   const bytes = Buffer.from(frameOf("message"));
   bytes.writeUInt8(facts.version ?? 1, 4);
   bytes.writeUInt8(facts.type ?? 4, 5);
@@ -32,7 +36,9 @@ function header(facts: { readonly type?: number; readonly version?: number; read
 
 function flipBit(bytes: Uint8Array, bit: number): Uint8Array {
   const at = bit % (bytes.length * 8);
-  return Uint8Array.from(bytes, (byte, index) => (index === at >> 3 ? byte ^ (1 << (at & 7)) : byte));
+  return Uint8Array.from(bytes, (byte, index) =>
+    index === at >> 3 ? byte ^ (1 << (at & 7)) : byte,
+  );
 }
 
 /** Bytes that no connection survives, in a well-known place of the protocol or before it. */
@@ -122,7 +128,9 @@ test("a frame cut at any byte is survived, and the next connection works", async
   }
   expect(n1.messages.filter((message) => message.from === "n3")).toEqual([]);
   // Before the handshake a cut is suspicious; after it, it is what a crash looks like.
-  expect(n1.events.filter((event) => event.type === "garbageReceived").length).toBe(hello.length - 1);
+  expect(n1.events.filter((event) => event.type === "garbageReceived").length).toBe(
+    hello.length - 1,
+  );
   const whole = await RawPeer.dial(target);
   whole.socket.write(stream);
   await eventually(() => expect(n1.messages.some((message) => message.from === "n3")).toBe(true));

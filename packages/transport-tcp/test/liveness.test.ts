@@ -38,7 +38,9 @@ describe("a connection that we opened", () => {
     clock.advance(5999);
     expect(eventOf(n1, "peerDisconnected")).toBeUndefined();
     clock.advance(1);
-    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(/n2 at .* is silent: nothing was received for 6000 ms/);
+    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
+      /n2 at .* is silent: nothing was received for 6000 ms/,
+    );
   });
 
   test("carries a ping when it is quiet, and lives as long as there are answers", async () => {
@@ -51,7 +53,9 @@ describe("a connection that we opened", () => {
       const reads = peer.connections.map((connection) => connection.socket.bytesWritten);
       for (const { socket } of peer.connections) socket.write(alive);
       await eventually(() =>
-        expect(peer.connections.every(({ socket }, at) => socket.bytesWritten > (reads[at] ?? 0))).toBe(true),
+        expect(
+          peer.connections.every(({ socket }, at) => socket.bytesWritten > (reads[at] ?? 0)),
+        ).toBe(true),
       );
     }
     expect(n1.events.map((event) => event.type)).toEqual(["peerConnected"]);
@@ -78,7 +82,9 @@ test("a connection that carries nothing any more, without a word to either side,
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   wire.silence();
   await eventually(() =>
-    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(/is silent: nothing was received for 300 ms/),
+    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
+      /is silent: nothing was received for 300 ms/,
+    ),
   );
   await eventually(() => {
     n1.transport.send(beat("n1", "n2", 2));
@@ -129,11 +135,15 @@ describe("a connection that was opened to us", () => {
     for (let sent = 0; sent < 15; sent += 1) {
       const known = peer.count("alive");
       peer.socket.write(bytes.subarray(sent, sent + 1));
-      await eventually(() => expect(peer.count("alive") + (sent === 0 ? 1 : 0)).toBeGreaterThan(known));
+      await eventually(() =>
+        expect(peer.count("alive") + (sent === 0 ? 1 : 0)).toBeGreaterThan(known),
+      );
       clock.advance(2000);
     }
     clock.advance(2000);
     await peer.closed;
-    expect(eventOf(n1, "garbageReceived")?.detail).toBe("a frame that was not complete after 30000 ms");
+    expect(eventOf(n1, "garbageReceived")?.detail).toBe(
+      "a frame that was not complete after 30000 ms",
+    );
   });
 });

@@ -39,7 +39,11 @@ describe("refusal log", () => {
 
   test("finds a refusal new once per peer and reason, and again after the peer was let in", () => {
     const log = new RefusalLog();
-    expect([log.isNew("n2", failure), log.isNew("n2", failure), log.isNew("n3", failure)]).toEqual([true, false, true]);
+    expect([log.isNew("n2", failure), log.isNew("n2", failure), log.isNew("n3", failure)]).toEqual([
+      true,
+      false,
+      true,
+    ]);
     expect(log.isNew("n2", { ...failure, detail: "other" })).toBe(true);
     log.forget("n3");
     expect(log.isNew("n3", failure)).toBe(true);
@@ -69,7 +73,10 @@ describe("options", () => {
     ["tls.wallClock", { tls: { ...files, wallClock: 0 as never } }],
   ])("names %s when it cannot work", (name, wrong) => {
     expect(() => tcpTransport({ ...good, ...wrong })).toThrow(
-      expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message: expect.stringContaining(name) }),
+      expect.objectContaining({
+        code: "QUORATE_OPTIONS_INVALID",
+        message: expect.stringContaining(name),
+      }),
     );
   });
 });

@@ -31,8 +31,12 @@ describe("a server that becomes a peer", () => {
     const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
     n2.transport.setPeers(peersOf(n1));
     await eventually(() => expect(eventOf(n1, "peerRefused")?.code).toBe("QUORATE_PEER_UNKNOWN"));
-    await eventually(() => expect(eventOf(n2, "peerUnreachable")?.code).toBe("QUORATE_PEER_UNKNOWN"));
-    expect(eventOf(n2, "peerUnreachable")?.detail).toMatch(/refuses this server: n2 is not among the peers of n1/);
+    await eventually(() =>
+      expect(eventOf(n2, "peerUnreachable")?.code).toBe("QUORATE_PEER_UNKNOWN"),
+    );
+    expect(eventOf(n2, "peerUnreachable")?.detail).toMatch(
+      /refuses this server: n2 is not among the peers of n1/,
+    );
     n1.transport.setPeers(peersOf(n2));
     await eventually(() => expect(eventOf(n2, "peerConnected")).toBeDefined());
   });
@@ -53,7 +57,9 @@ describe("a server that becomes a peer", () => {
     const n1 = await stage.start("n1", alone);
     n1.transport.setPeers(new Map([["n2", "somewhere"]]));
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-    expect(eventOf(n1, "peerUnreachable")?.detail).toBe('n2 cannot be dialled: "somewhere" is not an address');
+    expect(eventOf(n1, "peerUnreachable")?.detail).toBe(
+      'n2 cannot be dialled: "somewhere" is not an address',
+    );
   });
 });
 
@@ -65,7 +71,10 @@ describe("a peer", () => {
     await eventually(() => expect(eventOf(n2, "peerConnected")).toBeDefined());
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
     n1.transport.setPeers(new Map());
-    expect(n1.events.at(-1)).toMatchObject({ type: "peerDisconnected", detail: "n2 is no longer a peer" });
+    expect(n1.events.at(-1)).toMatchObject({
+      type: "peerDisconnected",
+      detail: "n2 is no longer a peer",
+    });
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
     expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_PEER_UNKNOWN");
     expect(n1.transport.queuedBytes("n2")).toBe(0);
@@ -95,7 +104,10 @@ describe("a peer", () => {
     for (const actor of [n1, n2]) actor.transport.setPeers(peersOf(n2, n1));
     n1.transport.send(beat("n1", "n2"));
     await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
-    expect([...n1.events, ...n2.events].map((event) => event.type)).toEqual(["peerConnected", "peerConnected"]);
+    expect([...n1.events, ...n2.events].map((event) => event.type)).toEqual([
+      "peerConnected",
+      "peerConnected",
+    ]);
   });
 });
 

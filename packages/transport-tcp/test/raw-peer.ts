@@ -7,7 +7,14 @@ import type { TcpAddress } from "../src/index.ts";
 import { frameOf, FrameReader, type FrameType } from "@quorate/connection";
 import type { Message } from "./stage.ts";
 
-const everything = { hello: 4096, welcome: 4096, refusal: 4096, message: 2 ** 26, ping: 0, alive: 0 };
+const everything = {
+  hello: 4096,
+  welcome: 4096,
+  refusal: 4096,
+  message: 2 ** 26,
+  ping: 0,
+  alive: 0,
+};
 
 type Frame = { readonly type: FrameType; readonly payload: Uint8Array };
 
@@ -20,7 +27,9 @@ export class RawPeer {
 
   constructor(socket: Socket) {
     this.socket = socket;
-    const reader = new FrameReader(everything, (type, payload) => this.frames.push({ type, payload }));
+    const reader = new FrameReader(everything, (type, payload) =>
+      this.frames.push({ type, payload }),
+    );
     socket.on("data", (chunk: Buffer) => reader.push(chunk));
     socket.on("error", () => {});
     this.closed = new Promise((resolve) => {
@@ -43,7 +52,9 @@ export class RawPeer {
 
   /** The frames of one type that arrived, as text. */
   texts(type: FrameType): readonly string[] {
-    return this.frames.filter((frame) => frame.type === type).map((frame) => Buffer.from(frame.payload).toString());
+    return this.frames
+      .filter((frame) => frame.type === type)
+      .map((frame) => Buffer.from(frame.payload).toString());
   }
 
   count(type: FrameType): number {
@@ -67,7 +78,10 @@ export function helloBytes(changes: Readonly<Record<string, unknown>> = {}): Uin
 }
 
 /** A frame around a message as n2 sends it. */
-export function messageBytes(message: Message, changes: Readonly<Record<string, unknown>> = {}): Uint8Array {
+export function messageBytes(
+  message: Message,
+  changes: Readonly<Record<string, unknown>> = {},
+): Uint8Array {
   const envelope = { clusterId: "c-1", groupId: 0, incarnation: "n2-i", message, ...changes };
   return frameOf("message", plainCodec().encode(envelope));
 }
@@ -81,7 +95,8 @@ export class RawServer {
 
   private constructor(nodeId: string) {
     const welcome = { clusterId: "c-1", nodeId, incarnation: `${nodeId}-i`, version: 1 };
-    this.answer = (peer) => peer.socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
+    this.answer = (peer) =>
+      peer.socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
     this.#server = createServer((socket) => {
       const peer = new RawPeer(socket);
       this.connections.push(peer);
@@ -105,7 +120,9 @@ export class RawServer {
 
   /** The connection on a lane, once its hello has arrived. */
   lane(lane: Lane): RawPeer | undefined {
-    return this.connections.find((peer) => peer.texts("hello").some((text) => text.includes(`"lane":"${lane}"`)));
+    return this.connections.find((peer) =>
+      peer.texts("hello").some((text) => text.includes(`"lane":"${lane}"`)),
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

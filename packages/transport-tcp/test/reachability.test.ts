@@ -39,9 +39,14 @@ describe("dialling", () => {
 
   test("a name that does not exist is said not to be found", async () => {
     await using stage = new Stage();
-    const n1 = await stage.start("n1", { peers: { n2: { host: "no-such-host.invalid", port: 1 } }, insecure: true });
+    const n1 = await stage.start("n1", {
+      peers: { n2: { host: "no-such-host.invalid", port: 1 } },
+      insecure: true,
+    });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-    expect(eventOf(n1, "peerUnreachable")?.detail).toBe("n2 at no-such-host.invalid:1: the name was not found");
+    expect(eventOf(n1, "peerUnreachable")?.detail).toBe(
+      "n2 at no-such-host.invalid:1: the name was not found",
+    );
   });
 
   test("a server that accepts and says nothing times out", async () => {
@@ -50,13 +55,19 @@ describe("dialling", () => {
     silent.answer = () => {};
     const clock = new ManualClock();
     const n1 = await stage.start("n1", { peers: { n2: silent.address }, clock });
-    await eventually(() => expect(silent.connections.every((peer) => peer.count("hello") === 1)).toBe(true));
+    await eventually(() =>
+      expect(silent.connections.every((peer) => peer.count("hello") === 1)).toBe(true),
+    );
     await eventually(() => expect(silent.connections.length).toBe(3));
-    await eventually(() => expect(silent.connections.map((peer) => peer.count("hello"))).toEqual([1, 1, 1]));
+    await eventually(() =>
+      expect(silent.connections.map((peer) => peer.count("hello"))).toEqual([1, 1, 1]),
+    );
     clock.advance(4999);
     expect(n1.events).toEqual([]);
     clock.advance(1);
-    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/timed out: it accepted .* within 5000 ms/);
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
+      /timed out: it accepted .* within 5000 ms/,
+    );
   });
 
   test("a server of another kind is said not to be understood", async () => {
@@ -65,7 +76,9 @@ describe("dialling", () => {
     other.answer = (peer) => peer.socket.write("HTTP/1.1 400 Bad Request\r\n\r\n");
     const n1 = await stage.start("n1", { peers: { n2: other.address } });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/expecting n2, but the answer is not understood/);
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
+      /expecting n2, but the answer is not understood/,
+    );
   });
 
   test("an address that cannot be dialled at all is told and harms nobody", async () => {
@@ -81,7 +94,8 @@ describe("dialling", () => {
     n1.transport.send(beat("n1", "n2"));
     expect(eventOf(n1, "peerUnreachable")).toMatchObject({
       code: "QUORATE_TLS_REQUIRED",
-      detail: "n2 cannot be dialled: plain TCP would send everything unprotected through 192.0.2.1:7101",
+      detail:
+        "n2 cannot be dialled: plain TCP would send everything unprotected through 192.0.2.1:7101",
     });
   });
 
@@ -89,7 +103,9 @@ describe("dialling", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     for (let round = 0; round < 10; round += 1) n1.transport.send(beat("n1", "n2", round));
-    expect(n1.events).toMatchObject([{ code: "QUORATE_PEER_UNKNOWN", detail: "no address is known for n2" }]);
+    expect(n1.events).toMatchObject([
+      { code: "QUORATE_PEER_UNKNOWN", detail: "no address is known for n2" },
+    ]);
   });
 });
 
@@ -168,7 +184,9 @@ describe("listening", () => {
     ["a name that does not exist", "no-such-host.invalid", /name was not found/],
   ])("on %s fails with its reason", async (_what, host, message) => {
     await using stage = new Stage();
-    await expect(stage.start("n1", { listen: { host, port: 0 }, insecure: true })).rejects.toMatchObject({
+    await expect(
+      stage.start("n1", { listen: { host, port: 0 }, insecure: true }),
+    ).rejects.toMatchObject({
       code: "QUORATE_ADDRESS_UNUSABLE",
       message: expect.stringMatching(message),
     });
@@ -180,7 +198,9 @@ describe("listening", () => {
     ["a peer elsewhere", { peers: { n2: { host: "127.example.com", port: 1 } } }],
   ])("in plain text is refused with %s", (_what, settings) => {
     const stage = new Stage();
-    expect(() => stage.make(settings)).toThrow(expect.objectContaining({ code: "QUORATE_TLS_REQUIRED" }));
+    expect(() => stage.make(settings)).toThrow(
+      expect.objectContaining({ code: "QUORATE_TLS_REQUIRED" }),
+    );
   });
 
   test("in plain text comes with a warning where it was asked for by name", async () => {

@@ -10,7 +10,9 @@ const receiver = {
 };
 
 test("a member listens at its own address, or where it is told to", async () => {
-  await using first = tcp({ codec: plainCodec(), listen: { host: "127.0.0.1", port: 0 } })("name-elsewhere:7100");
+  await using first = tcp({ codec: plainCodec(), listen: { host: "127.0.0.1", port: 0 } })(
+    "name-elsewhere:7100",
+  );
   await first.start(receiver);
   const port = first.address?.port ?? 0;
   await first.close();
@@ -20,5 +22,7 @@ test("a member listens at its own address, or where it is told to", async () => 
 });
 
 test("an address that is not host:port is refused", () => {
-  expect(() => tcp({ codec: plainCodec() })("a")).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
+  expect(() => tcp({ codec: plainCodec() })("a")).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
+  );
 });

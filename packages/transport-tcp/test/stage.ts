@@ -2,7 +2,12 @@
 
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { type TcpAddress, type TcpTransport, tcpTransport, type TcpTransportOptions } from "../src/index.ts";
+import {
+  type TcpAddress,
+  type TcpTransport,
+  tcpTransport,
+  type TcpTransportOptions,
+} from "../src/index.ts";
 
 export type Message = Parameters<TcpTransport["send"]>[0];
 
@@ -70,7 +75,12 @@ export function beat(from: string, to: string, round = 1): Message {
 
 /** A message on the append lane that carries this many bytes. */
 export function append(from: string, to: string, dataBytes: number): Message {
-  const entry = { index: 1, term: 1, kind: "command", data: new Uint8Array(dataBytes).fill(7) } as const;
+  const entry = {
+    index: 1,
+    term: 1,
+    kind: "command",
+    data: new Uint8Array(dataBytes).fill(7),
+  } as const;
   return {
     type: "appendRequest",
     from,
@@ -105,5 +115,7 @@ export function eventOf<Type extends TransportEvent["type"]>(
   actor: Actor,
   type: Type,
 ): Extract<TransportEvent, { type: Type }> | undefined {
-  return actor.events.find((event): event is Extract<TransportEvent, { type: Type }> => event.type === type);
+  return actor.events.find(
+    (event): event is Extract<TransportEvent, { type: Type }> => event.type === type,
+  );
 }

@@ -23,7 +23,9 @@ export class Caller {
 
   static async dial(actor: Actor, files: Files | undefined): Promise<Caller> {
     const texts =
-      files === undefined ? {} : { cert: readFileSync(files.paths.cert), key: readFileSync(files.paths.key) };
+      files === undefined
+        ? {}
+        : { cert: readFileSync(files.paths.cert), key: readFileSync(files.paths.key) };
     const socket = connect({ ...addressOf(actor), rejectUnauthorized: false, ...texts });
     const caller = new Caller(socket);
     await new Promise<void>((resolve, reject) => {

@@ -25,7 +25,9 @@ function tlsOf(files: Files, more: Partial<TcpTls> = {}): { readonly tls: TcpTls
 }
 
 /** Two servers that have heard each other. */
-async function pair(stage: Stage): Promise<{ n1: Actor; n2: Actor; files: readonly [Files, Files] }> {
+async function pair(
+  stage: Stage,
+): Promise<{ n1: Actor; n2: Actor; files: readonly [Files, Files] }> {
   const files = [filesOf("n1"), filesOf("n2")] as const;
   const n1 = await stage.start("n1", tlsOf(files[0]));
   const n2 = await stage.start("n2", tlsOf(files[1]));
@@ -54,9 +56,13 @@ describe("files that change while a server runs", () => {
     files[0].write(older.issue({ nodeId: "n1" }));
     await eventually(() => expect(loads(n1)).toBe(2));
     await using caller = await Caller.dial(n1, filesOf("n3"));
-    expect(caller.socket.getPeerX509Certificate()?.fingerprint256).toBe(n1.transport.certificate?.fingerprint);
+    expect(caller.socket.getPeerX509Certificate()?.fingerprint256).toBe(
+      n1.transport.certificate?.fingerprint,
+    );
     await untilBothHear(n1, n2);
-    expect([...n1.events, ...n2.events].map((event) => event.type)).not.toContain("peerDisconnected");
+    expect([...n1.events, ...n2.events].map((event) => event.type)).not.toContain(
+      "peerDisconnected",
+    );
   });
 
   test("can exchange the authority step by step, and nobody loses anybody", async () => {
@@ -83,14 +89,21 @@ describe("files that change while a server runs", () => {
     const { n1, n2, files } = await pair(stage);
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
     files[0].write({ ca: newer.pem });
-    await eventually(() => expect(eventOf(n1, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"));
-    await eventually(() => expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/));
+    await eventually(() =>
+      expect(eventOf(n1, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"),
+    );
+    await eventually(() =>
+      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/),
+    );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
 
   test("end the connections also of one that shows a stranger's certificate in its authority's place", async () => {
     await using stage = new Stage();
-    const [own, stranger] = [older.issue({ nodeId: "n2" }), newer.issue({ nodeId: "Older authority" })];
+    const [own, stranger] = [
+      older.issue({ nodeId: "n2" }),
+      newer.issue({ nodeId: "Older authority" }),
+    ];
     const files = [filesOf("n1"), filesOf("n2")] as const;
     files[0].write({ ca: both });
     files[1].write({ cert: own.cert + stranger.cert, key: own.key });
@@ -98,7 +111,9 @@ describe("files that change while a server runs", () => {
     const n2 = await stage.start("n2", tlsOf(files[1]));
     await untilBothHear(n1, n2);
     files[0].write({ ca: newer.pem });
-    await eventually(() => expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/));
+    await eventually(() =>
+      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate is signed by/),
+    );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
 
@@ -106,7 +121,9 @@ describe("files that change while a server runs", () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     files[0].write({ key: "nothing" });
-    await eventually(() => expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_TLS_UNUSABLE"));
+    await eventually(() =>
+      expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_TLS_UNUSABLE"),
+    );
     await untilBothHear(n1, n2);
     files[0].write(older.issue({ nodeId: "n1" }));
     await eventually(() => expect(loads(n1)).toBe(2));
@@ -118,7 +135,9 @@ test("a new certificate that names another server is of no use either", async ()
   await using stage = new Stage();
   const { n1, n2, files } = await pair(stage);
   files[0].write(older.issue({ nodeId: "n3" }));
-  await eventually(() => expect(eventOf(n1, "transportWarning")?.detail).toMatch(/names quorate:\/\/c-1\/n3, but/));
+  await eventually(() =>
+    expect(eventOf(n1, "transportWarning")?.detail).toMatch(/names quorate:\/\/c-1\/n3, but/),
+  );
   expect(loads(n1)).toBe(1);
   await untilBothHear(n1, n2);
 });
@@ -133,7 +152,9 @@ describe("the end of a certificate", () => {
     const n1 = await stage.start("n1", tlsOf(files));
     expect(eventOf(n1, "transportWarning")).toMatchObject({
       code: "QUORATE_CERTIFICATE_EXPIRING",
-      detail: expect.stringMatching(/^the certificate CN=Department, in the chain of tls\.cert \(.*\), expires on /),
+      detail: expect.stringMatching(
+        /^the certificate CN=Department, in the chain of tls\.cert \(.*\), expires on /,
+      ),
     });
   });
 
@@ -156,9 +177,15 @@ describe("the end of a certificate", () => {
     const n2 = await stage.start("n2", tlsOf(filesOf("n2", [-1, 20])));
     await untilBothHear(n1, n2);
     nowMs += 21 * 24 * 60 * 60 * 1000;
-    await eventually(() => expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate expired on/));
-    await eventually(() => expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"));
+    await eventually(() =>
+      expect(eventOf(n1, "peerRefused")?.detail).toMatch(/n2: its certificate expired on/),
+    );
+    await eventually(() =>
+      expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_CERTIFICATE_REFUSED"),
+    );
     nowMs += 300 * 24 * 60 * 60 * 1000;
-    await eventually(() => expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_CERTIFICATE_EXPIRED" }));
+    await eventually(() =>
+      expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_CERTIFICATE_EXPIRED" }),
+    );
   });
 });

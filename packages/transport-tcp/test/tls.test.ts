@@ -72,7 +72,9 @@ describe("servers with certificates", () => {
   test("trust an intermediate authority whose root is not in the file", async () => {
     await using stage = new Stage();
     const between = new Authority("Department", authority);
-    const tlsBy = (nodeId: string) => ({ tls: filesOf({ nodeId }, { by: between, trusting: between.pem }).paths });
+    const tlsBy = (nodeId: string) => ({
+      tls: filesOf({ nodeId }, { by: between, trusting: between.pem }).paths,
+    });
     const [n1, n2] = [await stage.start("n1", tlsBy("n1")), await stage.start("n2", tlsBy("n2"))];
     n1.transport.send(beat("n1", "n2"));
     n2.transport.send(beat("n2", "n1"));
@@ -88,7 +90,9 @@ describe("servers with certificates", () => {
     socket.on("error", () => {});
     socket.write("QRFT: is there anybody without TLS?");
     await eventually(() => expect(eventOf(n1, "garbageReceived")).toBeDefined());
-    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(/not the beginning of a TLS 1.3 connection/);
+    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(
+      /not the beginning of a TLS 1.3 connection/,
+    );
     expect(Buffer.concat(chunks).includes("c-1")).toBe(false);
     socket.destroy();
   });
@@ -96,7 +100,9 @@ describe("servers with certificates", () => {
   test("tell which certificate they use and until when", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
-    expect(eventOf(n1, "certificateLoaded")?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
+    expect(eventOf(n1, "certificateLoaded")?.fingerprint).toMatch(
+      /^([0-9A-F]{2}:){31}[0-9A-F]{2}$/,
+    );
     expect(n1.transport.certificate?.validUntilMs).toBeGreaterThan(Date.now());
   });
 
@@ -119,8 +125,18 @@ describe("a server is refused", () => {
       "QUORATE_CERTIFICATE_REFUSED",
       /not accepted/,
     ],
-    ["that is another one", filesOf({ nodeId: "n3" }), "QUORATE_CERTIFICATE_MISMATCH", /names .*n3, not n2/],
-    ["of another cluster", filesOf({ nodeId: "n2", clusterId: "c-2" }), "QUORATE_CERTIFICATE_MISMATCH", /c-2\/n2/],
+    [
+      "that is another one",
+      filesOf({ nodeId: "n3" }),
+      "QUORATE_CERTIFICATE_MISMATCH",
+      /names .*n3, not n2/,
+    ],
+    [
+      "of another cluster",
+      filesOf({ nodeId: "n2", clusterId: "c-2" }),
+      "QUORATE_CERTIFICATE_MISMATCH",
+      /c-2\/n2/,
+    ],
     ["without a name", filesOf({ uris: [] }), "QUORATE_CERTIFICATE_MISMATCH", /no server/],
     [
       "whose host name is made up to look like a name",
@@ -128,7 +144,12 @@ describe("a server is refused", () => {
       "QUORATE_CERTIFICATE_MISMATCH",
       /no server/,
     ],
-    ["whose time is over", filesOf({ nodeId: "n2", validDays: [-9, -1] }), "QUORATE_CERTIFICATE_REFUSED", /expired/i],
+    [
+      "whose time is over",
+      filesOf({ nodeId: "n2", validDays: [-9, -1] }),
+      "QUORATE_CERTIFICATE_REFUSED",
+      /expired/i,
+    ],
     [
       "whose certificate does not allow to dial others",
       filesOf({ nodeId: "n2", uses: ["serverAuth"] }),
@@ -163,8 +184,12 @@ describe("a server is refused", () => {
     await using stage = new Stage();
     const n3 = await stage.start("n3", tlsOf("n3"));
     const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: { n2: addressOf(n3) } });
-    await eventually(() => expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_CERTIFICATE_MISMATCH"));
-    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/expecting n2: its certificate names .*n3/);
+    await eventually(() =>
+      expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_CERTIFICATE_MISMATCH"),
+    );
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
+      /expecting n2: its certificate names .*n3/,
+    );
     expect(n3.events.filter((event) => event.type === "peerRefused")).toEqual([]);
   });
 
@@ -195,14 +220,24 @@ describe("a server does not start", () => {
       /this server is quorate:\/\/c-1\/n1/,
     ],
     ["with a key that does not fit", misfit(), "QUORATE_TLS_UNUSABLE", /not the key/],
-    ["with a file that is none", filled({ cert: "nothing" }), "QUORATE_TLS_UNUSABLE", /tls\.cert .* no certificate/],
+    [
+      "with a file that is none",
+      filled({ cert: "nothing" }),
+      "QUORATE_TLS_UNUSABLE",
+      /tls\.cert .* no certificate/,
+    ],
     [
       "with a certificate that does not allow to dial others",
       filesOf({ uses: ["serverAuth"] }),
       "QUORATE_TLS_UNUSABLE",
       /tls\.cert .* lacks the extended key usage clientAuth; serverAuth and clientAuth is required/,
     ],
-    ["with a broken certificate", filled({ ca: brokenPem }), "QUORATE_TLS_UNUSABLE", /tls\.ca .* cannot be read/],
+    [
+      "with a broken certificate",
+      filled({ ca: brokenPem }),
+      "QUORATE_TLS_UNUSABLE",
+      /tls\.ca .* cannot be read/,
+    ],
   ])("%s", async (_what, files, code, message) => {
     await using stage = new Stage();
     const starting = stage.start("n1", { tls: files.paths });

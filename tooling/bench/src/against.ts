@@ -39,10 +39,19 @@ export type Side = () => Promise<readonly Reading[]>;
 const main = "tooling/bench/src/main.ts";
 
 /** Rejects with {@link CannotCompare}. */
-export async function compareAgainst({ commit, pairs, args, execute, onProgress }: Against): Promise<Comparison[]> {
+export async function compareAgainst({
+  commit,
+  pairs,
+  args,
+  execute,
+  onProgress,
+}: Against): Promise<Comparison[]> {
   using folder = temporaryFolder("against");
   const [other, file] = [join(folder.path, "workspace"), join(folder.path, "results.json")];
-  const must = async (command: Command, title = `${command.program} ${command.args.join(" ")}`): Promise<Ended> => {
+  const must = async (
+    command: Command,
+    title = `${command.program} ${command.args.join(" ")}`,
+  ): Promise<Ended> => {
     const ended = await execute(command);
     if (ended.exitCode === 0) return ended;
     const lastLines = `${ended.stdout}${ended.stderr}`.trimEnd().split("\n").slice(-20);
@@ -51,10 +60,14 @@ export async function compareAgainst({ commit, pairs, args, execute, onProgress 
   /** Runs a version's own benchmark program, with the Node of this process. It runs the sources, or builds what it needs. */
   const run = async (cwd: string, version: string): Promise<readonly Reading[]> => {
     const all = ["--conditions=quorate-source", join(cwd, main), ...args, "--json", file];
-    const { memoryBytes } = await must({ program: process.execPath, args: all, cwd }, `the benchmarks of ${version}`);
+    const { memoryBytes } = await must(
+      { program: process.execPath, args: all, cwd },
+      `the benchmarks of ${version}`,
+    );
     const results: Reading[] = JSON.parse(readFileSync(file, "utf8"));
     rmSync(file);
-    if (memoryBytes !== undefined) results.push({ name: "memory", unit: "MiB", median: memoryBytes / 2 ** 20 });
+    if (memoryBytes !== undefined)
+      results.push({ name: "memory", unit: "MiB", median: memoryBytes / 2 ** 20 });
     return results;
   };
 
@@ -62,14 +75,30 @@ export async function compareAgainst({ commit, pairs, args, execute, onProgress 
   const { exitCode, stdout } = await execute({ program: "git", args: resolving, cwd: root });
   if (exitCode !== 0) throw new CannotCompare(`unknown commit: ${commit}`);
   onProgress(`installing ${commit} (${stdout.slice(0, 10)})`);
-  await must({ program: "git", args: ["clone", "--quiet", "--shared", "--no-checkout", root, other], cwd: root });
-  await must({ program: "git", args: ["checkout", "--quiet", "--detach", stdout.trim()], cwd: other });
-  if (!existsSync(join(other, main))) throw new CannotCompare(`${commit} has no benchmarks: ${main} is missing`);
-  await must({ program: "pnpm", args: ["install", "--frozen-lockfile", "--prefer-offline"], cwd: other });
+  await must({
+    program: "git",
+    args: ["clone", "--quiet", "--shared", "--no-checkout", root, other],
+    cwd: root,
+  });
+  await must({
+    program: "git",
+    args: ["checkout", "--quiet", "--detach", stdout.trim()],
+    cwd: other,
+  });
+  if (!existsSync(join(other, main)))
+    throw new CannotCompare(`${commit} has no benchmarks: ${main} is missing`);
+  await must({
+    program: "pnpm",
+    args: ["install", "--frozen-lockfile", "--prefer-offline"],
+    cwd: other,
+  });
 
   const sides = { here: () => run(root, "this version"), there: () => run(other, commit) };
-  const { comparisons, unmatched } = await comparePairs(sides, pairs, (pair) => onProgress(`pair ${pair} of ${pairs}`));
-  if (unmatched.length > 0) onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
+  const { comparisons, unmatched } = await comparePairs(sides, pairs, (pair) =>
+    onProgress(`pair ${pair} of ${pairs}`),
+  );
+  if (unmatched.length > 0)
+    onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
   return comparisons;
 }
 
@@ -87,13 +116,26 @@ export async function comparePairs(
     readings.here.push(...(await sides.here()));
     if (pair % 2 === 0) readings.there.push(...(await sides.there()));
   }
-  const units = new Map([...readings.here, ...readings.there].map(({ name, unit }) => [name, unit]));
+  const units = new Map(
+    [...readings.here, ...readings.there].map(({ name, unit }) => [name, unit]),
+  );
   const comparisons = [...units].flatMap(([name, unit]) => {
-    const valuesOf = (all: readonly Reading[]) => all.filter((one) => one.name === name).map((one) => one.median);
+    const valuesOf = (all: readonly Reading[]) =>
+      all.filter((one) => one.name === name).map((one) => one.median);
     const [here, there] = [valuesOf(readings.here), valuesOf(readings.there)];
     if (here.length !== pairs || there.length !== pairs) return [];
     const ratios = here.map((value, pair) => rounded(value / (there[pair] ?? Number.NaN)));
-    return { name, unit, ratio: spreadOf(ratios), here: spreadOf(here).median, there: spreadOf(there).median, ratios };
+    return {
+      name,
+      unit,
+      ratio: spreadOf(ratios),
+      here: spreadOf(here).median,
+      there: spreadOf(there).median,
+      ratios,
+    };
   });
-  return { comparisons, unmatched: [...units.keys()].filter((name) => !comparisons.some((one) => one.name === name)) };
+  return {
+    comparisons,
+    unmatched: [...units.keys()].filter((name) => !comparisons.some((one) => one.name === name)),
+  };
 }

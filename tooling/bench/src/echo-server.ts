@@ -13,4 +13,6 @@ const server = http.createServer((request, response) => {
   });
 });
 server.listen(httpPort, "127.0.0.1");
-net.createServer({ noDelay: true }, (socket) => socket.on("error", () => {}).pipe(socket)).listen(tcpPort, "127.0.0.1");
+net
+  .createServer({ noDelay: true }, (socket) => socket.on("error", () => {}).pipe(socket))
+  .listen(tcpPort, "127.0.0.1");

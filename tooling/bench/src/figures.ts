@@ -21,7 +21,8 @@ export interface Figure {
   readonly verdict: "" | "missed" | "reached" | "aim reached";
 }
 
-const sum = (samples: readonly number[]): number => samples.reduce((total, each) => total + each, 0);
+const sum = (samples: readonly number[]): number =>
+  samples.reduce((total, each) => total + each, 0);
 const mean = (samples: readonly number[]): number => sum(samples) / samples.length;
 const max = (samples: readonly number[]): number => Math.max(...samples);
 
@@ -59,7 +60,13 @@ export function figuresOf(all: readonly Series[]): readonly Figure[] {
     if (ours === undefined) return [];
     const value = by(ours.samples);
     const other = against && theirs && { label: against[0], value: by(theirs.samples) };
-    return { title, unit: ours.unit, value, other, ...judge(goal, { value, ratio: other && value / other.value }) };
+    return {
+      title,
+      unit: ours.unit,
+      value,
+      other,
+      ...judge(goal, { value, ratio: other && value / other.value }),
+    };
   });
 }
 
@@ -72,7 +79,8 @@ function judge(
   const text = `${relation} ${least}${times}, aim ${aim}${times}`;
   const measured = times === "" ? value : ratio;
   if (measured === undefined) return { goal: text, verdict: "" };
-  const meets = (bound: number): boolean => (relation === "≥" ? measured >= bound : measured <= bound);
+  const meets = (bound: number): boolean =>
+    relation === "≥" ? measured >= bound : measured <= bound;
   if (meets(aim)) return { goal: text, verdict: "aim reached" };
   return { goal: text, verdict: meets(least) ? "reached" : "missed" };
 }

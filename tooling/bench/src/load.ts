@@ -25,7 +25,11 @@ export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs:
 }
 
 /** Each of `inFlight` callers begins its next operation when the previous one has ended. Rejects with the first failure. */
-export async function closedLoop(operation: Operation, inFlight: number, forMs: number): Promise<Load> {
+export async function closedLoop(
+  operation: Operation,
+  inFlight: number,
+  forMs: number,
+): Promise<Load> {
   const start = performance.now();
   const latencies: number[] = [];
   const callers = Array.from({ length: inFlight }, async (_, caller) => {
@@ -71,5 +75,9 @@ function loadOf(latencies: readonly number[], elapsedMs: number): Load {
   const sorted = Float64Array.from(latencies).toSorted();
   const at = (share: number): number => sorted[Math.floor(sorted.length * share)] ?? 0;
   const completed = sorted.length;
-  return { completed, perSecond: (completed * 1000) / elapsedMs, latenciesMs: { p50: at(0.5), p99: at(0.99) } };
+  return {
+    completed,
+    perSecond: (completed * 1000) / elapsedMs,
+    latenciesMs: { p50: at(0.5), p99: at(0.99) },
+  };
 }

@@ -27,7 +27,12 @@ async function lead(caller: LocksCaller): Promise<void> {
 /** Each contender is a member of the cluster. */
 async function member(): Promise<void> {
   const members = Object.fromEntries(ports.map((port, at) => [at, `127.0.0.1:${port}`]));
-  const place = { id: position, members, ...files(position), transport: tcp({ codec: msgpackCodec() }) };
+  const place = {
+    id: position,
+    members,
+    ...files(position),
+    transport: tcp({ codec: msgpackCodec() }),
+  };
   const node = await startNode({ cluster: "bench", state, ...place, onEvent: () => {} });
   await node.ready();
   await lead(node);
@@ -44,7 +49,10 @@ async function redlock(): Promise<void> {
     ) => { using(names: string[], ms: number, run: typeof work): Promise<void> };
   };
   const client = new Redis(Number(ports[0]), "127.0.0.1").on("error", () => {});
-  const lock = new Redlock([client], { retryCount: 0, automaticExtensionThreshold: (2 * ttlMs) / 3 });
+  const lock = new Redlock([client], {
+    retryCount: 0,
+    automaticExtensionThreshold: (2 * ttlMs) / 3,
+  });
   await client.ping();
   tell("ready");
   // Retries inside of redlock would also repeat a failed renewal, and so delay its signal.
@@ -63,12 +71,15 @@ async function etcd(): Promise<void> {
   for (tell("ready"); ; ) {
     const { ID } = await post("lease/grant", { TTL: ttlMs / 1000 });
     const lease = { aborted: false };
-    const renew = async () => (lease.aborted = (await post("lease/keepalive", { ID })).result?.TTL === undefined);
+    const renew = async () =>
+      (lease.aborted = (await post("lease/keepalive", { ID })).result?.TTL === undefined);
     const timer = setInterval(() => void renew().catch(() => {}), ttlMs / 3);
-    if ((await post("lock/lock", { name: btoa("lock"), lease: ID })).key !== undefined) await work(lease);
+    if ((await post("lock/lock", { name: btoa("lock"), lease: ID })).key !== undefined)
+      await work(lease);
     clearInterval(timer);
   }
 }
 
-const service = () => lead(connect<typeof state>({ endpoints: ports.map((port) => `tcp://127.0.0.1:${port}`) }));
+const service = () =>
+  lead(connect<typeof state>({ endpoints: ports.map((port) => `tcp://127.0.0.1:${port}`) }));
 await new Map(Object.entries({ service, member, redlock, etcd })).get(system)?.();

@@ -29,7 +29,8 @@ await (options.against === undefined ? report() : compare(options.against).catch
 async function report(): Promise<void> {
   const series: Series[] = [];
   for (const [group, members] of Map.groupBy(options.benchmarks, (benchmark) => benchmark.group)) {
-    if (group !== undefined) console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
+    if (group !== undefined)
+      console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
     // After a failure, the other groups are still reported.
     await measure(members, options).then((measured) => series.push(...measured), fail);
     // An interrupted run keeps its results.
@@ -43,7 +44,13 @@ async function report(): Promise<void> {
 async function compare(commit: string): Promise<void> {
   const { names, runs, sampleMs, pairs } = options;
   const args = [...names, "--runs", `${runs}`, "--sample-ms", `${sampleMs}`];
-  const comparisons = await compareAgainst({ commit, pairs, args, execute, onProgress: console.error });
+  const comparisons = await compareAgainst({
+    commit,
+    pairs,
+    args,
+    execute,
+    onProgress: console.error,
+  });
   console.log(describeComparisons(comparisons, commit));
   await save(comparisons);
 }
@@ -55,7 +62,8 @@ function fail(error: unknown): void {
 
 async function save(results: readonly unknown[]): Promise<void> {
   const { json } = options;
-  if (json !== undefined) await writeOutputFile(json, [`${JSON.stringify(results, undefined, 2)}\n`], 0o644);
+  if (json !== undefined)
+    await writeOutputFile(json, [`${JSON.stringify(results, undefined, 2)}\n`], 0o644);
 }
 
 /** Exits with the usage if an argument is wrong. */
@@ -63,14 +71,31 @@ function readArguments() {
   try {
     const { values, positionals: names } = parseArgs({ allowPositionals: true, options: flags });
     const { json, against, readme } = values;
-    const [runs, sampleMs, pairs] = [Number(values.runs), Number(values["sample-ms"]), Number(values.pairs ?? "15")];
+    const [runs, sampleMs, pairs] = [
+      Number(values.runs),
+      Number(values["sample-ms"]),
+      Number(values.pairs ?? "15"),
+    ];
     assert(Number.isInteger(runs) && runs >= 1, "--runs must be a whole number of at least 1");
     assert(sampleMs > 0, "--sample-ms must be a number above 0");
     assert(Number.isInteger(pairs) && pairs >= 1, "--pairs must be a whole number of at least 1");
     assert(values.pairs === undefined || against !== undefined, "--pairs needs --against COMMIT");
-    const measuresService = against === undefined && (names.length === 0 || names.includes("service"));
-    assert(!readme || measuresService, "--readme needs the benchmarks `service`, without --against");
-    return { names, benchmarks: select(allBenchmarks, names), readme, json, runs, sampleMs, against, pairs };
+    const measuresService =
+      against === undefined && (names.length === 0 || names.includes("service"));
+    assert(
+      !readme || measuresService,
+      "--readme needs the benchmarks `service`, without --against",
+    );
+    return {
+      names,
+      benchmarks: select(allBenchmarks, names),
+      readme,
+      json,
+      runs,
+      sampleMs,
+      against,
+      pairs,
+    };
   } catch (error) {
     console.error(`${error instanceof Error ? error.message : String(error)}\n${usage}`);
     return process.exit(2);

@@ -13,7 +13,10 @@ export interface Benchmark {
 }
 
 /** Works for about `sampleMs`, or a fixed multiple of it. The first sample warms up and does not count. */
-export type Sampler = (sampleMs: number, isWarmUp: boolean) => number | Sample | Promise<number | Sample>;
+export type Sampler = (
+  sampleMs: number,
+  isWarmUp: boolean,
+) => number | Sample | Promise<number | Sample>;
 
 export interface Sample {
   /** In the unit of the benchmark. */
@@ -23,7 +26,9 @@ export interface Sample {
 }
 
 /** The samples of one line of the report. */
-export type Series = Pick<Benchmark, "name" | "unit" | "comparedTo"> & { readonly samples: readonly number[] };
+export type Series = Pick<Benchmark, "name" | "unit" | "comparedTo"> & {
+  readonly samples: readonly number[];
+};
 
 /** One line of the report; the names are part of the command's interface. */
 export interface Result {
@@ -43,7 +48,8 @@ export interface Result {
  * selects everything. Throws if a name selects nothing.
  */
 export function select(all: readonly Benchmark[], names: readonly string[]): readonly Benchmark[] {
-  const named = (wanted: string) => all.filter(({ name }) => name === wanted || name.startsWith(`${wanted}-`));
+  const named = (wanted: string) =>
+    all.filter(({ name }) => name === wanted || name.startsWith(`${wanted}-`));
   const unknown = names.filter((wanted) => named(wanted).length === 0);
   if (unknown.length > 0) throw new Error(`unknown benchmark: ${unknown.join(", ")}`);
   const needed = names.flatMap(named).flatMap(({ name, comparedTo }) => [name, comparedTo]);
@@ -56,7 +62,11 @@ export async function measure(
   { runs, sampleMs }: { readonly runs: number; readonly sampleMs: number },
 ): Promise<readonly Series[]> {
   const all = new Map<string, Series>();
-  const record = ({ name: own, comparedTo }: Benchmark, suffix: string, [value, unit]: readonly [number, string]) => {
+  const record = (
+    { name: own, comparedTo }: Benchmark,
+    suffix: string,
+    [value, unit]: readonly [number, string],
+  ) => {
     if (Number.isNaN(value)) return;
     const name = own + suffix;
     const samples = [...(all.get(name)?.samples ?? []), value];
@@ -69,7 +79,8 @@ export async function measure(
   for (let run = 1; run <= runs; run += 1) {
     for (const [benchmark, sampler] of samplers) {
       const sample = await sampler(sampleMs, false);
-      const { value, details }: Sample = typeof sample === "number" ? { value: sample, details: {} } : sample;
+      const { value, details }: Sample =
+        typeof sample === "number" ? { value: sample, details: {} } : sample;
       record(benchmark, "", [value, benchmark.unit]);
       for (const [name, detail] of Object.entries(details)) record(benchmark, `-${name}`, detail);
     }
@@ -80,13 +91,20 @@ export async function measure(
 export function summarise(all: readonly Series[]): readonly Result[] {
   return all.map(({ name, unit, comparedTo, samples }) => {
     const other = all.find((series) => series.name === comparedTo && median(series.samples) !== 0);
-    const ratio = other && { ratio_to: other.name, ratio: rounded(median(samples) / median(other.samples)) };
+    const ratio = other && {
+      ratio_to: other.name,
+      ratio: rounded(median(samples) / median(other.samples)),
+    };
     return { name, unit, ...spreadOf(samples), runs: samples.length, ...ratio };
   });
 }
 
 export function spreadOf(samples: readonly number[]): Pick<Result, "median" | "min" | "max"> {
-  return { median: rounded(median(samples)), min: rounded(Math.min(...samples)), max: rounded(Math.max(...samples)) };
+  return {
+    median: rounded(median(samples)),
+    min: rounded(Math.min(...samples)),
+    max: rounded(Math.max(...samples)),
+  };
 }
 
 export function median(samples: readonly number[]): number {

@@ -5,7 +5,11 @@ import { globSync, readdirSync, readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { cleanUp } from "../../programs/src/clean-up.ts";
 
-export type Command = { readonly program: string; readonly args: readonly string[]; readonly cwd: string };
+export type Command = {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly cwd: string;
+};
 
 export interface Ended {
   /** `undefined` if it could not be started, or was killed. */
@@ -30,18 +34,32 @@ export async function execute({ program, args, cwd }: Command): Promise<Ended> {
   resources.use(timer);
   resources.use(cleanUp(() => child.kill()));
   try {
-    const [[code], stdout, stderr] = await Promise.all([once(child, "close"), text(child.stdout), text(child.stderr)]);
-    return { exitCode: code ?? undefined, stdout, stderr, memoryBytes: startedBytes || ownBytes || undefined };
+    const [[code], stdout, stderr] = await Promise.all([
+      once(child, "close"),
+      text(child.stdout),
+      text(child.stderr),
+    ]);
+    return {
+      exitCode: code ?? undefined,
+      stdout,
+      stderr,
+      memoryBytes: startedBytes || ownBytes || undefined,
+    };
   } catch (error) {
     return { exitCode: undefined, stdout: "", stderr: String(error), memoryBytes: undefined };
   }
 }
 
 /** Returns the peak resident memory of a process, and the sum for its running descendants; 0 if it is unknown. */
-export function peakMemory(pid: number | undefined): { readonly ownBytes: number; readonly startedBytes: number } {
+export function peakMemory(pid: number | undefined): {
+  readonly ownBytes: number;
+  readonly startedBytes: number;
+} {
   const all = globSync("[0-9]*", { cwd: "/proc" }).flatMap((name) => statusOf(Number(name)) ?? []);
   const sumBelow = (parent: number | undefined): number =>
-    all.filter((one) => one.parent === parent).reduce((sum, child) => sum + child.bytes + sumBelow(child.pid), 0);
+    all
+      .filter((one) => one.parent === parent)
+      .reduce((sum, child) => sum + child.bytes + sumBelow(child.pid), 0);
   return { ownBytes: all.find((one) => one.pid === pid)?.bytes ?? 0, startedBytes: sumBelow(pid) };
 }
 
@@ -53,18 +71,31 @@ export function highestPeakMiB(pids: readonly number[]): number {
 /** The time that the present threads of these processes have run, in ms; NaN if it is unknown. */
 export function cpuMs(pids: readonly number[]): number {
   try {
-    const threads = pids.flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`));
-    return threads.reduce((sum, path) => sum + Number.parseInt(readFileSync(`${path}/schedstat`, "utf8")), 0) / 1e6;
+    const threads = pids.flatMap((pid) =>
+      readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`),
+    );
+    return (
+      threads.reduce(
+        (sum, path) => sum + Number.parseInt(readFileSync(`${path}/schedstat`, "utf8")),
+        0,
+      ) / 1e6
+    );
   } catch {
     return Number.NaN;
   }
 }
 
 /** `undefined` for a process that has ended meanwhile, and for threads of the kernel. */
-function statusOf(pid: number): { readonly pid: number; readonly parent: number; readonly bytes: number } | undefined {
+function statusOf(
+  pid: number,
+): { readonly pid: number; readonly parent: number; readonly bytes: number } | undefined {
   try {
-    const found = /^PPid:\s+(\d+)$[^]*^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
-    return found === null ? undefined : { pid, parent: Number(found[1]), bytes: Number(found[2]) * 1024 };
+    const found = /^PPid:\s+(\d+)$[^]*^VmHWM:\s+(\d+) kB$/m.exec(
+      readFileSync(`/proc/${pid}/status`, "utf8"),
+    );
+    return found === null
+      ? undefined
+      : { pid, parent: Number(found[1]), bytes: Number(found[2]) * 1024 };
   } catch {
     return undefined;
   }

@@ -11,7 +11,11 @@ const { log } = await storage.load();
 const openedBytes = process.memoryUsage.rss();
 let highestBytes = openedBytes;
 for (let next = log.base.index + 1; next <= log.lastIndex; ) {
-  const entries = await storage.read({ firstIndex: next, lastIndex: log.lastIndex, maxBytes: rangeBytes });
+  const entries = await storage.read({
+    firstIndex: next,
+    lastIndex: log.lastIndex,
+    maxBytes: rangeBytes,
+  });
   next += entries.length;
   highestBytes = Math.max(highestBytes, process.memoryUsage.rss());
 }

@@ -13,7 +13,12 @@ const alternative = "Throughput, latency and resource use of Quorate beside etcd
 
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
-    return [name, ...[median, min, max].map(precise), unit, ratio === undefined ? "" : `${ratio} × ${ratio_to}`];
+    return [
+      name,
+      ...[median, min, max].map(precise),
+      unit,
+      ratio === undefined ? "" : `${ratio} × ${ratio_to}`,
+    ];
   });
   return table(3, [["benchmark", "median", "min", "max", "unit", "ratio"], ...rows]);
 }
@@ -21,46 +26,68 @@ export function describeResults(results: readonly Result[]): string {
 /** `commit` is the version that this one was compared with. */
 export function describeComparisons(comparisons: readonly Comparison[], commit: string): string {
   const rows = comparisons.map(({ name, unit, ratio: { median, min, max }, here, there }) => {
-    return [name, ...[median, min, max].map((value) => value.toFixed(3)), precise(here), precise(there), unit];
+    return [
+      name,
+      ...[median, min, max].map((value) => value.toFixed(3)),
+      precise(here),
+      precise(there),
+      unit,
+    ];
   });
   return table(5, [["benchmark", "ratio", "min", "max", "here", commit, "unit"], ...rows]);
 }
 
 /** Prints the report and writes it to `reports/`. Does nothing if the service was not measured. */
-export function publishReport(series: readonly Series[], { toDocuments }: { readonly toDocuments: boolean }): void {
+export function publishReport(
+  series: readonly Series[],
+  { toDocuments }: { readonly toDocuments: boolean },
+): void {
   const figures = figuresOf(series);
   if (figures.length === 0) return;
-  const cells = [["What", "Quorate", "Compared with", "Ratio", "Goal", "Result"], ...figures.map(cellsOf)];
+  const cells = [
+    ["What", "Quorate", "Compared with", "Ratio", "Goal", "Result"],
+    ...figures.map(cellsOf),
+  ];
   const conditions = describeConditions(series[0]?.samples.length ?? 0);
   const report = `![${alternative}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
   const folder = join(root, "tooling/bench/reports");
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "benchmarks.svg"), pictureOf(figures));
   writeFileSync(join(folder, "benchmarks.md"), `# Benchmarks\n\n${report}\n`);
-  console.log(`\n${table(3, cells)}\n\n${conditions}\nWith a picture: ${join(folder, "benchmarks.md")}`);
+  console.log(
+    `\n${table(3, cells)}\n\n${conditions}\nWith a picture: ${join(folder, "benchmarks.md")}`,
+  );
   if (!toDocuments) return;
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
   replaceFigures(join(root, "docs/scaling.md"), report);
   const summary = `![${alternative}](docs/benchmarks.svg)\n\n${conditions} [All figures](docs/scaling.md).`;
-  for (const name of readdirSync(root)) if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
+  for (const name of readdirSync(root))
+    if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
 }
 
 /** Replaces the text between the two marks of a document. */
 export function replaceFigures(file: string, figures: string): void {
   const text = readFileSync(file, "utf8");
-  if (!between.test(text)) throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
+  if (!between.test(text))
+    throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
   const replaced = text.replace(between, () => `\n${figures}\n`);
   writeFileSync(file, replaced);
 }
 
 /** Returns an SVG with two bars for each comparison: rates on the left, costs on the right. */
 export function pictureOf(figures: readonly Figure[]): string {
-  const shown = figures.filter(({ value, other, unit }) => value > 0 && (other !== undefined || unit === "ms"));
-  const { rates = [], costs = [] } = Object.groupBy(shown, ({ unit }) => (unit.endsWith("/s") ? "rates" : "costs"));
+  const shown = figures.filter(
+    ({ value, other, unit }) => value > 0 && (other !== undefined || unit === "ms"),
+  );
+  const { rates = [], costs = [] } = Object.groupBy(shown, ({ unit }) =>
+    unit.endsWith("/s") ? "rates" : "costs",
+  );
   const height = 48 + 64 * Math.max(rates.length, costs.length);
   const column = (x: number, heading: string, members: readonly Figure[]) => [
     `<text x="${x}" y="26" font-size="15" font-weight="700">${heading}</text>`,
-    ...members.map((figure, at) => `<g transform="translate(${x} ${54 + 64 * at})">${barsOf(figure)}</g>`),
+    ...members.map(
+      (figure, at) => `<g transform="translate(${x} ${54 + 64 * at})">${barsOf(figure)}</g>`,
+    ),
   ];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 ${height}" font-family="sans-serif" font-size="12" fill="#1f2328">`,
@@ -84,7 +111,14 @@ function barsOf({ title, unit, value, other }: Figure): string {
 
 function cellsOf({ title, unit, value, other, goal, verdict }: Figure): readonly string[] {
   const ratio = other === undefined || other.value === 0 ? "" : `${short(value / other.value)}×`;
-  return [title, `${short(value)} ${unit}`, other ? `${other.label}: ${short(other.value)}` : "", ratio, goal, verdict];
+  return [
+    title,
+    `${short(value)} ${unit}`,
+    other ? `${other.label}: ${short(other.value)}` : "",
+    ratio,
+    goal,
+    verdict,
+  ];
 }
 
 /** Aligns the columns. Those after the first are `numbers` columns of numbers, then words. */
@@ -101,10 +135,12 @@ function markdown([head = [], ...body]: readonly (readonly string[])[]): string 
 }
 
 function describeConditions(runs: number): string {
-  const versions = Object.entries({ etcd: "etcd-server", "redis-server": "redis-server" }).map(([program, debian]) => {
-    const { error, stdout } = spawnSync(program, ["--version"], { encoding: "utf8" });
-    return `${program} ${error ? `is not installed (\`apt-get install ${debian}\`)` : /\d+\.\d+\.\d+/.exec(stdout)?.[0]}`;
-  });
+  const versions = Object.entries({ etcd: "etcd-server", "redis-server": "redis-server" }).map(
+    ([program, debian]) => {
+      const { error, stdout } = spawnSync(program, ["--version"], { encoding: "utf8" });
+      return `${program} ${error ? `is not installed (\`apt-get install ${debian}\`)` : /\d+\.\d+\.\d+/.exec(stdout)?.[0]}`;
+    },
+  );
   return [
     `Medians of ${runs} runs of \`pnpm bench service\` on ${new Date().toISOString().slice(0, 10)}: three servers, values of 128 bytes, fsync before every answer.`,
     `Servers and load share ${availableParallelism()} cores (${cpus()[0]?.model}). Node ${process.versions.node}, ${versions.join(", ")}.`,

@@ -28,7 +28,8 @@ export class Wire {
   }
 
   ask(request: string | Buffer): Promise<string> {
-    if (this.#socket.destroyed) return Promise.reject(new Error("the server closed the connection"));
+    if (this.#socket.destroyed)
+      return Promise.reject(new Error("the server closed the connection"));
     this.#answer = Promise.withResolvers();
     this.#socket.write(request);
     return this.#answer.promise;
@@ -46,14 +47,17 @@ export interface HttpCallers extends Disposable {
 
 /** Opens a connection for each caller. */
 export async function httpCallers(port: number, count: number): Promise<HttpCallers> {
-  const wires = await Promise.all(Array.from({ length: count }, () => Wire.open(port, isHttpAnswer)));
+  const wires = await Promise.all(
+    Array.from({ length: count }, () => Wire.open(port, isHttpAnswer)),
+  );
   return {
     async send(caller, request) {
       for (let redirects = 0; ; redirects += 1) {
         const answer = (await wires[caller]?.ask(request)) ?? "";
         if (answer.startsWith("HTTP/1.1 2")) return;
         const leaderPort = /^location: http:\/\/[\d.]+:(\d+)/im.exec(answer)?.[1];
-        if (leaderPort === undefined || redirects === 5) throw new Error(`unexpected answer: ${answer.slice(0, 500)}`);
+        if (leaderPort === undefined || redirects === 5)
+          throw new Error(`unexpected answer: ${answer.slice(0, 500)}`);
         wires[caller]?.close();
         wires[caller] = await Wire.open(Number(leaderPort), isHttpAnswer);
       }
@@ -69,5 +73,8 @@ export function jsonRequest(target: string, body: string): string {
 
 function isHttpAnswer(received: string): boolean {
   const headEnd = received.indexOf("\r\n\r\n");
-  return headEnd >= 0 && received.length >= headEnd + 4 + Number(/content-length: (\d+)/i.exec(received)?.[1] ?? 0);
+  return (
+    headEnd >= 0 &&
+    received.length >= headEnd + 4 + Number(/content-length: (\d+)/i.exec(received)?.[1] ?? 0)
+  );
 }

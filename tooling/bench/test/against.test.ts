@@ -29,7 +29,13 @@ class Machine {
   compare(commit = "v1") {
     const { execute } = this;
     const onProgress = (text: string): void => void this.progress.push(text);
-    return compareAgainst({ commit, pairs: 2, args: ["write", "--runs", "3"], execute, onProgress });
+    return compareAgainst({
+      commit,
+      pairs: 2,
+      args: ["write", "--runs", "3"],
+      execute,
+      onProgress,
+    });
   }
 
   #describe({ program, args, cwd }: Command): string {
@@ -92,6 +98,8 @@ test.each([
 test("a commit without benchmarks is refused before anything is installed", async () => {
   const machine = new Machine();
   machine.hasBenchmarks = false;
-  await expect(machine.compare()).rejects.toThrow("v1 has no benchmarks: tooling/bench/src/main.ts is missing");
+  await expect(machine.compare()).rejects.toThrow(
+    "v1 has no benchmarks: tooling/bench/src/main.ts is missing",
+  );
   expect(machine.commands.some((line) => line.startsWith("pnpm"))).toBe(false);
 });

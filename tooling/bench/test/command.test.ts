@@ -9,7 +9,9 @@ import { allBenchmarks } from "../src/all-benchmarks.ts";
 const main = resolve(import.meta.dirname, "../src/main.ts");
 
 function bench(...args: string[]) {
-  return spawnSync(process.execPath, ["--conditions=quorate-source", main, ...args], { encoding: "utf8" });
+  return spawnSync(process.execPath, ["--conditions=quorate-source", main, ...args], {
+    encoding: "utf8",
+  });
 }
 
 /** With CI=true all but the long ones of the service and the locks. A benchmark that breaks is noticed there. */
@@ -25,19 +27,31 @@ test("benchmarks run, and their results are in the file", () => {
   const file = join(folder, "results.json");
 
   const names = chosen.map(({ name }) => name);
-  const { status, stdout, stderr } = bench(...names, "--runs", "2", "--sample-ms", "5", "--json", file);
+  const { status, stdout, stderr } = bench(
+    ...names,
+    "--runs",
+    "2",
+    "--sample-ms",
+    "5",
+    "--json",
+    file,
+  );
 
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   const number = expect.any(Number) as unknown;
   const results = JSON.parse(readFileSync(file, "utf8")) as readonly { readonly name: string }[];
-  const rates = results.filter(({ name }) => allBenchmarks.some((benchmark) => benchmark.name === name));
+  const rates = results.filter(({ name }) =>
+    allBenchmarks.some((benchmark) => benchmark.name === name),
+  );
   expect(rates).toEqual(
     chosen.map(({ name, unit, comparedTo }) => {
       const result = { name, unit, median: number, min: number, max: number, runs: 2 };
       return comparedTo === undefined ? result : { ...result, ratio_to: comparedTo, ratio: number };
     }),
   );
-  expect(results).toContainEqual(expect.objectContaining({ name: "http-write-64-p99", unit: "ms" }));
+  expect(results).toContainEqual(
+    expect.objectContaining({ name: "http-write-64-p99", unit: "ms" }),
+  );
   expect(stdout.trimEnd().split("\n")).toHaveLength(results.length + 1);
 });
 
@@ -51,7 +65,10 @@ test.each([
   "--pairs 3",
   "--readme core",
 ])("%s is refused with the usage", (line) => {
-  expect(bench(...line.split(" "))).toMatchObject({ status: 2, stderr: expect.stringContaining("usage: bench") });
+  expect(bench(...line.split(" "))).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("usage: bench"),
+  });
 });
 
 test("a comparison with an unknown commit fails at once", () => {

@@ -8,7 +8,11 @@ test("a pause of the generator shows in all operations that were planned during 
     await Promise.resolve();
     nowMs += nowMs === 100 ? 800 : 1;
   };
-  const load = await openLoop(async () => {}, { perSecond: 1000, forMs: 1000 }, { now: () => nowMs, wait });
+  const load = await openLoop(
+    async () => {},
+    { perSecond: 1000, forMs: 1000 },
+    { now: () => nowMs, wait },
+  );
   expect(load).toMatchObject({ completed: 1000, latenciesMs: { p50: 300, p99: 790 } });
 });
 
@@ -17,5 +21,8 @@ test("operations begin while earlier ones wait", async () => {
   const answer = Promise.withResolvers<void>();
   const operation = async (number: number) => (number === 99 ? answer.resolve() : answer.promise);
   const clock = { now: () => nowMs, wait: async () => void (nowMs += 1) };
-  expect((await openLoop(operation, { perSecond: 1000, forMs: 100 }, clock)).latenciesMs).toEqual({ p50: 50, p99: 99 });
+  expect((await openLoop(operation, { perSecond: 1000, forMs: 100 }, clock)).latenciesMs).toEqual({
+    p50: 50,
+    p99: 99,
+  });
 });

@@ -4,7 +4,12 @@ import { type Benchmark, measure as takeSamples, median, summarise } from "../sr
 
 const measure = (...args: Parameters<typeof takeSamples>) => takeSamples(...args).then(summarise);
 
-function scripted(name: string, rates: readonly number[], log: string[], comparedTo?: string): Benchmark {
+function scripted(
+  name: string,
+  rates: readonly number[],
+  log: string[],
+  comparedTo?: string,
+): Benchmark {
   return {
     name,
     unit: "things/s",
@@ -22,7 +27,10 @@ function scripted(name: string, rates: readonly number[], log: string[], compare
 
 test("benchmarks take turns and are closed at the end, the last one first", async () => {
   const log: string[] = [];
-  await measure([scripted("a", [1, 1, 1], log), scripted("b", [1, 1, 1], log)], { runs: 2, sampleMs: 1 });
+  await measure([scripted("a", [1, 1, 1], log), scripted("b", [1, 1, 1], log)], {
+    runs: 2,
+    sampleMs: 1,
+  });
   expect(log).toEqual(["a", "b", "a", "b", "a", "b", "close b", "close a"]);
 });
 
@@ -32,7 +40,10 @@ test("the first sample warms up and does not count", async () => {
 });
 
 test("a ratio compares medians and names the other benchmark", async () => {
-  const benchmarks = [scripted("base", [1, 10, 10, 10], []), scripted("new", [1, 25, 5, 30], [], "base")];
+  const benchmarks = [
+    scripted("base", [1, 10, 10, 10], []),
+    scripted("new", [1, 25, 5, 30], [], "base"),
+  ];
   const results = await measure(benchmarks, { runs: 3, sampleMs: 1 });
   expect(results[1]).toMatchObject({ ratio_to: "base", ratio: 2.5 });
 });
@@ -42,9 +53,14 @@ test("latencies are lines of their own, compared with the same latency of the ot
     const benchmark = scripted(name, [1, 1], [], comparedTo);
     return { ...benchmark, open: () => () => ({ value: 1, details: { p99: [ms, "ms"] } }) };
   };
-  const results = await measure([withLatency("base", 2), withLatency("new", 6, "base")], { runs: 1, sampleMs: 1 });
+  const results = await measure([withLatency("base", 2), withLatency("new", 6, "base")], {
+    runs: 1,
+    sampleMs: 1,
+  });
   expect(results.map(({ name }) => name)).toEqual(["base", "base-p99", "new", "new-p99"]);
-  expect(results[3]).toEqual(expect.objectContaining({ unit: "ms", median: 6, ratio_to: "base-p99", ratio: 3 }));
+  expect(results[3]).toEqual(
+    expect.objectContaining({ unit: "ms", median: 6, ratio_to: "base-p99", ratio: 3 }),
+  );
 });
 
 test("what was opened is closed although a sample fails", async () => {
@@ -56,7 +72,9 @@ test("what was opened is closed although a sample fails", async () => {
       throw new Error("no");
     },
   };
-  await expect(measure([scripted("a", [1], log), broken], { runs: 1, sampleMs: 1 })).rejects.toThrow("no");
+  await expect(
+    measure([scripted("a", [1], log), broken], { runs: 1, sampleMs: 1 }),
+  ).rejects.toThrow("no");
   expect(log).toEqual(["a", "close a"]);
 });
 

@@ -3,7 +3,12 @@ import { expect, test } from "vitest";
 import { comparePairs, type Side } from "../src/against.ts";
 
 /** Returns these rates, one for each run, and notes when it runs. */
-function side(name: string, rates: readonly number[], log: string[] = [], more: readonly string[] = []): Side {
+function side(
+  name: string,
+  rates: readonly number[],
+  log: string[] = [],
+  more: readonly string[] = [],
+): Side {
   let run = 0;
   return async () => {
     log.push(name);

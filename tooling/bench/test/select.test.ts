@@ -8,7 +8,11 @@ const benchmark = (name: string, comparedTo?: string): Benchmark => ({
   ...(comparedTo === undefined ? {} : { comparedTo }),
   open: () => () => 1,
 });
-const all = [benchmark("json-encode"), benchmark("codec-encode", "json-encode"), benchmark("core-commit")];
+const all = [
+  benchmark("json-encode"),
+  benchmark("codec-encode", "json-encode"),
+  benchmark("core-commit"),
+];
 
 function names(...wanted: string[]) {
   return select(all, wanted).map(({ name }) => name);

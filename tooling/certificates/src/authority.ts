@@ -30,9 +30,16 @@ export class Authority {
   readonly #pair: Pair;
 
   /** Without an authority above it, it signs its own certificate. */
-  constructor(name = "Test authority", above?: Authority, validDays: readonly [number, number] = [-1, 3650]) {
+  constructor(
+    name = "Test authority",
+    above?: Authority,
+    validDays: readonly [number, number] = [-1, 3650],
+  ) {
     const extensions = [{ name: "basicConstraints", cA: true }];
-    this.#pair = makePair({ name, validDays, extensions }, above === undefined ? undefined : above.#pair);
+    this.#pair = makePair(
+      { name, validDays, extensions },
+      above === undefined ? undefined : above.#pair,
+    );
   }
 
   /** Its own certificate. */
@@ -51,7 +58,11 @@ export class Authority {
     ];
     const extensions = [
       { name: "basicConstraints", cA: false },
-      { name: "extKeyUsage", serverAuth: uses.includes("serverAuth"), clientAuth: uses.includes("clientAuth") },
+      {
+        name: "extKeyUsage",
+        serverAuth: uses.includes("serverAuth"),
+        clientAuth: uses.includes("clientAuth"),
+      },
       ...(altNames.length === 0 ? [] : [{ name: "subjectAltName", altNames }]),
     ];
     const { certificate, privateKey } = makePair({ name, validDays, extensions }, this.#pair);
@@ -60,7 +71,11 @@ export class Authority {
 }
 
 function makePair(
-  facts: { readonly name: string; readonly validDays: readonly [number, number]; readonly extensions: object[] },
+  facts: {
+    readonly name: string;
+    readonly validDays: readonly [number, number];
+    readonly extensions: object[];
+  },
   issuer?: Pair,
 ): Pair {
   const { publicKey, privateKey } = generateKeyPairSync("rsa", {
@@ -76,6 +91,9 @@ function makePair(
   certificate.setSubject(facts.name === "" ? [] : [{ name: "commonName", value: facts.name }]);
   certificate.setIssuer((issuer?.certificate ?? certificate).subject.attributes);
   certificate.setExtensions(facts.extensions);
-  certificate.sign(pki.privateKeyFromPem(issuer?.privateKey ?? privateKey), forge.md.sha256.create());
+  certificate.sign(
+    pki.privateKeyFromPem(issuer?.privateKey ?? privateKey),
+    forge.md.sha256.create(),
+  );
   return { certificate, privateKey };
 }

@@ -7,4 +7,6 @@ import { root } from "./workspace.ts";
 
 const [testCode, ...checks] = process.argv.slice(2);
 const path = join(root, "reports/summary.json");
-finish(combine({ testCode, summary: existsSync(path) ? readFileSync(path, "utf8") : undefined, checks }));
+finish(
+  combine({ testCode, summary: existsSync(path) ? readFileSync(path, "utf8") : undefined, checks }),
+);

@@ -11,5 +11,8 @@ const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=erro
 process.exitCode = await run({ program: "turbo", args: buildArgs, quiet: true });
 if (process.exitCode === 0) {
   if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
-  process.exitCode = await run({ program: process.execPath, args: ["apps/demo/dist/main.js", ...demoArgs] });
+  process.exitCode = await run({
+    program: process.execPath,
+    args: ["apps/demo/dist/main.js", ...demoArgs],
+  });
 }

@@ -38,34 +38,52 @@ export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] }
 export function countReport(packageName: string, text: string | undefined): Result {
   if (text === undefined) return failure(`${packageName}: has a test script but left no report`);
   const { success, testResults } = fieldsOf(text);
-  if (success === undefined || !Array.isArray(testResults)) return failure(`${packageName}: its report cannot be read`);
+  if (success === undefined || !Array.isArray(testResults))
+    return failure(`${packageName}: its report cannot be read`);
 
   const files: readonly TestFile[] = testResults;
   const tests = files.flatMap((file) => file.assertionResults);
-  const broken = files.filter((file) => file.status !== "passed" && !file.assertionResults.some(isFailure));
+  const broken = files.filter(
+    (file) => file.status !== "passed" && !file.assertionResults.some(isFailure),
+  );
   const problems = [
-    ...tests.filter(isFailure).map(({ status, fullName }) => `${packageName}: ${status}: ${fullName}`),
+    ...tests
+      .filter(isFailure)
+      .map(({ status, fullName }) => `${packageName}: ${status}: ${fullName}`),
     ...broken.map(({ name, message = "" }) => `${packageName}: failed to run: ${name} ${message}`),
   ];
   if (tests.length === 0 && problems.length === 0) problems.push(`${packageName}: ran no test`);
-  if (success !== true && problems.length === 0) problems.push(`${packageName}: errors outside of any test`);
+  if (success !== true && problems.length === 0)
+    problems.push(`${packageName}: errors outside of any test`);
   const skips = tests.filter(isReasonedSkip).map(({ fullName }) => `${packageName}: ${fullName}`);
-  return { passed: tests.filter(({ status }) => status === "passed").length, failed: problems.length, problems, skips };
+  return {
+    passed: tests.filter(({ status }) => status === "passed").length,
+    failed: problems.length,
+    problems,
+    skips,
+  };
 }
 
 /** Adds up the exit codes and the test summary of a CI run; trusts neither alone. */
 export function combine({ testCode, summary = "", checks }: CiRun): Result {
   const others = checks.map((check) => {
     const [name, code] = check.split("=");
-    return code === "0" ? { ...nothing, passed: 1 } : failure(`${name} ended with exit code ${code}`);
+    return code === "0"
+      ? { ...nothing, passed: 1 }
+      : failure(`${name} ended with exit code ${code}`);
   });
   const { passed, failed } = fieldsOf(summary);
-  if (!isCount(passed) || !isCount(failed)) return addResults([failure("the tests left no summary"), ...others]);
+  if (!isCount(passed) || !isCount(failed))
+    return addResults([failure("the tests left no summary"), ...others]);
   const problems: string[] = [];
   if (failed > 0) problems.push(`tests: ${failed} failed`);
-  if (failed === 0 && testCode !== "0") problems.push(`the test command ended with exit code ${testCode}`);
+  if (failed === 0 && testCode !== "0")
+    problems.push(`the test command ended with exit code ${testCode}`);
   if (passed === 0) problems.push("no test passed");
-  return addResults([{ passed, failed: Math.max(failed, problems.length), problems, skips: [] }, ...others]);
+  return addResults([
+    { passed, failed: Math.max(failed, problems.length), problems, skips: [] },
+    ...others,
+  ]);
 }
 
 /** Prints the end of a run, with the counts as its last line, and sets the exit code. */

@@ -13,9 +13,14 @@ export interface Command {
 /** Resolves with the exit code; a program that a signal ended, or that cannot be started, counts as 1. */
 export async function run({ program, args, quiet = false }: Command): Promise<number> {
   const env = { ...process.env, TURBO_TELEMETRY_DISABLED: "1", TURBO_NO_UPDATE_NOTIFIER: "1" };
-  const child = spawn(program, args, { cwd: root, env, stdio: quiet ? ["ignore", "pipe", "pipe"] : "inherit" });
+  const child = spawn(program, args, {
+    cwd: root,
+    env,
+    stdio: quiet ? ["ignore", "pipe", "pipe"] : "inherit",
+  });
   const held: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) stream?.on("data", (chunk: Buffer) => held.push(chunk));
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on("data", (chunk: Buffer) => held.push(chunk));
   const [code] = await once(child, "close").catch((error: Error) => {
     console.error(`${program} could not be started: ${error.message}`);
     return [1];

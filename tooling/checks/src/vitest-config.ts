@@ -6,11 +6,16 @@ import { defineConfig, type ViteUserConfig } from "vitest/config";
 
 // Node keeps compiled modules here. Tests start hundreds of processes and threads from TypeScript sources, and most of their
 // time would be spent on removing the types again.
-process.env["NODE_COMPILE_CACHE"] ??= resolve(import.meta.dirname, "../../../node_modules/.cache/quorate/compiled");
+process.env["NODE_COMPILE_CACHE"] ??= resolve(
+  import.meta.dirname,
+  "../../../node_modules/.cache/quorate/compiled",
+);
 
 // The same commit gives the same result. Another seed tries other random inputs.
 process.env["QUORATE_SEED"] ??= "1";
-const setupFiles = existsSync("node_modules/fast-check") ? [resolve(import.meta.dirname, "seed-properties.ts")] : [];
+const setupFiles = existsSync("node_modules/fast-check")
+  ? [resolve(import.meta.dirname, "seed-properties.ts")]
+  : [];
 
 const conditions = ["quorate-source", "module", "node", "development|production"];
 

@@ -22,7 +22,13 @@ export interface WorkspacePackage {
 }
 
 /** The scripts that run when a package is installed. */
-export const installScripts: readonly string[] = ["preinstall", "install", "postinstall", "prepare", "prepublish"];
+export const installScripts: readonly string[] = [
+  "preinstall",
+  "install",
+  "postinstall",
+  "prepare",
+  "prepublish",
+];
 
 /** Absolute path of the workspace's root. */
 export const root: string = resolve(import.meta.dirname, "../../..");
@@ -33,7 +39,10 @@ export function workspacePackages(at: string = root): readonly WorkspacePackage[
     .flatMap((pattern) => globSync(pattern, { cwd: at }))
     .filter((folder) => existsSync(join(at, folder, "package.json")))
     .toSorted()
-    .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(at, folder, "package.json"), "utf8")) }));
+    .map((folder) => ({
+      folder,
+      manifest: JSON.parse(readFileSync(join(at, folder, "package.json"), "utf8")),
+    }));
 }
 
 /** The packages that users install. */

@@ -4,9 +4,17 @@ import { addResults, countReport, describeCounts } from "../src/report.ts";
 
 const passed = { status: "passed", fullName: "works" };
 
-function report(fields: { success?: boolean; status?: string; message?: string; tests?: readonly object[] }): string {
+function report(fields: {
+  success?: boolean;
+  status?: string;
+  message?: string;
+  tests?: readonly object[];
+}): string {
   const { success = true, status = "passed", message = "", tests = [passed] } = fields;
-  return JSON.stringify({ success, testResults: [{ name: "a.test.ts", status, message, assertionResults: tests }] });
+  return JSON.stringify({
+    success,
+    testResults: [{ name: "a.test.ts", status, message, assertionResults: tests }],
+  });
 }
 
 test("passed tests are counted", () => {
@@ -18,10 +26,13 @@ test("passed tests are counted", () => {
   });
 });
 
-test.each(["failed", "skipped", "pending", "todo"])("a test that is %s counts as failed and is named", (status) => {
-  const result = countReport("p", report({ tests: [passed, { status, fullName: "second" }] }));
-  expect(result).toEqual({ passed: 1, failed: 1, problems: [`p: ${status}: second`], skips: [] });
-});
+test.each(["failed", "skipped", "pending", "todo"])(
+  "a test that is %s counts as failed and is named",
+  (status) => {
+    const result = countReport("p", report({ tests: [passed, { status, fullName: "second" }] }));
+    expect(result).toEqual({ passed: 1, failed: 1, problems: [`p: ${status}: second`], skips: [] });
+  },
+);
 
 test("a skipped test that says why it does not apply is reported and does not count", () => {
   const fullName = "a law about size (skipped: messages have no encoded size)";
@@ -50,12 +61,17 @@ test("a report of another shape counts as failed", () => {
 });
 
 test("a file that cannot be loaded counts as failed although none of its tests did", () => {
-  const result = countReport("p", report({ success: false, status: "failed", message: "no such module", tests: [] }));
+  const result = countReport(
+    "p",
+    report({ success: false, status: "failed", message: "no such module", tests: [] }),
+  );
   expect(result.problems).toEqual(["p: failed to run: a.test.ts no such module"]);
 });
 
 test("a run without any test counts as failed", () => {
-  expect(countReport("p", JSON.stringify({ success: true, testResults: [] })).problems).toEqual(["p: ran no test"]);
+  expect(countReport("p", JSON.stringify({ success: true, testResults: [] })).problems).toEqual([
+    "p: ran no test",
+  ]);
 });
 
 test("an error outside of all tests counts as failed", () => {

@@ -7,11 +7,19 @@ import { run } from "../src/run.ts";
 const node = process.execPath;
 
 test.each([0, 3])("exit code %i is passed on", async (code) => {
-  expect(await run({ program: node, args: ["--eval", `process.exit(${code})`], quiet: true })).toBe(code);
+  expect(await run({ program: node, args: ["--eval", `process.exit(${code})`], quiet: true })).toBe(
+    code,
+  );
 });
 
 test("a program that a signal ended has failed", async () => {
-  expect(await run({ program: node, args: ["--eval", 'process.kill(process.pid, "SIGKILL")'], quiet: true })).toBe(1);
+  expect(
+    await run({
+      program: node,
+      args: ["--eval", 'process.kill(process.pid, "SIGKILL")'],
+      quiet: true,
+    }),
+  ).toBe(1);
 });
 
 test("a program that cannot be started has failed", async () => {
@@ -25,6 +33,8 @@ test.each([
   const runPath = JSON.stringify(resolve(import.meta.dirname, "../src/run.ts"));
   const inner = JSON.stringify(`console.log("said"); process.exit(${code})`);
   const script = `import { run } from ${runPath}; await run({ program: process.execPath, args: ["--eval", ${inner}], quiet: true });`;
-  const { stdout, stderr } = spawnSync(node, ["--input-type=module", "--eval", script], { encoding: "utf8" });
+  const { stdout, stderr } = spawnSync(node, ["--input-type=module", "--eval", script], {
+    encoding: "utf8",
+  });
   expect({ stdout, stderr }).toEqual({ stdout: "", stderr: shown });
 });

@@ -1,6 +1,15 @@
 // The start file on a machine that lacks libatomic. Programs of the same names stand in for that machine: its Node and its apt.
 import { spawnSync } from "node:child_process";
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -29,7 +38,13 @@ const dpkgDeb = `
 mkdir -p "$3/usr/lib/x86_64-linux-gnu"
 touch "$3/usr/lib/x86_64-linux-gnu/libatomic.so.1"`;
 
-function machine({ node, aptGet = aptWithoutNetwork }: { readonly node: string; readonly aptGet?: string }) {
+function machine({
+  node,
+  aptGet = aptWithoutNetwork,
+}: {
+  readonly node: string;
+  readonly aptGet?: string;
+}) {
   const root = mkdtempSync(join(tmpdir(), "quorate with-node-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const programs = join(root, "programs");
@@ -40,7 +55,10 @@ function machine({ node, aptGet = aptWithoutNetwork }: { readonly node: string; 
   const start = (apt: string, ...command: readonly string[]) => {
     writeProgram(join(programs, "apt-get"), apt);
     const env = { PATH: `${programs}:${process.env["PATH"]}`, LD_LIBRARY_PATH: "/opt/before" };
-    return spawnSync("sh", [join(root, "tooling/checks/with-node.sh"), ...command], { encoding: "utf8", env });
+    return spawnSync("sh", [join(root, "tooling/checks/with-node.sh"), ...command], {
+      encoding: "utf8",
+      env,
+    });
   };
   return {
     library: join(caches, "libatomic"),
@@ -91,7 +109,9 @@ test("where the package cannot be had, the text names the library and what to in
 });
 
 test("a Node that does not start for another reason, or that the guard refuses, is quoted", () => {
-  const { startOffline } = machine({ node: 'echo "This workspace needs another Node" >&2; exit 1' });
+  const { startOffline } = machine({
+    node: 'echo "This workspace needs another Node" >&2; exit 1',
+  });
   expect(startOffline("echo", "started")).toMatchObject({
     status: 1,
     stdout: "",

@@ -15,7 +15,9 @@ test("a file without patterns is refused", () => {
 
 test("every folder of the workspace is found", () => {
   const folders = workspacePackages().map(({ folder }) => folder);
-  expect(folders).toEqual(expect.arrayContaining(["apps/counter", "packages/core", "tooling/checks"]));
+  expect(folders).toEqual(
+    expect.arrayContaining(["apps/counter", "packages/core", "tooling/checks"]),
+  );
 });
 
 test("tooling is not published", () => {

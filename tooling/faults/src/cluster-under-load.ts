@@ -34,7 +34,12 @@ export class ClusterUnderLoad {
     await this.cluster.startAll();
     await this.observer.leader();
     const { urls } = this.cluster;
-    this.#workload ??= new Workload({ endpoints: urls, ledger: this.ledger, workers, writesPerSecond });
+    this.#workload ??= new Workload({
+      endpoints: urls,
+      ledger: this.ledger,
+      workers,
+      writesPerSecond,
+    });
   }
 
   /** Resolves when so many more writes were acknowledged than now. */

@@ -21,10 +21,14 @@ export function whyNoFailingCalls(): Promise<string | undefined> {
 /** From now on the writes of the process fail, in all its threads. Resolves when it is so, with what ends it. */
 export async function failCalls(pid: number, failure: Failure): Promise<() => PromiseLike<void>> {
   const { path, env } = await getProgram("strace");
-  const effect = "error" in failure ? `error=${failure.error}` : `delay_enter=${failure.delayMs * 1000}`;
-  const tracer = start([path, "-f", "-p", `${pid}`, "-e", "trace=pwrite64", "-e", `inject=pwrite64:${effect}`], {
-    env,
-  });
+  const effect =
+    "error" in failure ? `error=${failure.error}` : `delay_enter=${failure.delayMs * 1000}`;
+  const tracer = start(
+    [path, "-f", "-p", `${pid}`, "-e", "trace=pwrite64", "-e", `inject=pwrite64:${effect}`],
+    {
+      env,
+    },
+  );
   await tracer.printed("attached");
   return () => tracer[Symbol.asyncDispose]();
 }

@@ -44,7 +44,13 @@ export class LoopDisk {
   }
 
   /** Makes an ext4 file system of this size and mounts it at `point`. */
-  static async mount({ point, mebibytes }: { readonly point: string; readonly mebibytes: number }): Promise<LoopDisk> {
+  static async mount({
+    point,
+    mebibytes,
+  }: {
+    readonly point: string;
+    readonly mebibytes: number;
+  }): Promise<LoopDisk> {
     const disk = new LoopDisk(point);
     try {
       await writeFile(disk.#image, "");

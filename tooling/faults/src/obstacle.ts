@@ -2,7 +2,10 @@
 // title, which the summary of the run repeats: they count neither as passed nor as failed, and are not silent.
 
 /** Runs a trial. Returns `problem` with the cause if it fails, and `undefined` if it succeeds. */
-export async function obstacleOf(problem: string, trial: () => Promise<void>): Promise<string | undefined> {
+export async function obstacleOf(
+  problem: string,
+  trial: () => Promise<void>,
+): Promise<string | undefined> {
   try {
     await trial();
     return undefined;

@@ -58,7 +58,9 @@ describe("when a disk is full", () => {
         for (const { data } of cluster.members) fill(data);
         const acknowledged = await writeUntilRefused(client);
         expect(acknowledged).toBeGreaterThan(0);
-        await until({ what: "a refusal that names the full disks", withinMs: 60_000 }, () => isRefusedAsFull(client));
+        await until({ what: "a refusal that names the full disks", withinMs: 60_000 }, () =>
+          isRefusedAsFull(client),
+        );
         await expect(client.read.counters.get("hits")).resolves.toBe(7);
         expect(cluster.members.filter(({ id }) => !cluster.isRunning(id))).toEqual([]);
 
@@ -66,10 +68,14 @@ describe("when a disk is full", () => {
         await cluster.startAll();
         await observer.leader();
         await expect(client.read.counters.get("hits")).resolves.toBe(7);
-        await expect(client.read.registers.get(`big-${acknowledged}`)).resolves.toMatchObject({ value: big });
+        await expect(client.read.registers.get(`big-${acknowledged}`)).resolves.toMatchObject({
+          value: big,
+        });
 
         for (const { data } of cluster.members) rmSync(join(data, "filler"));
-        await expect(client.call.registers.set({ key: "after", value: big })).resolves.toMatchObject({ created: true });
+        await expect(
+          client.call.registers.set({ key: "after", value: big }),
+        ).resolves.toMatchObject({ created: true });
         await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(8);
         expect(cluster.members.filter(({ id }) => !cluster.isRunning(id))).toEqual([]);
       } finally {
@@ -82,7 +88,9 @@ describe("when a disk is full", () => {
 
 const big = "x".repeat(500_000);
 
-async function prepare(): Promise<Pick<ClusterUnderLoad, "cluster" | "observer"> & { close(): Promise<void> }> {
+async function prepare(): Promise<
+  Pick<ClusterUnderLoad, "cluster" | "observer"> & { close(): Promise<void> }
+> {
   const load = await ClusterUnderLoad.create();
   const { cluster, observer } = load;
   const disks: LoopDisk[] = [];
@@ -92,7 +100,8 @@ async function prepare(): Promise<Pick<ClusterUnderLoad, "cluster" | "observer">
     await load.close();
   };
   try {
-    for (const { data } of cluster.members) disks.push(await LoopDisk.mount({ point: data, mebibytes: 48 }));
+    for (const { data } of cluster.members)
+      disks.push(await LoopDisk.mount({ point: data, mebibytes: 48 }));
   } catch (error) {
     await close();
     throw error;
@@ -125,7 +134,8 @@ async function isRefusedAsFull(client: StateClient<ServiceState>): Promise<true 
     await client.call.registers.set({ key: "refused", value: big });
     return undefined;
   } catch (error) {
-    const isFull = isQuorateError(error) && error.code === "QUORATE_STORAGE_FULL" && error.outcome === "none";
+    const isFull =
+      isQuorateError(error) && error.code === "QUORATE_STORAGE_FULL" && error.outcome === "none";
     return isFull || undefined;
   }
 }

@@ -18,7 +18,8 @@ describe("after kill -9 under load", () => {
         const anyone = cluster.members[Math.floor(Math.random() * cluster.members.length)];
         // The leader more often than the others.
         const victim = kill % 2 === 1 ? (await load.observer.leader()).id : anyone?.id;
-        const victims = kill % allEvery === 0 ? cluster.members.map(({ id }) => id) : [victim ?? "n1"];
+        const victims =
+          kill % allEvery === 0 ? cluster.members.map(({ id }) => id) : [victim ?? "n1"];
         await Promise.all(victims.map((id) => cluster.kill(id)));
         await Promise.all(victims.map((id) => cluster.start(id)));
       }

@@ -19,27 +19,35 @@ const program = join(import.meta.dirname, "../src/writer.ts");
 type Acknowledged = { entry: number; snapshot: number; base: number };
 
 describe("after a loss of power", () => {
-  test.skipIf(obstacle)(`all that a log had acknowledged is there${skipped(obstacle)}`, async () => {
-    const point = mkdtempSync(join(tmpdir(), "quorate-power-"));
-    const disk = await LoopDisk.mount({ point, mebibytes: 32 });
-    const acknowledged: Acknowledged = { entry: 0, snapshot: 0, base: 0 };
-    try {
-      for (let cut = 1; cut <= cuts; cut += 1) {
-        const writer = start([process.execPath, "--conditions=quorate-source", program, join(point, "data")]);
-        await writer.printed("writing ");
-        await new Promise((resolve) => setTimeout(resolve, 20 + Math.random() * longestLifeMs));
-        await disk.cutPower();
-        await writer[Symbol.asyncDispose]();
-        noteAcknowledgements((await writer.ended).output, acknowledged);
-        await disk.powerUp();
-        await expectAllOf(acknowledged, join(point, "data"));
+  test.skipIf(obstacle)(
+    `all that a log had acknowledged is there${skipped(obstacle)}`,
+    async () => {
+      const point = mkdtempSync(join(tmpdir(), "quorate-power-"));
+      const disk = await LoopDisk.mount({ point, mebibytes: 32 });
+      const acknowledged: Acknowledged = { entry: 0, snapshot: 0, base: 0 };
+      try {
+        for (let cut = 1; cut <= cuts; cut += 1) {
+          const writer = start([
+            process.execPath,
+            "--conditions=quorate-source",
+            program,
+            join(point, "data"),
+          ]);
+          await writer.printed("writing ");
+          await new Promise((resolve) => setTimeout(resolve, 20 + Math.random() * longestLifeMs));
+          await disk.cutPower();
+          await writer[Symbol.asyncDispose]();
+          noteAcknowledgements((await writer.ended).output, acknowledged);
+          await disk.powerUp();
+          await expectAllOf(acknowledged, join(point, "data"));
+        }
+      } finally {
+        await disk.close();
+        rmSync(point, { recursive: true });
       }
-    } finally {
-      await disk.close();
-      rmSync(point, { recursive: true });
-    }
-    expect(acknowledged.entry).toBeGreaterThan(cuts * 10);
-  });
+      expect(acknowledged.entry).toBeGreaterThan(cuts * 10);
+    },
+  );
 });
 
 function noteAcknowledgements(output: string, acknowledged: Acknowledged): void {
@@ -57,7 +65,10 @@ async function expectAllOf(acknowledged: Acknowledged, directory: string): Promi
   expect(base.index).toBeGreaterThanOrEqual(acknowledged.base);
   expect(hardState).toEqual({ term: termAt(last.index), votedFor: "n1" });
   let index = base.index;
-  for await (const entry of inspection.entries({ firstIndex: base.index + 1, lastIndex: last.index })) {
+  for await (const entry of inspection.entries({
+    firstIndex: base.index + 1,
+    lastIndex: last.index,
+  })) {
     index += 1;
     expect(entry).toMatchObject(entryAt(index));
   }

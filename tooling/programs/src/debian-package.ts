@@ -66,7 +66,9 @@ async function unpackPackages({ packages, path }: DebianProgram, cache: string):
     const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
     if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
     for (const archive of archives) {
-      await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], { timeout: downloadWithinMs });
+      await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], {
+        timeout: downloadWithinMs,
+      });
     }
     await rename(join(work, "tree"), cache).catch(async (error: unknown) => {
       if (!(await isProgram(join(cache, path)))) throw error;
@@ -79,13 +81,23 @@ async function unpackPackages({ packages, path }: DebianProgram, cache: string):
 /** Downloads with the system's package lists, or else with separate ones, which need no special rights. */
 async function download(packages: readonly string[], work: string): Promise<void> {
   const get = (...args: readonly string[]) =>
-    execute("apt-get", ["-q", "-o", "APT::Sandbox::User=root", "-o", "Acquire::Retries=3", ...args], {
-      cwd: work,
-      timeout: downloadWithinMs,
-    });
+    execute(
+      "apt-get",
+      ["-q", "-o", "APT::Sandbox::User=root", "-o", "Acquire::Retries=3", ...args],
+      {
+        cwd: work,
+        timeout: downloadWithinMs,
+      },
+    );
   /** Lists missing packages by a simulated installation. */
   const lacking = async (...args: readonly string[]): Promise<readonly string[]> => {
-    const { stdout } = await get(...args, "install", "--simulate", "--no-install-recommends", ...packages);
+    const { stdout } = await get(
+      ...args,
+      "install",
+      "--simulate",
+      "--no-install-recommends",
+      ...packages,
+    );
     return [...new Set([...packages, ...(stdout.match(/(?<=^Inst )\S+/gm) ?? [])])];
   };
   try {
@@ -93,7 +105,12 @@ async function download(packages: readonly string[], work: string): Promise<void
   } catch {
     await mkdir(join(work, "state/lists/partial"), { recursive: true });
     await mkdir(join(work, "cache/archives/partial"), { recursive: true });
-    const own = ["-o", `Dir::State=${join(work, "state")}`, "-o", `Dir::Cache=${join(work, "cache")}`];
+    const own = [
+      "-o",
+      `Dir::State=${join(work, "state")}`,
+      "-o",
+      `Dir::Cache=${join(work, "cache")}`,
+    ];
     await get(...own, "update");
     await get(...own, "download", ...(await lacking(...own)));
   }
@@ -109,9 +126,15 @@ async function isProgram(path: string): Promise<boolean> {
 
 /** All folders with shared libraries, and those that this process uses: the program may start others that need them. */
 async function librariesIn(tree: string): Promise<string> {
-  const roots = ["lib", "usr/lib"].map((folder) => join(tree, folder)).filter((folder) => existsSync(folder));
-  const files = await Promise.all(roots.map((folder) => readdir(folder, { recursive: true, withFileTypes: true })));
+  const roots = ["lib", "usr/lib"]
+    .map((folder) => join(tree, folder))
+    .filter((folder) => existsSync(folder));
+  const files = await Promise.all(
+    roots.map((folder) => readdir(folder, { recursive: true, withFileTypes: true })),
+  );
   const libraries = files.flat().filter(({ name }) => /\.so(\.|$)/.test(name));
   const inherited = process.env["LD_LIBRARY_PATH"]?.split(delimiter) ?? [];
-  return [...new Set([...libraries.map(({ parentPath }) => parentPath), ...inherited])].join(delimiter);
+  return [...new Set([...libraries.map(({ parentPath }) => parentPath), ...inherited])].join(
+    delimiter,
+  );
 }

@@ -5,7 +5,11 @@ import { cleanUp } from "./clean-up.ts";
 
 /** A program and its arguments. */
 export type Command = readonly [string, ...string[]];
-export type Place = { readonly cwd: string; readonly env?: NodeJS.ProcessEnv; readonly deadlineMs?: number };
+export type Place = {
+  readonly cwd: string;
+  readonly env?: NodeJS.ProcessEnv;
+  readonly deadlineMs?: number;
+};
 /** `exitCode` is `undefined` if the program was killed or could not start. `output` includes standard error. */
 export type Ended = { readonly exitCode: number | undefined; readonly output: string };
 
@@ -22,7 +26,10 @@ export async function run(command: Command, place: Partial<Place> = {}): Promise
   return ended.output;
 }
 
-export function start(command: Command, { cwd, env, deadlineMs = 600_000 }: Partial<Place> = {}): Started {
+export function start(
+  command: Command,
+  { cwd, env, deadlineMs = 600_000 }: Partial<Place> = {},
+): Started {
   let output = "";
   let grown = Promise.withResolvers<undefined>();
   // A process group of its own, so that its children end with it.

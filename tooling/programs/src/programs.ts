@@ -10,14 +10,21 @@ export const programs = {
   strace: { program: "strace", path: "usr/bin/strace", packages: ["strace"] },
   "mkfs.ext4": { program: "mkfs.ext4", path: "sbin/mkfs.ext4", packages: ["e2fsprogs"] },
   promtool: { program: "promtool", path: "usr/bin/promtool", packages: ["prometheus"] },
-  "nats-server": { program: "nats-server", path: "usr/sbin/nats-server", packages: ["nats-server"] },
+  "nats-server": {
+    program: "nats-server",
+    path: "usr/sbin/nats-server",
+    packages: ["nats-server"],
+  },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 
 /** Finds a program, and gets Debian's package if it must. Rejects with what went wrong. */
 export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program> {
   const { path, libraries } = await provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
-    throw new Error(`${name} is not installed (${hint}), and could not be downloaded: ${String(cause)}`, { cause });
+    throw new Error(
+      `${name} is not installed (${hint}), and could not be downloaded: ${String(cause)}`,
+      { cause },
+    );
   });
   const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
   await execute(path, ["-V"], { env });

@@ -26,8 +26,10 @@ export async function setup(): Promise<void> {
     process.env["QUORATE_CHROMIUM"] = path;
     process.env["QUORATE_CHROMIUM_ENV"] = JSON.stringify(env);
   } catch (cause) {
-    const hint = "Install Chromium (Debian: apt-get install chromium), or set CHROMIUM to the path of its program";
-    if (process.env["CI"] === "true") throw new Error(`there is no browser to test in. ${hint}`, { cause });
+    const hint =
+      "Install Chromium (Debian: apt-get install chromium), or set CHROMIUM to the path of its program";
+    if (process.env["CI"] === "true")
+      throw new Error(`there is no browser to test in. ${hint}`, { cause });
     process.env["QUORATE_CHROMIUM_MISSING"] = `there is no browser to test in. ${hint}`;
   }
 }
@@ -39,25 +41,36 @@ export async function findChromium(): Promise<Chromium> {
   for (const program of browsers) {
     const path = await findInstalled(program);
     // On some systems, a program with this name only prints how to install a browser.
-    const installed = path === undefined ? undefined : await started({ path, env: {} }).catch(() => undefined);
+    const installed =
+      path === undefined ? undefined : await started({ path, env: {} }).catch(() => undefined);
     if (installed !== undefined) return installed;
   }
   const cache = cacheFolder("chromium");
   const { path, libraries } = await provideProgram(headlessShell, cache);
   if (libraries === "") return started({ path, env: {} });
-  return started({ path, env: { LD_LIBRARY_PATH: libraries, FONTCONFIG_FILE: await writeFontSettings(cache) } });
+  return started({
+    path,
+    env: { LD_LIBRARY_PATH: libraries, FONTCONFIG_FILE: await writeFontSettings(cache) },
+  });
 }
 
 async function started(chromium: Chromium): Promise<Chromium> {
-  await execute(chromium.path, ["--version"], { env: { ...process.env, ...chromium.env }, timeout: STARTS_WITHIN_MS });
+  await execute(chromium.path, ["--version"], {
+    env: { ...process.env, ...chromium.env },
+    timeout: STARTS_WITHIN_MS,
+  });
   return chromium;
 }
 
 /** A small system has neither fonts nor a configuration for them: the cache provides both. */
 async function writeFontSettings(cache: string): Promise<string> {
   const file = join(cache, "fonts.conf");
-  const folders = ["/usr/share/fonts", join(cache, "usr/share/fonts")].map((folder) => `<dir>${folder}</dir>`);
-  const settings = [...folders, `<cachedir>${join(cache, "var/cache/fontconfig")}</cachedir>`].join("");
+  const folders = ["/usr/share/fonts", join(cache, "usr/share/fonts")].map(
+    (folder) => `<dir>${folder}</dir>`,
+  );
+  const settings = [...folders, `<cachedir>${join(cache, "var/cache/fontconfig")}</cachedir>`].join(
+    "",
+  );
   await writeFile(file, `<?xml version="1.0"?><fontconfig>${settings}</fontconfig>\n`);
   return file;
 }

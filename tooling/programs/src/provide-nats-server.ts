@@ -10,6 +10,8 @@ export async function setup(): Promise<void> {
     process.env["NATS_SERVER"] = (await provideProgram(programs["nats-server"])).path;
   } catch (error) {
     // Tests that need the broker fail with instructions; all others run.
-    console.warn(`nats-server was not found, and Debian's package could not be unpacked: ${String(error)}`);
+    console.warn(
+      `nats-server was not found, and Debian's package could not be unpacked: ${String(error)}`,
+    );
   }
 }

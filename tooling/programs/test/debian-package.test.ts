@@ -13,7 +13,8 @@ afterEach(() => vi.unstubAllEnvs());
 function filledCache(): string {
   const cache = mkdtempSync(join(tmpdir(), "quorate-debian-"));
   onTestFinished(() => rmSync(cache, { recursive: true }));
-  for (const folder of ["usr/bin", "usr/lib/some-machine"]) mkdirSync(join(cache, folder), { recursive: true });
+  for (const folder of ["usr/bin", "usr/lib/some-machine"])
+    mkdirSync(join(cache, folder), { recursive: true });
   writeFileSync(join(cache, wanted.path), "", { mode: 0o755 });
   writeFileSync(join(cache, "usr/lib/some-machine/libneeded.so.1"), "");
   return cache;

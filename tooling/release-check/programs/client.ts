@@ -15,6 +15,9 @@ export async function useClient(endpoints: readonly string[]): Promise<string> {
     if (sum >= 110) break;
   }
   await addTen();
-  const repeated = [await add(5, { idempotencyKey: "once" }), await add(5, { idempotencyKey: "once" })];
+  const repeated = [
+    await add(5, { idempotencyKey: "once" }),
+    await add(5, { idempotencyKey: "once" }),
+  ];
   return [refused, aborted, ...repeated, await client.read.counter.get("sum")].join(" ");
 }

@@ -37,7 +37,8 @@ const running = await Promise.all(
 console.log("ready");
 
 for await (const sum of running[0]?.node.watch.counter.get("sum") ?? []) if (sum >= 10) break;
-const leader = running.find(({ node }) => node.raft.currentStatus().role === "leader") ?? running[0];
+const leader =
+  running.find(({ node }) => node.raft.currentStatus().role === "leader") ?? running[0];
 await leader?.service.close();
 // The client waits for this write.
 await running.find((each) => each !== leader)?.node.call.counter.add(100, { timeoutMs: 60_000 });

@@ -19,7 +19,8 @@ export function diaryStorage(directory: string, mistake: Mistake = "none"): LogS
       return readDiary(path);
     },
     async store(_changes, content) {
-      const hardState = mistake === "loses the hard state" ? { term: 0, votedFor: undefined } : content.hardState;
+      const hardState =
+        mistake === "loses the hard state" ? { term: 0, votedFor: undefined } : content.hardState;
       const bytes = serialize({ ...content, hardState });
       if (mistake !== "acknowledges before storing") return writeDiary(path, bytes);
       stored = stored.then(() => writeDiary(path, bytes));
@@ -44,7 +45,10 @@ async function readDiary(path: string): Promise<LogContent | undefined> {
   if (file === undefined) return undefined;
   const bytes = file.subarray(8);
   if (file.toString("latin1", 0, 8) === checksumOf(bytes)) return deserialize(bytes);
-  throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: `${path} is not as it was written.` });
+  throw new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message: `${path} is not as it was written.`,
+  });
 }
 
 function checksumOf(bytes: Uint8Array): string {

@@ -4,7 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import type { LogStorage } from "@quorate/contracts";
-import { callStorage, storageConformance, type StorageCall, type StorageCrash } from "@quorate/contracts/conformance";
+import {
+  callStorage,
+  storageConformance,
+  type StorageCall,
+  type StorageCrash,
+} from "@quorate/contracts/conformance";
 import { diaryStorage, type Mistake } from "./diary-storage.ts";
 
 const mistake = (process.env["DIARY_MISTAKE"] ?? "none") as Mistake;
@@ -26,7 +31,12 @@ async function* crashes(calls: readonly StorageCall[]): AsyncGenerator<StorageCr
   for (const [position, call] of calls.entries()) {
     await callStorage(storage, call);
     const count = position + 1;
-    yield { location: copy(directory), acknowledged: count, begun: count, moment: "right after a call" };
+    yield {
+      location: copy(directory),
+      acknowledged: count,
+      begun: count,
+      moment: "right after a call",
+    };
   }
   await storage.close();
 }

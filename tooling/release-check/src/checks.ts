@@ -12,18 +12,24 @@ export async function check(title: string, body: () => unknown): Promise<boolean
     counts.passed++;
     return true;
   } catch (error) {
-    console.log(`✗ ${title}\n${(error instanceof Error ? error.message : String(error)).replaceAll(/^/gm, "    ")}`);
+    console.log(
+      `✗ ${title}\n${(error instanceof Error ? error.message : String(error)).replaceAll(/^/gm, "    ")}`,
+    );
     counts.failed++;
     return false;
   }
 }
 
 /** Works on up to four items at a time. Rejects at the end, with the errors of all items. */
-export async function forAll<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
+export async function forAll<T>(
+  items: readonly T[],
+  work: (item: T) => Promise<unknown>,
+): Promise<void> {
   const problems: string[] = items.length === 0 ? ["there is nothing to check"] : [];
   const queue = items.values();
   const worker = async (): Promise<void> => {
-    for (const item of queue) await work(item).catch((error: unknown) => problems.push(String(error)));
+    for (const item of queue)
+      await work(item).catch((error: unknown) => problems.push(String(error)));
   };
   await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, worker));
   assertNone(problems);

@@ -40,7 +40,13 @@ export const managers: readonly Manager[] = [
     exec: [...yarn, "run"],
     node: [...yarn, "node"],
   },
-  { name: "bun", add: [...bun, "add"], update: [...bun, "update", "--no-cache"], exec: [...bun, "run"], node },
+  {
+    name: "bun",
+    add: [...bun, "add"],
+    update: [...bun, "update", "--no-cache"],
+    exec: [...bun, "run"],
+    node,
+  },
 ];
 
 const compilerOptions = {
@@ -59,13 +65,19 @@ const compilerOptions = {
 const projects = new Map<Manager, Promise<Place>>();
 
 export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
-  const commands = publishedPackages(rehearsal.checkout).flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
+  const commands = publishedPackages(rehearsal.checkout).flatMap(({ manifest }) =>
+    Object.keys(manifest.bin ?? {}),
+  );
   await forAll(managers, (manager) =>
-    check(`${manager.name} installs all packages, each once`, () => assertVersions(rehearsal, manager)),
+    check(`${manager.name} installs all packages, each once`, () =>
+      assertVersions(rehearsal, manager),
+    ),
   );
   for (const manager of managers) {
     const project = await install(rehearsal, manager);
-    await check(`${manager.name}: the first example of every README runs`, () => runExamples(manager.node, project));
+    await check(`${manager.name}: the first example of every README runs`, () =>
+      runExamples(manager.node, project),
+    );
     await check(`${manager.name}: ${commands.join(", ")} print their help`, () =>
       forAll(commands, async (command) =>
         assert.match(await run([...manager.exec, command, "--help"], project), /usage/i),
@@ -74,10 +86,16 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
     await check(`${manager.name}: three processes of the locks' README elect one`, () =>
       runLocksExample(rehearsal, manager),
     );
-    await check(`${manager.name}: the demo starts, kills the leader and loses nothing`, async () => {
-      const output = await run([...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"], project);
-      assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
-    });
+    await check(
+      `${manager.name}: the demo starts, kills the leader and loses nothing`,
+      async () => {
+        const output = await run(
+          [...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"],
+          project,
+        );
+        assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
+      },
+    );
     await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
@@ -92,7 +110,8 @@ async function runServiceExample({ cwd }: Place): Promise<void> {
   let readme = readText(cwd, "node_modules/@quorate/counter/README.md");
   for (const address of new Set(readme.match(/127\.0\.0\.1:\d+/g)))
     readme = readme.replaceAll(address, await freeAddress());
-  const [, config = "", lines = ""] = /```json\n([^`]+)```\s+```sh\n([^`]+)^curl /m.exec(readme) ?? [];
+  const [, config = "", lines = ""] =
+    /```json\n([^`]+)```\s+```sh\n([^`]+)^curl /m.exec(readme) ?? [];
   writeFiles(cwd, { "cluster.json": config });
   const script = `PATH=$PWD/node_modules/.bin:$PATH\n${lines}echo "hits is $(quorate counter get hits)"; wait`;
   await using shell = start(["sh", "-ec", script], { cwd, deadlineMs: 120_000 });
@@ -103,10 +122,24 @@ async function runServiceExample({ cwd }: Place): Promise<void> {
 async function runService({ exec }: Manager, project: Place, storage: string): Promise<void> {
   const n1 = { peer: await freeAddress(), http: await freeAddress() };
   const config = `${storage}.json`;
-  writeFiles(project.cwd, { [config]: { cluster: "check", id: "n1", data: `data-${storage}`, members: { n1 } } });
-  await using server = start([...exec, "quorate", "start", "--config", config, "--storage", storage], project);
+  writeFiles(project.cwd, {
+    [config]: { cluster: "check", id: "n1", data: `data-${storage}`, members: { n1 } },
+  });
+  await using server = start(
+    [...exec, "quorate", "start", "--config", config, "--storage", storage],
+    project,
+  );
   await server.printed(n1.http);
-  const add: Command = [...exec, "quorate", "counter", "add", "hits", "5", "--endpoints", `http://${n1.http}`];
+  const add: Command = [
+    ...exec,
+    "quorate",
+    "counter",
+    "add",
+    "hits",
+    "5",
+    "--endpoints",
+    `http://${n1.http}`,
+  ];
   assert.match(await run(add, project), /\b5\b/);
 }
 
@@ -119,26 +152,41 @@ export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> 
 
 export function runExamples(runtime: Command, project: Place): Promise<void> {
   const folder = join(project.cwd, "out/examples");
-  const newPlace = () => ({ ...project, cwd: mkdtempSync(join(project.cwd, "run-")), deadlineMs: 120_000 });
+  const newPlace = () => ({
+    ...project,
+    cwd: mkdtempSync(join(project.cwd, "run-")),
+    deadlineMs: 120_000,
+  });
   return forAll(readdirSync(folder), (file) => run([...runtime, join(folder, file)], newPlace()));
 }
 
 /** This README begins with a program for three terminals, which does not end by itself. Only its ports are replaced. */
 async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const project = await install(rehearsal, manager);
-  const readme = readText((await install(rehearsal, npm)).cwd, "node_modules/@quorate/locks/README.md");
+  const readme = readText(
+    (await install(rehearsal, npm)).cwd,
+    "node_modules/@quorate/locks/README.md",
+  );
   const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
   const program = /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "";
-  writeFiles(project.cwd, { "app.mjs": program.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "") });
+  writeFiles(project.cwd, {
+    "app.mjs": program.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? ""),
+  });
   await using instances = new AsyncDisposableStack();
-  const launch = (id: string) => start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 });
+  const launch = (id: string) =>
+    start([...manager.node, "app.mjs", id], { ...project, deadlineMs: 120_000 });
   await Promise.race(["a", "b", "c"].map((id) => instances.use(launch(id)).printed(" works ")));
 }
 
 /** Fails unless the project and all its packages use one copy of each package, in the latest version. */
 export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Promise<void> {
-  const output = await run([...manager.node, "--no-warnings", "out/installed.js"], await install(rehearsal, manager));
-  const expected = publishedPackages(rehearsal.checkout).map(({ manifest }) => `${manifest.name}@${manifest.version}`);
+  const output = await run(
+    [...manager.node, "--no-warnings", "out/installed.js"],
+    await install(rehearsal, manager),
+  );
+  const expected = publishedPackages(rehearsal.checkout).map(
+    ({ manifest }) => `${manifest.name}@${manifest.version}`,
+  );
   assert.deepEqual(output.trim().split("\n").toSorted(), expected.toSorted());
 }
 
@@ -154,7 +202,12 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
   const cache = join(rehearsal.projects, `${manager.name}-cache`);
   const project = {
     cwd,
-    env: { BUN_INSTALL_CACHE_DIR: cache, DENO_DIR: cache, DENO_NO_UPDATE_CHECK: "1", DO_NOT_TRACK: "1" },
+    env: {
+      BUN_INSTALL_CACHE_DIR: cache,
+      DENO_DIR: cache,
+      DENO_NO_UPDATE_CHECK: "1",
+      DO_NOT_TRACK: "1",
+    },
   };
   writeFiles(cwd, {
     "package.json": { name: "consumer", private: true, type: "module" },
@@ -176,24 +229,40 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
   );
   await run([...manager.add, ...wanted], project);
   if (manager === npm) await compile(checkout, cwd);
-  else cpSync(join((await install(rehearsal, npm)).cwd, "out"), join(cwd, "out"), { recursive: true });
+  else
+    cpSync(join((await install(rehearsal, npm)).cwd, "out"), join(cwd, "out"), { recursive: true });
   return project;
 }
 
 /** Compiles the examples of the installed READMEs and of the repository's introductions against the installed types. */
 async function compile(checkout: string, cwd: string): Promise<void> {
   const names = publishedPackages(checkout).map(({ manifest }) => manifest.name);
-  const readmes = names.map((name) => ({ name, path: join(cwd, "node_modules", name, "README.md") }));
-  const introductions = ["README.md", "docs/raft.md"].map((name) => ({ name, path: join(checkout, name) }));
+  const readmes = names.map((name) => ({
+    name,
+    path: join(cwd, "node_modules", name, "README.md"),
+  }));
+  const introductions = ["README.md", "docs/raft.md"].map((name) => ({
+    name,
+    path: join(checkout, name),
+  }));
   for (const { name, path } of [...readmes, ...introductions]) {
     // A house rule requires an example of every package that has something to import.
     const example = firstExample(readText(path));
-    if (example !== undefined) writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
+    if (example !== undefined)
+      writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
   }
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "src"), { recursive: true });
   const typeRoots = [join(root, "node_modules/@types")];
-  writeFiles(cwd, { "compile.json": { compilerOptions: { ...compilerOptions, typeRoots }, include: ["src"] } });
-  const tsc: Command = [join(root, "node_modules/.bin/tsc"), "--project", "compile.json", "--pretty", "false"];
+  writeFiles(cwd, {
+    "compile.json": { compilerOptions: { ...compilerOptions, typeRoots }, include: ["src"] },
+  });
+  const tsc: Command = [
+    join(root, "node_modules/.bin/tsc"),
+    "--project",
+    "compile.json",
+    "--pretty",
+    "false",
+  ];
   assertNone(compileProblems(await start(tsc, { cwd }).ended));
 }
 

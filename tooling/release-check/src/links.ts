@@ -18,11 +18,14 @@ function resolves(target: string, markdown: string, { checkout, commits }: Host)
   if (!address.startsWith(`${testRepository}/`)) return URL.parse(address)?.protocol === "https:";
   const [view, commit = "", ...parts] = address.slice(testRepository.length + 1).split("/");
   const path = join(checkout, ...parts);
-  const isCommitted = commits.includes(commit) && !parts.some((part) => ["..", "dist", "node_modules"].includes(part));
+  const isCommitted =
+    commits.includes(commit) &&
+    !parts.some((part) => ["..", "dist", "node_modules"].includes(part));
   if (!isCommitted || !existsSync(path) || isPicture(path) !== (view === "raw")) return false;
   const document = statSync(path).isDirectory() ? join(path, "README.md") : path;
   return (
-    anchor === undefined || (existsSync(document) && ["readme", ...anchorsOf(readText(document))].includes(anchor))
+    anchor === undefined ||
+    (existsSync(document) && ["readme", ...anchorsOf(readText(document))].includes(anchor))
   );
 }
 

@@ -25,8 +25,14 @@ const names = ["publish", ...Object.keys(stages)];
 
 const { values, positionals } = parseArgs({ strict: false, options: { keep: { type: "string" } } });
 const { keep, ...unknown } = values;
-if (typeof keep === "boolean" || Object.keys(unknown).length > 0 || positionals.some((name) => !names.includes(name))) {
-  console.error(`Usage: release-check [STAGE…] [--keep FOLDER]\nStages: ${names.join(", ")}. See RELEASING.md.`);
+if (
+  typeof keep === "boolean" ||
+  Object.keys(unknown).length > 0 ||
+  positionals.some((name) => !names.includes(name))
+) {
+  console.error(
+    `Usage: release-check [STAGE…] [--keep FOLDER]\nStages: ${names.join(", ")}. See RELEASING.md.`,
+  );
   process.exit(2);
 }
 

@@ -26,19 +26,29 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
   await commitVersions(checkout);
 
   const packages = publishedPackages(checkout);
-  const isPublished = await check(`${packages.length} packages are built and published`, () => release(rehearsal));
+  const isPublished = await check(`${packages.length} packages are built and published`, () =>
+    release(rehearsal),
+  );
   assert(isPublished, "the other stages need the published packages");
   await check("each has a tag, and was published after its dependencies", async () => {
     const tags = (await git(checkout, "tag")).split("\n");
-    const createdMs = async (name: string) => Date.parse((await lookUp(rehearsal, name)).time["created"] ?? "");
+    const createdMs = async (name: string) =>
+      Date.parse((await lookUp(rehearsal, name)).time["created"] ?? "");
     await forAll(packages, async ({ manifest: { name, version, dependencies = {} } }) => {
       assert(tags.includes(`${name}@${version}`), `${name} has no tag`);
-      for (const other of Object.keys(dependencies).filter((each) => each.startsWith("@quorate/"))) {
-        assert((await createdMs(other)) < (await createdMs(name)), `${name} was published before ${other}`);
+      for (const other of Object.keys(dependencies).filter((each) =>
+        each.startsWith("@quorate/"),
+      )) {
+        assert(
+          (await createdMs(other)) < (await createdMs(name)),
+          `${name} was published before ${other}`,
+        );
       }
     });
   });
-  await check("a repeated release publishes nothing", async () => assert.deepEqual(await release(rehearsal), []));
+  await check("a repeated release publishes nothing", async () =>
+    assert.deepEqual(await release(rehearsal), []),
+  );
 }
 
 export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
@@ -47,43 +57,56 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   const folder = join(checkout, "packages/storage-file");
   await forAll(managers, (manager) => install(rehearsal, manager));
 
-  const version = String(JSON.parse(readText(folder, "package.json")).version).replace(/\d+$/, (patch) =>
-    String(Number(patch) + 1),
+  const version = String(JSON.parse(readText(folder, "package.json")).version).replace(
+    /\d+$/,
+    (patch) => String(Number(patch) + 1),
   );
   const mark = `This is the patch ${version}.`;
   appendFileSync(join(folder, "src/index.ts"), `console.log("${mark}");\n`);
   writeFiles(checkout, { ".changeset/rehearsal.md": `---\n"${name}": patch\n---\n\n${mark}\n` });
-  await check("a release refuses uncommitted changes", () => assert.rejects(release(rehearsal), /Commit these/));
+  await check("a release refuses uncommitted changes", () =>
+    assert.rejects(release(rehearsal), /Commit these/),
+  );
   await commit(checkout);
   await check("a release refuses waiting changesets", () =>
     assert.rejects(release(rehearsal), /Changesets are waiting/),
   );
   await commitVersions(checkout);
-  await check("the environment can require provenance, which fails without a workflow's identity", () =>
-    assert.rejects(release(rehearsal, { NPM_CONFIG_PROVENANCE: "true" }), /provenance generation/i),
+  await check(
+    "the environment can require provenance, which fails without a workflow's identity",
+    () =>
+      assert.rejects(
+        release(rehearsal, { NPM_CONFIG_PROVENANCE: "true" }),
+        /provenance generation/i,
+      ),
   );
   await check(`${name} ${version} alone is published, with its changelog`, async () => {
     assert.deepEqual(await release(rehearsal), [`${name}@${version}`]);
     assert(readText(folder, "CHANGELOG.md").includes(mark));
   });
   await forAll(managers, (manager) =>
-    check(`${manager.name} updates it, and it replicates with the other packages of the first release`, async () => {
-      const project = await install(rehearsal, manager);
-      await run([...manager.update, name], project);
-      await assertVersions(rehearsal, manager);
-      for (const file of ["replicated-state.ts", "shop.ts", "free-addresses.ts"]) {
-        cpSync(join(checkout, "examples", file), join(project.cwd, file));
-      }
-      assert.match(
-        await run([...manager.node, "replicated-state.ts"], project),
-        new RegExp(`${mark}[^]*without the leader: 4`),
-      );
-    }),
+    check(
+      `${manager.name} updates it, and it replicates with the other packages of the first release`,
+      async () => {
+        const project = await install(rehearsal, manager);
+        await run([...manager.update, name], project);
+        await assertVersions(rehearsal, manager);
+        for (const file of ["replicated-state.ts", "shop.ts", "free-addresses.ts"]) {
+          cpSync(join(checkout, "examples", file), join(project.cwd, file));
+        }
+        assert.match(
+          await run([...manager.node, "replicated-state.ts"], project),
+          new RegExp(`${mark}[^]*without the leader: 4`),
+        );
+      },
+    ),
   );
 }
 
 async function copyRepository(checkout: string): Promise<void> {
-  for (const path of (await git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")).split("\0")) {
+  for (const path of (
+    await git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+  ).split("\0")) {
     if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(checkout, path));
   }
   await git(checkout, "init", "--initial-branch=main");
@@ -93,15 +116,25 @@ async function copyRepository(checkout: string): Promise<void> {
 
 /** Does what the pull request of a release does. */
 async function commitVersions(checkout: string): Promise<void> {
-  if (waitingChangesets(checkout).length > 0) await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
+  if (waitingChangesets(checkout).length > 0)
+    await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
   await commit(checkout);
 }
 
 /** Resolves with `name@version` of each package that npm published. */
-async function release({ checkout, publisher }: Rehearsal, more: NodeJS.ProcessEnv = {}): Promise<readonly string[]> {
+async function release(
+  { checkout, publisher }: Rehearsal,
+  more: NodeJS.ProcessEnv = {},
+): Promise<readonly string[]> {
   // Reuses the builds of the workspace, and installs nothing: the local registry has no libraries of others.
-  const reuse = { TURBO_CACHE_DIR: join(root, ".turbo/cache"), pnpm_config_verify_deps_before_run: "false" };
-  const output = await run(["pnpm", "run", "release"], { cwd: checkout, env: { ...publisher, ...reuse, ...more } });
+  const reuse = {
+    TURBO_CACHE_DIR: join(root, ".turbo/cache"),
+    pnpm_config_verify_deps_before_run: "false",
+  };
+  const output = await run(["pnpm", "run", "release"], {
+    cwd: checkout,
+    env: { ...publisher, ...reuse, ...more },
+  });
   return [...(output.match(/(?<=^\+ )\S+@\S+$/gm) ?? [])];
 }
 

@@ -37,10 +37,13 @@ export const tools = {
 export async function startRehearsal(folder: string): Promise<Rehearsal> {
   console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported Node");
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
-  const upstream = (await run(["npm", "config", "get", "registry", "--loglevel=error"], { cwd: root })).trim();
+  const upstream = (
+    await run(["npm", "config", "get", "registry", "--loglevel=error"], { cwd: root })
+  ).trim();
   // npx and pnpm export their own state, such as the folder of the workspace, which must not reach other projects.
   for (const name of Object.keys(process.env)) {
-    if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name)) delete process.env[name];
+    if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name))
+      delete process.env[name];
   }
   // npm and Yarn start a hundred times.
   process.env["NODE_COMPILE_CACHE"] = join(folder, "compiled");
@@ -60,7 +63,10 @@ export async function startRehearsal(folder: string): Promise<Rehearsal> {
     },
     npmrc: `registry=${registry}\n@quorate:registry=${registry}\n//${address}/:_authToken=rehearsal\ncache=${folder}/npm\nupdate-notifier=false\n`,
   });
-  const server = start([...tools.verdaccio, "--config", "verdaccio.yaml"], { cwd: folder, deadlineMs: 3_600_000 });
+  const server = start([...tools.verdaccio, "--config", "verdaccio.yaml"], {
+    cwd: folder,
+    deadlineMs: 3_600_000,
+  });
   await server.printed(registry);
   const inherited = Object.keys(process.env).filter((name) => /^p?npm_|token/i.test(name));
   return {
@@ -79,7 +85,9 @@ export async function startRehearsal(folder: string): Promise<Rehearsal> {
 
 /** The registry's record of a package. */
 export interface Published {
-  readonly versions: Readonly<Record<string, Manifest & { readonly dist: { readonly tarball: string } }>>;
+  readonly versions: Readonly<
+    Record<string, Manifest & { readonly dist: { readonly tarball: string } }>
+  >;
   /** The time of each version, in ISO format. */
   readonly time: Readonly<Record<string, string>>;
 }
@@ -107,7 +115,10 @@ export async function freeAddress(): Promise<string> {
 export function writeFiles(folder: string, files: Readonly<Record<string, string | object>>): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), typeof content === "string" ? content : JSON.stringify(content, undefined, 2));
+    writeFileSync(
+      join(folder, path),
+      typeof content === "string" ? content : JSON.stringify(content, undefined, 2),
+    );
   }
 }
 

@@ -18,15 +18,23 @@ const runtimes = Object.entries<Command>({
 export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
   for (const [name, runtime] of runtimes) {
-    await check(`the first example of every README runs in ${name}`, () => runExamples(runtime, project));
+    await check(`the first example of every README runs in ${name}`, () =>
+      runExamples(runtime, project),
+    );
   }
   // Node's TLS and SQLite differ between its versions.
   for (const storage of ["file", "sqlite"]) {
-    await check(`the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`, async () => {
-      const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
-      const output = await run([...tools.oldestNode, "node_modules/@quorate/demo/dist/main.js", ...flags], project);
-      assert.match(output, /"ok":true/);
-    });
+    await check(
+      `the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`,
+      async () => {
+        const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
+        const output = await run(
+          [...tools.oldestNode, "node_modules/@quorate/demo/dist/main.js", ...flags],
+          project,
+        );
+        assert.match(output, /"ok":true/);
+      },
+    );
   }
 }
 
@@ -54,11 +62,19 @@ async function tryClient(
   protocol: "TCP" | "HTTP",
   use: (endpoints: readonly string[]) => Promise<string>,
 ): Promise<void> {
-  const member = async () => ({ http: `http://${await freeAddress()}`, client: await freeAddress() });
+  const member = async () => ({
+    http: `http://${await freeAddress()}`,
+    client: await freeAddress(),
+  });
   const members = { a: await member(), b: await member(), c: await member() };
-  await using cluster = start([process.execPath, "out/cluster.js", JSON.stringify(members)], project);
+  await using cluster = start(
+    [process.execPath, "out/cluster.js", JSON.stringify(members)],
+    project,
+  );
   await cluster.printed("ready");
-  const endpoints = Object.values(members).map(({ http, client }) => (protocol === "HTTP" ? http : `tcp://${client}`));
+  const endpoints = Object.values(members).map(({ http, client }) =>
+    protocol === "HTTP" ? http : `tcp://${client}`,
+  );
   const crash = cluster.ended.then(({ output }) => `The cluster ended: ${output}`);
   assert.match(await Promise.race([use(endpoints), crash]), /^NEGATIVE aborted 125 125 125$/m);
 }
@@ -72,8 +88,13 @@ async function useInBrowser({ cwd }: Place, endpoints: readonly string[]): Promi
     write: false,
   });
   const { path, env } = await findChromium();
-  await using browser = await chromium.launch({ executablePath: path, env: { ...process.env, ...env } });
+  await using browser = await chromium.launch({
+    executablePath: path,
+    env: { ...process.env, ...env },
+  });
   const page = await browser.newPage({ bypassCSP: true });
   await page.goto(`${endpoints[0]}/livez`, { timeout: 120_000 });
-  return await page.evaluate<string>(`${output[0].code}; trial.useClient(${JSON.stringify(endpoints)})`);
+  return await page.evaluate<string>(
+    `${output[0].code}; trial.useClient(${JSON.stringify(endpoints)})`,
+  );
 }

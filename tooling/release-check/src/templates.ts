@@ -19,23 +19,39 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
   // One at a time: they share npm's copy of the command.
   for (const template of templates) {
     await run(
-      ["npm", "create", "--yes", "quorate", template, "--", "--template", template, "--name", prefix + template],
+      [
+        "npm",
+        "create",
+        "--yes",
+        "quorate",
+        template,
+        "--",
+        "--template",
+        template,
+        "--name",
+        prefix + template,
+      ],
       { cwd: projects, env: publisher },
     );
   }
   await forAll(templates, (template) =>
-    check(`the template ${template} installs, builds, passes its suite and is published`, async () => {
-      const cwd = join(projects, template);
-      writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
-      await run(["npm", "install"], { cwd });
-      writeFiles(cwd, { ".npmrc": "" });
-      // Publishing runs the build and the tests.
-      assert.match(
-        await run(["npm", "publish", `--registry=${registry}`], { cwd, env: publisher }),
-        /pass [1-9]\d*\n. fail 0/,
-      );
-      await assertPublint(await download(rehearsal, { name: prefix + template, version: "0.1.0" }));
-    }),
+    check(
+      `the template ${template} installs, builds, passes its suite and is published`,
+      async () => {
+        const cwd = join(projects, template);
+        writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
+        await run(["npm", "install"], { cwd });
+        writeFiles(cwd, { ".npmrc": "" });
+        // Publishing runs the build and the tests.
+        assert.match(
+          await run(["npm", "publish", `--registry=${registry}`], { cwd, env: publisher }),
+          /pass [1-9]\d*\n. fail 0/,
+        );
+        await assertPublint(
+          await download(rehearsal, { name: prefix + template, version: "0.1.0" }),
+        );
+      },
+    ),
   );
   await check("the application starts, and answers the call in its README", () =>
     tryApplication(join(projects, "app")),

@@ -28,9 +28,14 @@ const expectedFailures: readonly ExpectedFailure[] = [
 export async function checkThirdParty(cwd: string): Promise<void> {
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "programs"), { recursive: true });
   const suite: Command = [process.execPath, "--test-reporter=tap", "programs/diary-suite.ts"];
-  const placeOf = (mistake: string) => ({ cwd, env: { DIARY_MISTAKE: mistake, DIARY_FOLDER: cwd } });
+  const placeOf = (mistake: string) => ({
+    cwd,
+    env: { DIARY_MISTAKE: mistake, DIARY_FOLDER: cwd },
+  });
   await Promise.all([
-    check("a correct storage passes the tests of crashes and damaged files", () => run(suite, placeOf("none"))),
+    check("a correct storage passes the tests of crashes and damaged files", () =>
+      run(suite, placeOf("none")),
+    ),
     forAll(expectedFailures, (expected) =>
       check(`the suite explains the failure of a storage that ${expected.mistake}`, async () =>
         assertNone(failureProblems(expected, await start(suite, placeOf(expected.mistake)).ended)),
@@ -40,7 +45,10 @@ export async function checkThirdParty(cwd: string): Promise<void> {
 }
 
 /** Returns the problems of a run that had to fail: it passed, or its report does not explain the mistake. */
-export function failureProblems(expected: ExpectedFailure, { exitCode, output }: Ended): readonly string[] {
+export function failureProblems(
+  expected: ExpectedFailure,
+  { exitCode, output }: Ended,
+): readonly string[] {
   const { mistake, law, says } = expected;
   if (exitCode === 0) return [`a storage that ${mistake} passed the suite`];
   if (exitCode === undefined) return [`the suite did not end by itself:\n${output.slice(-2000)}`];

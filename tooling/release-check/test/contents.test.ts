@@ -16,24 +16,34 @@ test("a package of sources, built files and texts is complete", () => {
   expect(fileProblems([...files, "MEMBERSHIP.md"], true)).toEqual([]);
 });
 
-test.each(["test/a.test.ts", "src/a.test.ts", "dist/.tsbuildinfo", "tsconfig.json", "notes.md", ".env", "src/.hidden"])(
-  "%s must not be packed",
+test.each([
+  "test/a.test.ts",
+  "src/a.test.ts",
+  "dist/.tsbuildinfo",
+  "tsconfig.json",
+  "notes.md",
+  ".env",
+  "src/.hidden",
+])("%s must not be packed", (file) => {
+  expect(fileProblems([...files, file], true)).toEqual([`${file} must not be packed`]);
+});
+
+test.each(files.filter((file) => !file.startsWith("src/")))(
+  "a package without %s is incomplete",
   (file) => {
-    expect(fileProblems([...files, file], true)).toEqual([`${file} must not be packed`]);
+    expect(
+      fileProblems(
+        files.filter((each) => each !== file),
+        true,
+      ),
+    ).toEqual([`${file} is missing`]);
   },
 );
 
-test.each(files.filter((file) => !file.startsWith("src/")))("a package without %s is incomplete", (file) => {
-  expect(
-    fileProblems(
-      files.filter((each) => each !== file),
-      true,
-    ),
-  ).toEqual([`${file} is missing`]);
-});
-
 test("a package that has only commands needs no entry to import", () => {
-  expect(fileProblems(["CHANGELOG.md", "LICENSE", "README.md", "dist/main.js", "package.json"], false)).toEqual([]);
+  expect(
+    fileProblems(["CHANGELOG.md", "LICENSE", "README.md", "dist/main.js", "package.json"], false),
+  ).toEqual([]);
 });
 
 test("a plain manifest is accepted", () => {

@@ -4,7 +4,8 @@ import { root } from "../../checks/src/workspace.ts";
 import { brokenLinks } from "../src/links.ts";
 import { testRepository as at } from "../src/rehearsal.ts";
 
-const broken = (target: string) => brokenLinks(`## Use \`it\`\n[x](${target})`, { checkout: root, commits: ["c"] });
+const broken = (target: string) =>
+  brokenLinks(`## Use \`it\`\n[x](${target})`, { checkout: root, commits: ["c"] });
 
 test.each([
   "#use-it",

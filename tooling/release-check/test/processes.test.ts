@@ -8,11 +8,15 @@ import { compileProblems } from "../src/install.ts";
 const cwd = tmpdir();
 
 test("a program that fails is shown with its output", async () => {
-  await expect(run(["sh", "-c", "echo broken >&2; exit 3"], { cwd })).rejects.toThrow("exit code 3\nbroken");
+  await expect(run(["sh", "-c", "echo broken >&2; exit 3"], { cwd })).rejects.toThrow(
+    "exit code 3\nbroken",
+  );
 });
 
 test("a program that does not end is killed at its deadline", async () => {
-  await expect(run(["tail", "-f", "/dev/null"], { cwd, deadlineMs: 50 })).rejects.toThrow("still running after 50 ms");
+  await expect(run(["tail", "-f", "/dev/null"], { cwd, deadlineMs: 50 })).rejects.toThrow(
+    "still running after 50 ms",
+  );
 });
 
 test("a program that does not exist fails", async () => {
@@ -24,7 +28,9 @@ test("a server that ends before it is ready fails", async () => {
 });
 
 test("one failed item fails the check, and so does an empty list", async () => {
-  await check("fails on purpose", () => forAll(["true", "false", "true"], (program) => run([program], { cwd })));
+  await check("fails on purpose", () =>
+    forAll(["true", "false", "true"], (program) => run([program], { cwd })),
+  );
   await check("is empty on purpose", () => forAll([], async () => {}));
   expect(counts).toEqual({ passed: 0, failed: 2 });
 });

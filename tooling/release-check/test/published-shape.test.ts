@@ -5,7 +5,14 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { assertPublint } from "../src/contents.ts";
 
-const manifest = { name: "x", version: "1.0.0", type: "module", license: "MIT", files: ["dist"], sideEffects: false };
+const manifest = {
+  name: "x",
+  version: "1.0.0",
+  type: "module",
+  license: "MIT",
+  files: ["dist"],
+  sideEffects: false,
+};
 
 function unpack(fields: object): string {
   const folder = mkdtempSync(join(tmpdir(), "quorate-shape-"));
@@ -19,7 +26,9 @@ function unpack(fields: object): string {
 
 test("a sound package has no problems", async () => {
   const exports = { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } };
-  await expect(assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) })).resolves.toBeUndefined();
+  await expect(
+    assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) }),
+  ).resolves.toBeUndefined();
 });
 
 test.each([

@@ -13,8 +13,16 @@ test("a failure that names the law and what was expected is what was wanted", ()
 test.each([
   { what: "passes", run: ended(0, failure), problem: "passed the suite" },
   { what: "never ends", run: ended(undefined, "still running"), problem: "did not end" },
-  { what: "breaks another law", run: ended(1, failure.replace("a law", "no law")), problem: "did not fail" },
-  { what: "never reports a lack of space", run: ended(1, failure.replace("got 1", "")), problem: "no failure says" },
+  {
+    what: "breaks another law",
+    run: ended(1, failure.replace("a law", "no law")),
+    problem: "did not fail",
+  },
+  {
+    what: "never reports a lack of space",
+    run: ended(1, failure.replace("got 1", "")),
+    problem: "no failure says",
+  },
 ])("one that $what is not", ({ run, problem }) => {
   expect(failureProblems(expected, run)).toEqual([expect.stringContaining(problem)]);
 });

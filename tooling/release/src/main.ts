@@ -1,10 +1,23 @@
 // The program behind `pnpm release`: publishes every version that is not in the registry yet, dependencies first.
 // The registry, the credentials and provenance come from npm's configuration. After a failure, run it again: it continues.
 import { execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Manifest, publishedPackages, root, type WorkspacePackage } from "../../checks/src/workspace.ts";
+import {
+  type Manifest,
+  publishedPackages,
+  root,
+  type WorkspacePackage,
+} from "../../checks/src/workspace.ts";
 import { dependenciesFirst, waitingChangesets } from "./plan.ts";
 import { absoluteLinks, manifestLinks, repositoryOf, type Source } from "./repository.ts";
 
@@ -25,19 +38,30 @@ async function release(): Promise<void> {
   const registry = outputOf("npm", ["config", "get", "registry"]).replace(/\/?$/, "/");
   const due: WorkspacePackage[] = [];
   for (const each of packages) if (!(await isPublished(registry, each.manifest))) due.push(each);
-  console.log(`${due.length} of ${packages.length} packages have a version that is not in ${registry}`);
+  console.log(
+    `${due.length} of ${packages.length} packages have a version that is not in ${registry}`,
+  );
 
   if (due.length > 0) {
     // The compiler does not delete the output of deleted sources.
-    for (const { folder } of packages) rmSync(join(root, folder, "dist"), { recursive: true, force: true });
+    for (const { folder } of packages)
+      rmSync(join(root, folder, "dist"), { recursive: true, force: true });
     run("pnpm", ["run", "build", "--output-logs=errors-only"]);
   }
   using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
   // Packs everything first, so that a package that cannot be packed causes no partial release.
-  for (const folder of due.map((each) => prepare(each, source, join(temporary.path, each.folder)))) {
+  for (const folder of due.map((each) =>
+    prepare(each, source, join(temporary.path, each.folder)),
+  )) {
     run(
       "npm",
-      ["publish", "--ignore-scripts", "--loglevel=warn", `--registry=${registry}`, `--@quorate:registry=${registry}`],
+      [
+        "publish",
+        "--ignore-scripts",
+        "--loglevel=warn",
+        `--registry=${registry}`,
+        `--@quorate:registry=${registry}`,
+      ],
       folder,
     );
   }
@@ -49,13 +73,17 @@ async function release(): Promise<void> {
 
 function checkReady(packages: readonly WorkspacePackage[]): void {
   const changed = outputOf("git", ["status", "--porcelain"]);
-  if (changed !== "") throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
+  if (changed !== "")
+    throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
   if (waitingChangesets(root).length > 0)
     throw new Error("Changesets are waiting. Run `changeset version` and commit the result.");
   for (const { folder, manifest } of packages) {
     const path = join(root, folder, "CHANGELOG.md");
-    if (existsSync(path) && readFileSync(path, "utf8").includes(`\n## ${manifest.version}\n`)) continue;
-    throw new Error(`${folder}/CHANGELOG.md does not describe ${manifest.version}. Add a changeset for this package.`);
+    if (existsSync(path) && readFileSync(path, "utf8").includes(`\n## ${manifest.version}\n`))
+      continue;
+    throw new Error(
+      `${folder}/CHANGELOG.md does not describe ${manifest.version}. Add a changeset for this package.`,
+    );
   }
 }
 

@@ -7,12 +7,19 @@ export function waitingChangesets(workspace: string): readonly string[] {
 }
 
 /** In this order, each package can be installed as soon as it is published. Development dependencies count: templates use them. */
-export function dependenciesFirst(packages: readonly WorkspacePackage[]): readonly WorkspacePackage[] {
+export function dependenciesFirst(
+  packages: readonly WorkspacePackage[],
+): readonly WorkspacePackage[] {
   if (packages.length === 0) return [];
   const ready = packages.filter(({ manifest }) => {
-    const needed = { ...manifest.dependencies, ...manifest.peerDependencies, ...manifest.devDependencies };
+    const needed = {
+      ...manifest.dependencies,
+      ...manifest.peerDependencies,
+      ...manifest.devDependencies,
+    };
     return !packages.some((other) => other.manifest.name in needed);
   });
-  if (ready.length === 0) throw new Error(`There is a cycle among ${packages.map(({ folder }) => folder).join(", ")}.`);
+  if (ready.length === 0)
+    throw new Error(`There is a cycle among ${packages.map(({ folder }) => folder).join(", ")}.`);
   return [...ready, ...dependenciesFirst(packages.filter((each) => !ready.includes(each)))];
 }

@@ -5,7 +5,8 @@ import { dirname, join } from "node:path/posix";
 export type Source = { readonly repository: string; readonly commit: string };
 
 /** Matches code, which has no links, or the target of a link or picture. */
-const codeOrTarget = /^```[^]*?^```|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: |\b(?:src|srcset|href)=")[^\s)"]+/gm;
+const codeOrTarget =
+  /^```[^]*?^```|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: |\b(?:src|srcset|href)=")[^\s)"]+/gm;
 
 /** Returns the web address. Throws if the setting is missing or has another form. */
 export function repositoryOf({ repository }: { readonly repository?: unknown }): string {
@@ -26,7 +27,11 @@ export function manifestLinks({ repository, commit }: Source, folder: string): o
 }
 
 /** Makes the links of the document at `path` work on the registry's pages. They name the commit, so later moves do not break them. */
-export function absoluteLinks(markdown: string, { repository, commit }: Source, path: string): string {
+export function absoluteLinks(
+  markdown: string,
+  { repository, commit }: Source,
+  path: string,
+): string {
   return markdown.replaceAll(codeOrTarget, (found) => {
     if (/^(`|#|[a-z]+:)/.test(found)) return found;
     // The host redirects "blob" to "tree" for folders.

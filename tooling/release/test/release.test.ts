@@ -4,7 +4,8 @@ import { dependenciesFirst } from "../src/plan.ts";
 import { absoluteLinks, repositoryOf } from "../src/repository.ts";
 
 const repository = "https://git.example/a/b";
-const rewrite = (text: string) => absoluteLinks(text, { repository, commit: "c" }, "packages/node/README.md");
+const rewrite = (text: string) =>
+  absoluteLinks(text, { repository, commit: "c" }, "packages/node/README.md");
 const named = (name: string, dependencies = {}) => ({
   folder: name,
   manifest: { name, version: "1.0.0", dependencies },
@@ -30,12 +31,14 @@ test.each([
   expect(rewrite(text)).toBe(expected);
 });
 
-test.each(["[a](#b)", "[a](https://example.org)", "`call[name](input)`", "```ts\ncall[name](input)\n```"])(
-  "%j stays",
-  (text) => {
-    expect(rewrite(text)).toBe(text);
-  },
-);
+test.each([
+  "[a](#b)",
+  "[a](https://example.org)",
+  "`call[name](input)`",
+  "```ts\ncall[name](input)\n```",
+])("%j stays", (text) => {
+  expect(rewrite(text)).toBe(text);
+});
 
 test("a package follows its dependencies", () => {
   const packages = [named("a", { b: "*" }), named("b", { c: "*", hono: "*" }), named("c")];
@@ -43,5 +46,7 @@ test("a package follows its dependencies", () => {
 });
 
 test("a cycle is refused", () => {
-  expect(() => dependenciesFirst([named("a", { b: "*" }), named("b", { a: "*" })])).toThrow("cycle among a, b");
+  expect(() => dependenciesFirst([named("a", { b: "*" }), named("b", { a: "*" })])).toThrow(
+    "cycle among a, b",
+  );
 });

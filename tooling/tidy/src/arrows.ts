@@ -12,7 +12,11 @@ export interface Arrows {
   readonly outsideLibraries?: number;
 }
 
-const adapter: Arrows = { mayImport: ["contracts"], testsMayImport: ["certificates"], outsideLibraries: 1 };
+const adapter: Arrows = {
+  mayImport: ["contracts"],
+  testsMayImport: ["certificates"],
+  outsideLibraries: 1,
+};
 
 const table: Readonly<Record<string, Arrows>> = {
   "packages/core": { mayImport: [] },
@@ -56,7 +60,11 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: Infinity,
   },
   // Its libraries are bundled into the page.
-  "packages/dashboard": { mayImport: [], testsMayImport: ["programs"], bundles: ["preact", "rolldown"] },
+  "packages/dashboard": {
+    mayImport: [],
+    testsMayImport: ["programs"],
+    bundles: ["preact", "rolldown"],
+  },
   "apps/playground": {
     mayImport: ["contracts", "simulator", "dashboard"],
     testsMayImport: ["programs"],
@@ -66,7 +74,8 @@ const table: Readonly<Record<string, Arrows>> = {
 
 /** The arrows of the package in a folder; `undefined` if the folder has no place in the design yet. */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
-  if (folder === "packages/transport-tcp") return { ...adapter, mayImport: ["contracts", "connection"] };
+  if (folder === "packages/transport-tcp")
+    return { ...adapter, mayImport: ["contracts", "connection"] };
   if (folder === "packages/storage-sqlite") return { ...adapter, testsMayImport: ["programs"] };
   if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);

@@ -5,7 +5,11 @@ import * as packageRules from "./rules/packages.ts";
 import * as textRules from "./rules/texts.ts";
 
 /** The house rules that oxlint cannot check, by name. Every export of these files is a rule. */
-export const allRules: Readonly<Record<string, Rule>> = { ...packageRules, ...codeRules, ...textRules };
+export const allRules: Readonly<Record<string, Rule>> = {
+  ...packageRules,
+  ...codeRules,
+  ...textRules,
+};
 
 export interface Allowance extends Pick<Finding, "path" | "subject"> {
   readonly rule: string;
@@ -14,20 +18,31 @@ export interface Allowance extends Pick<Finding, "path" | "subject"> {
 }
 
 /** Returns the findings of a rule that no allowance covers, and its allowances that cover no finding. */
-export function judge(rule: string, findings: readonly Finding[], allowances: readonly Allowance[]) {
+export function judge(
+  rule: string,
+  findings: readonly Finding[],
+  allowances: readonly Allowance[],
+) {
   const relevant = allowances.filter((allowance) => allowance.rule === rule);
   const covers = ({ path, subject }: Allowance, finding: Finding): boolean =>
     path === finding.path && (subject === undefined || subject === finding.subject);
   return {
-    findings: findings.filter((finding) => !relevant.some((allowance) => covers(allowance, finding))),
+    findings: findings.filter(
+      (finding) => !relevant.some((allowance) => covers(allowance, finding)),
+    ),
     unused: relevant.filter((allowance) => !findings.some((finding) => covers(allowance, finding))),
   };
 }
 
 /** Returns the problems of the list itself: empty reasons, unknown rules. */
-export function checkAllowances(allowances: readonly Allowance[], ruleNames: readonly string[]): readonly string[] {
+export function checkAllowances(
+  allowances: readonly Allowance[],
+  ruleNames: readonly string[],
+): readonly string[] {
   return allowances.flatMap(({ rule, path, reason }) => [
-    ...(reason.trim().length < 20 ? [`allow-list: ${path} (${rule}): write a reason that convinces a reader`] : []),
+    ...(reason.trim().length < 20
+      ? [`allow-list: ${path} (${rule}): write a reason that convinces a reader`]
+      : []),
     ...(ruleNames.includes(rule) ? [] : [`allow-list: ${path}: there is no rule "${rule}"`]),
   ]);
 }

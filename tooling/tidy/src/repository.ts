@@ -40,24 +40,42 @@ export interface Package {
 /** Reads the working tree: every file that git tracks, and new ones that it does not ignore. */
 export function readRepository(root: string): Repository {
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-  const paths = execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 }).split("\0");
+  const paths = execFileSync("git", args, {
+    cwd: root,
+    encoding: "utf8",
+    maxBuffer: 2 ** 26,
+  }).split("\0");
   const texts = paths
     .filter((path) => path !== "" && existsSync(join(root, path)))
     .map((path) => [path, readFileSync(join(root, path), "utf8")] as const);
   // A binary file has no text to check, but documents may link to it.
-  return repositoryOf(Object.fromEntries(texts.map(([path, text]) => [path, text.includes("\0") ? "" : text])));
+  return repositoryOf(
+    Object.fromEntries(texts.map(([path, text]) => [path, text.includes("\0") ? "" : text])),
+  );
 }
 
 export function repositoryOf(texts: Readonly<Record<string, string>>): Repository {
   const files = Object.entries(texts).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const sources = files.filter(([path]) => isSourcePath(path)).map(([path, text]) => parseSource(path, text));
+  const sources = files
+    .filter(([path]) => isSourcePath(path))
+    .map(([path, text]) => parseSource(path, text));
   const packages = files.flatMap(([path, text]): Package[] => {
     const folder = /^((packages|apps|tooling)\/[^/]+|examples)\/package\.json$/.exec(path)?.[1];
     if (folder === undefined) return [];
     const own = sources.filter((source) => source.path.startsWith(`${folder}/`));
     const lineOf = (dependency: string) => lineAt(text, text.indexOf(`"${dependency}":`));
-    const about = (subject: string, message: string) => ({ path, line: lineOf(subject), message, subject });
+    const about = (subject: string, message: string) => ({
+      path,
+      line: lineOf(subject),
+      message,
+      subject,
+    });
     return [{ folder, manifest: JSON.parse(text), sources: own, about }];
   });
-  return { files: new Map(files), sources, packages, published: packages.filter(({ manifest }) => !manifest.private) };
+  return {
+    files: new Map(files),
+    sources,
+    packages,
+    published: packages.filter(({ manifest }) => !manifest.private),
+  };
 }

@@ -18,10 +18,14 @@ export function isSourcePath(path: string): boolean {
 export function parseSource(path: string, text: string): SourceFile {
   const { program, module, comments, errors } = parseSync(path, text);
   const [error] = errors;
-  if (error) throw new Error(`${path}:${lineAt(text, error.labels[0]?.start ?? 0)} cannot be parsed: ${error.message}`);
+  if (error)
+    throw new Error(
+      `${path}:${lineAt(text, error.labels[0]?.start ?? 0)} cannot be parsed: ${error.message}`,
+    );
   const nodes = withDescendants(program);
   const imports = nodes.flatMap((node) => {
-    const specifier = "source" in node && node.source?.type === "Literal" ? node.source.value : undefined;
+    const specifier =
+      "source" in node && node.source?.type === "Literal" ? node.source.value : undefined;
     return typeof specifier === "string" ? [{ specifier, line: lineAt(text, node.start) }] : [];
   });
   return { path, text, program, module, comments, nodes, imports };

@@ -18,7 +18,10 @@ test.each([
 });
 
 test("an exception to another rule is not this rule's business", () => {
-  expect(judge("size", [finding], [{ ...allowance, rule: "syntax" }])).toEqual({ findings: [finding], unused: [] });
+  expect(judge("size", [finding], [{ ...allowance, rule: "syntax" }])).toEqual({
+    findings: [finding],
+    unused: [],
+  });
 });
 
 test("an exception that nothing needs is unused", () => {

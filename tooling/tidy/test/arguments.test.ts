@@ -35,10 +35,13 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   },
   {
     reason: "They are the checks of all others, and run for each call.",
-    names: ["check", "checkArgument", "wholeNumbersOf"].map((name) => `contracts/adapter-kit ${name}`),
+    names: ["check", "checkArgument", "wholeNumbersOf"].map(
+      (name) => `contracts/adapter-kit ${name}`,
+    ),
   },
   {
-    reason: "They create the error for another failure. An error about their arguments would hide that failure.",
+    reason:
+      "They create the error for another failure. An error about their arguments would hide that failure.",
     names: [
       "connection listenError",
       "contracts QuorateError",
@@ -71,7 +74,12 @@ const acceptingAnything = [
 const values = [undefined, null, 5, "text", true, {}, [], () => {}];
 const argumentLists = values.flatMap((first) => values.map((others) => [first, others, others]));
 
-type Export = { readonly entry: string; readonly name: string; readonly arity: number; call(list: unknown[]): unknown };
+type Export = {
+  readonly entry: string;
+  readonly name: string;
+  readonly arity: number;
+  call(list: unknown[]): unknown;
+};
 
 const all = (await Promise.all(entryPoints().map(exportsOf))).flat();
 const excepted = exceptions.flatMap(({ names }) => names);
@@ -91,7 +99,11 @@ test.each(all.filter(({ entry, name }) => !excepted.includes(entry) && !excepted
   async (each) => {
     const rejections = await rejectionsOf(each);
     const uncoded = rejections.filter(({ error }) => !isCoded(error));
-    expectNone(uncoded.slice(0, 1).map(({ list, error }) => `${each.name} of ${inspect(list)}: ${String(error)}`));
+    expectNone(
+      uncoded
+        .slice(0, 1)
+        .map(({ list, error }) => `${each.name} of ${inspect(list)}: ${String(error)}`),
+    );
     const mayAcceptAll = each.arity === 0 || acceptingAnything.includes(each.name);
     expect(rejections.length > 0 || mayAcceptAll, "it accepts all arguments").toBe(true);
   },
@@ -113,7 +125,13 @@ function entryPoints(): readonly { readonly entry: string; readonly file: string
   );
 }
 
-async function exportsOf({ entry, file }: { readonly entry: string; readonly file: string }): Promise<Export[]> {
+async function exportsOf({
+  entry,
+  file,
+}: {
+  readonly entry: string;
+  readonly file: string;
+}): Promise<Export[]> {
   const functionsOf = (owner: object, prefix: string): Export[] =>
     Object.getOwnPropertyNames(owner).flatMap((key) => {
       const value: unknown = Reflect.get(owner, key);
@@ -122,13 +140,18 @@ async function exportsOf({ entry, file }: { readonly entry: string; readonly fil
       const name = `${prefix}${key}`;
       const call = (list: unknown[]): unknown =>
         isClass ? Reflect.construct(value, list) : Reflect.apply(value, owner, list);
-      return [{ entry, name, arity: value.length, call }, ...(isClass ? functionsOf(value, `${name}.`) : [])];
+      return [
+        { entry, name, arity: value.length, call },
+        ...(isClass ? functionsOf(value, `${name}.`) : []),
+      ];
     });
   const module: object = await import(file);
   return functionsOf(module, `${entry} `);
 }
 
-async function rejectionsOf(each: Export): Promise<readonly { readonly list: unknown[]; readonly error: unknown }[]> {
+async function rejectionsOf(
+  each: Export,
+): Promise<readonly { readonly list: unknown[]; readonly error: unknown }[]> {
   const rejections = [];
   for (const list of argumentLists) {
     try {
@@ -141,5 +164,7 @@ async function rejectionsOf(each: Export): Promise<readonly { readonly list: unk
 }
 
 function isCoded(error: unknown): boolean {
-  return error instanceof Error && "code" in error && "outcome" in error && error.outcome === "none";
+  return (
+    error instanceof Error && "code" in error && "outcome" in error && error.outcome === "none"
+  );
 }

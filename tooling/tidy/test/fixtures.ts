@@ -13,8 +13,12 @@ export interface ManifestFields {
 }
 
 /** A manifest with the given dependencies; short names are packages of this workspace. */
-export function manifest(name: string, { dependencies = [], devDependencies = [] }: ManifestFields = {}): string {
-  const ranges = (names: readonly string[]) => Object.fromEntries(names.map((each) => [each, "workspace:^"]));
+export function manifest(
+  name: string,
+  { dependencies = [], devDependencies = [] }: ManifestFields = {},
+): string {
+  const ranges = (names: readonly string[]) =>
+    Object.fromEntries(names.map((each) => [each, "workspace:^"]));
   const fields = { dependencies: ranges(dependencies), devDependencies: ranges(devDependencies) };
   return JSON.stringify({ name: `@quorate/${name}`, ...fields }, undefined, 2);
 }

@@ -46,7 +46,6 @@ const unwanted = [
   "const a = b!.c;",
   "namespace N { export const a = 1; }",
   "class A { constructor(readonly b: number) {} }",
-  "f();\n".repeat(401),
 ];
 
 test("the core uses nothing of its surroundings, but may have members with the same names", () => {
@@ -80,12 +79,18 @@ test.each([
   expect(reported(pattern, ofNode)).toEqual([]);
 });
 
-test.each(["core", "contracts", "node", "memory", "simulator", "linearizability", "client", "connection"])(
-  "the sources of %s may not use Node's modules",
-  (name) => {
-    expect(reported(`packages/${name}/src/N.ts`, ofNode)).toEqual(ofNode);
-  },
-);
+test.each([
+  "core",
+  "contracts",
+  "node",
+  "memory",
+  "simulator",
+  "linearizability",
+  "client",
+  "connection",
+])("the sources of %s may not use Node's modules", (name) => {
+  expect(reported(`packages/${name}/src/N.ts`, ofNode)).toEqual(ofNode);
+});
 
 test("contracts takes only types and the fields of messages from the core", () => {
   const allowed = [
@@ -110,14 +115,21 @@ function reported(pattern: string, texts: readonly string[]): readonly string[] 
   const folder = mkdtempSync(join(tmpdir(), "quorate-lint-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const pathOf = (number: number): string => pattern.replace("N", String(number));
-  const { plugins, rules, overrides } = JSON.parse(readFileSync(join(root, ".oxlintrc.json"), "utf8"));
+  const { plugins, rules, overrides } = JSON.parse(
+    readFileSync(join(root, ".oxlintrc.json"), "utf8"),
+  );
   // The general categories would report the unused names of these fragments.
   const configuration = { plugins, rules, overrides, categories: { correctness: "off" } };
   writeFileSync(join(folder, ".oxlintrc.json"), JSON.stringify(configuration));
   mkdirSync(join(folder, dirname(pattern)), { recursive: true });
   for (const [number, text] of texts.entries()) writeFileSync(join(folder, pathOf(number)), text);
   const oxlint = join(root, "node_modules/oxlint/bin/oxlint");
-  const { stdout } = spawnSync(process.execPath, [oxlint, "--format=json"], { cwd: folder, encoding: "utf8" });
+  const { stdout } = spawnSync(process.execPath, [oxlint, "--format=json"], {
+    cwd: folder,
+    encoding: "utf8",
+  });
   const diagnostics: readonly { filename: string }[] = JSON.parse(stdout).diagnostics;
-  return texts.filter((_, number) => diagnostics.some(({ filename }) => filename === pathOf(number)));
+  return texts.filter((_, number) =>
+    diagnostics.some(({ filename }) => filename === pathOf(number)),
+  );
 }

@@ -6,7 +6,10 @@ import { allRules, checkAllowances, describeFinding, expectNone, judge } from ".
 import { readRepository } from "../src/repository.ts";
 
 const repository = readRepository(root);
-const rules = Object.entries(allRules).map(([name, rule]) => ({ name, findings: [...rule(repository)] }));
+const rules = Object.entries(allRules).map(([name, rule]) => ({
+  name,
+  findings: [...rule(repository)],
+}));
 
 test.each(rules)("the repository keeps the rule $name", ({ name, findings }) => {
   expectNone(judge(name, findings, allowList).findings.map(describeFinding));
@@ -14,7 +17,9 @@ test.each(rules)("the repository keeps the rule $name", ({ name, findings }) => 
 
 test.each(rules)("no exception to the rule $name has become unnecessary", ({ name, findings }) => {
   const { unused } = judge(name, findings, allowList);
-  expectNone(unused.map(({ path }) => `tooling/tidy/allow-list.ts: remove the entry for ${path} (${name})`));
+  expectNone(
+    unused.map(({ path }) => `tooling/tidy/allow-list.ts: remove the entry for ${path} (${name})`),
+  );
 });
 
 test("every exception has a reason and names a rule", () => {
@@ -23,6 +28,8 @@ test("every exception has a reason and names a rule", () => {
 });
 
 test("the rules see the whole repository", () => {
-  expect([...repository.files.keys()]).toEqual(expect.arrayContaining(["LICENSE", "packages/core/package.json"]));
+  expect([...repository.files.keys()]).toEqual(
+    expect.arrayContaining(["LICENSE", "packages/core/package.json"]),
+  );
   expect(repository.packages.length).toBeGreaterThan(10);
 });

@@ -6,7 +6,8 @@ import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 
 const [name = ""] = process.argv.slice(2);
-if (!/^[\w.-]+$/.test(name)) throw new Error("Give the build a name that can be a file's, such as 1.2.0.");
+if (!/^[\w.-]+$/.test(name))
+  throw new Error("Give the build a name that can be a file's, such as 1.2.0.");
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const { output } = await build({

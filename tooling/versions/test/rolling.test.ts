@@ -6,7 +6,10 @@ import { frozenBuilds, presentBuild } from "../src/builds.ts";
 
 const seeds = process.env["CI"] === "true" ? 200 : 30;
 
-function sumOf(results: readonly SimulationResult[], pick: (result: SimulationResult) => number): number {
+function sumOf(
+  results: readonly SimulationResult[],
+  pick: (result: SimulationResult) => number,
+): number {
   return results.reduce((sum, result) => sum + pick(result), 0);
 }
 
@@ -16,7 +19,13 @@ describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
     for (let seed = 1; seed <= seeds; seed++) {
       const faults = seed % 2 === 0 ? "all" : "swarm";
       results.push(
-        await simulate({ seed, nodes: 3 + (seed % 3), faults, builds: [frozen, presentBuild], ...registers() }),
+        await simulate({
+          seed,
+          nodes: 3 + (seed % 3),
+          faults,
+          builds: [frozen, presentBuild],
+          ...registers(),
+        }),
       );
     }
     expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(seeds);
@@ -28,7 +37,13 @@ describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
 
   test("without other faults, nobody waits long while the nodes are exchanged one by one", async () => {
     const script = ["n1", "n2", "n3"].map((node, position) => {
-      return { atMs: 2_000 * (position + 1), fault: "upgrade", node, build: "present", downMs: 300 } as const;
+      return {
+        atMs: 2_000 * (position + 1),
+        fault: "upgrade",
+        node,
+        build: "present",
+        downMs: 300,
+      } as const;
     });
     const { faults, operations } = await simulate({
       seed: 1,

@@ -49,7 +49,8 @@ const shiftMatch =
 
 /** Another magic byte: what an incompatible format would look like. */
 function foreign(): Codec {
-  const mark = (bytes: Uint8Array, first: number): Uint8Array => Uint8Array.of(first, ...bytes.subarray(1));
+  const mark = (bytes: Uint8Array, first: number): Uint8Array =>
+    Uint8Array.of(first, ...bytes.subarray(1));
   return {
     ...codec,
     encode: (envelope) => mark(codec.encode(envelope), 0x52),
@@ -59,8 +60,14 @@ function foreign(): Codec {
 
 const seeds = process.env["CI"] === "true" ? 20 : 6;
 
-function failureOf(later: Codec, passedOver?: readonly string[]): Promise<SimulationFailure | undefined> {
-  return firstFailure([presentBuild, { ...presentBuild, name: "later", codec: later }], { seeds, passedOver });
+function failureOf(
+  later: Codec,
+  passedOver?: readonly string[],
+): Promise<SimulationFailure | undefined> {
+  return firstFailure([presentBuild, { ...presentBuild, name: "later", codec: later }], {
+    seeds,
+    passedOver,
+  });
 }
 
 test("a later version may add elements to messages: this one skips them", async () => {

@@ -66,10 +66,13 @@ export class Cli {
 
   /** Returns the addresses of the nodes. Throws `UsageError` if there are none. */
   endpoints(): readonly string[] {
-    const text: string = this.program.getOptionValue("endpoints") ?? this.io.env["QUORATE_ENDPOINTS"] ?? "";
+    const text: string =
+      this.program.getOptionValue("endpoints") ?? this.io.env["QUORATE_ENDPOINTS"] ?? "";
     const endpoints = text.split(",").flatMap((part) => part.trim() || []);
-    if (endpoints.length > 0) return endpoints.map((part) => (part.includes("://") ? part : `http://${part}`));
-    const hint = "Add the addresses of the nodes: --endpoints http://127.0.0.1:8101,http://127.0.0.1:8102";
+    if (endpoints.length > 0)
+      return endpoints.map((part) => (part.includes("://") ? part : `http://${part}`));
+    const hint =
+      "Add the addresses of the nodes: --endpoints http://127.0.0.1:8101,http://127.0.0.1:8102";
     throw new UsageError("no endpoints", hint);
   }
 
@@ -90,7 +93,8 @@ export class Cli {
       const code = systemCodeOf(cause) ?? "";
       if (!isUntrusted(code)) throw cause;
       const message = `The certificate of ${new URL(url).origin} is not accepted (${code}).`;
-      const hint = "Name its authority with --ca-file or QUORATE_CA_FILE, and use a host that the certificate lists.";
+      const hint =
+        "Name its authority with --ca-file or QUORATE_CA_FILE, and use a host that the certificate lists.";
       throw new QuorateError({ code: "QUORATE_CERTIFICATE_REFUSED", message, hint, cause });
     });
   };
@@ -102,9 +106,13 @@ export function systemCodeOf(error: unknown): string | undefined {
 }
 
 /** The token and the certificates come from files or the environment, because `ps` shows flags to all users. */
-function fetchWithCredentials({ env, fetch }: CliIo, flags: Readonly<Record<string, unknown>>): FetchFunction {
+function fetchWithCredentials(
+  { env, fetch }: CliIo,
+  flags: Readonly<Record<string, unknown>>,
+): FetchFunction {
   const variable = (name: string): string | undefined => env[`QUORATE_${name}`] || undefined;
-  const token = read(flags["tokenFile"], "token") ?? variable("TOKEN") ?? read(variable("TOKEN_FILE"), "token");
+  const token =
+    read(flags["tokenFile"], "token") ?? variable("TOKEN") ?? read(variable("TOKEN_FILE"), "token");
   const tls: Record<string, string> = {};
   for (const name of ["ca", "cert", "key"]) {
     const text = read(flags[`${name}File`] ?? variable(`${name.toUpperCase()}_FILE`), name);
@@ -113,7 +121,12 @@ function fetchWithCredentials({ env, fetch }: CliIo, flags: Readonly<Record<stri
   if ("cert" in tls !== "key" in tls)
     throw invalid("a certificate needs its key", "Set both --cert-file and --key-file.");
   const insecure = flags["insecure"] === true || /^(?:true|1)$/.test(variable("INSECURE") ?? "");
-  return fetchWith({ token: token?.trim(), insecure, fetch, tls: Object.keys(tls).length === 0 ? undefined : tls });
+  return fetchWith({
+    token: token?.trim(),
+    insecure,
+    fetch,
+    tls: Object.keys(tls).length === 0 ? undefined : tls,
+  });
 }
 
 function read(file: unknown, name: string): string | undefined {

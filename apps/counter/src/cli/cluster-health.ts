@@ -36,22 +36,36 @@ export type ClusterHealth = {
 const confirmPath = "/v1/cluster/members?forward=true&max_wait_ms=1000";
 
 /** Requests the status of the endpoints, then of the other members that they list. */
-export async function collectReports(cli: Cli, endpoints: readonly string[], { confirm }: { confirm: boolean }) {
-  const asked = await Promise.all(endpoints.map((url) => ask(cli, { endpoint: withoutLogin(url), confirm })));
+export async function collectReports(
+  cli: Cli,
+  endpoints: readonly string[],
+  { confirm }: { confirm: boolean },
+) {
+  const asked = await Promise.all(
+    endpoints.map((url) => ask(cli, { endpoint: withoutLogin(url), confirm })),
+  );
   const rejected = asked.find(({ error }) =>
     /UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/.test(error?.code ?? ""),
   );
   // Credentials that no node accepts are a mistake of the caller, and the error has its remedy.
-  if (rejected !== undefined && asked.every(({ status }) => status === undefined)) throw rejected.error;
+  if (rejected !== undefined && asked.every(({ status }) => status === undefined))
+    throw rejected.error;
   const nameOf = ({ id, endpoint }: NodeReport): string => id ?? endpoint;
   const seen = new Set(asked.map(nameOf));
   const members = asked.flatMap(({ status }) => status?.members ?? []);
   const others = new Map(
-    members.flatMap(({ id, http }) => (http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]])),
+    members.flatMap(({ id, http }) =>
+      http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]],
+    ),
   );
-  const answers = await Promise.all([...others].map(([id, endpoint]) => ask(cli, { endpoint, id, confirm })));
+  const answers = await Promise.all(
+    [...others].map(([id, endpoint]) => ask(cli, { endpoint, id, confirm })),
+  );
   // A node that does not answer still has a name if another one knows its address.
-  const named = asked.map((one) => ({ ...one, id: one.id ?? members.find(({ http }) => http === one.endpoint)?.id }));
+  const named = asked.map((one) => ({
+    ...one,
+    id: one.id ?? members.find(({ http }) => http === one.endpoint)?.id,
+  }));
   // Of two reports of one node, the answer counts.
   const reports = [...named, ...answers].toSorted((a, b) => Number(!a.error) - Number(!b.error));
   const byNode = new Map(reports.map((report) => [nameOf(report), report]));
@@ -61,12 +75,15 @@ export async function collectReports(cli: Cli, endpoints: readonly string[], { c
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
   const reports = await collectReports(cli, endpoints, { confirm: true });
   const statuses = reports.flatMap(({ status }) => status ?? []);
-  const confirming = reports.flatMap(({ status, confirmsLeader }) => (confirmsLeader && status?.leader ? status : []));
+  const confirming = reports.flatMap(({ status, confirmsLeader }) =>
+    confirmsLeader && status?.leader ? status : [],
+  );
   // The latest term counts: an earlier leader may not have learned of it yet.
   const latestFirst = confirming.toSorted((a, b) => b.term - a.term);
   const leaderId = latestFirst[0]?.leader?.id;
   const view =
-    latestFirst.find(({ role }) => role === "leader") ?? statuses.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
+    latestFirst.find(({ role }) => role === "leader") ??
+    statuses.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
   const voters = view?.members.filter(({ voter }) => voter).map(({ id }) => id) ?? [];
   const quorum = Math.floor(voters.length / 2) + 1;
   const isHealthy = ({ id, cluster, broker, problems }: NodeStatus): boolean =>
@@ -91,13 +108,23 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
 }
 
 /** Returns the line below the table. */
-export function summaryOf({ view, statuses, voters, quorum, connected, tolerates }: ClusterHealth): string {
+export function summaryOf({
+  view,
+  statuses,
+  voters,
+  quorum,
+  connected,
+  tolerates,
+}: ClusterHealth): string {
   if (view === undefined) return "no node answers";
   const members = membersText({ voters: voters.length, all: view.members.length });
   const down = voters.filter((id) => !statuses.some((status) => status.id === id)).length;
   const impaired = voters.length - down - connected.length;
-  const missing = [down > 0 && `${down} down`, impaired > 0 && `${impaired} impaired`].filter(Boolean).join(", ");
-  const verdict = tolerates === undefined ? "NO LEADER" : `tolerates ${countText(tolerates, "more failure")}`;
+  const missing = [down > 0 && `${down} down`, impaired > 0 && `${impaired} impaired`]
+    .filter(Boolean)
+    .join(", ");
+  const verdict =
+    tolerates === undefined ? "NO LEADER" : `tolerates ${countText(tolerates, "more failure")}`;
   return `cluster ${view.cluster}  ${members}  quorum ${quorum}  ${verdict}${missing && ` (${missing})`}`;
 }
 
@@ -110,11 +137,18 @@ export function jsonOf({ view, leaderId, tolerates, reports }: ClusterHealth): o
     status,
     error: error === undefined ? null : { code: error.code, message: error.message },
   }));
-  const facts = { cluster: view?.cluster ?? null, leader: leaderId ?? null, tolerates: tolerates ?? null };
+  const facts = {
+    cluster: view?.cluster ?? null,
+    leader: leaderId ?? null,
+    tolerates: tolerates ?? null,
+  };
   return { schemaVersion: 1, ...facts, nodes };
 }
 
-export function stateOf(observer: NodeStatus | undefined, id: string | undefined): string | undefined {
+export function stateOf(
+  observer: NodeStatus | undefined,
+  id: string | undefined,
+): string | undefined {
   return observer?.members.find((member) => member.id === id)?.state;
 }
 
@@ -127,7 +161,10 @@ function largestGroup([first, ...others]: readonly NodeStatus[]): readonly NodeS
   return including.length >= excluding.length ? including : excluding;
 }
 
-async function ask(cli: Cli, node: { endpoint: string; id?: string; confirm: boolean }): Promise<NodeReport> {
+async function ask(
+  cli: Cli,
+  node: { endpoint: string; id?: string; confirm: boolean },
+): Promise<NodeReport> {
   const { endpoint, id, confirm } = node;
   const get = (path: string) => askNode(cli, { endpoint, path });
   try {

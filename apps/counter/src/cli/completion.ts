@@ -34,7 +34,9 @@ export function addCompletion({ program, io }: Cli): void {
     .action((shell: keyof typeof scripts) => io.stdout(scripts[shell]));
   program.command("complete [words...]", { hidden: true }).action((words: readonly string[]) => {
     const word = words.at(-1) ?? "";
-    const lines = candidates(program, words.slice(0, -1), word).filter((line) => line.startsWith(word));
+    const lines = candidates(program, words.slice(0, -1), word).filter((line) =>
+      line.startsWith(word),
+    );
     io.stdout(lines.map((line) => `${line}\n`).join(""));
   });
 }
@@ -45,14 +47,20 @@ function candidates(program: Command, before: readonly string[], word: string): 
   let pending: Option | undefined;
   // Bash splits --flag=value and HOST:PORT into three words.
   for (const each of before.filter((one) => one !== "=")) {
-    if (pending === undefined) command = command.commands.find((one) => one.name() === each) ?? command;
+    if (pending === undefined)
+      command = command.commands.find((one) => one.name() === each) ?? command;
     const known = [...command.options, ...program.options];
-    pending = known.find(({ required, long, short }) => required && (long === each || short === each));
+    pending = known.find(
+      ({ required, long, short }) => required && (long === each || short === each),
+    );
   }
   if (pending !== undefined)
     return pending.argChoices ?? /<(\w+(?:\|\w+)+)>/.exec(pending.flags)?.[1]?.split("|") ?? [];
   const help = command.createHelp();
-  if (word.startsWith("-")) return help.visibleOptions(command).map((one) => `${one.long}\t${one.description}`);
-  const commands = help.visibleCommands(command).map((one) => `${one.name()}\t${one.description()}`);
+  if (word.startsWith("-"))
+    return help.visibleOptions(command).map((one) => `${one.long}\t${one.description}`);
+  const commands = help
+    .visibleCommands(command)
+    .map((one) => `${one.name()}\t${one.description()}`);
   return [...commands, ...command.registeredArguments.flatMap(({ argChoices = [] }) => argChoices)];
 }

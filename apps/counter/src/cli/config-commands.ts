@@ -23,14 +23,20 @@ export function addStartCommand(cli: Cli): void {
 }
 
 export function addConfigCommands(cli: Cli): void {
-  const config = cli.program.command("config").description("check a configuration, or print its JSON schema");
+  const config = cli.program
+    .command("config")
+    .description("check a configuration, or print its JSON schema");
   addConfigOptions(addOutputOption(config.command("check [file]")))
-    .description("check the configuration and the certificates of a node; without an id, the configuration of all")
+    .description(
+      "check the configuration and the certificates of a node; without an id, the configuration of all",
+    )
     .action(async (file: string | undefined, flags: Flags) => {
       const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.io.env);
       const { checkCertificates } = await import("../config/certificates.ts");
       // The certificates of a node are only on its own machine.
-      const expiries = isShared ? [] : await Promise.all(checked.map((one) => checkCertificates(one.config)));
+      const expiries = isShared
+        ? []
+        : await Promise.all(checked.map((one) => checkCertificates(one.config)));
       const nodes = checked.map((one) => one.config.id);
       const warnings = [...new Set(checked.flatMap((one) => one.warnings)), ...expiries.flat()];
       for (const warning of warnings) cli.io.stderr(`warning: ${warning}\n`);

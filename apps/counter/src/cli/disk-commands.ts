@@ -4,7 +4,13 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import type { StoredSnapshot } from "@quorate/contracts";
-import type { Damage, LogReport, ReportedEntry, SegmentReport, SnapshotsReport } from "@quorate/storage-file";
+import type {
+  Damage,
+  LogReport,
+  ReportedEntry,
+  SegmentReport,
+  SnapshotsReport,
+} from "@quorate/storage-file";
 import type { Command } from "commander";
 import { exitCodes } from "../errors/catalogue.ts";
 import { type Cli, UsageError } from "./cli.ts";
@@ -34,37 +40,53 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
       cli.report(jsonOfLog(report), describeLog(report));
       // One line for each entry: a log may not fit into one string.
       for await (const entry of inspection.entries({ firstIndex, lastIndex })) {
-        cli.io.stdout(`${cli.isJson ? JSON.stringify(jsonOfEntry(entry)) : describeEntry(entry)}\n`);
+        cli.io.stdout(
+          `${cli.isJson ? JSON.stringify(jsonOfEntry(entry)) : describeEntry(entry)}\n`,
+        );
       }
       if (report.damage !== undefined) cli.exitCode = exitCodes.failure;
     });
 
   addOutputOption(log.command("verify <directory>"))
-    .description("verify the log and the snapshots in a data directory; exit code 1 if they are damaged")
+    .description(
+      "verify the log and the snapshots in a data directory; exit code 1 if they are damaged",
+    )
     .action(async (directory: string) => {
       const { report } = await inspectLogIn(directory);
       const { snapshots, unfinished: unfinishedSnapshots } = await inspectSnapshotsIn(directory);
       const latest = snapshots.at(-1)?.index;
       const damages = [report, ...snapshots].flatMap(({ damage }) => damage ?? []);
       const problems = damages.length > 0 ? damages : gapsBetween(report, latest);
-      const facts = { intact: problems.length === 0, problems, log: jsonOfLog(report), snapshots, unfinishedSnapshots };
+      const facts = {
+        intact: problems.length === 0,
+        problems,
+        log: jsonOfLog(report),
+        snapshots,
+        unfinishedSnapshots,
+      };
       if (facts.intact) return cli.report(facts, describeIntact(report, latest));
       cli.report(facts, `${report.directory}: damaged\n${problems.map(describeProblem).join("")}`);
       cli.exitCode = exitCodes.failure;
     });
 
   addOutputOption(snapshot.command("inspect <path>"))
-    .description("print and verify the snapshots in a data directory or file; exit code 1 if one is damaged")
+    .description(
+      "print and verify the snapshots in a data directory or file; exit code 1 if one is damaged",
+    )
     .action(async (path: string) => {
       if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
         const { verifySnapshotFile } = await import("@quorate/server/snapshot-file");
         const saved = await verifySnapshotFile(path);
-        const from = field("snapshot", `${basename(path)}  saved from node ${saved.node} of cluster ${saved.cluster}`);
+        const from = field(
+          "snapshot",
+          `${basename(path)}  saved from node ${saved.node} of cluster ${saved.cluster}`,
+        );
         return cli.report(saved, from + describeStored(saved) + intact);
       }
       const report = await inspectSnapshotsIn(path);
       cli.report(report, describeSnapshots(report));
-      if (report.snapshots.some(({ damage }) => damage !== undefined)) cli.exitCode = exitCodes.failure;
+      if (report.snapshots.some(({ damage }) => damage !== undefined))
+        cli.exitCode = exitCodes.failure;
     });
 }
 
@@ -81,9 +103,13 @@ async function inspectLogIn(directory: string) {
 async function inspectSnapshotsIn(directory: string): Promise<SnapshotsReport> {
   requireDirectory(directory);
   const { inspectFileSnapshots, storeFiles } = await import("../compose.ts");
-  if (storeFiles.typeOf(readdirSync(directory)) === "file") return inspectFileSnapshots({ directory });
+  if (storeFiles.typeOf(readdirSync(directory)) === "file")
+    return inspectFileSnapshots({ directory });
   const hint = "Save a snapshot of the running node and inspect it: quorate snapshot save FILE.";
-  throw new UsageError(`${directory} contains SQLite databases; this command reads only the file storage`, hint);
+  throw new UsageError(
+    `${directory} contains SQLite databases; this command reads only the file storage`,
+    hint,
+  );
 }
 
 function requireDirectory(directory: string): void {
@@ -91,11 +117,16 @@ function requireDirectory(directory: string): void {
   throw new UsageError(`${directory} is not a directory`, "Use the data directory of a node.");
 }
 
-function gapsBetween({ base, directory }: LogReport, snapshotIndex: number | undefined): readonly Gap[] {
+function gapsBetween(
+  { base, directory }: LogReport,
+  snapshotIndex: number | undefined,
+): readonly Gap[] {
   if (base.index <= (snapshotIndex ?? 0)) return [];
-  const found = snapshotIndex === undefined ? "there is none" : `the latest ends at entry ${snapshotIndex}`;
+  const found =
+    snapshotIndex === undefined ? "there is none" : `the latest ends at entry ${snapshotIndex}`;
   const means = `The log begins after entry ${base.index}, so a snapshot up to there is needed, but ${found}.`;
-  const remedy = "Do not start from it: let the other nodes bring this one up to date in an empty directory.";
+  const remedy =
+    "Do not start from it: let the other nodes bring this one up to date in an empty directory.";
   return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy }];
 }
 
@@ -110,11 +141,18 @@ function jsonOfEntry({ data, ...entry }: ReportedEntry): object {
 function describeLog(report: LogReport): string {
   const { identity, hardState, base, last, configurations, damage } = report;
   const owner =
-    identity && `node ${identity.nodeId} of cluster ${identity.clusterId}, incarnation ${identity.incarnation}`;
-  const voted = hardState.votedFor === undefined ? "no vote in it" : `vote for ${hardState.votedFor}`;
+    identity &&
+    `node ${identity.nodeId} of cluster ${identity.clusterId}, incarnation ${identity.incarnation}`;
+  const voted =
+    hardState.votedFor === undefined ? "no vote in it" : `vote for ${hardState.votedFor}`;
   const range =
-    last.index === base.index ? "none" : `${base.index + 1} to ${last.index}, the last of term ${last.term}`;
-  const before = base.index === 0 ? "" : `; entry ${base.index} of term ${base.term} and all before were compacted`;
+    last.index === base.index
+      ? "none"
+      : `${base.index + 1} to ${last.index}, the last of term ${last.term}`;
+  const before =
+    base.index === 0
+      ? ""
+      : `; entry ${base.index} of term ${base.term} and all before were compacted`;
   const changes = configurations.map(({ index }) => index).join(", ");
   return [
     field("directory", report.directory),
@@ -122,7 +160,9 @@ function describeLog(report: LogReport): string {
     field("term", `${hardState.term}, ${voted}`),
     damage === undefined ? field("entries", range + before) : field("readable", range),
     changes && field("membership", `changed by entry ${changes}`),
-    ...report.segments.map((segment) => field("segment", `${basename(segment.file)}  ${describeSegment(segment)}`)),
+    ...report.segments.map((segment) =>
+      field("segment", `${basename(segment.file)}  ${describeSegment(segment)}`),
+    ),
     describeTorn(report),
     damage === undefined ? "" : describeProblem(damage),
   ].join("");
@@ -131,7 +171,10 @@ function describeLog(report: LogReport): string {
 function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport): string {
   if (state === "unread") return "not read: it is damaged, or follows something that is damaged";
   if (state === "spare") return "made ahead, not used yet";
-  const held = entries === undefined ? "no entry of the log" : `entries ${entries.firstIndex} to ${entries.lastIndex}`;
+  const held =
+    entries === undefined
+      ? "no entry of the log"
+      : `entries ${entries.firstIndex} to ${entries.lastIndex}`;
   return `${held}, ${sizeText(usedBytes)} of ${sizeText(sizeBytes)} used`;
 }
 
@@ -151,25 +194,40 @@ function describeEntry({ index, term, kind, data, file, offset }: ReportedEntry)
 function describeIntact(report: LogReport, snapshotIndex: number | undefined): string {
   const { directory, base, last, hardState } = report;
   const start = snapshotIndex === undefined ? "" : `snapshot ${snapshotIndex}, then `;
-  const entries = last.index === base.index ? "no entry" : `entries ${base.index + 1} to ${last.index}`;
+  const entries =
+    last.index === base.index ? "no entry" : `entries ${base.index + 1} to ${last.index}`;
   return `${directory}: intact (${start}${entries}, term ${hardState.term})\n${describeTorn(report)}`;
 }
 
 function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport): string {
   const lines = snapshots.flatMap(({ file, index, stored, damage }, position) => {
     const use =
-      position === snapshots.length - 1 ? "the node starts from it" : "an older one, which the next start removes";
+      position === snapshots.length - 1
+        ? "the node starts from it"
+        : "an older one, which the next start removes";
     const content = stored === undefined ? "" : describeStored({ ...stored, index });
-    return [field("snapshot", `${basename(file)}  ${use}`), content, damage ? describeProblem(damage) : intact];
+    return [
+      field("snapshot", `${basename(file)}  ${use}`),
+      content,
+      damage ? describeProblem(damage) : intact,
+    ];
   });
   if (snapshots.length === 0) lines.push(`no snapshot in ${directory}\n`);
-  for (const name of unfinished) lines.push(field("unfinished", `${name}: the next start removes it`));
+  for (const name of unfinished)
+    lines.push(field("unfinished", `${name}: the next start removes it`));
   return lines.join("");
 }
 
-function describeStored({ index, term, configuration, sizeBytes, checksum }: StoredSnapshot): string {
+function describeStored({
+  index,
+  term,
+  configuration,
+  sizeBytes,
+  checksum,
+}: StoredSnapshot): string {
   const { voters, learners, outgoing } = configuration;
-  const leaving = outgoing === undefined ? "" : `; leaving joint consensus with ${outgoing.join(", ")}`;
+  const leaving =
+    outgoing === undefined ? "" : `; leaving joint consensus with ${outgoing.join(", ")}`;
   const listening = learners.length === 0 ? "" : `; learners ${learners.join(", ")}`;
   return [
     field("holds", `the state after entry ${index} of term ${term}, ${sizeText(sizeBytes)}`),

@@ -4,7 +4,13 @@ import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
 import { describeCode, exitCodes } from "../errors/catalogue.ts";
 import { writeOutputFile } from "../output-file.ts";
 import type { Cli } from "./cli.ts";
-import { checkHealth, type ClusterHealth, jsonOf, type NodeReport, summaryOf } from "./cluster-health.ts";
+import {
+  checkHealth,
+  type ClusterHealth,
+  jsonOf,
+  type NodeReport,
+  summaryOf,
+} from "./cluster-health.ts";
 import { addClusterOptions } from "./options.ts";
 import { openResponse } from "./requests.ts";
 
@@ -17,7 +23,10 @@ const MAX_RECENT_EVENTS = 10;
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
     .description("explain problems, such as a missing leader")
-    .option("--bundle <file>", "also save status, events and metrics of all nodes; contains no secrets and no data")
+    .option(
+      "--bundle <file>",
+      "also save status, events and metrics of all nodes; contains no secrets and no data",
+    )
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
       const findings = health.reports.flatMap((report) => findingsOf(report, health));
@@ -25,31 +34,53 @@ export function addDoctorCommand(cli: Cli): void {
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health) ?? null, findings };
       cli.print(result, textOf(health, findings, events));
-      cli.exitCode = health.exitCode === exitCodes.ok && findings.length > 0 ? exitCodes.failure : health.exitCode;
+      cli.exitCode =
+        health.exitCode === exitCodes.ok && findings.length > 0
+          ? exitCodes.failure
+          : health.exitCode;
       if (bundle === undefined) return;
-      const contents = { ...result, time: new Date(), events, metrics: await download(cli, health, "/metrics") };
+      const contents = {
+        ...result,
+        time: new Date(),
+        events,
+        metrics: await download(cli, health, "/metrics"),
+      };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
       cli.io.stderr(`wrote ${bundle}\n`);
     });
 }
 
 /** Returns why there is no leader; undefined if there is one. */
-function causeOf({ leaderId, view, statuses, voters, quorum, connected }: ClusterHealth): string | undefined {
+function causeOf({
+  leaderId,
+  view,
+  statuses,
+  voters,
+  quorum,
+  connected,
+}: ClusterHealth): string | undefined {
   if (leaderId !== undefined) return undefined;
-  if (view === undefined) return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
+  if (view === undefined)
+    return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
   const running = statuses.filter(({ id }) => voters.includes(id));
   const down = voters.filter((id) => !running.some((status) => status.id === id));
-  const names = (test: (node: NodeStatus) => boolean) => running.flatMap((one) => (test(one) ? one.id : [])).join(", ");
+  const names = (test: (node: NodeStatus) => boolean) =>
+    running.flatMap((one) => (test(one) ? one.id : [])).join(", ");
   const foreign = names(({ cluster }) => cluster !== view.cluster);
   const brokerless = names(({ broker }) => broker?.connected === false);
-  const full = names(({ problems }) => problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"));
+  const full = names(({ problems }) =>
+    problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
+  );
   const stored = running.filter(({ lastIndex }) => lastIndex > 0).length;
   const needed = `An election needs ${quorum} of ${voters.length} voters`;
-  if (stored === 0 && down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
+  if (stored === 0 && down.length > 0)
+    return `The first election needs all voters. Start ${down.join(", ")}.`;
   if (running.length < quorum)
     return `${needed}, and ${down.join(", ")} cannot be reached. Start ${quorum - running.length} of them.`;
-  if (foreign !== "") return `The name of the cluster is not ${view.cluster} on ${foreign}. Use one name on all nodes.`;
-  if (brokerless !== "") return `${brokerless} cannot reach the broker. Start it, or correct transport.servers.`;
+  if (foreign !== "")
+    return `The name of the cluster is not ${view.cluster} on ${foreign}. Use one name on all nodes.`;
+  if (brokerless !== "")
+    return `${brokerless} cannot reach the broker. Start it, or correct transport.servers.`;
   if (full !== "") return `The disk of ${full} is full. Free some space.`;
   if (connected.length < (stored === 0 ? voters.length : quorum))
     return "The voters run, but too few reach each other. Repair the connections above.";
@@ -60,30 +91,47 @@ function causeOf({ leaderId, view, statuses, voters, quorum, connected }: Cluste
   return "Enough voters run, but their votes do not arrive in time. If this lasts, check for packet loss, slow disks and CPU load.";
 }
 
-function findingsOf({ id, endpoint, status, error, confirmsLeader }: NodeReport, { view }: ClusterHealth): Finding[] {
+function findingsOf(
+  { id, endpoint, status, error, confirmsLeader }: NodeReport,
+  { view }: ClusterHealth,
+): Finding[] {
   const node = id ?? endpoint;
-  const problems = error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
+  const problems =
+    error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
   const findings: Finding[] = problems.map(({ code, detail }) => ({
     node,
     detail,
     ...(code !== "QUORATE_NO_LEADER" && { hint: describeCode(code).hint }),
   }));
   if (status === undefined || view === undefined) return findings;
-  if (status.diagnosis !== undefined) findings.push({ node, detail: status.diagnosis.replaceAll("\n", " ") });
-  else if (!confirmsLeader) findings.push({ node, detail: `cannot confirm that ${status.leader?.id} still leads` });
+  if (status.diagnosis !== undefined)
+    findings.push({ node, detail: status.diagnosis.replaceAll("\n", " ") });
+  else if (!confirmsLeader)
+    findings.push({ node, detail: `cannot confirm that ${status.leader?.id} still leads` });
   for (const key of ["cluster", "version"] as const) {
     if (status[key] !== view[key])
-      findings.push({ node, detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}` });
+      findings.push({
+        node,
+        detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
+      });
   }
   const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
   if (isComparable && status.stateHash !== view.stateHash) {
     const hint = "Rebuild the node whose state differs from the majority: quorate start --rebuild.";
-    findings.push({ node, detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`, hint });
+    findings.push({
+      node,
+      detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`,
+      hint,
+    });
   }
   return findings;
 }
 
-function textOf(health: ClusterHealth, findings: readonly Finding[], events: readonly ServiceEvent[]): string {
+function textOf(
+  health: ClusterHealth,
+  findings: readonly Finding[],
+  events: readonly ServiceEvent[],
+): string {
   const cause = causeOf(health);
   const isNotable = (event: ServiceEvent): boolean =>
     event.type === "electionCompleted"
@@ -95,7 +143,10 @@ function textOf(health: ClusterHealth, findings: readonly Finding[], events: rea
   const lines = [
     summaryOf(health),
     ...(recent.length > 0 ? ["\nRecent events (UTC)"] : []),
-    ...recent.map(({ timeMs, node, text }) => `  ${new Date(timeMs).toISOString().slice(11, 23)}  ${node}  ${text}`),
+    ...recent.map(
+      ({ timeMs, node, text }) =>
+        `  ${new Date(timeMs).toISOString().slice(11, 23)}  ${node}  ${text}`,
+    ),
     findings.length > 0 ? "\nProblems" : "\nNo problems.",
     ...findings.flatMap(({ node, detail, hint }, i) => [
       `  ${node}  ${detail}`,
@@ -107,7 +158,11 @@ function textOf(health: ClusterHealth, findings: readonly Finding[], events: rea
 }
 
 /** Returns the text at `path` of each node that answers, by its id. */
-async function download(cli: Cli, { reports }: ClusterHealth, path: string): Promise<Record<string, string>> {
+async function download(
+  cli: Cli,
+  { reports }: ClusterHealth,
+  path: string,
+): Promise<Record<string, string>> {
   const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
     if (status === undefined) return [];
     try {

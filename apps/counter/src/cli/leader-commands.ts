@@ -6,10 +6,15 @@ import { collectReports, type NodeReport } from "./cluster-health.ts";
 import { addClusterOptions } from "./options.ts";
 import { askCluster } from "./requests.ts";
 
-type Leadership = { readonly leader: { readonly id: string; readonly http: string }; readonly term: number };
+type Leadership = {
+  readonly leader: { readonly id: string; readonly http: string };
+  readonly term: number;
+};
 
 export function addLeaderCommands(cli: Cli): void {
-  const group = cli.program.command("leader").description("show the leader, and transfer leadership");
+  const group = cli.program
+    .command("leader")
+    .description("show the leader, and transfer leadership");
   const print = (facts: Leadership): void =>
     cli.report(facts, `${facts.leader.id} leads in term ${facts.term} at ${facts.leader.http}\n`);
 
@@ -19,24 +24,40 @@ export function addLeaderCommands(cli: Cli): void {
       const reports = await collectReports(cli, cli.endpoints(), { confirm: false });
       const claims = reports.flatMap(({ endpoint, status }) =>
         status?.leader
-          ? { leader: status.leader, term: status.term, endpoint, confirmed: status.role === "leader" }
+          ? {
+              leader: status.leader,
+              term: status.term,
+              endpoint,
+              confirmed: status.role === "leader",
+            }
           : [],
       );
       // The latest term counts; of equals, the leader's own report.
-      const [latest] = claims.toSorted((a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed));
+      const [latest] = claims.toSorted(
+        (a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed),
+      );
       if (latest === undefined) throw noLeader(reports);
       print(latest);
       if (latest.confirmed) return;
-      cli.io.stderr(`${latest.endpoint} reports this leader; the leader itself did not confirm it\n`);
+      cli.io.stderr(
+        `${latest.endpoint} reports this leader; the leader itself did not confirm it\n`,
+      );
     });
 
   addClusterOptions(group.command("transfer [id]"))
     .description("transfer leadership to the node ID, or to the voter with the most complete log")
     .action(async (to: string | undefined) => {
-      if (to === "") throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
-      const unknownOutcomeHint = "Check the current leader with quorate leader show before you repeat it.";
+      if (to === "")
+        throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
+      const unknownOutcomeHint =
+        "Check the current leader with quorate leader show before you repeat it.";
       const path = "/v1/cluster/leader-transfer";
-      const { body } = await askCluster(cli, { method: "POST", path, body: { to }, unknownOutcomeHint });
+      const { body } = await askCluster(cli, {
+        method: "POST",
+        path,
+        body: { to },
+        unknownOutcomeHint,
+      });
       print(body as Leadership); // the body of this route
     });
 }
@@ -51,6 +72,7 @@ function noLeader(reports: readonly NodeReport[]): QuorateError {
     return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true });
   }
   const message = `No node knows a leader. ${nodes}`;
-  const hint = "Try again in a moment. If the error persists, check that a majority of the nodes is running.";
+  const hint =
+    "Try again in a moment. If the error persists, check that a majority of the nodes is running.";
   return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
 }

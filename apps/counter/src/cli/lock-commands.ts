@@ -53,7 +53,9 @@ export function addLockCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("release <name>"))
-    .description("take a lock from its holder; it passes on when the holder has stopped or its time is over")
+    .description(
+      "take a lock from its holder; it passes on when the holder has stopped or its time is over",
+    )
     .option("--immediately", "pass it on at once, although the holder may still work")
     .action(async (name: string, flags: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
@@ -70,13 +72,21 @@ async function openLocks(cli: Cli, owner = `${hostname()}:${process.pid}`) {
   return { locks: locks(client, options), [Symbol.asyncDispose]: () => client.close() };
 }
 
-async function acquire(cli: Cli, api: Locks, { name, ttlMs, wait }: LockFlags & { name: string }): Promise<Lock> {
+async function acquire(
+  cli: Cli,
+  api: Locks,
+  { name, ttlMs, wait }: LockFlags & { name: string },
+): Promise<Lock> {
   // Unlike waiting, this fails if the cluster has no leader.
   const lock = await api.tryAcquire(name, { ttlMs });
   if (lock !== undefined) return lock;
   if (!wait) {
     const hint = "Wait for it without --no-wait. `quorate locks show` prints its owner.";
-    throw new QuorateError({ code: "QUORATE_PRECONDITION", message: `the lock "${name}" is held`, hint });
+    throw new QuorateError({
+      code: "QUORATE_PRECONDITION",
+      message: `the lock "${name}" is held`,
+      hint,
+    });
   }
   cli.io.stderr(`waiting for the lock "${name}"\n`);
   return api.acquire(name, { ttlMs });

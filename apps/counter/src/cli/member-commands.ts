@@ -27,7 +27,9 @@ const POLL_MS = 100;
 const MAX_LAG_MS = 1000;
 
 export function addMemberCommands(cli: Cli): void {
-  const members = cli.program.command("members").description("list and change the members of the cluster");
+  const members = cli.program
+    .command("members")
+    .description("list and change the members of the cluster");
   const patch = (id: string, body: object, flags: Flags) =>
     change(cli, { method: "PATCH", path: pathOf(id), body, awaited: id }, flags);
 
@@ -39,9 +41,13 @@ export function addMemberCommands(cli: Cli): void {
     );
 
   addAddresses(addChangeOptions(members.command("add <id>")))
-    .description("add a node that was started with --join; it becomes a voter when it has caught up")
+    .description(
+      "add a node that was started with --join; it becomes a voter when it has caught up",
+    )
     .option("--learner", "add it as a learner, without a vote until it is promoted")
-    .action((id: string, flags: Flags) => change(cli, { ...additionOf(id, flags), awaited: id }, flags));
+    .action((id: string, flags: Flags) =>
+      change(cli, { ...additionOf(id, flags), awaited: id }, flags),
+    );
 
   addForce(addChangeOptions(members.command("promote <id>")))
     .description("make a learner a voter; it must have caught up")
@@ -53,7 +59,9 @@ export function addMemberCommands(cli: Cli): void {
 
   addForce(addChangeOptions(members.command("remove <id>")))
     .description("remove a node from the cluster; stop it afterwards")
-    .action((id: string, flags: Flags) => change(cli, { method: "DELETE", path: pathOf(id) }, flags));
+    .action((id: string, flags: Flags) =>
+      change(cli, { method: "DELETE", path: pathOf(id) }, flags),
+    );
 
   addForce(addChangeOptions(members.command("change")))
     .description("change several members in one step, such as --promote n4,n5 --remove n1,n2")
@@ -63,15 +71,23 @@ export function addMemberCommands(cli: Cli): void {
     .action((flags: GroupFlags) => change(cli, groupChangeOf(flags), flags));
 
   addClusterOptions(members.command("wait [ids...]"))
-    .description("wait until these members, or all, respond, have caught up and count; by default for at most 60 s")
+    .description(
+      "wait until these members, or all, respond, have caught up and count; by default for at most 60 s",
+    )
     .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
 
   addAddresses(addChangeOptions(members.command("move <id>")))
     .description("change the addresses of a node; omitted addresses stay the same")
-    .action((id: string, { peer, http, client, ...flags }: Flags) => patch(id, { peer, http, client }, flags));
+    .action((id: string, { peer, http, client, ...flags }: Flags) =>
+      patch(id, { peer, http, client }, flags),
+    );
 
-  addChangeOptions(members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority))
-    .description("set the priority of a voter: leaders with a lower priority transfer leadership to it")
+  addChangeOptions(
+    members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),
+  )
+    .description(
+      "set the priority of a voter: leaders with a lower priority transfer leadership to it",
+    )
     .action((id: string, priority: number, flags: Flags) => patch(id, { priority }, flags));
 
   addChangeOptions(members.command("readmit <id>"))
@@ -87,24 +103,44 @@ export function addMemberCommands(cli: Cli): void {
 
 function addChangeOptions(command: Command): Command {
   return addClusterOptions(command)
-    .option("--if-match <index>", "only if the members have not changed since this configuration index", parseIndex)
-    .option("--wait", "then wait like quorate members wait: for this member, or for all that remain");
+    .option(
+      "--if-match <index>",
+      "only if the members have not changed since this configuration index",
+      parseIndex,
+    )
+    .option(
+      "--wait",
+      "then wait like quorate members wait: for this member, or for all that remain",
+    );
 }
 
 function addForce(command: Command): Command {
-  return command.option("--force", "even if the nodes that respond now would not be a majority afterwards");
+  return command.option(
+    "--force",
+    "even if the nodes that respond now would not be a majority afterwards",
+  );
 }
 
 function additionOf(id: string, { peer, http, client, learner }: Flags): ClusterRequest {
   if (http === undefined) {
-    throw new UsageError("no HTTP address", `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`);
+    throw new UsageError(
+      "no HTTP address",
+      `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`,
+    );
   }
-  return { method: "POST", path: route, body: { id, peer, http, client, role: learner ? "learner" : "voter" } };
+  return {
+    method: "POST",
+    path: route,
+    body: { id, peer, http, client, role: learner ? "learner" : "voter" },
+  };
 }
 
 function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): ClusterRequest {
   if (promote.length + demote.length + remove.length === 0) {
-    throw new UsageError("nothing to change", "Use --promote, --demote or --remove with the ids of members.");
+    throw new UsageError(
+      "nothing to change",
+      "Use --promote, --demote or --remove with the ids of members.",
+    );
   }
   return { method: "PATCH", path: route, body: { promote, demote, remove } };
 }
@@ -113,8 +149,13 @@ function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): 
  * Resolves with the list of members, which is also the response to each change. Changes have no idempotency key: one that may have
  * taken effect is not repeated.
  */
-export async function askMembers(cli: Cli, request: ClusterRequest = { path: route }, withinMs?: number) {
-  const unknownOutcomeHint = "Check quorate members list before you repeat it: the change may have taken effect.";
+export async function askMembers(
+  cli: Cli,
+  request: ClusterRequest = { path: route },
+  withinMs?: number,
+) {
+  const unknownOutcomeHint =
+    "Check quorate members list before you repeat it: the change may have taken effect.";
   const { body } = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
   // The service writes this list; `schemaVersion` identifies its format.
   if (Array.isArray(body["members"])) return body as MemberList;
@@ -134,18 +175,28 @@ async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): 
   print(cli, flags.wait ? await waitForMembers(cli, awaited === undefined ? [] : [awaited]) : list);
 }
 
-async function replace(cli: Cli, { old, id }: { old: string; id: string }, flags: Flags): Promise<void> {
+async function replace(
+  cli: Cli,
+  { old, id }: { old: string; id: string },
+  flags: Flags,
+): Promise<void> {
   const before = await askMembers(cli);
   requireMembers(before, [old]);
   // After an interruption, the same command can be run again.
-  if (!before.members.some((member) => member.id === id)) await askMembers(cli, additionOf(id, flags));
+  if (!before.members.some((member) => member.id === id))
+    await askMembers(cli, additionOf(id, flags));
   cli.io.stderr(`${id} was added; waiting until it has caught up\n`);
   const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
-    cli.io.stderr(`${old} was not removed; run the same command again when ${id} runs with --join\n`);
+    cli.io.stderr(
+      `${old} was not removed; run the same command again when ${id} runs with --join\n`,
+    );
     throw error;
   });
   if (!members.some((member) => member.id === id && member.role === "voter")) {
-    throw new UsageError(`${id} is a learner; ${old} was not removed`, `Run quorate members promote ${id} first.`);
+    throw new UsageError(
+      `${id} is a learner; ${old} was not removed`,
+      `Run quorate members promote ${id} first.`,
+    );
   }
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
   // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
@@ -163,15 +214,20 @@ async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberL
   let obstacles = "";
   let printed = "";
   for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
-    const list = await askMembers(cli, { path: route }, timeoutMs - waitedMs).catch((error: unknown) => {
-      // The time may end during a request. The last obstacle is then the better explanation.
-      if (obstacles === "" || codeOf(error) !== "QUORATE_UNREACHABLE") throw error;
-    });
+    const list = await askMembers(cli, { path: route }, timeoutMs - waitedMs).catch(
+      (error: unknown) => {
+        // The time may end during a request. The last obstacle is then the better explanation.
+        if (obstacles === "" || codeOf(error) !== "QUORATE_UNREACHABLE") throw error;
+      },
+    );
     if (list === undefined) break;
     requireMembers(list, ids);
     const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
     const pending = list["committed"] === true ? [] : ["a change of the members is not committed"];
-    obstacles = [...awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []), ...pending].join("; ");
+    obstacles = [
+      ...awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []),
+      ...pending,
+    ].join("; ");
     if (obstacles === "") return list;
     if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
       cli.io.stderr(`waiting: ${obstacles}\n`);
@@ -190,7 +246,8 @@ function obstacleOf(member: ListedMember, waitedMs: number): string | undefined 
   const { id, store, promotes, matchIndex, lastContactMs = Infinity, lagMs = Infinity } = member;
   // An earlier response may have come from the disk that was just replaced.
   const responds = lastContactMs < Math.min(waitedMs, MAX_LAG_MS);
-  if (!responds) return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
+  if (!responds)
+    return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
   if (matchIndex === 0 || lagMs >= MAX_LAG_MS) return `${id} has not caught up`;
   return promotes ? `${id} waits for its promotion` : undefined;
 }
@@ -198,18 +255,33 @@ function obstacleOf(member: ListedMember, waitedMs: number): string | undefined 
 function requireMembers({ members }: MemberList, ids: readonly string[]): void {
   const known = members.map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));
-  if (unknown !== undefined) throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
+  if (unknown !== undefined)
+    throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
 }
 
 function print(cli: Cli, list: MemberList): void {
   const { members, configurationIndex, committed } = list;
   const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
-  const counts = membersText({ voters: members.filter(({ role }) => role === "voter").length, all: members.length });
+  const counts = membersText({
+    voters: members.filter(({ role }) => role === "voter").length,
+    all: members.length,
+  });
   const summary = `${counts}, configuration at index ${String(configurationIndex)}${committed === true ? "" : ", not committed yet"}`;
   cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n`);
 }
 
-function rowOf({ id, role, promotes, priority, leaving, peer, http, matchIndex, store, ...lag }: ListedMember) {
+function rowOf({
+  id,
+  role,
+  promotes,
+  priority,
+  leaving,
+  peer,
+  http,
+  matchIndex,
+  store,
+  ...lag
+}: ListedMember) {
   const wanted = priority === 0 ? "" : `, priority ${priority}`;
   return [
     id,

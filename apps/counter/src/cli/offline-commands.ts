@@ -10,10 +10,17 @@ import { addAddresses, addOutputOption, type Addresses, requireName } from "./op
 
 type Flags = Addresses & { readonly id: string; readonly data: string };
 type RestoreFlags = Flags & { readonly cluster: string; readonly storageType: "file" | "sqlite" };
-type RecoverFlags = Flags & { readonly into: string; readonly newCluster: string; readonly yes?: true };
+type RecoverFlags = Flags & {
+  readonly into: string;
+  readonly newCluster: string;
+  readonly yes?: true;
+};
 
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
-  const storageType = new Option("--storage-type <type>", "storage of the new node").choices(["file", "sqlite"]);
+  const storageType = new Option("--storage-type <type>", "storage of the new node").choices([
+    "file",
+    "sqlite",
+  ]);
 
   addFounder(snapshot.command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
@@ -27,40 +34,56 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
     });
 
   addFounder(cli.program.command("recover"))
-    .description("create a new cluster from the data of one stopped node, if a majority is lost for good")
+    .description(
+      "create a new cluster from the data of one stopped node, if a majority is lost for good",
+    )
     .requiredOption("--data <directory>", "data directory of the stopped node; it is not changed")
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
-    .requiredOption("--new-cluster <name>", "name of the new cluster; choose one that was never used")
-    .option("--yes", "create the new cluster; without this flag, the command only prints the consequences")
+    .requiredOption(
+      "--new-cluster <name>",
+      "name of the new cluster; choose one that was never used",
+    )
+    .option(
+      "--yes",
+      "create the new cluster; without this flag, the command only prints the consequences",
+    )
     .action(async (flags: RecoverFlags) => {
       const founder = await founderOf(flags, flags.newCluster);
       const { lookAt, recoverInto } = await import("../offline/new-cluster.ts");
       const from = await lookAt(flags.data);
       if (from.cluster === flags.newCluster) {
-        const hint = "Choose another name: the new cluster refuses members of the old one by its name.";
+        const hint =
+          "Choose another name: the new cluster refuses members of the old one by its name.";
         throw new UsageError(`--new-cluster is the name of the old cluster, ${from.cluster}`, hint);
       }
       cli.io.stderr(warning(from, flags));
-      if (flags.yes) return report(cli, await recoverInto(flags.into, flags.data, founder), founder);
+      if (flags.yes)
+        return report(cli, await recoverInto(flags.into, flags.data, founder), founder);
       cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
       cli.exitCode = exitCodes.usage;
     });
 }
 
 function addFounder(command: Command): Command {
-  return addOutputOption(addAddresses(command.requiredOption("--id <id>", "id of the new cluster's first node")));
+  return addOutputOption(
+    addAddresses(command.requiredOption("--id <id>", "id of the new cluster's first node")),
+  );
 }
 
 async function founderOf({ id, peer, http, client }: Flags, clusterId: string): Promise<Founder> {
   [id, clusterId].forEach(requireName);
   if (http === undefined) {
     if (peer === undefined && client === undefined) return { clusterId, nodeId: id };
-    const hint = "Add all addresses of the node, or none: then it uses those in its configuration file.";
+    const hint =
+      "Add all addresses of the node, or none: then it uses those in its configuration file.";
     throw new UsageError("--http is missing", hint);
   }
   const base = parseHttpAddress(http);
   if (base === undefined)
-    throw new UsageError(`--http "${http}" is not an address`, "Write it as HOST:PORT or https://HOST:PORT.");
+    throw new UsageError(
+      `--http "${http}" is not an address`,
+      "Write it as HOST:PORT or https://HOST:PORT.",
+    );
   const others = { ...(peer !== undefined && { peer }), ...(client !== undefined && { client }) };
   for (const [flag, address] of Object.entries(others)) {
     if (parseHostPort(address, 1) === undefined)
@@ -79,7 +102,9 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
     "  Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
     `  If a majority of ${from.members.join(", ")} can still be started, start it instead: no data is lost then.`,
     `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest term, then the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
-    ...(others.length === 0 ? [] : [`  they belong to cluster ${from.cluster}, and the new cluster refuses them.`]),
+    ...(others.length === 0
+      ? []
+      : [`  they belong to cluster ${from.cluster}, and the new cluster refuses them.`]),
     "",
   ].join("\n");
 }

@@ -28,7 +28,8 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
     startNode: async (file, flags) => {
       isNode = true;
       const problem = nodeVersionProblem(process.versions.node);
-      const hint = "Use a newer version of Node to start a node. The other commands work with this version.";
+      const hint =
+        "Use a newer version of Node to start a node. The other commands work with this version.";
       if (problem !== undefined) throw new UsageError(problem, hint);
       // Loaded only here: the other commands need neither the server nor its adapters.
       const { startNode } = await import("./start-node.ts");
@@ -44,5 +45,7 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
 
 async function flushed(): Promise<void> {
   const streams = [process.stdout, process.stderr];
-  await Promise.all(streams.map((stream) => new Promise<void>((resolve) => void stream.write("", () => resolve()))));
+  await Promise.all(
+    streams.map((stream) => new Promise<void>((resolve) => void stream.write("", () => resolve()))),
+  );
 }

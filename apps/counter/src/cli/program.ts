@@ -41,7 +41,9 @@ export async function runCli(argv: readonly string[], io: CliIo, version: string
   addCounterCommands(cli);
   addRegisterCommands(cli);
   addLockCommands(cli);
-  const snapshot = cli.program.command("snapshot").description("take, save, restore and inspect snapshots");
+  const snapshot = cli.program
+    .command("snapshot")
+    .description("take, save, restore and inspect snapshots");
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
   addOfflineCommands(cli, snapshot);
@@ -69,7 +71,9 @@ function reportFailure(cli: Cli, error: unknown): number {
   }
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) {
-    cli.io.stderr(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+    cli.io.stderr(
+      `error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+    );
     return exitCodes.failure;
   }
   // Errors of the system have a code, but none of the other facts.

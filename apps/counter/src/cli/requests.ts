@@ -32,7 +32,11 @@ const maxRateLimitPauses = 20;
 const refusals = ["ECONNREFUSED", "ENOTFOUND", "EHOSTUNREACH", "ENETUNREACH"];
 
 /** Sends the request until it is answered. Waits while there is no leader, or while another change is in progress. */
-export async function askCluster(cli: Cli, request: ClusterRequest, withinMs = cli.timeoutMs()): Promise<Answer> {
+export async function askCluster(
+  cli: Cli,
+  request: ClusterRequest,
+  withinMs = cli.timeoutMs(),
+): Promise<Answer> {
   const deadline = performance.now() + withinMs;
   const endpoints = cli.endpoints().map(originOf);
   let last: QuorateError | undefined;
@@ -50,15 +54,23 @@ export async function askCluster(cli: Cli, request: ClusterRequest, withinMs = c
       if (last === undefined || result.code !== "QUORATE_UNREACHABLE") last = result;
       if (performance.now() >= deadline) break;
     }
-    if (!mayPass || performance.now() >= deadline) throw unknown === undefined ? last : unanswered(request, unknown);
+    if (!mayPass || performance.now() >= deadline)
+      throw unknown === undefined ? last : unanswered(request, unknown);
     await pause(pauseMs);
   }
 }
 
 /** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
-export function askNode(cli: Cli, { endpoint, path }: Pick<Attempt, "endpoint" | "path">): Promise<Body> {
+export function askNode(
+  cli: Cli,
+  { endpoint, path }: Pick<Attempt, "endpoint" | "path">,
+): Promise<Body> {
   return repeatWhileLimited(async () => {
-    const result = await send(cli, { path, endpoint: originOf(endpoint), timeoutMs: answerWithinMs }, 0);
+    const result = await send(
+      cli,
+      { path, endpoint: originOf(endpoint), timeoutMs: answerWithinMs },
+      0,
+    );
     if (result instanceof QuorateError) throw result;
     return result.body;
   });
@@ -72,11 +84,20 @@ export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promi
   const { method = "GET", endpoint, path, timeoutMs } = attempt;
   return repeatWhileLimited(async () => {
     const init = { method, signal: AbortSignal.timeout(timeoutMs) };
-    const response = await cli.fetch(endpoint.replace(/\/$/, "") + path, init).catch((cause: unknown) => {
-      throw cause instanceof QuorateError ? cause : unreachable(endpoint, cause, { isHarmless: true });
-    });
-    if (response.status === 200 && (header === undefined || response.headers.has(header))) return response;
-    const problem = problemIn(bodyIn(await response.text().catch(() => "")) ?? {}, endpoint, response.status);
+    const response = await cli
+      .fetch(endpoint.replace(/\/$/, "") + path, init)
+      .catch((cause: unknown) => {
+        throw cause instanceof QuorateError
+          ? cause
+          : unreachable(endpoint, cause, { isHarmless: true });
+      });
+    if (response.status === 200 && (header === undefined || response.headers.has(header)))
+      return response;
+    const problem = problemIn(
+      bodyIn(await response.text().catch(() => "")) ?? {},
+      endpoint,
+      response.status,
+    );
     const hint = problem.hint || "Check that the endpoint is the HTTP address of a Quorate node.";
     throw new QuorateError({ ...problem, hint, outcome: "none" });
   });
@@ -86,7 +107,11 @@ export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promi
 export async function connectClient(cli: Cli) {
   // Loaded only here: the other commands do not need it.
   const { connect } = await import("@quorate/client");
-  return connect<ServiceState>({ endpoints: cli.endpoints(), fetch: cli.fetch, timeoutMs: cli.timeoutMs() });
+  return connect<ServiceState>({
+    endpoints: cli.endpoints(),
+    fetch: cli.fetch,
+    timeoutMs: cli.timeoutMs(),
+  });
 }
 
 /** Repeats a request to one node for about 3 s while it rejects with `QUORATE_RATE_LIMITED`. */
@@ -102,7 +127,11 @@ async function repeatWhileLimited<T>(request: () => Promise<T>): Promise<T> {
 }
 
 /** Resolves with an error if the request may be sent again. Rejects with all other errors. */
-async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<Answer | QuorateError> {
+async function send(
+  cli: Cli,
+  attempt: Attempt,
+  redirectsLeft: number,
+): Promise<Answer | QuorateError> {
   const { method = "GET", endpoint, path } = attempt;
   let response: Response;
   let text: string;
@@ -110,7 +139,10 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
     response = await cli.fetch(endpoint + path, {
       method,
       redirect: "manual",
-      headers: { ...(attempt.body !== undefined && { "content-type": "application/json" }), ...attempt.headers },
+      headers: {
+        ...(attempt.body !== undefined && { "content-type": "application/json" }),
+        ...attempt.headers,
+      },
       ...(attempt.body !== undefined && { body: JSON.stringify(attempt.body) }),
       signal: AbortSignal.timeout(Math.max(1, Math.ceil(attempt.timeoutMs))),
     });
@@ -126,7 +158,8 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
   const to = location === null ? undefined : URL.parse(location, endpoint)?.origin;
   if (to !== undefined) {
     return (
-      refuseRedirect({ endpoint, to, redirectsLeft }) ?? send(cli, { ...attempt, endpoint: to }, redirectsLeft - 1)
+      refuseRedirect({ endpoint, to, redirectsLeft }) ??
+      send(cli, { ...attempt, endpoint: to }, redirectsLeft - 1)
     );
   }
   const body = status === 204 ? {} : bodyIn(text);
@@ -135,7 +168,10 @@ async function send(cli: Cli, attempt: Attempt, redirectsLeft: number): Promise<
     message: `${endpoint} responded with status ${status} and without JSON.`,
     hint: "Check that the endpoint is a Quorate node.",
   };
-  const problem = { ...problemIn(body ?? {}, endpoint, status), ...(body === undefined && withoutJson) };
+  const problem = {
+    ...problemIn(body ?? {}, endpoint, status),
+    ...(body === undefined && withoutJson),
+  };
   const error = new QuorateError({ ...problem, ...(method === "GET" && { outcome: "none" }) });
   if (error.retryable && (error.outcome === "none" || isRepeatable(attempt))) return error;
   // Other nodes may have loaded a new token already.
@@ -147,7 +183,11 @@ function isRepeatable({ method, headers }: ClusterRequest): boolean {
   return method === undefined || headers?.["idempotency-key"] !== undefined;
 }
 
-function refuseRedirect(redirect: { endpoint: string; to: string; redirectsLeft: number }): QuorateError | undefined {
+function refuseRedirect(redirect: {
+  endpoint: string;
+  to: string;
+  redirectsLeft: number;
+}): QuorateError | undefined {
   const { endpoint, to, redirectsLeft } = redirect;
   if (endpoint.startsWith("https:") && !to.startsWith("https:")) {
     const message = `${endpoint} redirects to the leader at ${to}, which would receive the request unencrypted.`;
@@ -156,7 +196,12 @@ function refuseRedirect(redirect: { endpoint: string; to: string; redirectsLeft:
   }
   if (redirectsLeft > 0) return undefined;
   const message = `the nodes point to each other, the last to ${to}`;
-  return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint: "Try again in a moment.", retryable: true });
+  return new QuorateError({
+    code: "QUORATE_NO_LEADER",
+    message,
+    hint: "Try again in a moment.",
+    retryable: true,
+  });
 }
 
 function originOf(endpoint: string): string {
@@ -191,7 +236,11 @@ function problemIn(body: Body, endpoint: string, status: number): ErrorFacts {
 }
 
 /** `isHarmless`: it does not matter whether the request has arrived. */
-function unreachable(endpoint: string, cause: unknown, { isHarmless }: { isHarmless: boolean }): QuorateError {
+function unreachable(
+  endpoint: string,
+  cause: unknown,
+  { isHarmless }: { isHarmless: boolean },
+): QuorateError {
   const code = systemCodeOf(cause);
   // A port that expects TLS closes a plain connection without a response.
   const mayNeedTls = endpoint.startsWith("http:") && code === "UND_ERR_SOCKET";

@@ -22,7 +22,11 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       const timeoutMs = cli.timeoutMs(defaultTimeoutMs);
       // One after the other: each takes disk and time from its node.
       for (const endpoint of cli.endpoints()) {
-        const response = await openResponse(cli, { method: "POST", endpoint, path: route, timeoutMs }, "raft-index");
+        const response = await openResponse(
+          cli,
+          { method: "POST", endpoint, path: route, timeoutMs },
+          "raft-index",
+        );
         const taken = (await response.json()) as TakenSnapshot; // the body of this route
         const { node, index, sizeBytes, firstIndex } = taken;
         const text = `${node}: the state after entry ${index}, ${sizeBytes} bytes; its log begins at entry ${firstIndex}\n`;
@@ -39,9 +43,16 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
     });
 
   addClusterOptions(snapshot.command("backup <directory>"))
-    .description("save the state to a new file in the directory, verify it, then delete expired backups")
+    .description(
+      "save the state to a new file in the directory, verify it, then delete expired backups",
+    )
     .option("--keep <count>", "latest backups to keep", wholeNumber(1), 24)
-    .option("--keep-daily <days>", "also keep the last backup of so many days (UTC)", wholeNumber(0), 14)
+    .option(
+      "--keep-daily <days>",
+      "also keep the last backup of so many days (UTC)",
+      wholeNumber(0),
+      14,
+    )
     .action(async (directory: string, retention: Retention) => {
       const { backUp } = await import("../backups.ts");
       const made = await backUp(directory, retention, (file) => save(cli, file));
@@ -56,10 +67,12 @@ async function save(cli: Cli, file: string): Promise<{ index: number; from: stri
   const request = { path: `${route}?forward=true`, timeoutMs: cli.timeoutMs(defaultTimeoutMs) };
   const problems: string[] = [];
   for (const endpoint of cli.endpoints()) {
-    const response = await openResponse(cli, { ...request, endpoint }, "raft-index").catch((error: unknown) => {
-      if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
-      problems.push(`${error.code}: ${error.message}`);
-    });
+    const response = await openResponse(cli, { ...request, endpoint }, "raft-index").catch(
+      (error: unknown) => {
+        if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
+        problems.push(`${error.code}: ${error.message}`);
+      },
+    );
     if (response === undefined) continue;
     await writeOutputFile(file, completeBody(response), 0o600);
     return { index: Number(response.headers.get("raft-index")), from: endpoint };

@@ -19,7 +19,10 @@ const graceMs = 10_000;
  * Starts a node and resolves once it has stopped by itself. On SIGTERM or SIGINT it closes the node and ends the process
  * with code 0. Rejects if the node cannot start.
  */
-export async function startNode(checked: CheckedConfig, wrap: (transport: Transport) => Transport): Promise<number> {
+export async function startNode(
+  checked: CheckedConfig,
+  wrap: (transport: Transport) => Transport,
+): Promise<number> {
   const tell = (text: string): void => void process.stderr.write(escapeControls(text));
   for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
   const { cluster, id, log } = checked.config;
@@ -30,7 +33,11 @@ export async function startNode(checked: CheckedConfig, wrap: (transport: Transp
     const facts = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
     return format(`${JSON.stringify({ ...facts, msg: "logLinesDropped" })}\n`);
   });
-  const starting = startServer(checked, { write: (line) => output.write(format(line)), metrics: output.metrics }, wrap);
+  const starting = startServer(
+    checked,
+    { write: (line) => output.write(format(line)), metrics: output.metrics },
+    wrap,
+  );
   // Installed before the node is up: a signal during the start ends in the same orderly way.
   const grace = closeWithGrace({ delay: graceMs, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
@@ -50,7 +57,9 @@ export async function startNode(checked: CheckedConfig, wrap: (transport: Transp
   await server.close();
   if (isDamage({ code }) && checked.config.storage.onCorruption === "rebuild") {
     const { keptIn } = await setDamageAside(checked, { code, message: detail });
-    tell(`  Its files are kept in ${keptIn}; the next start gets everything from the other nodes.\n`);
+    tell(
+      `  Its files are kept in ${keptIn}; the next start gets everything from the other nodes.\n`,
+    );
   }
   return exitCodes.failure;
 }

@@ -11,9 +11,19 @@ import { askCluster, type Body, type ClusterRequest, connectClient } from "./req
 import { nameText } from "./terminal.ts";
 
 type Collection = "counters" | "registers";
-type ReadFlags = Readonly<{ consistency?: string; maxAgeMs?: number; minIndex?: number; forward?: true }>;
+type ReadFlags = Readonly<{
+  consistency?: string;
+  maxAgeMs?: number;
+  minIndex?: number;
+  forward?: true;
+}>;
 type ListFlags = ReadFlags & Readonly<{ after?: string; limit?: number }>;
-type WriteFlags = Readonly<{ idempotencyKey?: string; ifMatch?: number; ifAbsent?: true; string?: true }>;
+type WriteFlags = Readonly<{
+  idempotencyKey?: string;
+  ifMatch?: number;
+  ifAbsent?: true;
+  string?: true;
+}>;
 /** A counter or register as HTTP returns it; without `value` after its deletion. */
 type Item = ({ readonly name: string } | { readonly key: string }) & { readonly value?: unknown };
 
@@ -27,19 +37,31 @@ export function addCounterCommands(cli: Cli): void {
 
   addReadOptions(counter.command("get <name>"))
     .description("print the counter's value")
-    .action(async (name: string, flags: ReadFlags) => printValue(cli, await read(cli, flags, { path: pathOf(name) })));
+    .action(async (name: string, flags: ReadFlags) =>
+      printValue(cli, await read(cli, flags, { path: pathOf(name) })),
+    );
 
   addWriteOptions(counter.command("add <name>"))
     .argument("[by]", "what to add; may be negative", parseInteger, 1)
     .description("add to the counter and print its new value")
     .action(async (name: string, by: number, flags: WriteFlags) => {
-      printValue(cli, await write(cli, flags, { method: "POST", path: `${pathOf(name)}/increments`, body: { by } }));
+      printValue(
+        cli,
+        await write(cli, flags, {
+          method: "POST",
+          path: `${pathOf(name)}/increments`,
+          body: { by },
+        }),
+      );
     });
 
   addWriteOptions(counter.command("delete <name>"))
     .description("delete the counter")
     .action(async (name: string, flags: WriteFlags) => {
-      cli.print({ name, ...(await write(cli, flags, { method: "DELETE", path: pathOf(name) })) }, "");
+      cli.print(
+        { name, ...(await write(cli, flags, { method: "DELETE", path: pathOf(name) })) },
+        "",
+      );
     });
 
   addPrefixCommands(cli, counter, "counters");
@@ -48,11 +70,16 @@ export function addCounterCommands(cli: Cli): void {
 export function addRegisterCommands(cli: Cli): void {
   const register = cli.program.command("register").description("read and change registers");
   const pathOf = (key: string): string => `/v1/registers/${encodeURIComponent(checkName(key))}`;
-  const ifMatch = new Option("--if-match <revision>", "only if the register has this revision").argParser(parseInteger);
+  const ifMatch = new Option(
+    "--if-match <revision>",
+    "only if the register has this revision",
+  ).argParser(parseInteger);
 
   addReadOptions(register.command("get <key>"))
     .description("print the register's value as JSON")
-    .action(async (key: string, flags: ReadFlags) => printValue(cli, await read(cli, flags, { path: pathOf(key) })));
+    .action(async (key: string, flags: ReadFlags) =>
+      printValue(cli, await read(cli, flags, { path: pathOf(key) })),
+    );
 
   addWriteOptions(register.command("set <key> <value>"))
     .description("set the register to VALUE: JSON, or else a string")
@@ -74,14 +101,23 @@ export function addRegisterCommands(cli: Cli): void {
     .option("--if-absent", "only if the register does not exist: cas --if-absent KEY VALUE")
     .action(async (key: string, first: string, second: string | undefined, flags: WriteFlags) => {
       if (flags.ifAbsent && second !== undefined) {
-        throw new UsageError("with --if-absent there is no EXPECTED", "quorate register cas --if-absent KEY VALUE");
+        throw new UsageError(
+          "with --if-absent there is no EXPECTED",
+          "quorate register cas --if-absent KEY VALUE",
+        );
       }
       if (!flags.ifAbsent && second === undefined) {
-        throw new UsageError("missing VALUE", "quorate register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE");
+        throw new UsageError(
+          "missing VALUE",
+          "quorate register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE",
+        );
       }
       const expected = flags.ifAbsent ? undefined : parseValue(first, flags);
       const body = { expected, value: parseValue(second ?? first, flags) };
-      printValue(cli, await write(cli, flags, { method: "POST", path: `${pathOf(key)}/compare-and-set`, body }));
+      printValue(
+        cli,
+        await write(cli, flags, { method: "POST", path: `${pathOf(key)}/compare-and-set`, body }),
+      );
     });
 
   addWriteOptions(register.command("delete <key>"))
@@ -99,20 +135,31 @@ function addPrefixCommands(cli: Cli, parent: Command, collection: Collection): v
     .description(`print the ${collection} with a prefix in ascending order`)
     .option("--after <key>", "begin after this key")
     .option("--limit <lines>", "end after so many lines", wholeNumber(1))
-    .action((prefix = "", flags: ListFlags) => printItems(cli, listed(cli, { collection, prefix }, flags), flags));
+    .action((prefix = "", flags: ListFlags) =>
+      printItems(cli, listed(cli, { collection, prefix }, flags), flags),
+    );
 
   addClusterOptions(parent.command("watch [prefix]"))
     .description(`print the ${collection} with a prefix, then their changes`)
     .option("--limit <lines>", "end after so many lines", wholeNumber(1))
-    .action((prefix = "", flags: ListFlags) => printItems(cli, changed(cli, { collection, prefix }), flags));
+    .action((prefix = "", flags: ListFlags) =>
+      printItems(cli, changed(cli, { collection, prefix }), flags),
+    );
 }
 
 function addReadOptions(command: Command): Command {
-  const consistency = new Option("--consistency <level>", "consistency of the read (default: linearizable)");
+  const consistency = new Option(
+    "--consistency <level>",
+    "consistency of the read (default: linearizable)",
+  );
   const minIndexHelp = "minimum log index of the state, such as the index of your last write";
   return addClusterOptions(command)
     .addOption(consistency.choices(consistencies))
-    .option("--max-age-ms <ms>", "maximum age of the value; only with --consistency stale", milliseconds)
+    .option(
+      "--max-age-ms <ms>",
+      "maximum age of the value; only with --consistency stale",
+      milliseconds,
+    )
     .option("--min-index <index>", minIndexHelp, wholeNumber(0))
     .option("--forward", "let a follower answer; not with --consistency stale");
 }
@@ -133,7 +180,10 @@ async function read(
     throw new UsageError("--max-age-ms is only for stale reads", "Add --consistency stale.");
   }
   if (forward && consistency === "stale") {
-    throw new UsageError("--forward is not for stale reads", "Remove it: any node answers stale reads.");
+    throw new UsageError(
+      "--forward is not for stale reads",
+      "Remove it: any node answers stale reads.",
+    );
   }
   const parameters = new URLSearchParams(query);
   if (consistency !== undefined) parameters.set("consistency", consistency);
@@ -150,9 +200,18 @@ async function read(
 /** Writes once, however often the request must be repeated. Rejects like `askCluster`. */
 async function write(cli: Cli, flags: WriteFlags, request: ClusterRequest): Promise<Body> {
   const { idempotencyKey = timedKey(), ifMatch } = flags;
-  const own = { ...(ifMatch !== undefined && { "if-match": `"${ifMatch}"` }), "idempotency-key": idempotencyKey };
-  const { body, headers } = await askCluster(cli, { ...request, headers: { ...request.headers, ...own } });
-  const position = { index: Number(headers.get("raft-index")), term: Number(headers.get("raft-term")) };
+  const own = {
+    ...(ifMatch !== undefined && { "if-match": `"${ifMatch}"` }),
+    "idempotency-key": idempotencyKey,
+  };
+  const { body, headers } = await askCluster(cli, {
+    ...request,
+    headers: { ...request.headers, ...own },
+  });
+  const position = {
+    index: Number(headers.get("raft-index")),
+    term: Number(headers.get("raft-term")),
+  };
   return { ...body, ...position, replayed: headers.has("idempotency-replayed"), idempotencyKey };
 }
 
@@ -164,10 +223,17 @@ function timedKey(): string {
 
 type Selection = { readonly collection: Collection; readonly prefix: string };
 
-async function* listed(cli: Cli, { collection, prefix }: Selection, flags: ListFlags): AsyncIterable<Item> {
+async function* listed(
+  cli: Cli,
+  { collection, prefix }: Selection,
+  flags: ListFlags,
+): AsyncIterable<Item> {
   const limit = String(Math.min(flags.limit ?? maxPageEntries, maxPageEntries));
   for (let after: unknown = flags.after ?? ""; typeof after === "string"; ) {
-    const page = await read(cli, flags, { path: `/v1/${collection}`, query: { prefix, after, limit } });
+    const page = await read(cli, flags, {
+      path: `/v1/${collection}`,
+      query: { prefix, after, limit },
+    });
     yield* page[collection] as readonly Item[]; // the body of this route
     after = page["next"];
   }
@@ -177,18 +243,27 @@ async function* changed(cli: Cli, { collection, prefix }: Selection): AsyncItera
   await using client = await connectClient(cli);
   const query = { prefix, limit: maxPageEntries };
   const { readerLeft: signal } = cli.io;
-  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(query, signal && { signal });
+  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(
+    query,
+    signal && { signal },
+  );
   let before = new Map<string, number | Register>();
   for await (const { entries, next } of pages) {
     if (next !== undefined) {
       const message = `The ${collection} with the prefix "${prefix}" exceed ${maxPageEntries} keys or 1 MiB.`;
-      throw new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint: "Watch a longer prefix." });
+      throw new QuorateError({
+        code: "QUORATE_TOO_LARGE",
+        message,
+        hint: "Watch a longer prefix.",
+      });
     }
     const now = new Map(entries);
     for (const key of new Set([...before.keys(), ...now.keys()])) {
       const value = now.get(key);
       if (isSameData(value, before.get(key))) continue;
-      yield collection === "counters" || typeof value === "number" ? { name: key, value } : { key, ...value };
+      yield collection === "counters" || typeof value === "number"
+        ? { name: key, value }
+        : { key, ...value };
     }
     before = now;
   }
@@ -198,7 +273,11 @@ function printValue(cli: Cli, answer: Body): void {
   cli.print(answer, `${JSON.stringify(answer["value"])}\n`);
 }
 
-async function printItems(cli: Cli, items: AsyncIterable<Item>, { limit }: ListFlags): Promise<void> {
+async function printItems(
+  cli: Cli,
+  items: AsyncIterable<Item>,
+  { limit }: ListFlags,
+): Promise<void> {
   let count = 0;
   for await (const item of items) {
     const key = "name" in item ? item.name : item.key;

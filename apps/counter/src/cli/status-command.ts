@@ -3,7 +3,14 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "./cli.ts";
-import { checkHealth, type ClusterHealth, jsonOf, type NodeReport, stateOf, summaryOf } from "./cluster-health.ts";
+import {
+  checkHealth,
+  type ClusterHealth,
+  jsonOf,
+  type NodeReport,
+  stateOf,
+  summaryOf,
+} from "./cluster-health.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "./options.ts";
 import { durationText, tableText } from "./table.ts";
 import { escapeControls } from "./terminal.ts";
@@ -22,7 +29,10 @@ const problemNames: Readonly<Record<string, string>> = {
 export function addStatusCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("status"))
     .description("print the status of every node")
-    .option("--watch", "refresh the table until interrupted; without a terminal, print only changes")
+    .option(
+      "--watch",
+      "refresh the table until interrupted; without a terminal, print only changes",
+    )
     .option("--interval-ms <ms>", "time between refreshes of --watch", milliseconds, 1000)
     .option("--count <number>", "end --watch after so many refreshes", wholeNumber(1))
     .action(async ({ watch, intervalMs, count = Infinity }: Flags) => {
@@ -38,8 +48,11 @@ export function addStatusCommand(cli: Cli): void {
         const found = previous?.reports.filter(isMember).map(({ endpoint }) => endpoint) ?? [];
         health = await checkHealth(cli, [...new Set([...found, ...cli.endpoints()])]);
         cli.exitCode = health.exitCode;
-        if (!redraws && previous !== undefined && conditionOf(previous) === conditionOf(health)) continue;
-        const title = watch ? `${redraws ? "\u001b[H\u001b[J" : ""}${new Date().toISOString()}\n` : "";
+        if (!redraws && previous !== undefined && conditionOf(previous) === conditionOf(health))
+          continue;
+        const title = watch
+          ? `${redraws ? "\u001b[H\u001b[J" : ""}${new Date().toISOString()}\n`
+          : "";
         if (cli.isJson) cli.print(jsonOf(health), "");
         else cli.draw(title + textOf(cli, health));
         for (const line of health.reports.flatMap(detailsOf)) cli.io.stderr(`${line}\n`);
@@ -49,17 +62,33 @@ export function addStatusCommand(cli: Cli): void {
 
 /** Returns the table without indexes and times, which change in a healthy cluster too. */
 function conditionOf(health: ClusterHealth): string {
-  const nodes = health.reports.map((node) => [node.id, node.status?.role, node.status?.term, errorsOf(node, health)]);
+  const nodes = health.reports.map((node) => [
+    node.id,
+    node.status?.role,
+    node.status?.term,
+    errorsOf(node, health),
+  ]);
   return JSON.stringify([summaryOf(health), nodes]);
 }
 
 function textOf({ io }: Cli, health: ClusterHealth): string {
-  const head = ["NODE", "ADDRESS", "ROLE", "TERM", "COMMIT", "APPLIED", "LAG", "LAST CONTACT", "ERRORS"];
+  const head = [
+    "NODE",
+    "ADDRESS",
+    "ROLE",
+    "TERM",
+    "COMMIT",
+    "APPLIED",
+    "LAG",
+    "LAST CONTACT",
+    "ERRORS",
+  ];
   const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
   const rows = health.reports.map((report) => {
     const { endpoint, id, status } = report;
     const leads = id === health.leaderId && status?.role === "leader";
-    const leader = health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
+    const leader =
+      health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
       id ?? "?",
       endpoint.replace(/^https?:\/\//, ""),
@@ -84,7 +113,10 @@ function roleOf({ id, role, members }: NodeStatus): string {
 
 function errorsOf({ id, status, error }: NodeReport, { view }: ClusterHealth): string {
   const state = view?.role === "leader" ? stateOf(view, id) : undefined;
-  const own = error === undefined ? (status?.problems.filter(({ peer }) => peer === undefined) ?? []) : [error];
+  const own =
+    error === undefined
+      ? (status?.problems.filter(({ peer }) => peer === undefined) ?? [])
+      : [error];
   const inWords = (code: string): string =>
     code
       .replace(/^QUORATE_(PEER_)?/, "")
@@ -100,5 +132,7 @@ function errorsOf({ id, status, error }: NodeReport, { view }: ClusterHealth): s
 function detailsOf({ endpoint, error, status }: NodeReport): readonly string[] {
   if (status === undefined) return [`${endpoint}: ${error?.code}: ${error?.message}`];
   const problems = status.problems.map(({ code, detail }) => `${code}: ${detail}`);
-  return [...problems, ...(status.diagnosis?.split("\n") ?? [])].map((line) => `${status.id}: ${line}`);
+  return [...problems, ...(status.diagnosis?.split("\n") ?? [])].map(
+    (line) => `${status.id}: ${line}`,
+  );
 }

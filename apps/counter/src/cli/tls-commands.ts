@@ -17,7 +17,13 @@ import { addClusterOptions, addOutputOption } from "./options.ts";
 import { askNode } from "./requests.ts";
 
 type Flags = { readonly directory: string; readonly days: string };
-type NameFlags = Readonly<{ config?: string; cluster?: string; nodes?: string; hosts?: string; clients?: string }>;
+type NameFlags = Readonly<{
+  config?: string;
+  cluster?: string;
+  nodes?: string;
+  hosts?: string;
+  clients?: string;
+}>;
 
 const DEFAULT_DAYS = "365";
 /** Kubernetes needs up to two minutes to update the files of a secret. */
@@ -25,29 +31,59 @@ const STEP_TIMEOUT_MS = 300_000;
 const POLL_MS = 200;
 
 export function addTlsCommands(cli: Cli): void {
-  const tls = cli.program.command("tls").description("create, replace and show certificates for nodes and clients");
+  const tls = cli.program
+    .command("tls")
+    .description("create, replace and show certificates for nodes and clients");
 
   addOutputOption(tls.command("init"))
-    .description("create a certificate authority and a certificate per node, if missing; for development")
+    .description(
+      "create a certificate authority and a certificate per node, if missing; for development",
+    )
     .option("--directory <folder>", "folder of the files", "tls")
     .option("--config <file>", "configuration file with the names of the cluster and its nodes")
     .option("--cluster <name>", "name of the cluster")
     .option("--nodes <id,id>", "ids of the nodes")
-    .option("--hosts <host,host>", "host names and IP addresses for HTTPS, besides those in the configuration")
+    .option(
+      "--hosts <host,host>",
+      "host names and IP addresses for HTTPS, besides those in the configuration",
+    )
     .option("--clients <name,name>", "also create certificates for these clients")
-    .option("--days <n>", "days for which the nodes' certificates are valid, 1 to 3650", DEFAULT_DAYS)
+    .option(
+      "--days <n>",
+      "days for which the nodes' certificates are valid, 1 to 3650",
+      DEFAULT_DAYS,
+    )
     .option("--renew", "replace existing certificates too")
-    .action(async ({ directory, days, renew = false, ...names }: Flags & NameFlags & { renew?: boolean }) => {
-      const { initTls } = await import("../tls/init.ts");
-      const made = await initTls({ directory, ...namesOf(names), validDays: daysOf(days), renew });
-      cli.report(made, describeMade(made));
-    });
+    .action(
+      async ({
+        directory,
+        days,
+        renew = false,
+        ...names
+      }: Flags & NameFlags & { renew?: boolean }) => {
+        const { initTls } = await import("../tls/init.ts");
+        const made = await initTls({
+          directory,
+          ...namesOf(names),
+          validDays: daysOf(days),
+          renew,
+        });
+        cli.report(made, describeMade(made));
+      },
+    );
 
   addClusterOptions(tls.command("rotate"))
-    .description("replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step")
+    .description(
+      "replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step",
+    )
     .option("--directory <folder>", "folder of quorate tls init", "tls")
-    .option("--copy <command>", "shell command that copies the files to nodes and clients; runs at each step")
-    .addOption(new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]))
+    .option(
+      "--copy <command>",
+      "shell command that copies the files to nodes and clients; runs at each step",
+    )
+    .addOption(
+      new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]),
+    )
     .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", DEFAULT_DAYS)
     .action(async ({ directory, days, copy, until }: Flags & { copy?: string; until?: string }) => {
       const validDays = daysOf(days);
@@ -63,7 +99,10 @@ export function addTlsCommands(cli: Cli): void {
         cli.io.stderr(`Step ${steps} of 3: every member ${step.result}.\n`);
         if (String(steps) === until) break;
       }
-      const text = steps === 3 ? "The authority is replaced." : "Update the clients, then run this command again.";
+      const text =
+        steps === 3
+          ? "The authority is replaced."
+          : "Update the clients, then run this command again.";
       cli.report({ steps }, `${text}\n`);
     });
 
@@ -87,7 +126,9 @@ function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
   }
   const hostsOf = (id: string): readonly string[] => {
     const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
-    const own = addresses.filter((one) => typeof one === "string").flatMap((one) => parseHttpAddress(one)?.host ?? []);
+    const own = addresses
+      .filter((one) => typeof one === "string")
+      .flatMap((one) => parseHttpAddress(one)?.host ?? []);
     return [...own, ...(flags.hosts?.split(",") ?? [])];
   };
   return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
@@ -101,21 +142,34 @@ function daysOf(text: string): number {
 }
 
 function describeMade({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
-  const line = (id: string, isNew: boolean, text: string) => `${id}  ${isNew ? "created" : "kept"}  ${text}\n`;
+  const line = (id: string, isNew: boolean, text: string) =>
+    `${id}  ${isNew ? "created" : "kept"}  ${text}\n`;
   return [
-    line("ca", isNewAuthority, `${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`),
+    line(
+      "ca",
+      isNewAuthority,
+      `${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`,
+    ),
     ...nodes.map(({ id, isNew, cert, key }) =>
       line(id, isNew, `"transport": ${JSON.stringify({ type: "tcp", tls: { ca, cert, key } })}`),
     ),
-    ...clients.map(({ id, isNew, cert, key }) => line(id, isNew, `--cert-file ${cert} --key-file ${key}`)),
+    ...clients.map(({ id, isNew, cert, key }) =>
+      line(id, isNew, `--cert-file ${cert} --key-file ${key}`),
+    ),
   ].join("");
 }
 
 async function runCopy(command: string): Promise<void> {
   // Its output goes to standard error, so that standard output stays valid JSON.
-  const [code, signal] = await once(spawn(command, { shell: true, stdio: ["inherit", 2, 2] }), "exit");
+  const [code, signal] = await once(
+    spawn(command, { shell: true, stdio: ["inherit", 2, 2] }),
+    "exit",
+  );
   if (code === 0) return;
-  throw new UsageError(`the command of --copy ended with ${signal ?? code}`, "Correct it, and run this command again.");
+  throw new UsageError(
+    `the command of --copy ended with ${signal ?? code}`,
+    "Correct it, and run this command again.",
+  );
 }
 
 /** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */
@@ -124,7 +178,9 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
   for (let printed = ""; ; await pause(POLL_MS)) {
     const { members } = await askMembers(cli);
-    const obstacles = (await Promise.all(members.map((member) => obstaclesOf(cli, member, step)))).flat().join(" ");
+    const obstacles = (await Promise.all(members.map((member) => obstaclesOf(cli, member, step))))
+      .flat()
+      .join(" ");
     if (obstacles === "") return;
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
@@ -138,7 +194,11 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   }
 }
 
-async function obstaclesOf(cli: Cli, { id, http }: ListedMember, step: RotationStep): Promise<readonly string[]> {
+async function obstaclesOf(
+  cli: Cli,
+  { id, http }: ListedMember,
+  step: RotationStep,
+): Promise<readonly string[]> {
   try {
     const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
     const { certificates = {} } = status as NodeStatus; // the body of every node's status

@@ -1,8 +1,24 @@
 // The option `access`, and the checks that keep a node from being exposed by accident.
 
-import { type Access, accessMistake, formatHostPort, isLoopback, roles } from "@quorate/server/http";
+import {
+  type Access,
+  accessMistake,
+  formatHostPort,
+  isLoopback,
+  roles,
+} from "@quorate/server/http";
 import { InvalidArgumentError } from "commander";
-import { choice, enabled, isObject, type Kind, optional, required, schemaOf, text, whole } from "./option.ts";
+import {
+  choice,
+  enabled,
+  isObject,
+  type Kind,
+  optional,
+  required,
+  schemaOf,
+  text,
+  whole,
+} from "./option.ts";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 
@@ -17,7 +33,10 @@ const grant = {
   limits,
 };
 const properties = {
-  tokens: { type: "array", items: schemaOf({ ...grant, hash: required(text("hash"), "see quorate token create") }) },
+  tokens: {
+    type: "array",
+    items: schemaOf({ ...grant, hash: required(text("hash"), "see quorate token create") }),
+  },
   certificates: { type: "array", items: schemaOf(grant) },
   limits: schemaOf(limits),
   insecure: schemaOf(optional(enabled, "allow tokens without TLS beyond loopback addresses")),
@@ -25,15 +44,20 @@ const properties = {
 
 export const accessKind: Kind<Access> = {
   expected: '"open" or an object',
-  schema: { anyOf: [{ const: "open" }, { type: "object", properties, additionalProperties: false }] },
+  schema: {
+    anyOf: [{ const: "open" }, { type: "object", properties, additionalProperties: false }],
+  },
   // `fault` and `checkAccess` report mistakes without quoting the value, which may be a token in the wrong place.
   accepts: (value): value is Access => value !== undefined,
-  fault: (value) => (value === "open" || isObject(value) ? undefined : 'must be "open" or an object'),
+  fault: (value) =>
+    value === "open" || isObject(value) ? undefined : 'must be "open" or an object',
   hint: "See ACCESS.md.",
   argument: "open",
   parse: (value) => {
     if (value === "open") return value;
-    throw new InvalidArgumentError("It must be open. List tokens in the file, or as JSON in QUORATE_ACCESS.");
+    throw new InvalidArgumentError(
+      "It must be open. List tokens in the file, or as JSON in QUORATE_ACCESS.",
+    );
   },
 };
 
@@ -42,14 +66,21 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
   const { access, listen, members, id, transport } = config;
   const create = "Create a token with quorate token create NAME --role admin --config FILE";
   if (access === "open") {
-    problems.warnings.push("access is open: every client that reaches this node can read and change everything");
+    problems.warnings.push(
+      "access is open: every client that reaches this node can read and change everything",
+    );
     return access;
   }
   if (access === undefined) {
     const addresses = [...Object.values({ ...members[id] }), ...Object.values(listen)];
     const exposed = addresses.find((address) => address !== undefined && !isLoopback(address.host));
     const hint = `${create}, or set "access": "open" in a trusted network.`;
-    if (exposed) problems.add("access", `is missing, and other machines can reach ${formatHostPort(exposed)}`, hint);
+    if (exposed)
+      problems.add(
+        "access",
+        `is missing, and other machines can reach ${formatHostPort(exposed)}`,
+        hint,
+      );
     return access;
   }
   const mistake = accessMistake(access);
@@ -57,15 +88,27 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
     problems.add(mistake.path, mistake.message, `${create}; see ACCESS.md.`);
     return access;
   }
-  if ((access.certificates ?? []).length > 0 && (config.http.tls?.ca ?? config.client.tls?.ca) === undefined) {
+  if (
+    (access.certificates ?? []).length > 0 &&
+    (config.http.tls?.ca ?? config.client.tls?.ca) === undefined
+  ) {
     problems.add("access.certificates", "needs an authority", "Set http.tls.ca or client.tls.ca.");
   }
   const { insecure = transport.type === "tcp" && transport.insecure } = access;
   for (const port of ["http", "client"] as const) {
     if (config[port].tls !== undefined || isLoopback(listen[port]?.host ?? "localhost")) continue;
-    const hint = 'Create certificates with quorate tls init, or add "insecure": true to "access" in a trusted network.';
-    if (insecure) problems.warnings.push(`the ${port} port has no TLS: any device in its network can read tokens`);
-    else problems.add(`${port}.tls`, "is missing: tokens would travel between machines unencrypted", hint);
+    const hint =
+      'Create certificates with quorate tls init, or add "insecure": true to "access" in a trusted network.';
+    if (insecure)
+      problems.warnings.push(
+        `the ${port} port has no TLS: any device in its network can read tokens`,
+      );
+    else
+      problems.add(
+        `${port}.tls`,
+        "is missing: tokens would travel between machines unencrypted",
+        hint,
+      );
   }
   return { ...access, insecure };
 }

@@ -5,7 +5,13 @@ import { QuorateError } from "@quorate/contracts";
 import type { Config } from "./types.ts";
 
 /** Resolves with warnings, such as of a certificate that expires soon. Rejects with `QUORATE_TLS_UNUSABLE`. */
-export async function checkCertificates({ cluster, id, transport, client, http }: Config): Promise<readonly string[]> {
+export async function checkCertificates({
+  cluster,
+  id,
+  transport,
+  client,
+  http,
+}: Config): Promise<readonly string[]> {
   const warnings: string[] = [];
   const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
   const sets = {
@@ -22,7 +28,11 @@ export async function checkCertificates({ cluster, id, transport, client, http }
         check: ({ identities }) => {
           if (!isForPeers || identities.includes(identity)) return;
           const message = `${name}.cert (${files.cert}) does not name ${identity}`;
-          throw new QuorateError({ code: "QUORATE_TLS_UNUSABLE", message, hint: `Use the certificate of ${id}.` });
+          throw new QuorateError({
+            code: "QUORATE_TLS_UNUSABLE",
+            message,
+            hint: `Use the certificate of ${id}.`,
+          });
         },
         onLoaded: () => {},
         onWarning: ({ detail }) => warnings.push(detail),

@@ -18,12 +18,17 @@ const addressHint = "Write addresses as HOST:PORT, IPv6 as [ADDRESS]:PORT.";
  *
  * Throws one error for all mistakes: `QUORATE_CONFIG_INVALID`, `QUORATE_ADVERTISE_INVALID` or `QUORATE_TIMEOUTS_UNSAFE`.
  */
-export function checkConfig(unchecked: unknown, source: string, machine = { candidateHosts }): CheckedConfig {
+export function checkConfig(
+  unchecked: unknown,
+  source: string,
+  machine = { candidateHosts },
+): CheckedConfig {
   const problems = new Problems();
   const raw = readGiven(unchecked, problems);
   problems.throwIfAny(source);
   checkName("cluster", raw.cluster, problems);
-  if (raw.data === "") problems.add("data", "is empty", "Set it to the directory for this node's files.");
+  if (raw.data === "")
+    problems.add("data", "is empty", "Set it to the directory for this node's files.");
   const members = checkMembers(raw, machine.candidateHosts, problems);
   const own = checkOwnMember(raw, members, problems);
   checkBounds(raw, problems);
@@ -53,7 +58,11 @@ function checkName(path: string, name: string, problems: Problems): void {
 }
 
 /** Returns the members whose addresses can be parsed. */
-function checkMembers(raw: Given, hostsOfMachine: () => readonly string[], problems: Problems): Config["members"] {
+function checkMembers(
+  raw: Given,
+  hostsOfMachine: () => readonly string[],
+  problems: Problems,
+): Config["members"] {
   const owners = new Map<string, string>();
   const checkAdvertised = (path: string, text: string): HttpAddress | undefined => {
     const isHttp = path.endsWith(".http");
@@ -63,10 +72,18 @@ function checkMembers(raw: Given, hostsOfMachine: () => readonly string[], probl
       const hint = isHttp ? `${addressHint} For HTTPS, write https://HOST:PORT.` : addressHint;
       problems.add(path, `"${text}" is not an address`, hint);
     } else if (isWildcard(address.host)) {
-      const candidates = hostsOfMachine().map((host) => formatHostPort({ host, port: address.port }));
-      const known = candidates.length === 0 ? "" : ` This machine's addresses: ${candidates.join(", ")}.`;
+      const candidates = hostsOfMachine().map((host) =>
+        formatHostPort({ host, port: address.port }),
+      );
+      const known =
+        candidates.length === 0 ? "" : ` This machine's addresses: ${candidates.join(", ")}.`;
       const hint = `Advertise an address of the node itself; to listen on all interfaces, set "listen" instead.${known}`;
-      problems.add(path, `"${text}" cannot be reached by the other nodes`, hint, "QUORATE_ADVERTISE_INVALID");
+      problems.add(
+        path,
+        `"${text}" cannot be reached by the other nodes`,
+        hint,
+        "QUORATE_ADVERTISE_INVALID",
+      );
     } else if (owner !== undefined) {
       const hint = "Use a different address for every node and purpose.";
       problems.add(path, `"${text}" is also the address of ${owner}`, hint);
@@ -74,7 +91,8 @@ function checkMembers(raw: Given, hostsOfMachine: () => readonly string[], probl
     return address;
   };
   const size = Object.keys(raw.members).length;
-  if (size === 0) problems.add("members", "is empty", "List every node of the cluster, including this one.");
+  if (size === 0)
+    problems.add("members", "is empty", "List every node of the cluster, including this one.");
   // A node that joins does not list all members.
   if (size % 2 === 0 && raw.join !== true) {
     const tolerated = size / 2 - 1;
@@ -87,9 +105,12 @@ function checkMembers(raw: Given, hostsOfMachine: () => readonly string[], probl
   for (const [id, given] of Object.entries(raw.members)) {
     checkName(`members.${id}`, id, problems);
     const [peer, http, client] = (["peer", "http", "client"] as const).map((purpose) =>
-      given[purpose] === undefined ? undefined : checkAdvertised(`members.${id}.${purpose}`, given[purpose]),
+      given[purpose] === undefined
+        ? undefined
+        : checkAdvertised(`members.${id}.${purpose}`, given[purpose]),
     );
-    if (http !== undefined && (peer !== undefined || given.peer === undefined)) members[id] = { peer, http, client };
+    if (http !== undefined && (peer !== undefined || given.peer === undefined))
+      members[id] = { peer, http, client };
   }
   return members;
 }
@@ -101,7 +122,11 @@ function candidateHosts(): readonly string[] {
   return own.toSorted((a, b) => a.family.localeCompare(b.family)).map((entry) => entry.address);
 }
 
-function checkOwnMember(raw: Given, members: Config["members"], problems: Problems): Member | undefined {
+function checkOwnMember(
+  raw: Given,
+  members: Config["members"],
+  problems: Problems,
+): Member | undefined {
   const own = Object.hasOwn(members, raw.id) ? members[raw.id] : undefined;
   const size = Object.keys(members).length;
   if (own === undefined && size > 0) {
@@ -110,7 +135,11 @@ function checkOwnMember(raw: Given, members: Config["members"], problems: Proble
     problems.add("id", `"${raw.id}" is not a member${didYouMean(raw.id, ids)}`, hint);
   }
   if (own !== undefined && size === 1 && raw.join === true) {
-    problems.add("join", "there is no other member to join", 'Add members of the running cluster to "members".');
+    problems.add(
+      "join",
+      "there is no other member to join",
+      'Add members of the running cluster to "members".',
+    );
   }
   return own;
 }
@@ -119,19 +148,30 @@ function checkListen(raw: Given, own: Member | undefined, problems: Problems): C
   if (raw.http?.tls === undefined && raw.listen?.http === undefined && own?.http.isTls === true) {
     const hint =
       "Set the certificate. Behind a proxy that terminates TLS, set listen.http instead, such as 127.0.0.1:8101.";
-    problems.add("http.tls", "is missing, but the address of this member begins with https://", hint);
+    problems.add(
+      "http.tls",
+      "is missing, but the address of this member begins with https://",
+      hint,
+    );
   }
   if (raw.http?.tls !== undefined && own !== undefined && own.http.isTls !== true) {
     const hint = `Write https://${formatHostPort(own.http)}.`;
-    problems.add(`members.${raw.id}.http`, "must begin with https://, because http.tls is set", hint);
+    problems.add(
+      `members.${raw.id}.http`,
+      "must begin with https://, because http.tls is set",
+      hint,
+    );
   }
-  const [peer, http, client] = (["peer", "http", "client"] as const).map((purpose): HostPort | undefined => {
-    const text = raw.listen?.[purpose];
-    if (text === undefined) return own?.[purpose];
-    const address = parseHostPort(text, 0);
-    if (address === undefined) problems.add(`listen.${purpose}`, `"${text}" is not an address`, addressHint);
-    return address;
-  });
+  const [peer, http, client] = (["peer", "http", "client"] as const).map(
+    (purpose): HostPort | undefined => {
+      const text = raw.listen?.[purpose];
+      if (text === undefined) return own?.[purpose];
+      const address = parseHostPort(text, 0);
+      if (address === undefined)
+        problems.add(`listen.${purpose}`, `"${text}" is not an address`, addressHint);
+      return address;
+    },
+  );
   // The address for HTTP is missing only after a mistake, which prevents the start.
   return { peer, http: http ?? { host: "127.0.0.1", port: 0 }, client };
 }
@@ -141,11 +181,19 @@ function checkHttp(given: NonNullable<Given["http"]>, problems: Problems): Confi
   const all = { ...defaultsOf(options.http), ...limits };
   if (all.headersTimeoutMs > all.requestTimeoutMs) {
     const message = `is ${all.headersTimeoutMs}, more than http.requestTimeoutMs, which is ${all.requestTimeoutMs}`;
-    problems.add("http.headersTimeoutMs", message, "The time limit of a request includes its headers.");
+    problems.add(
+      "http.headersTimeoutMs",
+      message,
+      "The time limit of a request includes its headers.",
+    );
   }
   if (all.probeConnections >= all.maxConnections) {
     const message = `is ${all.probeConnections}, not less than http.maxConnections, which is ${all.maxConnections}`;
-    problems.add("http.probeConnections", message, "Leave connections for other requests than health checks.");
+    problems.add(
+      "http.probeConnections",
+      message,
+      "Leave connections for other requests than health checks.",
+    );
   }
   return { hosts: hosts.map((host) => host.toLowerCase()), tls, limits };
 }
@@ -155,7 +203,11 @@ function checkRaft(given: NonNullable<Given["raft"]>, problems: Problems): Confi
   const raft = { ...defaultsOf(options.raft), adaptive, ...given };
   const { heartbeatMs } = raft;
   const [min] = raft.electionTimeoutMs;
-  if (min < 3 * heartbeatMs && !problems.has("raft.electionTimeoutMs") && !problems.has("raft.heartbeatMs")) {
+  if (
+    min < 3 * heartbeatMs &&
+    !problems.has("raft.electionTimeoutMs") &&
+    !problems.has("raft.heartbeatMs")
+  ) {
     const message = `electionTimeoutMs begins at ${min} ms, less than 3 heartbeats of ${heartbeatMs} ms: one lost heartbeat could cause an election`;
     const orFaster = min >= 3 ? `heartbeatMs ${Math.floor(min / 3)} or less, or ` : "";
     const hint = `Use ${orFaster}electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more.`;

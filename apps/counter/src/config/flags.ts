@@ -15,7 +15,10 @@ export function configOptions(): readonly Flag[] {
   return [
     new Flag("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
     ...listOptions().map(flagOf),
-    new Flag("--rebuild", "if this node's files are damaged, set them aside and copy all data from the other nodes"),
+    new Flag(
+      "--rebuild",
+      "if this node's files are damaged, set them aside and copy all data from the other nodes",
+    ),
   ];
 }
 
@@ -29,18 +32,28 @@ export function override(file: Unchecked, env: Environment, flags: Unchecked): U
     // The keys of the file's transport do not apply to another one. The type is listed before the other keys.
     const isOtherTransport =
       listed.path.join(".") === "transport.type" && value !== (valueAt(file, listed.path) ?? value);
-    merged = withValue(isOtherTransport ? { ...merged, transport: {} } : merged, listed.path, value);
+    merged = withValue(
+      isOtherTransport ? { ...merged, transport: {} } : merged,
+      listed.path,
+      value,
+    );
   }
   problems.throwIfAny("environment");
-  return flags["rebuild"] === true ? withValue(merged, ["storage", "onCorruption"], "rebuild") : merged;
+  return flags["rebuild"] === true
+    ? withValue(merged, ["storage", "onCorruption"], "rebuild")
+    : merged;
 }
 
 /** Replaces `{id}` in the names of files and directories, so that all nodes can share one configuration. */
 export function fillInId(config: Unchecked): Unchecked {
-  const files = listOptions().filter(({ option }) => option.argument === "file" || option.argument === "directory");
+  const files = listOptions().filter(
+    ({ option }) => option.argument === "file" || option.argument === "directory",
+  );
   return files.reduce((filled, { path }) => {
     const name = valueAt(config, path);
-    return typeof name === "string" ? withValue(filled, path, name.replaceAll("{id}", String(config["id"]))) : filled;
+    return typeof name === "string"
+      ? withValue(filled, path, name.replaceAll("{id}", String(config["id"])))
+      : filled;
   }, config);
 }
 
@@ -70,12 +83,19 @@ function flagOf({ path, option }: ListedOption): Flag {
   const { argument, help, parse } = option;
   if (argument === undefined) return new Flag(names, help);
   const value = JSON.stringify(option.default ?? "").replaceAll(/["[\]]/g, "");
-  const flag = new Flag(`${names} <${argument}>`, value === "" ? help : `${help} (default: ${value})`);
+  const flag = new Flag(
+    `${names} <${argument}>`,
+    value === "" ? help : `${help} (default: ${value})`,
+  );
   return parse === undefined ? flag : flag.argParser(parse);
 }
 
 /** An empty variable counts as absent: templates produce them. */
-function readVariable({ path, option }: ListedOption, env: Environment, problems: Problems): unknown {
+function readVariable(
+  { path, option }: ListedOption,
+  env: Environment,
+  problems: Problems,
+): unknown {
   const variables = namesOf(path).map(variableOf);
   const variable = variables.findLast((name) => (env[name] ?? "") !== "");
   if (variable === undefined) return undefined;
@@ -83,7 +103,11 @@ function readVariable({ path, option }: ListedOption, env: Environment, problems
     return parseVariable(option, env[variable] ?? "");
   } catch (error) {
     // The value is not repeated: it may contain a password.
-    problems.add(variable, "is invalid", error instanceof InvalidArgumentError ? error.message : "Correct its JSON.");
+    problems.add(
+      variable,
+      "is invalid",
+      error instanceof InvalidArgumentError ? error.message : "Correct its JSON.",
+    );
     return undefined;
   }
 }
@@ -97,7 +121,11 @@ function parseVariable({ argument, parse, schema }: Option, text: string): unkno
   return parts.reduce<unknown>((previous, part) => parse(part, previous), undefined);
 }
 
-function withValue(parent: unknown, [key = "", ...rest]: readonly string[], value: unknown): Unchecked {
+function withValue(
+  parent: unknown,
+  [key = "", ...rest]: readonly string[],
+  value: unknown,
+): Unchecked {
   const object = isObject(parent) ? parent : {};
   return { ...object, [key]: rest.length === 0 ? value : withValue(object[key], rest, value) };
 }

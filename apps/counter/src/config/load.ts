@@ -4,13 +4,23 @@ import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { jsonErrorPosition } from "@quorate/server/http";
 import { checkConfig } from "./check.ts";
-import { type Environment, fillInId, misspelledVariables, override, type Unchecked } from "./flags.ts";
+import {
+  type Environment,
+  fillInId,
+  misspelledVariables,
+  override,
+  type Unchecked,
+} from "./flags.ts";
 import { isObject } from "./option.ts";
 import { seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
 /** Reads and checks the configuration of one node. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
-export function loadConfig(file: string | undefined, flags: Unchecked, env: Environment = process.env): CheckedConfig {
+export function loadConfig(
+  file: string | undefined,
+  flags: Unchecked,
+  env: Environment = process.env,
+): CheckedConfig {
   const load = (): CheckedConfig => check(override(loadRaw(file), env, flags), file, env);
   return { ...load(), ...(file !== undefined && { source: { file, load } }) };
 }
@@ -18,12 +28,20 @@ export function loadConfig(file: string | undefined, flags: Unchecked, env: Envi
 /** Like `loadConfig`. If no id is set, the configuration is shared, and is checked for each member. */
 export function loadConfigs(file: string | undefined, flags: Unchecked, env: Environment) {
   const raw = override(loadRaw(file), env, flags);
-  const ids = raw["id"] === undefined && isObject(raw["members"]) ? Object.keys(raw["members"]) : [];
+  const ids =
+    raw["id"] === undefined && isObject(raw["members"]) ? Object.keys(raw["members"]) : [];
   const isShared = ids.length > 0;
-  return { checked: (isShared ? ids : [raw["id"]]).map((id) => check({ ...raw, id }, file, env)), isShared };
+  return {
+    checked: (isShared ? ids : [raw["id"]]).map((id) => check({ ...raw, id }, file, env)),
+    isShared,
+  };
 }
 
-function check({ $schema: _forEditors, ...raw }: Unchecked, file: string | undefined, env: Environment): CheckedConfig {
+function check(
+  { $schema: _forEditors, ...raw }: Unchecked,
+  file: string | undefined,
+  env: Environment,
+): CheckedConfig {
   const hasVariables = Object.keys(override({}, env, {})).length > 0;
   const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
   const checked = checkConfig(fillInId(raw), source);
@@ -50,8 +68,13 @@ function readText(file: string): string {
     return readFileSync(file, "utf8").replace(/^\uFEFF/, "");
   } catch (cause) {
     const code = codeOf(cause);
-    const reason = code === "ENOENT" ? "there is no such file" : `cannot be read (${code ?? String(cause)})`;
-    throw invalid(`${file}: ${reason}`, "Set the path of the configuration file with --config FILE.", cause);
+    const reason =
+      code === "ENOENT" ? "there is no such file" : `cannot be read (${code ?? String(cause)})`;
+    throw invalid(
+      `${file}: ${reason}`,
+      "Set the path of the configuration file with --config FILE.",
+      cause,
+    );
   }
 }
 
@@ -60,7 +83,8 @@ function describeJsonError(text: string): string {
   const before = text.slice(0, position).split("\n");
   const line = before.length;
   const column = (before.at(-1)?.length ?? 0) + 1;
-  const found = position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
+  const found =
+    position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
   return `not JSON: ${found} at line ${line} column ${column}`;
 }
 

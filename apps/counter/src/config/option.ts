@@ -4,7 +4,8 @@ import { InvalidArgumentError } from "commander";
 
 /** The names of clusters and nodes. */
 export const namePattern: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
-export const nameHint = "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
+export const nameHint =
+  "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
 
 /** The values of an option. */
 export type Kind<Value = unknown> = {
@@ -37,22 +38,36 @@ type ValueOf<Node> = Node extends Option<infer Value> ? Value : ValuesOf<Node>;
 
 /** The type of an object in the configuration file that has these options. */
 export type ValuesOf<Table> = {
-  readonly [Key in keyof Table as Table[Key] extends { isRequired: true } ? Key : never]: ValueOf<Table[Key]>;
+  readonly [Key in keyof Table as Table[Key] extends { isRequired: true } ? Key : never]: ValueOf<
+    Table[Key]
+  >;
 } & {
-  readonly [Key in keyof Table as Table[Key] extends { isRequired: true } ? never : Key]?: ValueOf<Table[Key]>;
+  readonly [Key in keyof Table as Table[Key] extends { isRequired: true } ? never : Key]?: ValueOf<
+    Table[Key]
+  >;
 };
 
-export function required<Value>(kind: Kind<Value>, help: string): Option<Value> & { readonly isRequired: true } {
+export function required<Value>(
+  kind: Kind<Value>,
+  help: string,
+): Option<Value> & { readonly isRequired: true } {
   return { ...kind, help, isRequired: true };
 }
 
-export function optional<Value>(kind: Kind<Value>, help: string): Option<Value> & { readonly isRequired: false } {
+export function optional<Value>(
+  kind: Kind<Value>,
+  help: string,
+): Option<Value> & { readonly isRequired: false } {
   return { ...kind, help, isRequired: false };
 }
 
 type WithDefault<Value> = Option<Value> & { readonly isRequired: false; readonly default: Value };
 
-export function withDefault<Value>(value: NoInfer<Value>, kind: Kind<Value>, help: string): WithDefault<Value> {
+export function withDefault<Value>(
+  value: NoInfer<Value>,
+  kind: Kind<Value>,
+  help: string,
+): WithDefault<Value> {
   return { ...kind, help, isRequired: false, default: value };
 }
 
@@ -68,12 +83,16 @@ export function limits<Key extends string>(
 }
 
 type Defaults<Table> = {
-  readonly [Key in keyof Table as Table[Key] extends { readonly default: unknown } ? Key : never]: ValueOf<Table[Key]>;
+  readonly [Key in keyof Table as Table[Key] extends { readonly default: unknown }
+    ? Key
+    : never]: ValueOf<Table[Key]>;
 };
 
 /** The defaults of the options in one object of the table. */
 export function defaultsOf<Table extends Options>(table: Table): Defaults<Table> {
-  const entries = Object.entries(table).flatMap(([key, node]) => ("default" in node ? [[key, node.default]] : []));
+  const entries = Object.entries(table).flatMap(([key, node]) =>
+    "default" in node ? [[key, node.default]] : [],
+  );
   return Object.fromEntries(entries) as Defaults<Table>; // Object.fromEntries forgets the keys
 }
 
@@ -86,7 +105,9 @@ export function schemaOf(node: Option | Options): Kind["schema"] {
   if (isOption(node)) return { description: node.help, ...node.schema, default: node.default };
   return {
     type: "object",
-    properties: Object.fromEntries(Object.entries(node).map(([key, child]) => [key, schemaOf(child)])),
+    properties: Object.fromEntries(
+      Object.entries(node).map(([key, child]) => [key, schemaOf(child)]),
+    ),
     required: Object.keys(node).filter((key) => node[key]?.isRequired === true),
     additionalProperties: false,
   };
@@ -146,7 +167,8 @@ export function whole(from: number, to: number = Number.MAX_SAFE_INTEGER): Kind<
     ...number,
     schema: { type: "integer", minimum: from, maximum: to },
     fault: (value) => {
-      if (!Number.isInteger(value) || value < from) return `must be a whole number from ${from}, found ${value}`;
+      if (!Number.isInteger(value) || value < from)
+        return `must be a whole number from ${from}, found ${value}`;
       return value > to ? `must be at most ${to}, found ${value}` : undefined;
     },
   };
@@ -177,7 +199,9 @@ export const share: Kind<number> = {
   argument: "share",
   schema: { type: "number", minimum: 0, exclusiveMaximum: 1 },
   fault: (value) =>
-    value >= 0 && value < 1 ? undefined : `must be a share of elapsed time from 0 to below 1, found ${value}`,
+    value >= 0 && value < 1
+      ? undefined
+      : `must be a share of elapsed time from 0 to below 1, found ${value}`,
 };
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -194,6 +218,7 @@ function isNumber(value: unknown): value is number {
 
 function parseNumber(argument: string): number {
   const value = Number(argument);
-  if (argument.trim() === "" || Number.isNaN(value)) throw new InvalidArgumentError("It must be a number.");
+  if (argument.trim() === "" || Number.isNaN(value))
+    throw new InvalidArgumentError("It must be a number.");
   return value;
 }

@@ -58,7 +58,10 @@ const hostNames: Kind<readonly string[]> = {
 export const tcpOptions = {
   insecure: optional(enabled, "allow plain TCP beyond loopback addresses"),
   tls: {
-    ca: required(text("file"), "certificates of the authorities that sign the nodes' certificates (PEM)"),
+    ca: required(
+      text("file"),
+      "certificates of the authorities that sign the nodes' certificates (PEM)",
+    ),
     cert: required(text("file"), "this node's certificate"),
     key: required(text("file"), "this node's private key"),
   },
@@ -66,20 +69,42 @@ export const tcpOptions = {
 
 /** Options of the transport `nats` alone. */
 export const natsOptions = {
-  servers: optional(texts("url"), "NATS servers, such as nats://127.0.0.1:4222; passwords belong in the file"),
+  servers: optional(
+    texts("url"),
+    "NATS servers, such as nats://127.0.0.1:4222; passwords belong in the file",
+  ),
   subjectPrefix: withDefault("raft", text("prefix"), "first tokens of every NATS subject"),
 };
 
 const raft = {
   electionTimeoutMs: withDefault([150, 300], range, "bounds of the election timeout"),
   heartbeatMs: withDefault(50, milliseconds, "a leader's heartbeat interval"),
-  adaptive: optional(boolean, "extend timeouts under overload, and send fewer heartbeats when idle"),
-  preVote: withDefault(true, boolean, "before an election, check that a majority would vote for this node"),
+  adaptive: optional(
+    boolean,
+    "extend timeouts under overload, and send fewer heartbeats when idle",
+  ),
+  preVote: withDefault(
+    true,
+    boolean,
+    "before an election, check that a majority would vote for this node",
+  ),
   leaderLease: withDefault(true, boolean, "refuse to vote while the leader is in contact"),
   checkQuorum: withDefault(true, boolean, "a leader without contact to a majority steps down"),
-  leaseReads: withDefault(false, boolean, "answer lease reads without contacting a majority; same value on every node"),
-  maxClockDrift: withDefault(0.1, share, "largest difference in clock speed, as a share of elapsed time"),
-  diskStallMs: withDefault(1000, milliseconds, "a node whose disk completes no write for this long does not lead"),
+  leaseReads: withDefault(
+    false,
+    boolean,
+    "answer lease reads without contacting a majority; same value on every node",
+  ),
+  maxClockDrift: withDefault(
+    0.1,
+    share,
+    "largest difference in clock speed, as a share of elapsed time",
+  ),
+  diskStallMs: withDefault(
+    1000,
+    milliseconds,
+    "a node whose disk completes no write for this long does not lead",
+  ),
   readmission: withDefault(
     "automatic",
     choice("automatic", "manual"),
@@ -88,27 +113,45 @@ const raft = {
 } satisfies Record<keyof RaftTuning, unknown>;
 
 const snapshots = {
-  everyEntries: optional(whole(1), "take a snapshot after so many entries, even if the log has grown little"),
+  everyEntries: optional(
+    whole(1),
+    "take a snapshot after so many entries, even if the log has grown little",
+  ),
   retainEntries: optional(whole(0), "entries to keep in the log after a snapshot"),
   retainBytes: optional(whole(0), "or bytes of entries, whichever is less"),
-  pinnedBytes: optional(whole(1), "bytes of entries to keep for a node that is receiving an older snapshot"),
+  pinnedBytes: optional(
+    whole(1),
+    "bytes of entries to keep for a node that is receiving an older snapshot",
+  ),
 } satisfies Record<Exclude<keyof SnapshotOptions, "store">, unknown>;
 
 const nodeLimits = {
-  maxStateBytes: optional(whole(1), "size of all counters and registers in bytes; the leader's limit applies"),
+  maxStateBytes: optional(
+    whole(1),
+    "size of all counters and registers in bytes; the leader's limit applies",
+  ),
   maxCommandBytes: optional(whole(1), "largest command in the log"),
   maxUncommittedBytes: optional(whole(1), "bytes of writes that are not committed yet"),
   maxPendingReads: optional(whole(1), "waiting reads"),
   maxInflightMessages: optional(whole(1), "messages to one node without a response"),
   maxInflightBytes: optional(whole(1), "bytes of entries sent to one node without a response"),
-  maxPromotionLag: optional(whole(1), "entries that a learner may be missing when it becomes a voter"),
+  maxPromotionLag: optional(
+    whole(1),
+    "entries that a learner may be missing when it becomes a voter",
+  ),
 } satisfies Record<keyof NodeLimits | "maxStateBytes", unknown>;
 
 export const options = {
   cluster: required(text("name"), "name of the cluster"),
-  id: required({ ...text("id"), hint: "Select one of the members with --id ID or QUORATE_ID." }, "this node's id"),
+  id: required(
+    { ...text("id"), hint: "Select one of the members with --id ID or QUORATE_ID." },
+    "this node's id",
+  ),
   data: required(text("directory"), "directory of this node's files"),
-  members: required(members, "a member, such as n1=127.0.0.1:7101,127.0.0.1:8101,127.0.0.1:8201; repeat for each"),
+  members: required(
+    members,
+    "a member, such as n1=127.0.0.1:7101,127.0.0.1:8101,127.0.0.1:8201; repeat for each",
+  ),
   listen: {
     peer: optional(text("address"), "address to listen on for other nodes"),
     http: optional(text("address"), "address to listen on for HTTP"),
@@ -119,12 +162,21 @@ export const options = {
     ...tcpOptions,
     ...natsOptions,
   },
-  access: optional(accessKind, "tokens and certificates of clients, or open; required beyond loopback addresses"),
+  access: optional(
+    accessKind,
+    "tokens and certificates of clients, or open; required beyond loopback addresses",
+  ),
   client: {
     tls: {
-      cert: required(text("file"), "certificate of the client port, with the host name that clients use (PEM)"),
+      cert: required(
+        text("file"),
+        "certificate of the client port, with the host name that clients use (PEM)",
+      ),
       key: required(text("file"), "its private key"),
-      ca: optional(text("file"), "authorities of client certificates; with open access, clients need one"),
+      ca: optional(
+        text("file"),
+        "authorities of client certificates; with open access, clients need one",
+      ),
     },
     ...limits<Exclude<keyof ClientLimits, "maxFrameBytes" | "maxRequestBytes">>(
       {
@@ -143,11 +195,21 @@ export const options = {
   },
   http: {
     tls: {
-      cert: required(text("file"), "certificate for HTTPS, with the host name that clients use (PEM)"),
+      cert: required(
+        text("file"),
+        "certificate for HTTPS, with the host name that clients use (PEM)",
+      ),
       key: required(text("file"), "its private key"),
-      ca: optional(text("file"), "authorities of client certificates, and of the other nodes' HTTPS certificates"),
+      ca: optional(
+        text("file"),
+        "authorities of client certificates, and of the other nodes' HTTPS certificates",
+      ),
     },
-    hosts: withDefault([], hostNames, "host names of proxies, and of pages that may change the state"),
+    hosts: withDefault(
+      [],
+      hostNames,
+      "host names of proxies, and of pages that may change the state",
+    ),
     ...limits<keyof HttpLimits>(
       {
         maxConnections: "open HTTP connections",
@@ -159,7 +221,8 @@ export const options = {
         maxHeaderBytes: "bytes of a request's URL and headers",
         headersTimeoutMs: "time limit for receiving the headers of a request",
         requestTimeoutMs: "time limit for receiving a request",
-        answerTimeoutMs: "time after which a client that does not read its response is disconnected",
+        answerTimeoutMs:
+          "time after which a client that does not read its response is disconnected",
         keepAliveTimeoutMs: "time after which an idle connection is closed",
       },
       defaultHttpLimits,
@@ -168,14 +231,26 @@ export const options = {
   storage: {
     type: withDefault("file", choice("file", "sqlite"), "storage of log and snapshots"),
     convert: withDefault(false, enabled, "convert the data of another storage at the start"),
-    onCorruption: withDefault("halt", choice("halt", "rebuild"), "what to do if this node's files are damaged"),
+    onCorruption: withDefault(
+      "halt",
+      choice("halt", "rebuild"),
+      "what to do if this node's files are damaged",
+    ),
   },
   raft,
   snapshots,
   limits: nodeLimits,
   log: {
-    level: withDefault("info", choice("debug", "info", "warn", "error"), "lowest level that is logged"),
-    format: withDefault("auto", choice("auto", "json", "pretty"), "auto: pretty in a terminal, otherwise JSON lines"),
+    level: withDefault(
+      "info",
+      choice("debug", "info", "warn", "error"),
+      "lowest level that is logged",
+    ),
+    format: withDefault(
+      "auto",
+      choice("auto", "json", "pretty"),
+      "auto: pretty in a terminal, otherwise JSON lines",
+    ),
   },
   join: withDefault(false, enabled, "wait to be added to the running cluster of the other members"),
   addresses: withDefault(
@@ -190,8 +265,12 @@ export type Given = ValuesOf<typeof options>;
 
 function parseMember(argument: string, previous: unknown): unknown {
   const match = /^([^=,]+)=([^=,]+),([^=,]+)(?:,([^=,]+))?$/.exec(argument);
-  const usage = "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.";
+  const usage =
+    "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.";
   if (match === null) throw new InvalidArgumentError(usage);
   const [, id = "", peer, http, client] = match;
-  return { ...(isObject(previous) && previous), [id]: { peer, http, ...(client !== undefined && { client }) } };
+  return {
+    ...(isObject(previous) && previous),
+    [id]: { peer, http, ...(client !== undefined && { client }) },
+  };
 }

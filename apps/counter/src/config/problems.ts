@@ -23,10 +23,17 @@ export class Problems {
   throwIfAny(source: string): void {
     const [first] = this.#mistakes;
     if (first === undefined) return;
-    const lines = this.#mistakes.map(({ path, message }) => (path === "" ? message : `${path}: ${message}`));
+    const lines = this.#mistakes.map(({ path, message }) =>
+      path === "" ? message : `${path}: ${message}`,
+    );
     const message = `${source}: ${(lines.length === 1 ? lines : [`${lines.length} mistakes`, ...lines]).join("\n  ")}`;
     const hint = [...new Set(this.#mistakes.map((mistake) => mistake.hint))].join("\n");
-    throw new QuorateError({ code: first.code, message, hint, details: { problems: this.#mistakes } });
+    throw new QuorateError({
+      code: first.code,
+      message,
+      hint,
+      details: { problems: this.#mistakes },
+    });
   }
 }
 
@@ -39,7 +46,10 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
 /** The candidate with the fewest edits from `word`, or undefined if none is close enough to be a typing mistake. */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   const maxEdits = Math.max(2, Math.floor(word.length / 3));
-  const rated = candidates.map((name) => ({ name, edits: editDistance(word.toLowerCase(), name.toLowerCase()) }));
+  const rated = candidates.map((name) => ({
+    name,
+    edits: editDistance(word.toLowerCase(), name.toLowerCase()),
+  }));
   return rated.toSorted((a, b) => a.edits - b.edits).find(({ edits }) => edits <= maxEdits)?.name;
 }
 

@@ -8,7 +8,10 @@ import { didYouMean, type Problems, seeExample } from "./problems.ts";
 export type ListedOption = { readonly path: readonly string[]; readonly option: Option };
 
 /** Every option of a configuration, in the order of the table. */
-export function listOptions(table: Options = options, parent: readonly string[] = []): readonly ListedOption[] {
+export function listOptions(
+  table: Options = options,
+  parent: readonly string[] = [],
+): readonly ListedOption[] {
   return Object.entries(table).flatMap(([key, node]) => {
     const path = [...parent, key];
     return isOption(node) ? [{ path, option: node }] : listOptions(node, path);
@@ -40,7 +43,11 @@ export function checkBounds(given: Given, problems: Problems): void {
 type Place = { readonly path: string; readonly problems: Problems };
 
 /** Returns the object without keys that are undefined. */
-function readObject(table: Options, value: unknown, { path, problems }: Place): Record<string, unknown> {
+function readObject(
+  table: Options,
+  value: unknown,
+  { path, problems }: Place,
+): Record<string, unknown> {
   if (!isObject(value)) {
     problems.add(path, `must be an object, found ${shortJson(value)}`, seeExample);
     return {};
@@ -65,7 +72,10 @@ function readObject(table: Options, value: unknown, { path, problems }: Place): 
 }
 
 export function valueAt(config: unknown, path: readonly string[]): unknown {
-  return path.reduce<unknown>((parent, key) => (isObject(parent) ? parent[key] : undefined), config);
+  return path.reduce<unknown>(
+    (parent, key) => (isObject(parent) ? parent[key] : undefined),
+    config,
+  );
 }
 
 function shortJson(value: unknown): string {

@@ -5,31 +5,49 @@ import { type Given, natsOptions, tcpOptions } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
 import type { Config } from "./types.ts";
 
-const brokerPattern = /^(?<scheme>nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
+const brokerPattern =
+  /^(?<scheme>nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
 const prefixPattern = /^[A-Za-z0-9_-]+(?:\.[A-Za-z0-9_-]+)*$/;
 const risk = "any device in that network can read and change the data";
 const protectionHint =
   'Set "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.';
 
-export function checkTransport(raw: Given, members: Config["members"], problems: Problems): Config["transport"] {
+export function checkTransport(
+  raw: Given,
+  members: Config["members"],
+  problems: Problems,
+): Config["transport"] {
   if (problems.has("transport.type")) return { type: "tcp", insecure: false, tls: undefined };
   const isNats = raw.transport?.type === "nats";
   const [other, otherOptions] = isNats ? ["tcp", tcpOptions] : ["nats", natsOptions];
   for (const key of Object.keys(raw.transport ?? {}).filter((name) => name in otherOptions)) {
-    problems.add(`transport.${key}`, `belongs to the transport "${other}"`, "Remove it, or change the type.");
+    problems.add(
+      `transport.${key}`,
+      `belongs to the transport "${other}"`,
+      "Remove it, or change the type.",
+    );
   }
   return isNats ? checkNats(raw, problems) : checkTcp(raw, members, problems);
 }
 
-function checkTcp({ transport, listen }: Given, members: Config["members"], problems: Problems): Config["transport"] {
+function checkTcp(
+  { transport, listen }: Given,
+  members: Config["members"],
+  problems: Problems,
+): Config["transport"] {
   const { insecure = false, tls } = transport ?? {};
   const peers = Object.entries(members).flatMap(([id, { peer }]) => {
-    if (peer === undefined) problems.add(`members.${id}.peer`, "is missing, must be a string", seeExample);
+    if (peer === undefined)
+      problems.add(`members.${id}.peer`, "is missing, must be a string", seeExample);
     return peer === undefined ? [] : { id, ...peer };
   });
   if (insecure) problems.warnings.push(`plain TCP between the nodes: ${risk}`);
   if (insecure && tls !== undefined) {
-    problems.add("transport.insecure", "cannot be combined with transport.tls", "Remove one of them.");
+    problems.add(
+      "transport.insecure",
+      "cannot be combined with transport.tls",
+      "Remove one of them.",
+    );
   }
   if (insecure || tls !== undefined) return { type: "tcp", insecure, tls };
   const exposed = peers.find(({ host }) => !isLoopback(host));
@@ -48,7 +66,11 @@ function checkTcp({ transport, listen }: Given, members: Config["members"], prob
 function checkNats({ transport }: Given, problems: Problems): Config["transport"] {
   const { servers = [], subjectPrefix = natsOptions.subjectPrefix.default } = transport ?? {};
   if (servers.length === 0) {
-    problems.add("transport.servers", "is empty", 'Add at least one broker, such as ["nats://127.0.0.1:4222"].');
+    problems.add(
+      "transport.servers",
+      "is empty",
+      'Add at least one broker, such as ["nats://127.0.0.1:4222"].',
+    );
   }
   let isExposed = false;
   for (const [position, server] of servers.entries()) {
@@ -56,13 +78,18 @@ function checkNats({ transport }: Given, problems: Problems): Config["transport"
     isExposed ||= scheme === "nats" && !isLoopback(host.replaceAll(/[[\]]/g, ""));
     if (scheme !== undefined) continue;
     // Not repeated: there may be a password in it.
-    const hint = "Write brokers as nats://HOST:PORT or tls://HOST:PORT, with USER:PASSWORD@ before the host if needed.";
+    const hint =
+      "Write brokers as nats://HOST:PORT or tls://HOST:PORT, with USER:PASSWORD@ before the host if needed.";
     problems.add(`transport.servers[${position}]`, "is not the address of a NATS server", hint);
   }
   if (isExposed) problems.warnings.push(`NATS without tls:// beyond this machine: ${risk}`);
   if (!prefixPattern.test(subjectPrefix)) {
     const hint = "Use letters, digits, '_' and '-', with dots between.";
-    problems.add("transport.subjectPrefix", `"${subjectPrefix}" is not a valid subject prefix`, hint);
+    problems.add(
+      "transport.subjectPrefix",
+      `"${subjectPrefix}" is not a valid subject prefix`,
+      hint,
+    );
   }
   return { type: "nats", servers, subjectPrefix };
 }

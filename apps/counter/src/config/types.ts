@@ -32,7 +32,10 @@ export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
   readonly transport: TransportConfig;
   /** How the binary protocol is served, where there is an address to listen on. Limits that are not given have their defaults. */
-  readonly client: { readonly tls: Group<"client">["tls"]; readonly limits: Omit<Group<"client">, "tls"> };
+  readonly client: {
+    readonly tls: Group<"client">["tls"];
+    readonly limits: Omit<Group<"client">, "tls">;
+  };
   /** How HTTP requests are served. Limits that are not given have their defaults. */
   readonly http: {
     readonly hosts: readonly string[];

@@ -24,8 +24,16 @@ function entry(exitCode: number, title: string, hint: string): Description {
 }
 
 const ownErrors: Readonly<Record<string, Description>> = {
-  QUORATE_COUNTER_RANGE: entry(failure, "The counter would leave its range", "Counters stay within ±(2^53−1)."),
-  QUORATE_CONFIG_INVALID: entry(usage, "The configuration is not valid", "Correct the configuration."),
+  QUORATE_COUNTER_RANGE: entry(
+    failure,
+    "The counter would leave its range",
+    "Counters stay within ±(2^53−1).",
+  ),
+  QUORATE_CONFIG_INVALID: entry(
+    usage,
+    "The configuration is not valid",
+    "Correct the configuration.",
+  ),
   QUORATE_ADVERTISE_INVALID: entry(
     usage,
     "Other nodes cannot connect to an advertised address",
@@ -45,9 +53,11 @@ const hints: Readonly<Record<string, string>> = {
     'If all initial members lost their disks, empty their data directories, add the remaining members to their configuration, and start them with "join": true or quorate start --join.',
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED: "Start the node with --rebuild: the others send it everything.",
-  QUORATE_UNAUTHENTICATED: "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
+  QUORATE_UNAUTHENTICATED:
+    "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   QUORATE_TLS_REQUIRED: "Give every member an https:// address.",
-  QUORATE_CERTIFICATE_MISMATCH: "Use a separate certificate for each node; quorate tls show prints its name.",
+  QUORATE_CERTIFICATE_MISMATCH:
+    "Use a separate certificate for each node; quorate tls show prints its name.",
 };
 
 /** The errors of the HTTP interface that do not end with `failure`. */
@@ -83,11 +93,21 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
 };
 
 /** The codes in the tables. */
-export const catalogueCodes: readonly string[] = Object.keys({ ...ownErrors, ...hints, ...exitCodesOfErrors });
+export const catalogueCodes: readonly string[] = Object.keys({
+  ...ownErrors,
+  ...hints,
+  ...exitCodesOfErrors,
+});
 
 /** Returns the description of a code, or a general one if no table has it. */
 export function describeCode(code: string): Description {
   const { title, hint } = describeProblem(code);
   if (!catalogueCodes.includes(code)) return { title, hint, exitCode: failure };
-  return ownErrors[code] ?? { title, hint: hints[code] ?? hint, exitCode: exitCodesOfErrors[code] ?? failure };
+  return (
+    ownErrors[code] ?? {
+      title,
+      hint: hints[code] ?? hint,
+      exitCode: exitCodesOfErrors[code] ?? failure,
+    }
+  );
 }

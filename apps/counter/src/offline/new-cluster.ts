@@ -4,7 +4,13 @@
 import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { type Beginning, beginFromSnapshot, type Founder, readBeginning, writeNewCluster } from "@quorate/node";
+import {
+  type Beginning,
+  beginFromSnapshot,
+  type Founder,
+  readBeginning,
+  writeNewCluster,
+} from "@quorate/node";
 import { openSnapshotFile } from "@quorate/server/snapshot-file";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../compose.ts";
 import { renameDurably } from "../output-file.ts";
@@ -12,7 +18,13 @@ import { renameDurably } from "../output-file.ts";
 export type NewCluster = {
   readonly directory: string;
   /** The origin of the state, and its last entry. */
-  readonly from: Readonly<{ cluster: string; node: string; members: readonly string[]; index: number; term: number }>;
+  readonly from: Readonly<{
+    cluster: string;
+    node: string;
+    members: readonly string[];
+    index: number;
+    term: number;
+  }>;
   /** Log index of the new cluster's configuration. */
   readonly index: number;
   readonly term: number;
@@ -34,11 +46,18 @@ export function recoverInto(into: string, data: string, founder: Founder): Promi
 }
 
 /** Creates the directory `into` from a saved snapshot. */
-export function restoreInto(into: string, file: string, founder: Founder & { type: StorageType }): Promise<NewCluster> {
+export function restoreInto(
+  into: string,
+  file: string,
+  founder: Founder & { type: StorageType },
+): Promise<NewCluster> {
   return build(into, async (scratch) => {
     const source = await openSnapshotFile(file);
     const built = await write(scratch, beginFromSnapshot(source), founder);
-    return { ...built, from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node } };
+    return {
+      ...built,
+      from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },
+    };
   });
 }
 
@@ -55,7 +74,11 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
   return { directory, ...built };
 }
 
-async function write(scratch: string, beginning: Beginning, founder: Founder & { type: StorageType }): Promise<Built> {
+async function write(
+  scratch: string,
+  beginning: Beginning,
+  founder: Founder & { type: StorageType },
+): Promise<Built> {
   const target = join(scratch, "new");
   await mkdir(target, { recursive: true, mode: 0o700 });
   await using stores = storesIn(founder.type, target);
@@ -80,7 +103,8 @@ async function openCopy(data: string, scratch: string) {
 
 async function storeFilesIn(data: string): Promise<readonly string[]> {
   const names = await readdir(data).catch((cause: unknown) => Promise.reject(noStore(data, cause)));
-  if (names.some((name) => storeFiles.identities.includes(name))) return names.filter(storeFiles.isOne);
+  if (names.some((name) => storeFiles.identities.includes(name)))
+    return names.filter(storeFiles.isOne);
   throw noStore(data);
 }
 
@@ -109,7 +133,11 @@ async function refuseUsed(directory: string): Promise<void> {
   });
   if (names.length === 0) return;
   const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
-  throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message: `${directory} is not empty`, hint });
+  throw new QuorateError({
+    code: "QUORATE_CONFIG_INVALID",
+    message: `${directory} is not empty`,
+    hint,
+  });
 }
 
 function noStore(data: string, cause?: unknown): QuorateError {

@@ -14,43 +14,85 @@ import type { Page } from "@quorate/state";
 import * as v from "valibot";
 import type { ExpectedRevision, Register, registers, Written } from "../state/registers.ts";
 
-const stored = v.object({ key: v.string(), value: storableJson, revision: v.pipe(v.number(), v.integer()) });
+const stored = v.object({
+  key: v.string(),
+  value: storableJson,
+  revision: v.pipe(v.number(), v.integer()),
+});
 const page = { registers: v.array(stored), next: v.nullable(v.string()) };
 /** The members of the events of one register, and of a page. */
 export const registerEvents = [v.partial(stored, ["value", "revision"]).entries, page];
 
-const tag = v.pipe(v.string(), v.regex(/^(\*|"(0|[1-9]\d{0,14})")$/, 'must be * or one revision in quotes: "17"'));
-const ifMatch = { "If-Match": optional(tag, "The revision that the register must have. With *, it must exist.") };
-const ifAbsent = { "If-None-Match": optional(v.literal("*", "must be *"), "The register must not exist.") };
+const tag = v.pipe(
+  v.string(),
+  v.regex(/^(\*|"(0|[1-9]\d{0,14})")$/, 'must be * or one revision in quotes: "17"'),
+);
+const ifMatch = {
+  "If-Match": optional(tag, "The revision that the register must have. With *, it must exist."),
+};
+const ifAbsent = {
+  "If-None-Match": optional(v.literal("*", "must be *"), "The register must not exist."),
+};
 const found = answerSchema(stored.entries);
 const write = { kind: "write", responses: { 200: found, 201: found } } as const;
-const comparison = { expected: optional(storableJson, "If absent, the register must not exist."), value: storableJson };
+const comparison = {
+  expected: optional(storableJson, "If absent, the register must not exist."),
+  value: storableJson,
+};
 const operations = {
-  list: { summary: "List registers", kind: "read", query: pageQuery, responses: { 200: answerSchema(page) } },
+  list: {
+    summary: "List registers",
+    kind: "read",
+    query: pageQuery,
+    responses: { 200: answerSchema(page) },
+  },
   get: { summary: "Read a register", kind: "read", responses: { 200: found } },
-  set: { ...write, summary: "Set a register", headers: { ...ifMatch, ...ifAbsent }, body: { value: storableJson } },
+  set: {
+    ...write,
+    summary: "Set a register",
+    headers: { ...ifMatch, ...ifAbsent },
+    body: { value: storableJson },
+  },
   compare: { ...write, summary: "Set a register if it has the expected value", body: comparison },
-  delete: { summary: "Delete a register", kind: "write", headers: ifMatch, responses: { 204: null } },
+  delete: {
+    summary: "Delete a register",
+    kind: "write",
+    headers: ifMatch,
+    responses: { 204: null },
+  },
 } as const;
 
-export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (http, call, read) => {
+export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (
+  http,
+  call,
+  read,
+) => {
   http.get("/v1/registers", operations.list, async (exchange, request) =>
     exchange.answer(registerPage(await read.registers.list(request, exchange))),
   );
   http.get("/v1/registers/:key", operations.get, async (exchange) => {
     const key = exchange.parameter("key");
     const register = await read.registers.get(key, exchange);
-    if (register === undefined) throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
+    if (register === undefined)
+      throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
     return answer(exchange, key, register);
   });
   http.put("/v1/registers/:key", operations.set, (exchange, { value, ...headers }) => {
     const input = { key: exchange.parameter("key"), value, ...conditionOf(headers) };
     return written(exchange, input, call.registers.set(input, exchange));
   });
-  http.post("/v1/registers/:key/compare-and-set", operations.compare, (exchange, { expected, value }) => {
-    const input = { key: exchange.parameter("key"), value, ...(expected !== undefined && { expected }) };
-    return written(exchange, input, call.registers.compareAndSet(input, exchange));
-  });
+  http.post(
+    "/v1/registers/:key/compare-and-set",
+    operations.compare,
+    (exchange, { expected, value }) => {
+      const input = {
+        key: exchange.parameter("key"),
+        value,
+        ...(expected !== undefined && { expected }),
+      };
+      return written(exchange, input, call.registers.compareAndSet(input, exchange));
+    },
+  );
   http.delete("/v1/registers/:key", operations.delete, async (exchange, headers) => {
     const input = { key: exchange.parameter("key"), ...conditionOf(headers) };
     await withRevision(exchange, call.registers.delete(input, exchange));
@@ -59,14 +101,23 @@ export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (h
 };
 
 export function registerPage({ entries, next }: Page<Register>): object {
-  return { registers: entries.map(([key, { value, revision }]) => ({ key, value, revision })), next: next ?? null };
+  return {
+    registers: entries.map(([key, { value, revision }]) => ({ key, value, revision })),
+    next: next ?? null,
+  };
 }
 
-function conditionOf(headers: Readonly<Record<string, string | undefined>>): { expected?: ExpectedRevision } {
+function conditionOf(headers: Readonly<Record<string, string | undefined>>): {
+  expected?: ExpectedRevision;
+} {
   const { "If-Match": match, "If-None-Match": noneMatch } = headers;
   if (match === undefined) return noneMatch === undefined ? {} : { expected: "none" };
-  if (noneMatch === undefined) return { expected: match === "*" ? "any" : Number(match.slice(1, -1)) };
-  throw requestError("QUORATE_REQUEST_INVALID", "The headers If-Match and If-None-Match cannot be combined.");
+  if (noneMatch === undefined)
+    return { expected: match === "*" ? "any" : Number(match.slice(1, -1)) };
+  throw requestError(
+    "QUORATE_REQUEST_INVALID",
+    "The headers If-Match and If-None-Match cannot be combined.",
+  );
 }
 
 async function written(
@@ -78,7 +129,12 @@ async function written(
   return answer(exchange, key, { value, revision }, created ? 201 : 200);
 }
 
-function answer(exchange: Exchange, key: string, { value, revision }: Register, status?: number): Response {
+function answer(
+  exchange: Exchange,
+  key: string,
+  { value, revision }: Register,
+  status?: number,
+): Response {
   exchange.headers["etag"] = `"${revision}"`;
   return exchange.answer({ key, value, revision }, status);
 }

@@ -15,6 +15,7 @@ export function isName(name: unknown): boolean {
 /** Returns true if JSON can express plain data: it has no bytes, bigints and infinite numbers. */
 export function isJson(value: unknown): boolean {
   if (value === null || typeof value === "string" || typeof value === "boolean") return true;
-  if (typeof value === "object") return !(value instanceof Uint8Array) && Object.values(value).every(isJson);
+  if (typeof value === "object")
+    return !(value instanceof Uint8Array) && Object.values(value).every(isJson);
   return Number.isFinite(value);
 }

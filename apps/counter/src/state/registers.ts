@@ -1,6 +1,13 @@
 // Registers: JSON values that can be written on condition.
 
-import { defineState, isSameData, type PageRequest, refusal, table, type WritableTable } from "@quorate/state";
+import {
+  defineState,
+  isSameData,
+  type PageRequest,
+  refusal,
+  table,
+  type WritableTable,
+} from "@quorate/state";
 import type { JsonValue } from "@quorate/server/http";
 import { isJson, isName, nameRule } from "./inputs.ts";
 
@@ -17,7 +24,9 @@ export const registers = defineState({
   commands: {
     set({ registers: all }, { key, value, expected }: Change<ExpectedRevision>, { index }) {
       const register = all.get(key);
-      return isExpected(register, expected) ? write(all, { key, value, revision: index }) : unexpected(register);
+      return isExpected(register, expected)
+        ? write(all, { key, value, revision: index })
+        : unexpected(register);
     },
     /** Compares values deeply. Without `expected`, the register must not exist. */
     compareAndSet({ registers: all }, { key, value, expected }: Change<JsonValue>, { index }) {
@@ -43,7 +52,10 @@ export const registers = defineState({
 type Keyed = { readonly key: string };
 type Change<Expected> = Keyed & { readonly value: JsonValue; readonly expected?: Expected };
 
-function isExpected(register: Register | undefined, expected: ExpectedRevision | undefined): boolean {
+function isExpected(
+  register: Register | undefined,
+  expected: ExpectedRevision | undefined,
+): boolean {
   if (expected === undefined) return true;
   if (typeof expected === "number") return register?.revision === expected;
   return (register !== undefined) === (expected === "any");

@@ -9,7 +9,10 @@ import { registers } from "./registers.ts";
 export const serviceState = { counters, registers, locks: locks.state } satisfies State;
 
 /** Explains a refusal of the state. */
-export function describeRefusal({ code, facts }: RefusalsOf<typeof serviceState>): string | undefined {
+export function describeRefusal({
+  code,
+  facts,
+}: RefusalsOf<typeof serviceState>): string | undefined {
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
       return `The counter is at ${facts.value}; the result would exceed ±(2^53−1). Its value is unchanged.`;

@@ -23,7 +23,10 @@ const dayMs = 24 * 60 * minuteMs;
 export type Pair = { readonly cert: string; readonly key: string };
 
 /** Makes an authority for certificates that are valid for `validDays`. It signs no other authorities. */
-export function createAuthority(facts: { readonly cluster: string; readonly validDays: number }): Promise<Pair> {
+export function createAuthority(facts: {
+  readonly cluster: string;
+  readonly validDays: number;
+}): Promise<Pair> {
   return sign({
     // Two authorities of one cluster need different subjects: a verifier looks for the signer of a certificate by its subject.
     subject: `Quorate development CA of ${facts.cluster} (${randomBytes(4).toString("hex")})`,
@@ -46,13 +49,23 @@ export function issueCertificate(facts: {
   /** Default: true for a node. */
   readonly isServer?: boolean;
 }): Promise<Pair> {
-  const { authority, identity, hosts = [], subject, validDays, isServer = identity !== undefined } = facts;
+  const {
+    authority,
+    identity,
+    hosts = [],
+    subject,
+    validDays,
+    isServer = identity !== undefined,
+  } = facts;
   // The numbers of the kinds of alternative names, in RFC 5280.
   const altNames = [
     ...(identity === undefined ? [] : [{ type: 6, value: identity }]),
     ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
   ];
-  const keyIdentifier = pki.certificateFromPem(authority.cert).generateSubjectKeyIdentifier().getBytes();
+  const keyIdentifier = pki
+    .certificateFromPem(authority.cert)
+    .generateSubjectKeyIdentifier()
+    .getBytes();
   return sign({
     subject,
     validDays,
@@ -62,7 +75,9 @@ export function issueCertificate(facts: {
       { name: "keyUsage", digitalSignature: true, critical: true },
       { name: "extKeyUsage", serverAuth: isServer, clientAuth: true },
       // RFC 5280 4.2.1.6: without a subject, the alternative names are critical.
-      ...(altNames.length === 0 ? [] : [{ name: "subjectAltName", altNames, critical: subject === undefined }]),
+      ...(altNames.length === 0
+        ? []
+        : [{ name: "subjectAltName", altNames, critical: subject === undefined }]),
       { name: "subjectKeyIdentifier" },
       { name: "authorityKeyIdentifier", keyIdentifier },
     ],
@@ -120,8 +135,11 @@ async function sign(wish: {
   // Clocks of other machines may be behind.
   certificate.validity.notBefore = new Date(Date.now() - 5 * minuteMs);
   certificate.validity.notAfter = new Date(Date.now() + wish.validDays * dayMs);
-  certificate.setSubject(wish.subject === undefined ? [] : [{ name: "commonName", value: wish.subject }]);
-  const issuer = wish.authority === undefined ? certificate : pki.certificateFromPem(wish.authority.cert);
+  certificate.setSubject(
+    wish.subject === undefined ? [] : [{ name: "commonName", value: wish.subject }],
+  );
+  const issuer =
+    wish.authority === undefined ? certificate : pki.certificateFromPem(wish.authority.cert);
   certificate.setIssuer(issuer.subject.attributes);
   certificate.setExtensions(wish.extensions);
   certificate.sign(pki.privateKeyFromPem(wish.authority?.key ?? privateKey), md.sha256.create());

@@ -5,7 +5,13 @@ import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { nameHint, namePattern } from "../config/option.ts";
-import { createAuthority, filesOf, issueCertificate, readAuthority, writePair } from "./authority.ts";
+import {
+  createAuthority,
+  filesOf,
+  issueCertificate,
+  readAuthority,
+  writePair,
+} from "./authority.ts";
 
 export type InitOptions = {
   readonly directory: string;
@@ -22,7 +28,12 @@ export type InitOptions = {
 };
 
 /** The files of one node or client. */
-export type NodeFiles = { readonly id: string; readonly cert: string; readonly key: string; readonly isNew: boolean };
+export type NodeFiles = {
+  readonly id: string;
+  readonly cert: string;
+  readonly key: string;
+  readonly isNew: boolean;
+};
 
 /** The files of a cluster. */
 export type InitResult = {
@@ -61,7 +72,11 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   const known = readAuthority(ca);
   const authority = known ?? (await createAuthority(options));
   if (known === undefined) await writePair(ca, authority);
-  const issue = async (id: string, file: string, facts: { subject: string; identity?: string; hosts?: string[] }) => {
+  const issue = async (
+    id: string,
+    file: string,
+    facts: { subject: string; identity?: string; hosts?: string[] },
+  ) => {
     const files = filesOf(directory, file);
     const isNew = options.renew || !existsSync(files.cert) || !existsSync(files.key);
     if (isNew) await writePair(files, await issueCertificate({ authority, validDays, ...facts }));
@@ -69,10 +84,16 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   };
   const issueNode = (id: string): Promise<NodeFiles> => {
     const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
-    return issue(id, id, { subject: `${id} of ${cluster}`, identity, hosts: [...new Set(hostsOf?.(id))] });
+    return issue(id, id, {
+      subject: `${id} of ${cluster}`,
+      identity,
+      hosts: [...new Set(hostsOf?.(id))],
+    });
   };
   const nodes = await Promise.all(ids.map(issueNode));
-  const clients = await Promise.all(names.map((name) => issue(name, `client-${name}`, { subject: name })));
+  const clients = await Promise.all(
+    names.map((name) => issue(name, `client-${name}`, { subject: name })),
+  );
   return { ca: ca.cert, caKey: ca.key, isNewAuthority: known === undefined, nodes, clients };
 }
 
@@ -84,5 +105,9 @@ function refuseSharedFiles(directory: string, names: readonly string[]): void {
   );
   if (shared === undefined) return;
   const message = `${shared} would be the file of two certificates or keys.`;
-  throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint: "Rename the node or client." });
+  throw new QuorateError({
+    code: "QUORATE_CONFIG_INVALID",
+    message,
+    hint: "Rename the node or client.",
+  });
 }

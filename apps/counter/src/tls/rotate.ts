@@ -6,7 +6,14 @@ import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { identitiesOf, oneLine } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../output-file.ts";
-import { createAuthority, filesOf, issueCertificate, type Pair, readAuthority, writePair } from "./authority.ts";
+import {
+  createAuthority,
+  filesOf,
+  issueCertificate,
+  type Pair,
+  readAuthority,
+  writePair,
+} from "./authority.ts";
 import { readCertificates } from "./show.ts";
 
 /** A change of the files, and how to recognise a node that has loaded it. */
@@ -30,7 +37,10 @@ type Rotation = {
  * Yields the steps. Take the next one only when every node has loaded the previous one. Throws `QUORATE_TLS_UNUSABLE` if the folder
  * has no authority with its key.
  */
-export async function* rotationSteps(directory: string, validDays: number): AsyncIterable<RotationStep> {
+export async function* rotationSteps(
+  directory: string,
+  validDays: number,
+): AsyncIterable<RotationStep> {
   const [ca, caNext] = [filesOf(directory, "ca"), filesOf(directory, "ca-next")];
   if (!existsSync(caNext.cert)) await writePair(caNext, await createSuccessor(ca, validDays));
   const [successor, old] = readCertificates(caNext.cert);
@@ -51,11 +61,15 @@ export async function* rotationSteps(directory: string, validDays: number): Asyn
     isLoadedBy: (all) =>
       all.some(({ issuer, authorities }) =>
         [issuer, ...authorities].some((name) => name === oldName || name === nextName),
-      ) && all.every(({ authorities }) => authorities.includes(nextName) || !authorities.includes(oldName)),
+      ) &&
+      all.every(
+        ({ authorities }) => authorities.includes(nextName) || !authorities.includes(oldName),
+      ),
   };
   yield {
     result: "presents a certificate of the new authority",
-    write: async () => void (await Promise.all(readdirSync(directory).map((name) => reissue(rotation, name)))),
+    write: async () =>
+      void (await Promise.all(readdirSync(directory).map((name) => reissue(rotation, name)))),
     isLoadedBy: (all) => all.every(({ issuer }) => issuer !== oldName),
   };
   yield {
@@ -80,7 +94,10 @@ async function createSuccessor(ca: Pair, validDays: number): Promise<Pair> {
 }
 
 /** If `keyName` is the key of a node or client of the old authority, replaces it and its certificate. */
-async function reissue({ directory, next, old, validDays }: Rotation, keyName: string): Promise<void> {
+async function reissue(
+  { directory, next, old, validDays }: Rotation,
+  keyName: string,
+): Promise<void> {
   const files = filesOf(directory, keyName.replace(/-key\.pem$/, ""));
   if (!keyName.endsWith("-key.pem") || !existsSync(files.cert)) return;
   const certificate = new X509Certificate(readFileSync(files.cert));

@@ -24,13 +24,18 @@ export function inspectCertificates(file: string) {
       signedBy: oneLine(certificate.issuer),
       validUntil: new Date(certificate.validTo).toISOString(),
       /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
-      usableUntil: new Date(firstToExpire(chainOf(certificate, others, [])).validUntilMs).toISOString(),
+      usableUntil: new Date(
+        firstToExpire(chainOf(certificate, others, [])).validUntilMs,
+      ).toISOString(),
       fingerprint: certificate.fingerprint256,
     };
   });
 }
 
 export function describeCertificate({ name, validUntil, usableUntil }: CertificateFacts): string {
-  const limit = usableUntil === validUntil ? "" : `, usable until ${usableUntil}: a certificate that signed it expires`;
+  const limit =
+    usableUntil === validUntil
+      ? ""
+      : `, usable until ${usableUntil}: a certificate that signed it expires`;
   return `${name}  until ${validUntil}${limit}\n`;
 }

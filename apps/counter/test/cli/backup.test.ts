@@ -8,7 +8,9 @@ import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { type Nodes, oneNode, run } from "./run.ts";
 
-const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map((time) => `demo-200001${time}0000Z.snapshot`);
+const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map(
+  (time) => `demo-200001${time}0000Z.snapshot`,
+);
 const foreign = ["demo-2-20000101T010000Z.snapshot", "demo-99990101T010000Z.snapshot", "a.txt"];
 
 function nodeWith(bytes: string): Nodes {
@@ -23,7 +25,14 @@ async function backUp(nodes: Nodes, ...flags: readonly string[]) {
   const directory = mkdtempSync(join(tmpdir(), "quorate-backups-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   for (const name of [...old, ...foreign]) writeFileSync(join(directory, name), "");
-  const argv = ["snapshot", "backup", directory, "--endpoints", "127.0.0.1:1,127.0.0.1:8101", ...flags];
+  const argv = [
+    "snapshot",
+    "backup",
+    directory,
+    "--endpoints",
+    "127.0.0.1:1,127.0.0.1:8101",
+    ...flags,
+  ];
   return { ...(await run(argv, nodes)), left: readdirSync(directory).toSorted() };
 }
 
@@ -32,13 +41,26 @@ test.each([
   ["3", "0", [4, 5]],
   ["1", "3", [2, 5]],
   ["3", "9", [0, 2, 4, 5]],
-])("--keep %s --keep-daily %s keeps the new backup, foreign files, and the old ones %j", async (keep, daily, kept) => {
-  const { stdout, left } = await backUp(nodeWith("state"), "--keep", keep, "--keep-daily", daily, "-o", "json");
-  const { file } = JSON.parse(stdout);
-  expect(new Set(left)).toEqual(new Set([...foreign, ...kept.map((at) => old[at]), file.split(/[/\\]/).at(-1)]));
-  expect(statSync(file).mode & 0o077).toBe(0);
-  expect(await run(["snapshot", "inspect", file], {})).toMatchObject({ exitCode: 0 });
-});
+])(
+  "--keep %s --keep-daily %s keeps the new backup, foreign files, and the old ones %j",
+  async (keep, daily, kept) => {
+    const { stdout, left } = await backUp(
+      nodeWith("state"),
+      "--keep",
+      keep,
+      "--keep-daily",
+      daily,
+      "-o",
+      "json",
+    );
+    const { file } = JSON.parse(stdout);
+    expect(new Set(left)).toEqual(
+      new Set([...foreign, ...kept.map((at) => old[at]), file.split(/[/\\]/).at(-1)]),
+    );
+    expect(statSync(file).mode & 0o077).toBe(0);
+    expect(await run(["snapshot", "inspect", file], {})).toMatchObject({ exitCode: 0 });
+  },
+);
 
 test.each([
   ["QUORATE_SNAPSHOT_CORRUPT", nodeWith("stale")],

@@ -11,15 +11,25 @@ import { serviceState } from "../../src/state/service-state.ts";
 
 const bin = fileURLToPath(new URL("../../src/bin.ts", import.meta.url));
 
-test.each(["counter watch", "status --watch"])("%s ends without a reader", { timeout: 20_000 }, async (words) => {
-  const place = { storage: memoryLogStorage(), transport: memoryNetwork().transport("a") };
-  const members = { a: { http: "http://a.test" } };
-  const node = await startNode({ cluster: "c", id: "a", members, state: serviceState, ...place });
-  await using service = await serve(node, { http: 0 });
-  await node.call.counters.add({ name: "hits", by: 1 });
-  const argv = ["--conditions=quorate-source", bin, ...words.split(" "), "--endpoints", service.url ?? ""];
-  const child = spawn(process.execPath, argv);
-  onTestFinished(() => void child.kill());
-  child.stdout.destroy();
-  expect(await once(child, "exit")).toEqual([0, null]);
-});
+test.each(["counter watch", "status --watch"])(
+  "%s ends without a reader",
+  { timeout: 20_000 },
+  async (words) => {
+    const place = { storage: memoryLogStorage(), transport: memoryNetwork().transport("a") };
+    const members = { a: { http: "http://a.test" } };
+    const node = await startNode({ cluster: "c", id: "a", members, state: serviceState, ...place });
+    await using service = await serve(node, { http: 0 });
+    await node.call.counters.add({ name: "hits", by: 1 });
+    const argv = [
+      "--conditions=quorate-source",
+      bin,
+      ...words.split(" "),
+      "--endpoints",
+      service.url ?? "",
+    ];
+    const child = spawn(process.execPath, argv);
+    onTestFinished(() => void child.kill());
+    child.stdout.destroy();
+    expect(await once(child, "exit")).toEqual([0, null]);
+  },
+);

@@ -8,48 +8,96 @@ import { oneNode, run } from "./run.ts";
 
 test("counter add prints the new value, counter get reads it", async () => {
   const { nodes } = oneNode();
-  expect(await run(["counter", "add", "hits", "5"], nodes)).toEqual({ exitCode: 0, stdout: "5\n", stderr: "" });
+  expect(await run(["counter", "add", "hits", "5"], nodes)).toEqual({
+    exitCode: 0,
+    stdout: "5\n",
+    stderr: "",
+  });
   expect(await run(["counter", "add", "hits"], nodes)).toMatchObject({ stdout: "6\n" });
-  expect(await run(["counter", "add", "hits", "-10"], nodes)).toMatchObject({ exitCode: 0, stdout: "-4\n" });
-  expect(await run(["counter", "get", "hits"], nodes)).toEqual({ exitCode: 0, stdout: "-4\n", stderr: "" });
+  expect(await run(["counter", "add", "hits", "-10"], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: "-4\n",
+  });
+  expect(await run(["counter", "get", "hits"], nodes)).toEqual({
+    exitCode: 0,
+    stdout: "-4\n",
+    stderr: "",
+  });
 });
 
 test("-o json prints the whole answer, wherever it stands", async () => {
   const { nodes } = oneNode();
   const added = await run(["counter", "add", "hits", "-o", "json"], nodes);
-  expect(JSON.parse(added.stdout)).toMatchObject({ name: "hits", value: 1, index: 2, term: 2, replayed: false });
+  expect(JSON.parse(added.stdout)).toMatchObject({
+    name: "hits",
+    value: 1,
+    index: 2,
+    term: 2,
+    replayed: false,
+  });
   const got = await run(["-o", "json", "counter", "get", "hits"], nodes);
-  expect(JSON.parse(got.stdout)).toMatchObject({ name: "hits", value: 1, consistency: "linearizable" });
+  expect(JSON.parse(got.stdout)).toMatchObject({
+    name: "hits",
+    value: 1,
+    consistency: "linearizable",
+  });
 });
 
 test("registers are set, read, compared and deleted", async () => {
   const { nodes } = oneNode();
-  expect(await run(["register", "set", "r", '{"a":1}'], nodes)).toMatchObject({ exitCode: 0, stdout: '{"a":1}\n' });
-  expect(await run(["register", "get", "r"], nodes)).toMatchObject({ exitCode: 0, stdout: '{"a":1}\n' });
-  expect(await run(["register", "cas", "r", '{"a":1}', "2"], nodes)).toMatchObject({ exitCode: 0, stdout: "2\n" });
-  expect(await run(["register", "delete", "r"], nodes)).toEqual({ exitCode: 0, stdout: "", stderr: "" });
+  expect(await run(["register", "set", "r", '{"a":1}'], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: '{"a":1}\n',
+  });
+  expect(await run(["register", "get", "r"], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: '{"a":1}\n',
+  });
+  expect(await run(["register", "cas", "r", '{"a":1}', "2"], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: "2\n",
+  });
+  expect(await run(["register", "delete", "r"], nodes)).toEqual({
+    exitCode: 0,
+    stdout: "",
+    stderr: "",
+  });
   expect(await run(["register", "get", "r"], nodes)).toMatchObject({ exitCode: 1, stdout: "" });
 });
 
 test("a value that is no JSON is a string, and --string makes a string of everything", async () => {
   const { nodes } = oneNode();
-  expect(await run(["register", "set", "r", "plain text"], nodes)).toMatchObject({ stdout: '"plain text"\n' });
+  expect(await run(["register", "set", "r", "plain text"], nodes)).toMatchObject({
+    stdout: '"plain text"\n',
+  });
   expect(await run(["register", "set", "r", "42"], nodes)).toMatchObject({ stdout: "42\n" });
-  expect(await run(["register", "set", "r", "42", "--string"], nodes)).toMatchObject({ stdout: '"42"\n' });
+  expect(await run(["register", "set", "r", "42", "--string"], nodes)).toMatchObject({
+    stdout: '"42"\n',
+  });
 });
 
 test("an integer that would be rounded is refused, and may be set as a string", async () => {
   const { nodes } = oneNode();
   const refused = await run(["register", "set", "r", '{"owner":1048693844750901359}'], nodes);
-  expect(refused).toMatchObject({ exitCode: 2, stdout: "", stderr: expect.stringContaining("1048693844750901359") });
+  expect(refused).toMatchObject({
+    exitCode: 2,
+    stdout: "",
+    stderr: expect.stringContaining("1048693844750901359"),
+  });
   const text = "1048693844750901359";
-  expect(await run(["register", "set", "r", text, "--string"], nodes)).toMatchObject({ stdout: `"${text}"\n` });
+  expect(await run(["register", "set", "r", text, "--string"], nodes)).toMatchObject({
+    stdout: `"${text}"\n`,
+  });
 });
 
 test("cas --if-absent creates and does not overwrite", async () => {
   const { nodes } = oneNode();
-  expect(await run(["register", "cas", "--if-absent", "r", "1"], nodes)).toMatchObject({ exitCode: 0 });
-  expect(await run(["register", "cas", "--if-absent", "r", "2"], nodes)).toMatchObject({ exitCode: 5 });
+  expect(await run(["register", "cas", "--if-absent", "r", "1"], nodes)).toMatchObject({
+    exitCode: 0,
+  });
+  expect(await run(["register", "cas", "--if-absent", "r", "2"], nodes)).toMatchObject({
+    exitCode: 5,
+  });
 });
 
 test("a condition that does not hold ends with 5", async () => {
@@ -58,10 +106,18 @@ test("a condition that does not hold ends with 5", async () => {
   const cas = await run(["register", "cas", "r", "7", "8"], nodes);
   expect(cas).toMatchObject({ exitCode: 5, stdout: "" });
   expect(cas.stderr).toContain("QUORATE_PRECONDITION");
-  expect(await run(["register", "set", "r", "2", "--if-absent"], nodes)).toMatchObject({ exitCode: 5 });
-  expect(await run(["register", "set", "r", "2", "--if-match", "9"], nodes)).toMatchObject({ exitCode: 5 });
-  expect(await run(["register", "delete", "r", "--if-match", "9"], nodes)).toMatchObject({ exitCode: 5 });
-  expect(await run(["register", "delete", "r", "--if-match", "2"], nodes)).toMatchObject({ exitCode: 0 });
+  expect(await run(["register", "set", "r", "2", "--if-absent"], nodes)).toMatchObject({
+    exitCode: 5,
+  });
+  expect(await run(["register", "set", "r", "2", "--if-match", "9"], nodes)).toMatchObject({
+    exitCode: 5,
+  });
+  expect(await run(["register", "delete", "r", "--if-match", "9"], nodes)).toMatchObject({
+    exitCode: 5,
+  });
+  expect(await run(["register", "delete", "r", "--if-match", "2"], nodes)).toMatchObject({
+    exitCode: 0,
+  });
 });
 
 test("the same idempotency key counts once", async () => {
@@ -85,31 +141,51 @@ test("reads may ask for an index, at any level, and for the node that is asked t
   const { stdout } = await run(["counter", "add", "hits", "5", "-o", "json"], nodes);
   const { index } = JSON.parse(stdout);
   const own = ["--consistency", "stale", "--min-index", String(index)];
-  expect(await run(["counter", "get", "hits", ...own], nodes)).toMatchObject({ exitCode: 0, stdout: "5\n" });
+  expect(await run(["counter", "get", "hits", ...own], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: "5\n",
+  });
   expect(service.lastQuery).toMatchObject({ consistency: "stale", minIndex: index });
   await run(["register", "set", "r", "1"], nodes);
-  expect(await run(["register", "get", "r", "--forward"], nodes)).toMatchObject({ exitCode: 0, stdout: "1\n" });
+  expect(await run(["register", "get", "r", "--forward"], nodes)).toMatchObject({
+    exitCode: 0,
+    stdout: "1\n",
+  });
   expect(service.lastQuery).toMatchObject({ consistency: "linearizable", forward: true });
 });
 
 test("an index that no node reaches ends with 1, both indexes and a hint", async () => {
   const { nodes } = oneNode();
   await run(["counter", "add", "hits"], nodes);
-  const ended = await run(["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"], nodes);
+  const ended = await run(
+    ["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"],
+    nodes,
+  );
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
   expect(ended.stderr).toContain("error: QUORATE_INDEX_NOT_REACHED");
 });
 
 test("forwarding a stale read and an index that is none are usage errors", async () => {
   const { nodes } = oneNode();
-  const forwarded = await run(["counter", "get", "hits", "--forward", "--consistency", "stale"], nodes);
+  const forwarded = await run(
+    ["counter", "get", "hits", "--forward", "--consistency", "stale"],
+    nodes,
+  );
   expect(forwarded).toMatchObject({ exitCode: 2, stdout: "" });
   expect(forwarded.stderr).toContain("--forward is not for stale reads");
-  expect(await run(["register", "get", "r", "--min-index", "x"], nodes)).toMatchObject({ exitCode: 2 });
+  expect(await run(["register", "get", "r", "--min-index", "x"], nodes)).toMatchObject({
+    exitCode: 2,
+  });
 });
 
 test("snapshot take asks every node, and ends with what the first one that no indexs", async () => {
-  const snapshot = { index: 8, term: 2, configuration: { voters: ["n1"], learners: [] }, sizeBytes: 6, checksum: 9 };
+  const snapshot = {
+    index: 8,
+    term: 2,
+    configuration: { voters: ["n1"], learners: [] },
+    sizeBytes: 6,
+    checksum: 9,
+  };
   const [first, second] = [new FakeService({ id: "n1" }), new FakeService({ id: "n2" })];
   first.snapshot = { snapshot, chunks: async function* () {} };
   const nodes = { "127.0.0.1:8101": first, "127.0.0.1:8102": second };
@@ -124,7 +200,9 @@ test("snapshot take asks every node, and ends with what the first one that no in
     { schemaVersion: 1, node: "n1", index: 8 },
     { schemaVersion: 1, node: "n2", index: 8 },
   ]);
-  expect(await run(["snapshot", "take", "--endpoints", "127.0.0.1:1"], nodes)).toMatchObject({ exitCode: 6 });
+  expect(await run(["snapshot", "take", "--endpoints", "127.0.0.1:1"], nodes)).toMatchObject({
+    exitCode: 6,
+  });
 });
 
 test("without a leader it ends with 3", async () => {
@@ -139,13 +217,24 @@ test("without a leader it ends with 3", async () => {
 test("an unknown outcome ends with 4 and names the key to retry with", async () => {
   const { service, nodes } = oneNode();
   service.failure = timedOut;
-  const ended = await run(["counter", "add", "hits", "--timeout-ms", "50", "--idempotency-key", "k7"], nodes);
+  const ended = await run(
+    ["counter", "add", "hits", "--timeout-ms", "50", "--idempotency-key", "k7"],
+    nodes,
+  );
   expect(ended.exitCode).toBe(4);
   expect(ended.stderr).toContain("k7");
 });
 
 test("nodes that cannot be reached end with 6", async () => {
-  const argv = ["counter", "get", "hits", "--endpoints", "http://127.0.0.1:9", "--timeout-ms", "50"];
+  const argv = [
+    "counter",
+    "get",
+    "hits",
+    "--endpoints",
+    "http://127.0.0.1:9",
+    "--timeout-ms",
+    "50",
+  ];
   const ended = await run(argv, {});
   expect(ended).toMatchObject({ exitCode: 6, stdout: "" });
   expect(ended.stderr).toContain("QUORATE_UNREACHABLE");
@@ -155,17 +244,27 @@ test.each([
   { endpoint: "http://127.0.0.1:9", code: "UND_ERR_SOCKET", suggestsHttps: true },
   { endpoint: "https://127.0.0.1:9", code: "UND_ERR_SOCKET", suggestsHttps: false },
   { endpoint: "http://127.0.0.1:9", code: "ECONNREFUSED", suggestsHttps: false },
-])("https:// is suggested only if a plain connection is closed without a response: %j", async (given) => {
-  const fetch = () => Promise.reject(new TypeError("fetch failed", { cause: { code: given.code } }));
-  const { stderr } = await run(["members", "list", "--endpoints", given.endpoint, "--timeout-ms", "50"], {}, { fetch });
-  expect(stderr).toContain("QUORATE_UNREACHABLE");
-  expect(stderr.includes("With TLS, they begin with https://.")).toBe(given.suggestsHttps);
-});
+])(
+  "https:// is suggested only if a plain connection is closed without a response: %j",
+  async (given) => {
+    const fetch = () =>
+      Promise.reject(new TypeError("fetch failed", { cause: { code: given.code } }));
+    const { stderr } = await run(
+      ["members", "list", "--endpoints", given.endpoint, "--timeout-ms", "50"],
+      {},
+      { fetch },
+    );
+    expect(stderr).toContain("QUORATE_UNREACHABLE");
+    expect(stderr.includes("With TLS, they begin with https://.")).toBe(given.suggestsHttps);
+  },
+);
 
 test("-o json prints failures as data too", async () => {
   const { nodes } = oneNode();
   const missing = await run(["counter", "get", "none", "-o", "json"], nodes);
-  expect(JSON.parse(missing.stdout)).toMatchObject({ error: { code: "QUORATE_NOT_FOUND", outcome: "none" } });
+  expect(JSON.parse(missing.stdout)).toMatchObject({
+    error: { code: "QUORATE_NOT_FOUND", outcome: "none" },
+  });
   expect(missing.exitCode).toBe(1);
 });
 
@@ -176,7 +275,9 @@ test("stale reads pass their bound on, and the bound is for stale reads only", a
   const get = ["counter", "get", "hits", "--consistency", "stale", "--max-age-ms"];
   expect(await run([...get, "30"], nodes)).toMatchObject({ exitCode: 0, stdout: "1\n" });
   expect(service.lastQuery).toMatchObject({ consistency: "stale", maxAgeMs: 30 });
-  expect(await run(["counter", "get", "hits", "--max-age-ms", "5"], nodes)).toMatchObject({ exitCode: 2 });
+  expect(await run(["counter", "get", "hits", "--max-age-ms", "5"], nodes)).toMatchObject({
+    exitCode: 2,
+  });
 });
 
 test.each([
@@ -187,10 +288,16 @@ test.each([
   { argv: ["counter", "add", "x", "1.5"], says: "must be an integer" },
   { argv: ["counter", "add", "x", "ten"], says: "must be an integer" },
   { argv: ["counter", "get", "x", "-o", "yaml"], says: "Allowed choices are text, json" },
-  { argv: ["counter", "get", "x", "--consistency", "eventual"], says: "Allowed choices are linearizable" },
+  {
+    argv: ["counter", "get", "x", "--consistency", "eventual"],
+    says: "Allowed choices are linearizable",
+  },
   { argv: ["counter", "get", "x", "--timeout-ms", "0"], says: "whole number of milliseconds" },
   { argv: ["register", "cas", "r", "1"], says: "missing VALUE" },
-  { argv: ["register", "set", "r", "1", "--if-match", "1", "--if-absent"], says: "cannot be combined" },
+  {
+    argv: ["register", "set", "r", "1", "--if-match", "1", "--if-absent"],
+    says: "cannot be combined",
+  },
   { argv: ["start", "--confg", "x"], says: "Did you mean --config?" },
 ])("$argv is a usage error: $says", async ({ argv, says }) => {
   const { nodes } = oneNode();
@@ -243,11 +350,15 @@ test.each([
   { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
   { code: "QUORATE_MEMBERS_MISMATCH", exitCode: 1 },
   { code: "QUORATE_NEVER_HEARD_OF", exitCode: 1 },
-])("a start that fails with $code ends with $exitCode, its text and its hint", async ({ code, exitCode }) => {
-  const startNode = () => Promise.reject(new QuorateError({ code, message: "It did not work.", hint: "Do this." }));
-  expect(await run(["start"], {}, { startNode })).toEqual({
-    exitCode,
-    stdout: "",
-    stderr: `error: ${code}: It did not work.\n  Do this.\n`,
-  });
-});
+])(
+  "a start that fails with $code ends with $exitCode, its text and its hint",
+  async ({ code, exitCode }) => {
+    const startNode = () =>
+      Promise.reject(new QuorateError({ code, message: "It did not work.", hint: "Do this." }));
+    expect(await run(["start"], {}, { startNode })).toEqual({
+      exitCode,
+      stdout: "",
+      stderr: `error: ${code}: It did not work.\n  Do this.\n`,
+    });
+  },
+);

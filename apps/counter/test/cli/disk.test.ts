@@ -25,7 +25,11 @@ beforeEach(async () => {
   });
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
-  const writer = await snapshots.create({ index: 5, term: 1, configuration: { voters: ["n1", "n2"], learners: [] } });
+  const writer = await snapshots.create({
+    index: 5,
+    term: 1,
+    configuration: { voters: ["n1", "n2"], learners: [] },
+  });
   await writer.write(Buffer.from("the state"));
   await writer.commit();
   await storage.compact({ index: 5, term: 1 });
@@ -42,7 +46,10 @@ function adaptersOn(data: string): ReturnType<typeof storesIn> {
 
 async function append(storage: LogStorage, index: number): Promise<void> {
   const data = new TextEncoder().encode(`entry ${index}`);
-  await storage.write({ hardState: { term: 1, votedFor: "n1" }, entries: [{ index, term: 1, kind: "command", data }] });
+  await storage.write({
+    hardState: { term: 1, votedFor: "n1" },
+    entries: [{ index, term: 1, kind: "command", data }],
+  });
 }
 
 /** Rot in the middle of the log. */
@@ -59,20 +66,39 @@ describe("log show", () => {
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("node n1 of cluster demo, incarnation 0a1b");
-    expect(stdout).toContain("6 to 20, the last of term 1; entry 5 of term 1 and all before were compacted");
-    expect(stdout.split("\n").filter((line) => line.includes("segment-0000000001.log+"))).toHaveLength(10);
-    expect(stdout).toMatch(/20 {2}term 1 +command +8 bytes {2}segment-0000000001\.log\+\d+ {2}entry 20\n$/);
+    expect(stdout).toContain(
+      "6 to 20, the last of term 1; entry 5 of term 1 and all before were compacted",
+    );
+    expect(
+      stdout.split("\n").filter((line) => line.includes("segment-0000000001.log+")),
+    ).toHaveLength(10);
+    expect(stdout).toMatch(
+      /20 {2}term 1 +command +8 bytes {2}segment-0000000001\.log\+\d+ {2}entry 20\n$/,
+    );
   });
 
   test("prints the entries of a range as JSON lines behind the report", async () => {
-    const { stdout } = await run(["log", "show", directory, "--from", "7", "--to", "8", "-o", "json"], {});
+    const { stdout } = await run(
+      ["log", "show", directory, "--from", "7", "--to", "8", "-o", "json"],
+      {},
+    );
     const [report, ...entries] = stdout
       .trimEnd()
       .split("\n")
       .map((line): unknown => JSON.parse(line));
-    expect(report).toMatchObject({ schemaVersion: 1, last: { index: 20, term: 1 }, base: { index: 5 } });
+    expect(report).toMatchObject({
+      schemaVersion: 1,
+      last: { index: 20, term: 1 },
+      base: { index: 5 },
+    });
     expect(entries).toMatchObject([
-      { index: 7, term: 1, kind: "command", bytes: 7, data: Buffer.from("entry 7").toString("base64") },
+      {
+        index: 7,
+        term: 1,
+        kind: "command",
+        bytes: 7,
+        data: Buffer.from("entry 7").toString("base64"),
+      },
       { index: 8, offset: expect.any(Number) },
     ]);
   });
@@ -104,14 +130,19 @@ describe("log verify", () => {
     expect(stdout).toContain(`QUORATE_LOG_CORRUPT in ${file}, offset `);
     expect(stdout).toMatch(/expected +batch \d+\n {2}found .*\n {2}means .*\n {2}remedy /);
     const json = await run(["log", "verify", directory, "-o", "json"], {});
-    expect(JSON.parse(json.stdout)).toMatchObject({ intact: false, problems: [{ file, offset: expect.any(Number) }] });
+    expect(JSON.parse(json.stdout)).toMatchObject({
+      intact: false,
+      problems: [{ file, offset: expect.any(Number) }],
+    });
   });
 
   test("finds that a snapshot is missing which the log needs", async () => {
     rmSync(join(directory, "snapshot-0000000000000005.bin"));
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
-    expect(stdout).toContain("The log begins after entry 5, so a snapshot up to there is needed, but there is none.");
+    expect(stdout).toContain(
+      "The log begins after entry 5, so a snapshot up to there is needed, but there is none.",
+    );
   });
 
   test("refuses a directory that a node has open", async () => {
@@ -147,7 +178,12 @@ describe("snapshot inspect", () => {
     const chunks = async function* (): AsyncIterable<Uint8Array> {
       yield Buffer.from("state!");
     };
-    const facts = { index: 8, term: 2, configuration: { voters: ["n1"], learners: ["n4"] }, sizeBytes: 6 };
+    const facts = {
+      index: 8,
+      term: 2,
+      configuration: { voters: ["n1"], learners: ["n4"] },
+      sizeBytes: 6,
+    };
     service.snapshot = { snapshot: { ...facts, checksum: crc32("state!") }, chunks };
     const file = join(directory, "backup.quorate");
     await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
@@ -161,7 +197,9 @@ describe("snapshot inspect", () => {
     writeFileSync(file, readFileSync(file, "utf8").replace("state!", "State!"));
     const changed = await run(["snapshot", "inspect", file], {});
     expect(changed).toMatchObject({ exitCode: 1, stdout: "" });
-    expect(changed.stderr).toMatch(/QUORATE_SNAPSHOT_CORRUPT: .*expected checksum [0-9a-f]{8}, found [0-9a-f]{8}/);
+    expect(changed.stderr).toMatch(
+      /QUORATE_SNAPSHOT_CORRUPT: .*expected checksum [0-9a-f]{8}, found [0-9a-f]{8}/,
+    );
   });
 
   test("says that it does not look into SQLite, instead of finding nothing there", async () => {

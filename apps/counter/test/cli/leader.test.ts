@@ -33,7 +33,11 @@ test("show -o json has a version, and says which endpoint it has this from", asy
 test("show finds the leader through any member", async () => {
   const nodes = { ...oneNode().nodes, "127.0.0.1:8102": follower("n2", 2, "n1") };
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8102"], nodes);
-  expect(shown).toEqual({ exitCode: 0, stdout: "n1 leads in term 2 at http://127.0.0.1:8101\n", stderr: "" });
+  expect(shown).toEqual({
+    exitCode: 0,
+    stdout: "n1 leads in term 2 at http://127.0.0.1:8101\n",
+    stderr: "",
+  });
 });
 
 test("a leader that nobody but a follower speaks of is shown with that reservation", async () => {
@@ -47,7 +51,9 @@ test("a leader that nobody but a follower speaks of is shown with that reservati
 
 test("a leader of an earlier term, which has not noticed yet, is not believed", async () => {
   const nodes = { ...oneNode().nodes, "127.0.0.1:8102": follower("n2", 3, "n3") };
-  expect((await run(["leader", "show"], nodes)).stdout).toBe("n3 leads in term 3 at http://127.0.0.1:8103\n");
+  expect((await run(["leader", "show"], nodes)).stdout).toBe(
+    "n3 leads in term 3 at http://127.0.0.1:8103\n",
+  );
 });
 
 test("show without a leader ends with 3 and tells what each node is", async () => {
@@ -61,13 +67,19 @@ test("show without a leader ends with 3 and tells what each node is", async () =
 test("show without any answer ends with 6", async () => {
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8101"], {});
   expect(shown).toMatchObject({ exitCode: 6, stdout: "" });
-  expect(shown.stderr).toContain("error: QUORATE_UNREACHABLE: No node responds. http://127.0.0.1:8101: ");
+  expect(shown.stderr).toContain(
+    "error: QUORATE_UNREACHABLE: No node responds. http://127.0.0.1:8101: ",
+  );
 });
 
 test("transfer moves leadership to the named node and prints the new leader", async () => {
   const { service, nodes } = oneNode();
   const stdout = "n3 leads in term 3 at http://127.0.0.1:8103\n";
-  expect(await run(["leader", "transfer", "n3"], nodes)).toEqual({ exitCode: 0, stdout, stderr: "" });
+  expect(await run(["leader", "transfer", "n3"], nodes)).toEqual({
+    exitCode: 0,
+    stdout,
+    stderr: "",
+  });
   expect(service.transfers).toEqual(["n3"]);
 });
 
@@ -85,18 +97,32 @@ test("transfer without a name leaves the choice to the leader; -o json has a ver
 test("transfer finds the leader through a follower", async () => {
   const leader = new FakeService({ id: "n3" });
   const nodes = { "127.0.0.1:8101": follower("n1", 2, "n3"), "127.0.0.1:8103": leader };
-  expect(await run(["leader", "transfer", "n2", "--endpoints", "127.0.0.1:8101"], nodes)).toMatchObject({
+  expect(
+    await run(["leader", "transfer", "n2", "--endpoints", "127.0.0.1:8101"], nodes),
+  ).toMatchObject({
     exitCode: 0,
   });
   expect(leader.transfers).toEqual(["n2"]);
 });
 
 test.each([
-  { failure: transferRefused("notAVoter"), exitCode: 1, says: "The voters are n1, n2, n3: choose one" },
-  { failure: transferRefused("inProgress"), exitCode: 1, says: "Wait until the other transfer has ended" },
+  {
+    failure: transferRefused("notAVoter"),
+    exitCode: 1,
+    says: "The voters are n1, n2, n3: choose one",
+  },
+  {
+    failure: transferRefused("inProgress"),
+    exitCode: 1,
+    says: "Wait until the other transfer has ended",
+  },
   { failure: transferAborted, exitCode: 1, says: "check that it is up and connected" },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
-  { failure: timedOut, exitCode: 4, says: "Check the current leader before you repeat the request." },
+  {
+    failure: timedOut,
+    exitCode: 4,
+    says: "Check the current leader before you repeat the request.",
+  },
 ])(
   "a transfer that fails with $failure.code ends with $exitCode and says: $says",
   async ({ failure, exitCode, says }) => {
@@ -136,7 +162,9 @@ test("between real nodes, leadership is where show says after transfer has moved
   };
   const moved = await run(["leader", "transfer", target], {}, real);
   expect(moved).toMatchObject({ exitCode: 0, stderr: "" });
-  expect(moved.stdout).toMatch(new RegExp(`^${target} leads in term \\d+ at http://${target}\\.test\n$`));
+  expect(moved.stdout).toMatch(
+    new RegExp(`^${target} leads in term \\d+ at http://${target}\\.test\n$`),
+  );
   expect(await run(["leader", "show"], {}, real)).toEqual(moved);
   const refused = await run(["leader", "transfer", "n9"], {}, real);
   expect(refused).toMatchObject({ exitCode: 1, stdout: "" });

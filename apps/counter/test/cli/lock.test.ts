@@ -19,7 +19,11 @@ const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH: process.env["PATH"], DI
 const quorate = (words: string, ...more: string[]) =>
   run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
 const written = (name: string) =>
-  eventually(name, () => (existsSync(join(DIR, name)) && readFileSync(join(DIR, name), "utf8").trim()) || undefined);
+  eventually(
+    name,
+    () =>
+      (existsSync(join(DIR, name)) && readFileSync(join(DIR, name), "utf8").trim()) || undefined,
+  );
 
 test.each([
   [["true", "--help", "-o", "json"], 0],
@@ -28,14 +32,23 @@ test.each([
   [["/no/such/program"], 127],
   [[""], 127],
   [["/dev/null/program"], 126],
-])("the program %j gives the exit code %i, and the lock is free afterwards", async (argv, exitCode) => {
-  expect(await quorate("lock codes --ttl-ms 60000 --", ...argv)).toMatchObject({ exitCode, stdout: "" });
-  expect((await quorate("locks show codes")).stdout).toBe("free\n");
-});
+])(
+  "the program %j gives the exit code %i, and the lock is free afterwards",
+  async (argv, exitCode) => {
+    expect(await quorate("lock codes --ttl-ms 60000 --", ...argv)).toMatchObject({
+      exitCode,
+      stdout: "",
+    });
+    expect((await quorate("locks show codes")).stdout).toBe("free\n");
+  },
+);
 
 test("a forced release stops the program and its children, and then the waiting program runs", async () => {
   const child = `trap 'echo yes > $DIR/stopped; exit' TERM; echo $QUORATE_LOCK_TOKEN > $DIR/token; sleep 100 & wait`;
-  const holding = quorate("lock x --ttl-ms 60000 --owner one -- sh -c", `trap wait TERM; (${child}) & wait`);
+  const holding = quorate(
+    "lock x --ttl-ms 60000 --owner one -- sh -c",
+    `trap wait TERM; (${child}) & wait`,
+  );
   const token = await written("token");
   expect(await quorate("lock x --no-wait -- true")).toMatchObject({ exitCode: 5 });
   const waiting = quorate(
@@ -48,12 +61,22 @@ test("a forced release stops the program and its children, and then the waiting 
   );
   expect(shown).toMatch(new RegExp(`^owner +one\ntoken +${token}\nremaining +\\d+ ms\n`));
   expect((await quorate("locks release x")).stdout).toBe("revoked\n");
-  expect(await holding).toMatchObject({ exitCode: 5, stderr: expect.stringContaining("QUORATE_LOCK_LOST") });
+  expect(await holding).toMatchObject({
+    exitCode: 5,
+    stderr: expect.stringContaining("QUORATE_LOCK_LOST"),
+  });
   expect(await waiting).toMatchObject({ exitCode: 0 });
 });
 
 test("the name of an owner cannot forge lines", async () => {
-  const holding = quorate("lock v --owner", "a\ntoken 1", "--", "sh", "-c", "echo yes > $DIR/held; sleep 200");
+  const holding = quorate(
+    "lock v --owner",
+    "a\ntoken 1",
+    "--",
+    "sh",
+    "-c",
+    "echo yes > $DIR/held; sleep 200",
+  );
   await written("held");
   const { stdout } = await quorate("locks show v");
   await quorate("locks release v");
@@ -78,12 +101,18 @@ test("the children of a program that dies do not outlive its lock", async () => 
 });
 
 test("without a reachable node, the program does not run", async () => {
-  expect(await quorate("lock x --endpoints n9.test --timeout-ms 1200 -- true")).toMatchObject({ exitCode: 6 });
+  expect(await quorate("lock x --endpoints n9.test --timeout-ms 1200 -- true")).toMatchObject({
+    exitCode: 6,
+  });
 });
 
-test("the command ends soon after its program, also if no node answers the release", { timeout: 15_000 }, async () => {
+test("the command ends soon after its program, also if no node answers the release", {
+  timeout: 15_000,
+}, async () => {
   const fetch = (url: string, init: RequestInit) =>
-    existsSync(join(DIR, "dead")) ? Promise.reject(new TypeError("fetch failed")) : cluster.fetch(url, init);
+    existsSync(join(DIR, "dead"))
+      ? Promise.reject(new TypeError("fetch failed"))
+      : cluster.fetch(url, init);
   const argv = [..."lock w --timeout-ms 100000 -- sh -c".split(" "), "touch $DIR/dead; exit 42"];
   expect(await run(argv, {}, { env, fetch })).toMatchObject({ exitCode: 42 });
 });

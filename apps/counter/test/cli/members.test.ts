@@ -14,7 +14,11 @@ test("list prints every member with its role, addresses and distance", async () 
     lastIndex: 5,
     commitIndex: 5,
     durableIndex: 5,
-    configuration: { voters: ["n1", "n2"], learners: ["n3"], records: [{ id: "n3", promotes: true }] },
+    configuration: {
+      voters: ["n1", "n2"],
+      learners: ["n3"],
+      records: [{ id: "n3", promotes: true }],
+    },
     peers: service
       .leaderStatus()
       .peers.map((peer) => (peer.id === "n2" ? { ...peer, mismatchedIncarnation: "new" } : peer)),
@@ -35,7 +39,11 @@ test("list prints every member with its role, addresses and distance", async () 
 
 test("list -o json has a version and the answer as it is", async () => {
   const listed = await run(["members", "list", "-o", "json"], oneNode().nodes);
-  expect(JSON.parse(listed.stdout)).toMatchObject({ schemaVersion: 1, cluster: "demo", configurationIndex: 0 });
+  expect(JSON.parse(listed.stdout)).toMatchObject({
+    schemaVersion: 1,
+    cluster: "demo",
+    configurationIndex: 0,
+  });
 });
 
 test("list goes to the leader, and with --stale stays where it is", async () => {
@@ -54,10 +62,23 @@ test("a change is not sent to an http:// address by a node with an https:// addr
   follower.failure = notLeader;
   follower.status = { role: "follower", leaderId: "n3", peers: [] };
   const leader = new FakeService({ id: "n3" });
-  const argv = ["members", "remove", "n1", "--endpoints", "https://127.0.0.1:8102", "--timeout-ms", "1"];
-  const { exitCode, stderr } = await run(argv, { "127.0.0.1:8102": follower, "127.0.0.1:8103": leader });
+  const argv = [
+    "members",
+    "remove",
+    "n1",
+    "--endpoints",
+    "https://127.0.0.1:8102",
+    "--timeout-ms",
+    "1",
+  ];
+  const { exitCode, stderr } = await run(argv, {
+    "127.0.0.1:8102": follower,
+    "127.0.0.1:8103": leader,
+  });
   expect({ exitCode, changes: leader.changes }).toEqual({ exitCode: 2, changes: [] });
-  expect(stderr).toMatch(/QUORATE_TLS_REQUIRED: https:\/\/127\.0\.0\.1:8102 redirects to the leader at http:/);
+  expect(stderr).toMatch(
+    /QUORATE_TLS_REQUIRED: https:\/\/127\.0\.0\.1:8102 redirects to the leader at http:/,
+  );
 });
 
 test.each([
@@ -66,7 +87,11 @@ test.each([
     type: "addLearner",
     more: { promotes: true },
   },
-  { argv: ["add", "n4", "--peer", "h:1", "--http", "h:2", "--learner"], type: "addLearner", more: { promotes: false } },
+  {
+    argv: ["add", "n4", "--peer", "h:1", "--http", "h:2", "--learner"],
+    type: "addLearner",
+    more: { promotes: false },
+  },
   { argv: ["demote", "n2"], type: "demote", more: { id: "n2" } },
   { argv: ["remove", "n2", "--if-match", "17"], type: "remove", more: { id: "n2" } },
   { argv: ["move", "n2", "--http", "h:2"], type: "move", more: { id: "n2" } },
@@ -76,13 +101,28 @@ test.each([
   expect(await run(["members", ...argv], nodes)).toMatchObject({ exitCode: 0, stderr: "" });
   expect(service.changes).toHaveLength(1);
   expect(service.changes[0]?.changes).toEqual([expect.objectContaining({ type, ...more })]);
-  expect(service.changes[0]?.options).toEqual(argv.includes("--if-match") ? { expectedIndex: 17 } : {});
+  expect(service.changes[0]?.options).toEqual(
+    argv.includes("--if-match") ? { expectedIndex: 17 } : {},
+  );
 });
 
 test("change asks for several changes in one step, and for at least one", async () => {
   const { service, nodes } = oneNode();
-  const argv = ["members", "change", "--promote", "n4,n5", "--demote", "n2", "--remove", "n1,n3", "--force"];
-  expect(await run([...argv, "--if-match", "17"], nodes)).toMatchObject({ exitCode: 0, stderr: "" });
+  const argv = [
+    "members",
+    "change",
+    "--promote",
+    "n4,n5",
+    "--demote",
+    "n2",
+    "--remove",
+    "n1,n3",
+    "--force",
+  ];
+  expect(await run([...argv, "--if-match", "17"], nodes)).toMatchObject({
+    exitCode: 0,
+    stderr: "",
+  });
   const changes = [
     { type: "promote", id: "n4" },
     { type: "promote", id: "n5" },
@@ -95,21 +135,38 @@ test("change asks for several changes in one step, and for at least one", async 
 });
 
 test.each([
-  { failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"), exitCode: 1, says: "look again" },
+  {
+    failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    exitCode: 1,
+    says: "look again",
+  },
   { failure: refused("configurationChanged"), exitCode: 5, says: "List the members again" },
-  { failure: refused("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS", true), exitCode: 1, says: "CHANGE_IN_PROGRESS" },
+  {
+    failure: refused("changeInProgress", "QUORATE_CHANGE_IN_PROGRESS", true),
+    exitCode: 1,
+    says: "CHANGE_IN_PROGRESS",
+  },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
   { failure: timedOut, exitCode: 4, says: "List the members before you repeat the request" },
-])("a removal that fails with $failure.code ends with $exitCode", async ({ failure, exitCode, says }) => {
-  const { service, nodes } = oneNode();
-  service.failure = failure;
-  const ended = await run(["members", "remove", "n2", "--timeout-ms", "50"], nodes);
-  expect(ended).toMatchObject({ exitCode, stdout: "" });
-  expect(ended.stderr).toContain(says);
-});
+])(
+  "a removal that fails with $failure.code ends with $exitCode",
+  async ({ failure, exitCode, says }) => {
+    const { service, nodes } = oneNode();
+    service.failure = failure;
+    const ended = await run(["members", "remove", "n2", "--timeout-ms", "50"], nodes);
+    expect(ended).toMatchObject({ exitCode, stdout: "" });
+    expect(ended.stderr).toContain(says);
+  },
+);
 
 function refused(reason: string, code = "QUORATE_CHANGE_REFUSED", retryable = false): QuorateError {
-  return new QuorateError({ code, message: `refused: ${reason}`, hint: "look again", retryable, details: { reason } });
+  return new QuorateError({
+    code,
+    message: `refused: ${reason}`,
+    hint: "look again",
+    retryable,
+    details: { reason },
+  });
 }
 
 test("a change that was sent and not answered ends with 4, and is not sent again", async () => {
@@ -118,7 +175,11 @@ test("a change that was sent and not answered ends with 4, and is not sent again
     sent += 1;
     return Promise.reject(Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" }));
   };
-  const ended = await run(["members", "remove", "n2", "--endpoints", "127.0.0.1:8101"], {}, { fetch });
+  const ended = await run(
+    ["members", "remove", "n2", "--endpoints", "127.0.0.1:8101"],
+    {},
+    { fetch },
+  );
   expect(ended).toMatchObject({ exitCode: 4, stdout: "" });
   expect(sent).toBe(1);
 });
@@ -144,7 +205,11 @@ test("replace adds a real node, waits for its vote and removes the old one", asy
   await cluster.startNewNode("n4");
   const old = await cluster.leader();
   const real = overrides(cluster);
-  const replaced = await run(["members", "replace", old, "n4", "--http", "http://n4.test"], {}, real);
+  const replaced = await run(
+    ["members", "replace", old, "n4", "--http", "http://n4.test"],
+    {},
+    real,
+  );
   expect(replaced).toMatchObject({
     exitCode: 0,
     stderr: `n4 was added; waiting until it has caught up\nn4 is a voter; removing ${old}\n`,
@@ -176,7 +241,10 @@ test("replace that is refused at its last step says what it has done, and ends w
   service.status = { peers, configuration: { voters: ["n1", "n2", "n4"], learners: [] } };
   const argv = ["members", "replace", "n2", "n4", "--http", "h:2"];
   const fetch = (url: string, init: RequestInit): Promise<Response> => {
-    service.failure = init.method === "DELETE" ? refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM") : undefined;
+    service.failure =
+      init.method === "DELETE"
+        ? refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM")
+        : undefined;
     return Promise.resolve(service.handle(new Request(url, init)));
   };
   const ended = await run(argv, nodes, { fetch });
@@ -211,10 +279,14 @@ test("wait ends when a node with an empty disk counts again, and names what it l
 
 test("--wait fails if the member is not promoted in time, and an unknown member is a usage error", async () => {
   const { service, nodes } = oneNode();
-  service.status = { configuration: { voters: ["n1"], learners: ["n2"], records: [{ id: "n2", promotes: true }] } };
+  service.status = {
+    configuration: { voters: ["n1"], learners: ["n2"], records: [{ id: "n2", promotes: true }] },
+  };
   const argv = ["members", "prioritize", "n2", "1", "--timeout-ms", "150"];
   expect((await run(argv, nodes)).exitCode).toBe(0);
-  expect((await run([...argv, "--wait"], nodes)).stderr).toContain("QUORATE_MEMBER_BEHIND: After 150 ms, n2 ");
+  expect((await run([...argv, "--wait"], nodes)).stderr).toContain(
+    "QUORATE_MEMBER_BEHIND: After 150 ms, n2 ",
+  );
   expect((await run(["members", "wait", "n9"], nodes)).exitCode).toBe(2);
 });
 

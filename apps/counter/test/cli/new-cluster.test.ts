@@ -3,9 +3,10 @@
 import { expect, test } from "vitest";
 import { run } from "./run.ts";
 
-const restore = "snapshot restore missing.snapshot --data missing --cluster new --id n1 --http 10.0.0.1:8101".split(
-  " ",
-);
+const restore =
+  "snapshot restore missing.snapshot --data missing --cluster new --id n1 --http 10.0.0.1:8101".split(
+    " ",
+  );
 
 test.each([
   ["--peer", "7101"],

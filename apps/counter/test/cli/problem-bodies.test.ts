@@ -23,7 +23,12 @@ function answered(argv: readonly string[], body: string) {
 
 test.each([
   { what: "what a node says", body: JSON.stringify(problem), exitCode: 1, stderr: busy },
-  { what: "what a node says of an unknown outcome", body: JSON.stringify(unknown), exitCode: 4, stderr: busy },
+  {
+    what: "what a node says of an unknown outcome",
+    body: JSON.stringify(unknown),
+    exitCode: 4,
+    stderr: busy,
+  },
   {
     what: "that somebody else has answered",
     body: '{"message":"no route"}',
@@ -36,9 +41,16 @@ test.each([
     exitCode: 4,
     stderr: `${noNode} and without JSON.\n  Check that the endpoint is a Quorate node.\n`,
   },
-])("members remove tells $what, with the exit code for its outcome", async ({ body, exitCode, stderr }) => {
-  expect(await answered(["members", "remove", "n2"], body)).toEqual({ exitCode, stdout: "", stderr });
-});
+])(
+  "members remove tells $what, with the exit code for its outcome",
+  async ({ body, exitCode, stderr }) => {
+    expect(await answered(["members", "remove", "n2"], body)).toEqual({
+      exitCode,
+      stdout: "",
+      stderr,
+    });
+  },
+);
 
 test.each([
   { what: "what a node says", body: JSON.stringify(problem), stderr: busy },
@@ -52,7 +64,8 @@ test.each([
   expect(await answered(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
 });
 
-const brokenBody = () => new ReadableStream({ pull: (stream) => stream.error(new Error("terminated")) });
+const brokenBody = () =>
+  new ReadableStream({ pull: (stream) => stream.error(new Error("terminated")) });
 
 test.each([
   { what: "a proxy has no node behind it", first: () => new Response("<html>", { status: 502 }) },
@@ -62,14 +75,23 @@ test.each([
   const fetch = async (url: string, init: RequestInit) =>
     url.includes("//first") ? first() : service.handle(new Request(url, init));
   for (const verb of ["add", "get"]) {
-    const shown = await run(["counter", verb, "hits", "--endpoints", `first:1,${endpoint}`], {}, { fetch });
+    const shown = await run(
+      ["counter", verb, "hits", "--endpoints", `first:1,${endpoint}`],
+      {},
+      { fetch },
+    );
     expect(shown).toEqual({ exitCode: 0, stdout: "1\n", stderr: "" });
   }
 });
 
-test.each(["<html>", '{"message":"no route"}'])("a read that gets %s has no unknown outcome", async (body) => {
-  expect(await answered(["counter", "get", "hits", "--timeout-ms", "1"], body)).toMatchObject({ exitCode: 1 });
-});
+test.each(["<html>", '{"message":"no route"}'])(
+  "a read that gets %s has no unknown outcome",
+  async (body) => {
+    expect(await answered(["counter", "get", "hits", "--timeout-ms", "1"], body)).toMatchObject({
+      exitCode: 1,
+    });
+  },
+);
 
 test.each([
   ["counter add hits --idempotency-key 订单", "visible ASCII"],

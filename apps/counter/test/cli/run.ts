@@ -11,7 +11,11 @@ export type Run = { readonly exitCode: number; readonly stdout: string; readonly
 export type Nodes = Readonly<Record<string, FakeService>>;
 
 /** Runs one command against these nodes; QUORATE_ENDPOINTS names all of them. */
-export async function run(argv: readonly string[], nodes: Nodes, overrides: Partial<CliIo> = {}): Promise<Run> {
+export async function run(
+  argv: readonly string[],
+  nodes: Nodes,
+  overrides: Partial<CliIo> = {},
+): Promise<Run> {
   let stdout = "";
   let stderr = "";
   const exitCode = await runCli(
@@ -27,7 +31,8 @@ export async function run(argv: readonly string[], nodes: Nodes, overrides: Part
       isTerminal: false,
       fetch: async (url, init) => {
         const service = nodes[new URL(url).host];
-        if (service === undefined) throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+        if (service === undefined)
+          throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
         return service.handle(new Request(url, init));
       },
       startNode: () => Promise.resolve(0),

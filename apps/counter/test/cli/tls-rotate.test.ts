@@ -15,7 +15,12 @@ let directory = "";
 const read = (name: string): string => readFileSync(join(directory, name), "utf8");
 const certificate = (name: string) => new X509Certificate(read(name));
 const init = (folder: string) =>
-  run(`tls init --directory ${folder} --cluster demo --nodes n1 --hosts a.test,::1 --clients shop`.split(" "), {});
+  run(
+    `tls init --directory ${folder} --cluster demo --nodes n1 --hosts a.test,::1 --clients shop`.split(
+      " ",
+    ),
+    {},
+  );
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), "quorate-rotate-"));
@@ -28,13 +33,24 @@ beforeEach(async () => {
 function rotate(folders: readonly string[], ...flags: readonly string[]) {
   const fetch = async (url: string, request: RequestInit): Promise<Response> => {
     const folder = folders[Number(new URL(url).port) - 8101];
-    const texts = { ca: read(`${folder}/ca.pem`), cert: read(`${folder}/n1.pem`), key: read(`${folder}/n1-key.pem`) };
+    const texts = {
+      ca: read(`${folder}/ca.pem`),
+      cert: read(`${folder}/n1.pem`),
+      key: read(`${folder}/n1-key.pem`),
+    };
     const service = new FakeService();
-    service.monitor.certificates.set("peer", makeCredentials(texts, { sources: texts, uses: [] }).loaded);
+    service.monitor.certificates.set(
+      "peer",
+      makeCredentials(texts, { sources: texts, uses: [] }).loaded,
+    );
     return await service.handle(new Request(url, request));
   };
   const env = { QUORATE_ENDPOINTS: "127.0.0.1:8101" };
-  return run(["tls", "rotate", "--directory", join(directory, "tls"), ...flags], {}, { env, fetch });
+  return run(
+    ["tls", "rotate", "--directory", join(directory, "tls"), ...flags],
+    {},
+    { env, fetch },
+  );
 }
 
 const everywhere = (folder: string) => ids.map(() => folder);
@@ -46,8 +62,15 @@ test("nodes and clients get certificates of a new authority with the same names,
   expect(authority.subject).not.toBe(certificate("old/ca.pem").subject);
   expect(read("tls/ca.pem")).toBe(String(authority));
   for (const name of ["n1.pem", "client-shop.pem"]) {
-    const [{ subject, subjectAltName, keyUsage }, now] = [certificate(`old/${name}`), certificate(`tls/${name}`)];
-    expect([now.subject, now.subjectAltName, now.keyUsage]).toEqual([subject, subjectAltName, keyUsage]);
+    const [{ subject, subjectAltName, keyUsage }, now] = [
+      certificate(`old/${name}`),
+      certificate(`tls/${name}`),
+    ];
+    expect([now.subject, now.subjectAltName, now.keyUsage]).toEqual([
+      subject,
+      subjectAltName,
+      keyUsage,
+    ]);
     expect(now.verify(authority.publicKey)).toBe(true);
   }
   expect(readdirSync(join(directory, "tls"))).toEqual(readdirSync(join(directory, "old")));
@@ -63,10 +86,15 @@ test("a certificate without a subject is shown by its node, and is replaced by o
   expect((await run(["tls", "show", file], {})).stdout).toMatch(/^quorate:\/\/demo\/n1 {2}until /);
   expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
   const now = certificate("tls/n1.pem");
-  expect([now.subject, now.subjectAltName]).toEqual([undefined, certificate("old/n1.pem").subjectAltName]);
+  expect([now.subject, now.subjectAltName]).toEqual([
+    undefined,
+    certificate("old/n1.pem").subjectAltName,
+  ]);
   expect(now.verify(certificate("tls/ca.pem").publicKey)).toBe(true);
   // RFC 5280 4.2.1.6.
-  expect(forge.pki.certificateFromPem(String(now)).getExtension("subjectAltName")).toMatchObject({ critical: true });
+  expect(forge.pki.certificateFromPem(String(now)).getExtension("subjectAltName")).toMatchObject({
+    critical: true,
+  });
 });
 
 test("a certificate for HTTPS that names no node keeps its hosts and its uses", async () => {
@@ -80,20 +108,31 @@ test("a certificate for HTTPS that names no node keeps its hosts and its uses", 
   cpSync(join(directory, "tls/n1-key.pem"), join(directory, "tls/https-key.pem"));
   expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
   const now = certificate("tls/https.pem");
-  expect([now.subjectAltName, now.keyUsage]).toEqual(["DNS:a.test", certificate("old/n1.pem").keyUsage]);
+  expect([now.subjectAltName, now.keyUsage]).toEqual([
+    "DNS:a.test",
+    certificate("old/n1.pem").keyUsage,
+  ]);
 });
 
 test("each step waits for every member, and a repeated command continues with the same authority", async () => {
-  const stuckAt = async (folder: string) => (await rotate(["tls", "tls", folder], "--timeout-ms", "300")).stderr;
-  const keep = (folder: string) => cpSync(join(directory, "tls"), join(directory, folder), { recursive: true });
-  expect(await stuckAt("old")).toContain("trusts the new authority after 300 ms. n3 has not loaded the files.");
+  const stuckAt = async (folder: string) =>
+    (await rotate(["tls", "tls", folder], "--timeout-ms", "300")).stderr;
+  const keep = (folder: string) =>
+    cpSync(join(directory, "tls"), join(directory, folder), { recursive: true });
+  expect(await stuckAt("old")).toContain(
+    "trusts the new authority after 300 ms. n3 has not loaded the files.",
+  );
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
   keep("first");
-  expect(await stuckAt("first")).toContain("Not every member presents a certificate of the new authority");
+  expect(await stuckAt("first")).toContain(
+    "Not every member presents a certificate of the new authority",
+  );
   expect(read("tls/ca.pem")).toBe(read("first/ca.pem"));
   keep("second");
   expect(await stuckAt("second")).toContain("Not every member rejects the old authority");
-  expect((await rotate(everywhere("tls"), "--until", "1")).stdout).toContain("run this command again");
+  expect((await rotate(everywhere("tls"), "--until", "1")).stdout).toContain(
+    "run this command again",
+  );
   expect(read("tls/ca.pem")).not.toContain(String(certificate("old/ca.pem")));
   expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
   expect(read("tls/n1.pem")).toBe(read("second/n1.pem"));
@@ -102,6 +141,8 @@ test("each step waits for every member, and a repeated command continues with th
 test("no certificate is replaced if the endpoints belong to a cluster of another authority, or the copy fails", async () => {
   await init(join(directory, "other"));
   expect(await rotate(everywhere("other"), "--timeout-ms", "300")).toMatchObject({ exitCode: 1 });
-  expect((await rotate(everywhere("tls"), "--copy", "exit 7")).stderr).toContain("--copy ended with 7");
+  expect((await rotate(everywhere("tls"), "--copy", "exit 7")).stderr).toContain(
+    "--copy ended with 7",
+  );
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
 });

@@ -14,8 +14,10 @@ beforeEach(() => {
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
 });
 
-const init = (...args: readonly string[]) => run(["tls", "init", "--directory", directory, ...args], {});
-const forDemo = (...args: readonly string[]) => init("--cluster", "demo", "--nodes", "n1,n2", ...args);
+const init = (...args: readonly string[]) =>
+  run(["tls", "init", "--directory", directory, ...args], {});
+const forDemo = (...args: readonly string[]) =>
+  init("--cluster", "demo", "--nodes", "n1,n2", ...args);
 const certificate = (name: string) => new X509Certificate(readFileSync(join(directory, name)));
 
 describe("quorate tls init", () => {
@@ -41,14 +43,21 @@ describe("quorate tls init", () => {
     const [second, n1] = [certificate("ca.pem"), certificate("n1.pem")];
     expect(second.subject).not.toBe(first.subject);
     // Both begin with the identifier of the extension, from RFC 5280.
-    const [subjectKey, authorityKey] = [Buffer.from("0603551d0e", "hex"), Buffer.from("0603551d23", "hex")];
+    const [subjectKey, authorityKey] = [
+      Buffer.from("0603551d0e", "hex"),
+      Buffer.from("0603551d23", "hex"),
+    ];
     const keyId = second.raw.subarray(second.raw.indexOf(subjectKey)).subarray(9, 29);
-    expect(n1.raw.subarray(n1.raw.indexOf(authorityKey)).subarray(0, 40).includes(keyId)).toBe(true);
+    expect(n1.raw.subarray(n1.raw.indexOf(authorityKey)).subarray(0, 40).includes(keyId)).toBe(
+      true,
+    );
   });
 
   test("lets nobody else read the keys", async () => {
     await forDemo();
-    const modes = ["ca-key.pem", "n1-key.pem"].map((name) => statSync(join(directory, name)).mode & 0o777);
+    const modes = ["ca-key.pem", "n1-key.pem"].map(
+      (name) => statSync(join(directory, name)).mode & 0o777,
+    );
     expect(modes).toEqual([0o600, 0o600]);
   });
 
@@ -56,7 +65,9 @@ describe("quorate tls init", () => {
     await forDemo();
     const before = [certificate("ca.pem").fingerprint256, certificate("n1.pem").fingerprint256];
     const { stdout } = await init("--cluster", "demo", "--nodes", "n1,n4", "-o", "json");
-    expect([certificate("ca.pem").fingerprint256, certificate("n1.pem").fingerprint256]).toEqual(before);
+    expect([certificate("ca.pem").fingerprint256, certificate("n1.pem").fingerprint256]).toEqual(
+      before,
+    );
     expect(certificate("n4.pem").verify(certificate("ca.pem").publicKey)).toBe(true);
     expect(JSON.parse(stdout)).toMatchObject({
       schemaVersion: 1,
@@ -73,7 +84,9 @@ describe("quorate tls init", () => {
     const before = certificate("n1.pem").fingerprint256;
     await forDemo("--renew", "--days", "7");
     expect(certificate("n1.pem").fingerprint256).not.toBe(before);
-    expect(Date.parse(certificate("n1.pem").validTo)).toBeLessThan(Date.now() + 8 * 24 * 60 * 60 * 1000);
+    expect(Date.parse(certificate("n1.pem").validTo)).toBeLessThan(
+      Date.now() + 8 * 24 * 60 * 60 * 1000,
+    );
   });
 
   test("takes the names from a configuration", async () => {
@@ -90,7 +103,11 @@ describe("quorate tls init", () => {
       ["--cluster", "demo", "--nodes", "../n1"],
       /"\.\.\/n1" is not a valid name/,
     ],
-    ["with a time that is none", ["--cluster", "demo", "--nodes", "n1", "--days", "0"], /--days must be/],
+    [
+      "with a time that is none",
+      ["--cluster", "demo", "--nodes", "n1", "--days", "0"],
+      /--days must be/,
+    ],
   ])("%s is a usage error", async (_what, args, message) => {
     const { exitCode, stderr } = await init(...args);
     expect(exitCode).toBe(2);
@@ -130,7 +147,10 @@ describe("quorate tls show", () => {
   test("tells when a certificate is of no use any more because one above it expires", async () => {
     const department = new Authority("Department", new Authority("Root"), [-1, 3]);
     const chain = join(directory, "chain.pem");
-    writeFileSync(chain, department.issue({ name: "n1", uris: ["quorate://demo/n1"] }).cert + department.pem);
+    writeFileSync(
+      chain,
+      department.issue({ name: "n1", uris: ["quorate://demo/n1"] }).cert + department.pem,
+    );
     const { stdout } = await run(["tls", "show", chain], {});
     const inThreeDays = new Date(Date.now() + 3 * 24 * 60 * 60 * 1000).toISOString().slice(0, 10);
     expect(stdout).toContain(`usable until ${inThreeDays}`);
@@ -141,7 +161,8 @@ describe("quorate tls show", () => {
     const both = join(directory, "both.pem");
     writeFileSync(
       both,
-      readFileSync(join(directory, "ca.pem"), "utf8") + readFileSync(join(directory, "n1.pem"), "utf8"),
+      readFileSync(join(directory, "ca.pem"), "utf8") +
+        readFileSync(join(directory, "n1.pem"), "utf8"),
     );
     const { stdout } = await run(["tls", "show", both, "-o", "json"], {});
     expect(JSON.parse(stdout)).toMatchObject({

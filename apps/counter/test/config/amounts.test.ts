@@ -6,7 +6,8 @@ import type { Unchecked } from "../../src/config/flags.ts";
 
 function check(settings: Unchecked) {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
-  return checkConfig({ cluster: "demo", id: "n1", data: "./n1", members, ...settings }, "n1.json").config;
+  return checkConfig({ cluster: "demo", id: "n1", data: "./n1", members, ...settings }, "n1.json")
+    .config;
 }
 
 test("what is given is kept, also 0 where nothing may stay, and the rest is left to the node", () => {
@@ -30,7 +31,10 @@ test("a value out of bounds is reported with the bound and the default", () => {
 });
 
 test.each([
-  { settings: { raft: { diskStallMs: 0.5 } }, text: "raft.diskStallMs: must be a whole number from 1, found 0.5" },
+  {
+    settings: { raft: { diskStallMs: 0.5 } },
+    text: "raft.diskStallMs: must be a whole number from 1, found 0.5",
+  },
   { settings: { raft: { readmission: "never" } }, text: 'raft.readmission: "never" is unknown' },
   {
     settings: { snapshots: { everyEntries: 0 } },
@@ -44,7 +48,10 @@ test.each([
     settings: { snapshots: { pinnedBytes: 1.5 } },
     text: "snapshots.pinnedBytes: must be a whole number from 1, found 1.5",
   },
-  { settings: { limits: { maxPendingReads: "9" } }, text: 'limits.maxPendingReads: must be a number, found "9"' },
+  {
+    settings: { limits: { maxPendingReads: "9" } },
+    text: 'limits.maxPendingReads: must be a number, found "9"',
+  },
   {
     settings: { limits: { maxCommandByte: 9 } },
     text: 'limits: unknown key "maxCommandByte"; did you mean "maxCommandBytes"?',

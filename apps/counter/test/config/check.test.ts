@@ -44,10 +44,20 @@ test("a minimal configuration gets every default", () => {
     listen: { peer: { host: "127.0.0.1", port: 7101 }, http: { host: "127.0.0.1", port: 8101 } },
     transport: { type: "tcp" },
     storage: { type: "file", convert: false, onCorruption: "halt" },
-    raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, preVote: true, leaderLease: true, checkQuorum: true },
+    raft: {
+      electionTimeoutMs: [150, 300],
+      heartbeatMs: 50,
+      preVote: true,
+      leaderLease: true,
+      checkQuorum: true,
+    },
   });
   expect(config.raft).toMatchObject({ leaseReads: false, maxClockDrift: 0.1 });
-  expect(config.raft).toMatchObject({ diskStallMs: 1000, readmission: "automatic", adaptive: true });
+  expect(config.raft).toMatchObject({
+    diskStallMs: 1000,
+    readmission: "automatic",
+    adaptive: true,
+  });
   expect(config).toMatchObject({ snapshots: {}, limits: {} });
   expect(warnings).toEqual([]);
 });
@@ -71,7 +81,9 @@ test("client addresses are accepted where they are given, and listened on unless
     members: { n1: { client: { host: "127.0.0.1", port: 8201 } }, n2: { client: undefined } },
     listen: { client: { host: "127.0.0.1", port: 8201 } },
   });
-  expect(check({ ...config, listen: { client: "127.0.0.1:0" } }).config.listen.client?.port).toBe(0);
+  expect(check({ ...config, listen: { client: "127.0.0.1:0" } }).config.listen.client?.port).toBe(
+    0,
+  );
 });
 
 test("the complete form is accepted", () => {
@@ -81,7 +93,13 @@ test("the complete form is accepted", () => {
     access: "open",
     transport: { type: "tcp", insecure: true },
     storage: { type: "sqlite", convert: false, onCorruption: "rebuild" },
-    raft: { electionTimeoutMs: [300, 600], heartbeatMs: 100, preVote: false, leaderLease: false, checkQuorum: false },
+    raft: {
+      electionTimeoutMs: [300, 600],
+      heartbeatMs: 100,
+      preVote: false,
+      leaderLease: false,
+      checkQuorum: false,
+    },
   };
   expect(check(config).config).toMatchObject({
     listen: { peer: { host: "0.0.0.0", port: 7101 }, http: { host: "::1", port: 0 } },
@@ -104,17 +122,43 @@ test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
   },
 );
 
-const bad: readonly { path: readonly string[]; value: unknown; text: string; hint?: string; code?: string }[] = [
-  { path: ["storage", "onCorruption"], value: "ignore", text: 'n1.json: storage.onCorruption: "ignore" is unknown' },
+const bad: readonly {
+  path: readonly string[];
+  value: unknown;
+  text: string;
+  hint?: string;
+  code?: string;
+}[] = [
+  {
+    path: ["storage", "onCorruption"],
+    value: "ignore",
+    text: 'n1.json: storage.onCorruption: "ignore" is unknown',
+  },
   { path: ["cluster"], value: undefined, text: "n1.json: cluster: is missing, must be a string" },
   { path: ["members"], value: undefined, text: "n1.json: members: is missing, must be an object" },
   { path: ["cluster"], value: 7, text: "n1.json: cluster: must be a string, found 7" },
   { path: ["data"], value: null, text: "n1.json: data: must be a string, found null" },
   { path: ["members"], value: [], text: "n1.json: members: must be an object, found []" },
-  { path: ["members", "n2"], value: "x", text: 'n1.json: members.n2: must be an object, found "x"' },
-  { path: ["members", "n2", "http"], value: undefined, text: "n1.json: members.n2.http: is missing, must be a string" },
-  { path: ["raft", "preVote"], value: "yes", text: 'n1.json: raft.preVote: must be true or false, found "yes"' },
-  { path: ["raft", "heartbeatMs"], value: "50", text: 'n1.json: raft.heartbeatMs: must be a number, found "50"' },
+  {
+    path: ["members", "n2"],
+    value: "x",
+    text: 'n1.json: members.n2: must be an object, found "x"',
+  },
+  {
+    path: ["members", "n2", "http"],
+    value: undefined,
+    text: "n1.json: members.n2.http: is missing, must be a string",
+  },
+  {
+    path: ["raft", "preVote"],
+    value: "yes",
+    text: 'n1.json: raft.preVote: must be true or false, found "yes"',
+  },
+  {
+    path: ["raft", "heartbeatMs"],
+    value: "50",
+    text: 'n1.json: raft.heartbeatMs: must be a number, found "50"',
+  },
   {
     path: ["raft", "electionTimeoutMs"],
     value: 150,
@@ -137,7 +181,11 @@ const bad: readonly { path: readonly string[]; value: unknown; text: string; hin
     value: "127.0.0.1:1",
     text: 'n1.json: members.n2: unknown key "htp"; did you mean "http"?',
   },
-  { path: ["cluster"], value: "my cluster", text: 'n1.json: cluster: "my cluster" is not a valid name' },
+  {
+    path: ["cluster"],
+    value: "my cluster",
+    text: 'n1.json: cluster: "my cluster" is not a valid name',
+  },
   { path: ["data"], value: "", text: "n1.json: data: is empty" },
   {
     path: ["id"],
@@ -201,7 +249,11 @@ const bad: readonly { path: readonly string[]; value: unknown; text: string; hin
     value: { client: "8201" },
     text: 'n1.json: listen.client: "8201" is not an address',
   },
-  { path: ["listen"], value: { http: "8101" }, text: 'n1.json: listen.http: "8101" is not an address' },
+  {
+    path: ["listen"],
+    value: { http: "8101" },
+    text: 'n1.json: listen.http: "8101" is not an address',
+  },
   {
     path: ["members", "n3", "peer"],
     value: "10.0.0.3:7101",
@@ -214,7 +266,11 @@ const bad: readonly { path: readonly string[]; value: unknown; text: string; hin
     text: 'n1.json: transport.type: "udp" is unknown',
     hint: 'Available: "tcp", "nats".',
   },
-  { path: ["members", "n2", "peer"], value: undefined, text: "n1.json: members.n2.peer: is missing, must be a string" },
+  {
+    path: ["members", "n2", "peer"],
+    value: undefined,
+    text: "n1.json: members.n2.peer: is missing, must be a string",
+  },
   {
     path: ["transport"],
     value: { type: "nats" },
@@ -292,13 +348,21 @@ const bad: readonly { path: readonly string[]; value: unknown; text: string; hin
     text: "n1.json: raft.leaseReads: needs raft.leaderLease, which is false: the others could elect a new leader while this one still answers reads",
     hint: "Set raft.leaderLease to true on every node, or raft.leaseReads to false.",
   },
-  { path: ["raft", "leaseReads"], value: 1, text: "n1.json: raft.leaseReads: must be true or false, found 1" },
+  {
+    path: ["raft", "leaseReads"],
+    value: 1,
+    text: "n1.json: raft.leaseReads: must be true or false, found 1",
+  },
   ...[1, -0.1, 7].map((value) => ({
     path: ["raft", "maxClockDrift"],
     value,
     text: `n1.json: raft.maxClockDrift: must be a share of elapsed time from 0 to below 1, found ${value}`,
   })),
-  { path: ["raft", "maxClockDrift"], value: "10%", text: 'n1.json: raft.maxClockDrift: must be a number, found "10%"' },
+  {
+    path: ["raft", "maxClockDrift"],
+    value: "10%",
+    text: 'n1.json: raft.maxClockDrift: must be a number, found "10%"',
+  },
   {
     path: ["raft", "leaseRead"],
     value: true,
@@ -318,10 +382,13 @@ test.each(bad)("$path = $value: $text", ({ path, value, text, hint = anyHint, co
   );
 });
 
-test.each([0, 0.5, 0.999])("a clock drift of %d is accepted, with lease reads on", (maxClockDrift) => {
-  const { config } = check(withValue(["raft"], { leaseReads: true, maxClockDrift }));
-  expect(config.raft).toMatchObject({ leaseReads: true, leaderLease: true, maxClockDrift });
-});
+test.each([0, 0.5, 0.999])(
+  "a clock drift of %d is accepted, with lease reads on",
+  (maxClockDrift) => {
+    const { config } = check(withValue(["raft"], { leaseReads: true, maxClockDrift }));
+    expect(config.raft).toMatchObject({ leaseReads: true, leaderLease: true, maxClockDrift });
+  },
+);
 
 test.each([[null], [[]], ["x"], [7]])("%j is no configuration", (config) => {
   expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, found|is missing)/);
@@ -363,7 +430,10 @@ test("insecure TCP is accepted beyond loopback, with warnings", () => {
 });
 
 test("NATS needs no peer addresses, and takes them if they are there", () => {
-  const transport = { type: "nats", servers: ["nats://n1:secret@127.0.0.1:4222", "tls://b.example"] };
+  const transport = {
+    type: "nats",
+    servers: ["nats://n1:secret@127.0.0.1:4222", "tls://b.example"],
+  };
   const without = { ...withValue(["members", "n2", "peer"], undefined), transport };
   expect(check(without)).toMatchObject({
     config: {
@@ -376,15 +446,23 @@ test("NATS needs no peer addresses, and takes them if they are there", () => {
 });
 
 test("NATS in the clear is accepted beyond loopback, with a warning", () => {
-  const config = { ...valid(), transport: { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" } };
+  const config = {
+    ...valid(),
+    transport: { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" },
+  };
   expect(check(config)).toMatchObject({
     config: { transport: { subjectPrefix: "prod.raft" } },
-    warnings: ["NATS without tls:// beyond this machine: any device in that network can read and change the data"],
+    warnings: [
+      "NATS without tls:// beyond this machine: any device in that network can read and change the data",
+    ],
   });
 });
 
 test("a node that joins lists running members besides itself, and is not warned about their number", () => {
-  const { config, warnings } = checkConfig({ ...withValue(["members", "n3"], undefined), join: true }, "n1.json");
+  const { config, warnings } = checkConfig(
+    { ...withValue(["members", "n3"], undefined), join: true },
+    "n1.json",
+  );
   expect(config.join).toBe(true);
   expect(warnings).toEqual([]);
   const alone = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };

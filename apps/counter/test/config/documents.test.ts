@@ -31,14 +31,22 @@ const nodeRows = rowsOf("../../../../packages/node/README.md").filter(({ text })
 const options = listOptions().map(({ path, option }) => {
   const key = path.join(".");
   const row = [...rows, ...nodeRows].find(({ keys }) => keys.includes(key));
-  return { key, name: path.at(-1), parent: path.slice(0, -1).join("."), row, value: option.default };
+  return {
+    key,
+    name: path.at(-1),
+    parent: path.slice(0, -1).join("."),
+    row,
+    value: option.default,
+  };
 });
 
 test.each(options.filter(({ row }) => row === undefined))(
   "$key is in the row of $parent",
   ({ name, parent, value }) => {
     const shown = value === undefined ? `"${name}":` : `"${name}":${JSON.stringify(value)}`;
-    const around = rows.filter(({ keys }) => keys.some((key) => parent === key || parent.startsWith(`${key}.`)));
+    const around = rows.filter(({ keys }) =>
+      keys.some((key) => parent === key || parent.startsWith(`${key}.`)),
+    );
     expect(around.map(({ text }) => text).join("\n")).toContain(shown);
   },
 );

@@ -5,7 +5,10 @@ import { checkConfig } from "../../src/config/check.ts";
 
 function check(http: string, listen?: { readonly http: string }) {
   const members = { n1: { peer: "127.0.0.1:7101", http } };
-  return checkConfig({ cluster: "demo", id: "n1", data: "data", members, listen, access: "open" }, "n1.json");
+  return checkConfig(
+    { cluster: "demo", id: "n1", data: "data", members, listen, access: "open" },
+    "n1.json",
+  );
 }
 
 test.each([

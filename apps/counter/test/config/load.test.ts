@@ -64,7 +64,11 @@ test("every key can be a flag, and no file is needed", () => {
     data: "./d",
     access: "open",
     members: {
-      n1: { peer: { host: "10.0.0.1", port: 7101 }, http: { host: "10.0.0.1", port: 8101 }, client: undefined },
+      n1: {
+        peer: { host: "10.0.0.1", port: 7101 },
+        http: { host: "10.0.0.1", port: 8101 },
+        client: undefined,
+      },
       n2: {
         peer: { host: "10.0.0.2", port: 7101 },
         http: { host: "10.0.0.2", port: 8101, isTls: true },
@@ -124,12 +128,18 @@ test("the brokers of a cluster can be flags", () => {
 });
 
 test.each(["--transport", "--transport-type"])("the transport is chosen with %s", (flag) => {
-  const file = fileWith("nats.json", JSON.stringify({ ...minimal, transport: { servers: ["nats://127.0.0.1:1"] } }));
+  const file = fileWith(
+    "nats.json",
+    JSON.stringify({ ...minimal, transport: { servers: ["nats://127.0.0.1:1"] } }),
+  );
   expect(loadConfig(file, flags(flag, "nats")).config.transport).toMatchObject({ type: "nats" });
 });
 
 test("a flag wins over the file and leaves the keys beside it alone", () => {
-  const file = fileWith("raft.json", JSON.stringify({ ...minimal, raft: { heartbeatMs: 40, preVote: false } }));
+  const file = fileWith(
+    "raft.json",
+    JSON.stringify({ ...minimal, raft: { heartbeatMs: 40, preVote: false } }),
+  );
   const { raft } = loadConfig(file, flags("--raft-heartbeat-ms", "20")).config;
   expect(raft).toMatchObject({ heartbeatMs: 20, preVote: false });
 });
@@ -137,8 +147,12 @@ test("a flag wins over the file and leaves the keys beside it alone", () => {
 test("lease reads can be switched on by a flag, and their condition covers file and flags together", () => {
   const file = fileWith("lease.json", JSON.stringify({ ...minimal, raft: { leaderLease: false } }));
   const on = ["--raft-lease-reads", "true"];
-  expect(loadConfig(file, flags(...on, "--raft-leader-lease", "true")).config.raft).toMatchObject({ leaseReads: true });
-  expect(() => loadConfig(file, flags(...on))).toThrow(/raft\.leaseReads: needs raft\.leaderLease, which is false/);
+  expect(loadConfig(file, flags(...on, "--raft-leader-lease", "true")).config.raft).toMatchObject({
+    leaseReads: true,
+  });
+  expect(() => loadConfig(file, flags(...on))).toThrow(
+    /raft\.leaseReads: needs raft\.leaderLease, which is false/,
+  );
 });
 
 test("a flag's mistake is described like a file's", () => {

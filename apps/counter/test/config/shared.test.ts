@@ -16,7 +16,13 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const members = Object.fromEntries(
   [1, 2, 3].map((n) => [`n${n}`, { peer: `127.0.0.1:710${n}`, http: `127.0.0.1:810${n}` }]),
 );
-const shared = { $schema: "./schema.json", cluster: "demo", data: "data/{id}", members, raft: { heartbeatMs: 40 } };
+const shared = {
+  $schema: "./schema.json",
+  cluster: "demo",
+  data: "data/{id}",
+  members,
+  raft: { heartbeatMs: 40 },
+};
 const file = join(directory, "cluster.json");
 writeFileSync(file, JSON.stringify(shared));
 
@@ -36,7 +42,9 @@ test("flags override variables, variables override the file, and the id complete
 test("another transport than that of the file replaces its keys, and the same one keeps them", () => {
   const transport = { type: "tcp", insecure: true };
   const env = { QUORATE_TRANSPORT: "nats", QUORATE_TRANSPORT_SERVERS: "nats://broker" };
-  expect(override({ transport }, env, {})).toEqual({ transport: { type: "nats", servers: ["nats://broker"] } });
+  expect(override({ transport }, env, {})).toEqual({
+    transport: { type: "nats", servers: ["nats://broker"] },
+  });
   expect(override({ transport }, { QUORATE_TRANSPORT: "tcp" }, {})).toEqual({ transport });
 });
 
@@ -45,7 +53,13 @@ test("a node without an id gets both ways to set one", () => {
   expect(() => loadConfig(file, {}, {})).toThrow(expect.objectContaining({ hint }));
 });
 
-const samples: Record<string, unknown> = { string: "[x]", integer: 7, number: 0.5, boolean: false, array: [1] };
+const samples: Record<string, unknown> = {
+  string: "[x]",
+  integer: 7,
+  number: 0.5,
+  boolean: false,
+  array: [1],
+};
 const listed = listOptions().map((one) => ({ ...one, key: one.path.join(".") }));
 
 test.each(listed)("$key has a variable", ({ path, option }) => {
@@ -69,14 +83,27 @@ test("variables also take the arguments of their flags", () => {
 });
 
 test("config check accepts a shared file for every member, and ignores the variables of other commands", async () => {
-  const env = { QUORATE_TOKEN: "x", QUORATE_ENDPOINTS: "x", QUORATE_PORT: "x", QUORATE_CA_FILE: "x" };
-  expect(await check(env)).toEqual({ exitCode: 0, stdout: "The configuration is valid for n1, n2, n3.\n", stderr: "" });
+  const env = {
+    QUORATE_TOKEN: "x",
+    QUORATE_ENDPOINTS: "x",
+    QUORATE_PORT: "x",
+    QUORATE_CA_FILE: "x",
+  };
+  expect(await check(env)).toEqual({
+    exitCode: 0,
+    stdout: "The configuration is valid for n1, n2, n3.\n",
+    stderr: "",
+  });
 });
 
 test.each([
   [{ QUORATE_JOIN: "yes" }, 2, "QUORATE_JOIN: is invalid\n  It must be true or false."],
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
-  [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: raft.heartbeatMs: must be a whole number from 1"],
+  [
+    { QUORATE_RAFT_HEARTBEAT_MS: "0" },
+    2,
+    "variables: raft.heartbeatMs: must be a whole number from 1",
+  ],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
   [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],
 ])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {
@@ -84,7 +111,10 @@ test.each([
 });
 
 test("config check with an id reads the certificates of that node", async () => {
-  await run(["tls", "init", "--config", file, "--nodes", "n1", "--days", "3", "--directory", directory], {});
+  await run(
+    ["tls", "init", "--config", file, "--nodes", "n1", "--days", "3", "--directory", directory],
+    {},
+  );
   const envOf = (name: string) => ({
     QUORATE_TRANSPORT: "tcp",
     QUORATE_TRANSPORT_TLS_CA: join(directory, "ca.pem"),
@@ -108,7 +138,23 @@ test("the schema accepts a shared file, and refuses unknown keys and incomplete 
 });
 
 test.each(listed)("the schema and the check of $key agree", ({ option }) => {
-  const values = [option.default ?? null, -1, 0, 0.5, 1, 3_600_001, 2 ** 53, true, "file", ["a"], [1, 2], [0, 2], [1]];
-  const accepted = values.filter((value) => option.accepts(value) && option.fault?.(value) === undefined);
+  const values = [
+    option.default ?? null,
+    -1,
+    0,
+    0.5,
+    1,
+    3_600_001,
+    2 ** 53,
+    true,
+    "file",
+    ["a"],
+    [1, 2],
+    [0, 2],
+    [1],
+  ];
+  const accepted = values.filter(
+    (value) => option.accepts(value) && option.fault?.(value) === undefined,
+  );
   expect(values.filter((value) => ajv.validate(option.schema, value))).toEqual(accepted);
 });

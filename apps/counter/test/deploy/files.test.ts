@@ -2,20 +2,34 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { validate } from "dockerfile-utils";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { cacheFolder, execute, findInstalled, provideProgram } from "@quorate/programs/src/debian-package.ts";
+import {
+  cacheFolder,
+  execute,
+  findInstalled,
+  provideProgram,
+} from "@quorate/programs/src/debian-package.ts";
 import { run } from "../cli/run.ts";
 
 const home = process.cwd();
 const copy = mkdtempSync(join(tmpdir(), "quorate-deploy-"));
 const read = (file: string): string => readFileSync(join(copy, file), "utf8");
 const tools = cacheFolder("deploy-tools");
-const tool = async (name: string, line: string) => (await execute(join(tools, "bin", name), line.split(" "))).stdout;
+const tool = async (name: string, line: string) =>
+  (await execute(join(tools, "bin", name), line.split(" "))).stdout;
 const installers = process.env["CI"] === "true" ? [await findInstalled("micromamba")] : [];
 
 /** Runs a line of a shell in a folder of the copy; `quorate` runs in this process. Rejects if it fails. */
@@ -33,14 +47,18 @@ async function shell(folder: string, line: string): Promise<string> {
 
 beforeAll(async () => {
   cpSync(new URL("../../../../deploy", import.meta.url), copy, { recursive: true });
-  for (const [, folder = "", lines = ""] of read("README.md").matchAll(/```sh\ncd (\w+)\n([^`]+)\n```/g)) {
+  for (const [, folder = "", lines = ""] of read("README.md").matchAll(
+    /```sh\ncd (\w+)\n([^`]+)\n```/g,
+  )) {
     for (const line of lines.split("\n")) await shell(folder, line);
   }
 });
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 test.each([
-  ...["n1", "n2", "n3"].flatMap((id) => ["compose/config", "systemd"].map((folder) => ({ folder, id }))),
+  ...["n1", "n2", "n3"].flatMap((id) =>
+    ["compose/config", "systemd"].map((folder) => ({ folder, id })),
+  ),
   ...[0, 1, 2].map((n) => ({ folder: "kubernetes", id: `quorate-${n}` })),
 ])("the configuration of $id in $folder is valid without a warning", async ({ folder, id }) => {
   const output = await shell(folder, `quorate config check cluster.json --id ${id}`);
@@ -54,38 +72,66 @@ test("the linter accepts the Dockerfile", () => {
 test.runIf(process.platform === "linux")(
   "systemd accepts the units without a warning, and rates their exposure below 2 of 10",
   async () => {
-    const wanted = { program: "systemd-analyze", path: "usr/bin/systemd-analyze", packages: ["systemd"] };
+    const wanted = {
+      program: "systemd-analyze",
+      path: "usr/bin/systemd-analyze",
+      packages: ["systemd"],
+    };
     const { path, libraries } = await provideProgram(wanted);
     // The units of this system are left out: it may have none.
     mkdirSync(join(copy, "units"));
     writeFileSync(join(copy, "units/sysinit.target"), "[Unit]\n");
     const analyze = `LD_LIBRARY_PATH='${libraries}' SYSTEMD_UNIT_PATH='${copy}/systemd:${copy}/units' '${path}'`;
     expect(await shell("systemd", `${analyze} verify ./*.service ./*.timer 2>&1`)).toBe("");
-    expect(await shell("systemd", `${analyze} security --offline=true --threshold=20 ./*.service`)).toContain("OK");
+    expect(
+      await shell("systemd", `${analyze} security --offline=true --threshold=20 ./*.service`),
+    ).toContain("OK");
   },
 );
 
 // Only in CI: these tools are 100 MB to download, and Debian has no current ones.
-describe.each(installers.filter((path) => path !== undefined))("with the tools that %s installs", (micromamba) => {
-  beforeAll(async () => {
-    const packages = ["docker-compose", "etcd", "kubernetes-client=1.34", "kubernetes-server=1.34"];
-    if (existsSync(join(tools, "bin/kube-apiserver"))) return;
-    await execute(micromamba, ["create", "--yes", "--quiet", "--prefix", tools, "-c", "conda-forge", ...packages]);
-  });
+describe.each(installers.filter((path) => path !== undefined))(
+  "with the tools that %s installs",
+  (micromamba) => {
+    beforeAll(async () => {
+      const packages = [
+        "docker-compose",
+        "etcd",
+        "kubernetes-client=1.34",
+        "kubernetes-server=1.34",
+      ];
+      if (existsSync(join(tools, "bin/kube-apiserver"))) return;
+      await execute(micromamba, [
+        "create",
+        "--yes",
+        "--quiet",
+        "--prefix",
+        tools,
+        "-c",
+        "conda-forge",
+        ...packages,
+      ]);
+    });
 
-  test("Compose accepts its file, and every file that it mounts exists", async () => {
-    const model = await tool("docker-compose", `-f ${copy}/compose/compose.yaml --profile tools config`);
-    const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
-    expect(mounted).toContain(join(copy, "compose/backup.token"));
-    expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
-  });
+    test("Compose accepts its file, and every file that it mounts exists", async () => {
+      const model = await tool(
+        "docker-compose",
+        `-f ${copy}/compose/compose.yaml --profile tools config`,
+      );
+      const mounted = [...model.matchAll(/(?:source|file): (\/.*)/g)].map(([, file = ""]) => file);
+      expect(mounted).toContain(join(copy, "compose/backup.token"));
+      expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
+    });
 
-  test("an API server of Kubernetes accepts the manifests without a warning", async () => {
-    const kubectl = await startKubernetes();
-    const output = await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`);
-    expect(output).toContain("statefulset.apps/quorate created");
-  });
-});
+    test("an API server of Kubernetes accepts the manifests without a warning", async () => {
+      const kubectl = await startKubernetes();
+      const output = await kubectl(
+        `apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`,
+      );
+      expect(output).toContain("statefulset.apps/quorate created");
+    });
+  },
+);
 
 /** Starts an API server without machines, and returns its kubectl. */
 async function startKubernetes(): Promise<(line: string) => Promise<string>> {
@@ -95,7 +141,11 @@ async function startKubernetes(): Promise<(line: string) => Promise<string>> {
   await once(probe.close(), "close");
   const token = crypto.randomUUID();
   writeFileSync(join(copy, "tokens.csv"), `${token},test,1,system:masters\n`);
-  const [clients, peers, key] = ["unix://localhost:1", "unix://localhost:2", "systemd/tls/n1-key.pem"];
+  const [clients, peers, key] = [
+    "unix://localhost:1",
+    "unix://localhost:2",
+    "systemd/tls/n1-key.pem",
+  ];
   const programs = {
     etcd: `--listen-client-urls ${clients} --advertise-client-urls ${clients} --listen-peer-urls ${peers}`,
     "kube-apiserver": `--etcd-servers unix://${copy}/localhost:1 --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
@@ -103,7 +153,10 @@ async function startKubernetes(): Promise<(line: string) => Promise<string>> {
       --service-account-issuer test --service-account-key-file ${key} --service-account-signing-key-file ${key}`,
   };
   for (const [name, flags] of Object.entries(programs)) {
-    const child = spawn(join(tools, "bin", name), flags.split(/\s+/), { cwd: copy, stdio: "ignore" });
+    const child = spawn(join(tools, "bin", name), flags.split(/\s+/), {
+      cwd: copy,
+      stdio: "ignore",
+    });
     const ended = once(child, "close");
     onTestFinished(async () => {
       child.kill("SIGKILL");
@@ -113,6 +166,8 @@ async function startKubernetes(): Promise<(line: string) => Promise<string>> {
   const server = `--kubeconfig /dev/null --cache-dir ${copy}/cache -s https://127.0.0.1:${port} --token ${token}`;
   const kubectl = (line: string) =>
     tool("kubectl", `${server} --certificate-authority ${copy}/api/apiserver.crt ${line}`);
-  await expect.poll(() => kubectl("get --raw /readyz"), { interval: 2000, timeout: 300_000 }).toBe("ok");
+  await expect
+    .poll(() => kubectl("get --raw /readyz"), { interval: 2000, timeout: 300_000 })
+    .toBe("ok");
   return kubectl;
 }

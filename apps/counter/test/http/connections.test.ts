@@ -53,7 +53,9 @@ class TestClient {
   }
 
   send(...requests: readonly string[]): this {
-    this.socket.write(requests.map((request) => `${request} HTTP/1.1\r\nhost: localhost\r\n\r\n`).join(""));
+    this.socket.write(
+      requests.map((request) => `${request} HTTP/1.1\r\nhost: localhost\r\n\r\n`).join(""),
+    );
     return this;
   }
 
@@ -63,7 +65,9 @@ class TestClient {
 
   async answered(...statuses: readonly number[]): Promise<void> {
     const expected = statuses.join();
-    await eventually(`answers ${expected}`, () => (this.statuses().join() === expected ? true : undefined));
+    await eventually(`answers ${expected}`, () =>
+      this.statuses().join() === expected ? true : undefined,
+    );
   }
 
   closed(): Promise<true> {
@@ -160,7 +164,9 @@ test("requests of one connection are answered one after the other, and too many 
   service.gate = gate.promise;
   const add = "POST /v1/counters/hits/increments";
   const client = new TestClient().send(add, add, "GET /livez");
-  await eventually("the first request is under way", () => (service.proposals > 0 ? true : undefined));
+  await eventually("the first request is under way", () =>
+    service.proposals > 0 ? true : undefined,
+  );
   await new TestClient().send("GET /livez").answered(200);
   expect(service.proposals).toBe(1);
   gate.resolve();
@@ -176,7 +182,9 @@ test("a client that does not read its snapshot is cut off, and does not keep oth
   new TestClient({ reads: false }).send(snapshot);
   await eventually("the snapshot is being sent", () => (state.reads === 1 ? true : undefined));
   await new TestClient().send(snapshot).answered(503);
-  expect(await eventually("the snapshot is given up", () => (state.reads === 0 ? true : undefined))).toBe(true);
+  expect(
+    await eventually("the snapshot is given up", () => (state.reads === 0 ? true : undefined)),
+  ).toBe(true);
 });
 
 test("where clients leave too many bytes unread, the oldest answer is cut off", async () => {
@@ -218,24 +226,33 @@ test("a connection with an invalid request ends also if its client does not end 
   vi.useRealTimers();
 });
 
-test.each(["NONSENSE", "CONNECT a:1"])("a write that is rejected together with %s has no effect", async (line) => {
-  await listen({});
-  const client = new TestClient().send("POST /v1/counters/hits/increments", line);
-  await client.answered(400);
-  await new TestClient().send("GET /v1/counters/hits").answered(404);
-  expect(client.text).toContain('"outcome":"none"');
-  expect(service.proposals).toBe(0);
-});
+test.each(["NONSENSE", "CONNECT a:1"])(
+  "a write that is rejected together with %s has no effect",
+  async (line) => {
+    await listen({});
+    const client = new TestClient().send("POST /v1/counters/hits/increments", line);
+    await client.answered(400);
+    await new TestClient().send("GET /v1/counters/hits").answered(404);
+    expect(client.text).toContain('"outcome":"none"');
+    expect(service.proposals).toBe(0);
+  },
+);
 
 test.each([
   ["a complete write", "POST /v1/counters/hits/increments HTTP/1.1"],
-  ["a write that ignores its body", "DELETE /v1/counters/hits HTTP/1.1\r\ntransfer-encoding: chunked"],
-])("invalid bytes after the proposal of %s close the connection without a rejection", async (_name, head) => {
-  await listen({});
-  service.gate = new Promise(() => {});
-  const client = new TestClient();
-  client.socket.write(`${head}\r\nhost: localhost\r\n\r\n`);
-  await eventually("the write is proposed", () => (service.proposals > 0 ? true : undefined));
-  await client.send("NONSENSE").closed();
-  expect(client.text).toBe("");
-});
+  [
+    "a write that ignores its body",
+    "DELETE /v1/counters/hits HTTP/1.1\r\ntransfer-encoding: chunked",
+  ],
+])(
+  "invalid bytes after the proposal of %s close the connection without a rejection",
+  async (_name, head) => {
+    await listen({});
+    service.gate = new Promise(() => {});
+    const client = new TestClient();
+    client.socket.write(`${head}\r\nhost: localhost\r\n\r\n`);
+    await eventually("the write is proposed", () => (service.proposals > 0 ? true : undefined));
+    await client.send("NONSENSE").closed();
+    expect(client.text).toBe("");
+  },
+);

@@ -28,7 +28,9 @@ test.each([{}, undefined])("by is 1 if the body is %j", async (body) => {
 });
 
 test("by may be negative", async () => {
-  expect((await service.request("POST", increments, { body: { by: -3 } })).json).toMatchObject({ value: -3 });
+  expect((await service.request("POST", increments, { body: { by: -3 } })).json).toMatchObject({
+    value: -3,
+  });
 });
 
 test("reading answers the value, and 404 before the first increment", async () => {
@@ -99,11 +101,16 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
 
 test("conditions are refused, because a counter cannot check them", async () => {
   const reply = await service.request("POST", increments, { headers: { "if-match": '"1"' } });
-  expect(reply).toMatchObject({ status: 400, json: { detail: "The header if-match is not supported here." } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { detail: "The header if-match is not supported here." },
+  });
 });
 
 test("an empty request that a browser sends for another site is refused", async () => {
-  const reply = await service.request("POST", increments, { headers: { origin: "http://evil.test" } });
+  const reply = await service.request("POST", increments, {
+    headers: { origin: "http://evil.test" },
+  });
   expect(reply).toMatchObject({ status: 403, json: { code: "QUORATE_ORIGIN_REFUSED" } });
   expect(service.proposals).toBe(0);
 });

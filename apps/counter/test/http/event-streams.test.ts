@@ -26,8 +26,14 @@ class Events {
   }
 }
 
-async function watch(service: FakeService, query: string, headers: Record<string, string> = {}): Promise<Events> {
-  return new Events(await service.handle(new Request(`http://node.test/v1/watch?${query}`, { headers })));
+async function watch(
+  service: FakeService,
+  query: string,
+  headers: Record<string, string> = {},
+): Promise<Events> {
+  return new Events(
+    await service.handle(new Request(`http://node.test/v1/watch?${query}`, { headers })),
+  );
 }
 
 test("a watch shows the present state, and every kind of change with its index", async () => {
@@ -35,7 +41,10 @@ test("a watch shows the present state, and every kind of change with its index",
   const events = await watch(service, "register=r");
   expect(await events.next()).toMatchObject({ data: { key: "r" } });
   await service.request("PUT", "/v1/registers/r", { body: { value: { a: [1] } } });
-  expect(await events.next()).toEqual({ id: "id: 2", data: { key: "r", value: { a: [1] }, revision: 2, index: 2 } });
+  expect(await events.next()).toEqual({
+    id: "id: 2",
+    data: { key: "r", value: { a: [1] }, revision: 2, index: 2 },
+  });
   await service.request("PUT", "/v1/registers/other", { body: { value: 1 } });
   await service.request("DELETE", "/v1/registers/r");
   expect(await events.next()).toEqual({ id: "id: 4", data: { key: "r", index: 4 } });
@@ -66,7 +75,9 @@ test("a client that has seen an index gets no older state, and the stream ends i
   const events = await watch(service, "counter=hits", { "last-event-id": "2" });
   expect(await events.next()).toEqual({ id: "id: 2", data: { name: "hits", value: 1, index: 2 } });
   await events.leave();
-  expect(await (await watch(service, "counter=hits", { "last-event-id": "99" })).next()).toBeUndefined();
+  expect(
+    await (await watch(service, "counter=hits", { "last-event-id": "99" })).next(),
+  ).toBeUndefined();
 });
 
 test("further watches than allowed are refused until one ends", async () => {
@@ -78,7 +89,10 @@ test("further watches than allowed are refused until one ends", async () => {
   await (await watch(service, "counter=hits")).leave();
 });
 
-test.each(["", "counter=a&register=b", "counter=", "other=a", "counter=a&counter=b"])("?%s is 400", async (query) => {
-  const reply = await new FakeService().request("GET", `/v1/watch?${query}`);
-  expect(reply).toMatchObject({ status: 400, json: { outcome: "none" } });
-});
+test.each(["", "counter=a&register=b", "counter=", "other=a", "counter=a&counter=b"])(
+  "?%s is 400",
+  async (query) => {
+    const reply = await new FakeService().request("GET", `/v1/watch?${query}`);
+    expect(reply).toMatchObject({ status: 400, json: { outcome: "none" } });
+  },
+);

@@ -12,7 +12,11 @@ import {
   type SnapshotSource,
 } from "@quorate/node";
 import { type Call, type RefusalsOf, ReplicatedState } from "@quorate/state";
-import { createHttpHandler, type HttpHandler, type HttpOptions } from "@quorate/server/src/http/app.ts";
+import {
+  createHttpHandler,
+  type HttpHandler,
+  type HttpOptions,
+} from "@quorate/server/src/http/app.ts";
 import { routesOf } from "@quorate/server/http";
 import { EventStreams } from "@quorate/server/src/http/event-streams.ts";
 import { serviceRoutes } from "../../src/routes/service-routes.ts";
@@ -40,7 +44,8 @@ export class FakeService {
   /** What the node gives as its snapshot. */
   snapshot: SnapshotSource | undefined;
   /** The changes of members that were asked for. */
-  readonly changes: { readonly changes: readonly MembershipChange[]; readonly options: object }[] = [];
+  readonly changes: { readonly changes: readonly MembershipChange[]; readonly options: object }[] =
+    [];
   /** When n3 last answered. */
   peerContactMs = 480;
   /** Whether lease reads are answered as such. */
@@ -59,14 +64,18 @@ export class FakeService {
   constructor(options: { readonly id?: string } & HttpOptions = {}) {
     this.#id = options.id ?? "n1";
     this.#limits = options.limits;
-    this.handle = createHttpHandler(this.#service(), { ...options, routes: routesOf(serviceState, serviceRoutes) });
+    this.handle = createHttpHandler(this.#service(), {
+      ...options,
+      routes: routesOf(serviceState, serviceRoutes),
+    });
   }
 
   /** Sends a request to the interface. */
   async request(method: string, path: string, options: RequestOptions = {}): Promise<Reply> {
     const { body, headers = {} } = options;
     const text = typeof body === "object" ? JSON.stringify(body) : body;
-    const type: Record<string, string> = text === undefined ? {} : { "content-type": "application/json" };
+    const type: Record<string, string> =
+      text === undefined ? {} : { "content-type": "application/json" };
     const response = await this.handle(
       new Request(`http://node.test${path}`, {
         method,
@@ -91,7 +100,8 @@ export class FakeService {
         maxStreams: this.#limits?.maxWatches ?? 512,
         onDefect: (error) => this.defects.push(error),
       }),
-      describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),
+      describeRefusal: (code, facts) =>
+        describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),
       isDraining: () => this.draining,
       onDefect: (error) => this.defects.push(error),
     };
@@ -99,7 +109,8 @@ export class FakeService {
 
   #node(): ServiceNode {
     const places = ["n1", "n2", "n3"].map(
-      (id, i) => [id, { peer: `127.0.0.1:${7101 + i}`, http: `http://127.0.0.1:${8101 + i}` }] as const,
+      (id, i) =>
+        [id, { peer: `127.0.0.1:${7101 + i}`, http: `http://127.0.0.1:${8101 + i}` }] as const,
     );
     const raft = this.#raft();
     const configuration = () => raft.currentStatus().configuration;
@@ -134,7 +145,8 @@ export class FakeService {
         const asked = options?.consistency ?? "linearizable";
         const consistency = asked === "lease" && !this.hasLease ? "linearizable" : asked;
         if (this.failure !== undefined && consistency !== "stale") throw this.failure;
-        if ((options?.minIndex ?? 0) > this.#index) throw indexNotReached(options?.minIndex, this.#index);
+        if ((options?.minIndex ?? 0) > this.#index)
+          throw indexNotReached(options?.minIndex, this.#index);
         return { index: this.#index, term: 2, answer: this.machine.query(query), consistency };
       },
       changeMembership: async (changes: readonly MembershipChange[], options: object) => {
@@ -209,7 +221,11 @@ export async function replyOf(response: Response): Promise<Reply> {
 
 /** What a node says when time is over. */
 function indexNotReached(minIndex: number | undefined, lastApplied: number): QuorateError {
-  const facts = { code: "QUORATE_INDEX_NOT_REACHED", message: "not reached", hint: "ask another node" } as const;
+  const facts = {
+    code: "QUORATE_INDEX_NOT_REACHED",
+    message: "not reached",
+    hint: "ask another node",
+  } as const;
   return new QuorateError({ ...facts, retryable: true, details: { minIndex, lastApplied } });
 }
 

@@ -15,12 +15,14 @@ async function send(options: {
   return service.handle(new Request(`${url}/v1/counters/hits/increments`, { method, headers }));
 }
 
-test.each(["http://127.0.0.1:8101", "http://localhost:8101", "http://[::1]:8101", "http://10.1.2.3"])(
-  "a program may use %s",
-  async (url) => {
-    expect((await send({ url })).status).toBe(200);
-  },
-);
+test.each([
+  "http://127.0.0.1:8101",
+  "http://localhost:8101",
+  "http://[::1]:8101",
+  "http://10.1.2.3",
+])("a program may use %s", async (url) => {
+  expect((await send({ url })).status).toBe(200);
+});
 
 test("a name that is not one of the node is refused, unless it is listed", async () => {
   const url = "http://evil.example:8101";
@@ -42,11 +44,27 @@ test("health checks may use any name", async () => {
 });
 
 test.each([
-  { page: "of another site", url: "http://127.0.0.1:8101", headers: { origin: "https://evil.example" } },
-  { page: "of another program here", url: "http://localhost:8101", headers: { origin: "http://localhost:3000" } },
+  {
+    page: "of another site",
+    url: "http://127.0.0.1:8101",
+    headers: { origin: "https://evil.example" },
+  },
+  {
+    page: "of another program here",
+    url: "http://localhost:8101",
+    headers: { origin: "http://localhost:3000" },
+  },
   { page: "without a site", url: "http://127.0.0.1:8101", headers: { origin: "null" } },
-  { page: "that hides its origin", url: "http://127.0.0.1:8101", headers: { "sec-fetch-site": "cross-site" } },
-  { page: "after DNS rebinding", url: "http://evil.example:8101", headers: { origin: "http://evil.example:8101" } },
+  {
+    page: "that hides its origin",
+    url: "http://127.0.0.1:8101",
+    headers: { "sec-fetch-site": "cross-site" },
+  },
+  {
+    page: "after DNS rebinding",
+    url: "http://evil.example:8101",
+    headers: { origin: "http://evil.example:8101" },
+  },
 ])("a page $page may not change the state", async ({ url, headers }) => {
   const response = await send({ url, headers, refusesOtherHosts: false });
   expect(response.status).toBe(403);
@@ -54,11 +72,18 @@ test.each([
 });
 
 test.each([
-  { page: "of the node itself", headers: { origin: "http://localhost:9000", "sec-fetch-site": "same-origin" } },
+  {
+    page: "of the node itself",
+    headers: { origin: "http://localhost:9000", "sec-fetch-site": "same-origin" },
+  },
   { page: "of another member", headers: { origin: "http://127.0.0.1:8102" } },
   { page: "of a listed host", headers: { origin: "https://quorate.example" } },
 ])("a page $page may change the state", async ({ headers }) => {
-  const response = await send({ url: "http://localhost:9000", headers, hosts: ["quorate.example"] });
+  const response = await send({
+    url: "http://localhost:9000",
+    headers,
+    hosts: ["quorate.example"],
+  });
   expect(response.status).toBe(200);
 });
 
@@ -68,13 +93,18 @@ test.each([
   { origin: "https://quorate.example", path: "/v1/cluster/snapshot", isAllowed: false },
   { origin: "https://evil.example", path: "/v1/client", isAllowed: false },
   { origin: "null", path: "/v1/client", isAllowed: false },
-])("a page of $origin may read responses of $path: $isAllowed", async ({ origin, path, isAllowed }) => {
-  const service = new FakeService({ hostRules: { hosts: ["quorate.example"], refusesOtherHosts: true } });
-  for (const method of ["OPTIONS", "POST"]) {
-    const { headers } = await service.handle(
-      new Request(`http://localhost:9000${path}`, { method, headers: { origin } }),
-    );
-    expect(headers.get("access-control-allow-origin")).toBe(isAllowed ? origin : null);
-    expect(headers.has("access-control-allow-credentials")).toBe(false);
-  }
-});
+])(
+  "a page of $origin may read responses of $path: $isAllowed",
+  async ({ origin, path, isAllowed }) => {
+    const service = new FakeService({
+      hostRules: { hosts: ["quorate.example"], refusesOtherHosts: true },
+    });
+    for (const method of ["OPTIONS", "POST"]) {
+      const { headers } = await service.handle(
+        new Request(`http://localhost:9000${path}`, { method, headers: { origin } }),
+      );
+      expect(headers.get("access-control-allow-origin")).toBe(isAllowed ? origin : null);
+      expect(headers.has("access-control-allow-credentials")).toBe(false);
+    }
+  },
+);

@@ -57,14 +57,20 @@ test("a refusal is repeated as well, marked", async () => {
 test("the same key with another request is 422", async () => {
   await service.request("POST", increments, { body: { by: 5 }, ...withKey("k") });
   const reply = await service.request("POST", increments, { body: { by: 6 }, ...withKey("k") });
-  expect(reply).toMatchObject({ status: 422, json: { code: "QUORATE_KEY_REUSED", outcome: "none", firstIndex: 2 } });
+  expect(reply).toMatchObject({
+    status: 422,
+    json: { code: "QUORATE_KEY_REUSED", outcome: "none", firstIndex: 2 },
+  });
 });
 
-test.each([["two words"], [""], ["x".repeat(129)], ["schlüssel"], ["\t"]])("the key %j is 400", async (key) => {
-  const reply = await service.request("POST", increments, withKey(key));
-  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_KEY_INVALID" } });
-  expect(service.proposals).toBe(0);
-});
+test.each([["two words"], [""], ["x".repeat(129)], ["schlüssel"], ["\t"]])(
+  "the key %j is 400",
+  async (key) => {
+    const reply = await service.request("POST", increments, withKey(key));
+    expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_KEY_INVALID" } });
+    expect(service.proposals).toBe(0);
+  },
+);
 
 test("128 visible characters are a key", async () => {
   expect((await service.request("POST", increments, withKey("~".repeat(128)))).status).toBe(200);

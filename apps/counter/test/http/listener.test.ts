@@ -6,7 +6,10 @@ import type { HttpLimits } from "@quorate/server/src/http/limits.ts";
 import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener.ts";
 import { FakeService } from "./fake-node.ts";
 
-type TestListener = AsyncDisposable & { readonly listener: HttpListener; readonly service: FakeService };
+type TestListener = AsyncDisposable & {
+  readonly listener: HttpListener;
+  readonly service: FakeService;
+};
 
 async function listen(limits: Partial<HttpLimits> = {}): Promise<TestListener> {
   const service = new FakeService();
@@ -80,21 +83,32 @@ test.each([
   expect(answer).toContain(`"code":"${code}"`);
 });
 
-test.each(["/livez", "/readyz"])("a health check of %s over HTTP/1.0 needs no host", async (path) => {
-  await using listener = await listen();
-  expect(await exchange(listener, `GET ${path} HTTP/1.0\r\n\r\n`)).toContain("HTTP/1.1 200 ");
-});
+test.each(["/livez", "/readyz"])(
+  "a health check of %s over HTTP/1.0 needs no host",
+  async (path) => {
+    await using listener = await listen();
+    expect(await exchange(listener, `GET ${path} HTTP/1.0\r\n\r\n`)).toContain("HTTP/1.1 200 ");
+  },
+);
 
 test("an invalid request is answered with what is wrong in it", async () => {
   await using listener = await listen();
-  const answer = await exchange(listener, "GET /livez HTTP/1.1\r\nhost: a\r\ncontent-length: x\r\n\r\n");
-  expect(answer).toContain('"detail":"The request is not valid: Invalid character in Content-Length."');
+  const answer = await exchange(
+    listener,
+    "GET /livez HTTP/1.1\r\nhost: a\r\ncontent-length: x\r\n\r\n",
+  );
+  expect(answer).toContain(
+    '"detail":"The request is not valid: Invalid character in Content-Length."',
+  );
 });
 
 test("a URL or headers over the limit are 431", async () => {
   await using listener = await listen({ maxHeaderBytes: 200 });
   const text = "x".repeat(200);
-  for (const request of [`GET /${text} HTTP/1.1\r\n\r\n`, `GET /livez HTTP/1.1\r\na: ${text}\r\n\r\n`]) {
+  for (const request of [
+    `GET /${text} HTTP/1.1\r\n\r\n`,
+    `GET /livez HTTP/1.1\r\na: ${text}\r\n\r\n`,
+  ]) {
     expect(await exchange(listener, request)).toContain("HTTP/1.1 431");
   }
 });

@@ -39,8 +39,20 @@ async function verdictOn(
   const init = { method, headers, ...(body === undefined ? {} : { body }) };
   const reply = await replyOf(await service.handle(new Request(`http://node.test${path}`, init)));
   const isProblem = reply.headers.get("content-type") === "application/problem+json";
-  if (method === "HEAD") return reply.status >= 400 && reply.status < 500 ? undefined : `${reply.status}`;
-  const members = ["type", "title", "status", "detail", "instance", "code", "hint", "retryable", "outcome", "term"];
+  if (method === "HEAD")
+    return reply.status >= 400 && reply.status < 500 ? undefined : `${reply.status}`;
+  const members = [
+    "type",
+    "title",
+    "status",
+    "detail",
+    "instance",
+    "code",
+    "hint",
+    "retryable",
+    "outcome",
+    "term",
+  ];
   const missing = members.filter((member) => !(member in reply.json));
   if (reply.status < 400 || reply.status >= 500 || !isProblem || missing.length > 0) {
     return `${reply.status} ${reply.text} missing ${missing.join()} for ${new TextDecoder().decode(body)}`;
@@ -51,7 +63,15 @@ async function verdictOn(
 type Draw = (below: number) => number;
 
 function malformedRequest(random: Draw): Malformed {
-  const kinds = [brokenBody, wrongMembers, brokenName, brokenHeader, brokenQuery, wrongRoute, wrongContentType];
+  const kinds = [
+    brokenBody,
+    wrongMembers,
+    brokenName,
+    brokenHeader,
+    brokenQuery,
+    wrongRoute,
+    wrongContentType,
+  ];
   const kind = pick(random, kinds);
   return kind(random);
 }
@@ -71,11 +91,19 @@ function brokenBody(random: Draw): Malformed {
   const bytes = [...new TextEncoder().encode(body)];
   do {
     const at = random(bytes.length + 1);
-    const edits = [() => bytes.splice(at, 1 + random(4)), () => bytes.splice(at, random(2), random(256))];
+    const edits = [
+      () => bytes.splice(at, 1 + random(4)),
+      () => bytes.splice(at, random(2), random(256)),
+    ];
     pick(random, edits)();
   } while (isJson(Uint8Array.from(bytes)));
   // An empty body is a valid increment; a brace alone is not.
-  return { method, path, headers: json, body: Uint8Array.from(bytes.length === 0 ? [0x7b] : bytes) };
+  return {
+    method,
+    path,
+    headers: json,
+    body: Uint8Array.from(bytes.length === 0 ? [0x7b] : bytes),
+  };
 }
 
 /** Valid JSON of the wrong shape. */
@@ -91,8 +119,19 @@ function wrongMembers(random: Draw): Malformed {
       '{"by":1,"x":2}',
       '{"by":1e400}',
     ],
-    "/v1/registers/r": ["{}", '{"Value":1}', '{"value":1,"expected":2}', '{"value":1e999}', '{"__proto__":1}'],
-    "/v1/registers/r/compare-and-set": ['{"expected":1}', "{}", '{"expected":1,"value":2,"x":3}', '{"value":[-1e999]}'],
+    "/v1/registers/r": [
+      "{}",
+      '{"Value":1}',
+      '{"value":1,"expected":2}',
+      '{"value":1e999}',
+      '{"__proto__":1}',
+    ],
+    "/v1/registers/r/compare-and-set": [
+      '{"expected":1}',
+      "{}",
+      '{"expected":1,"value":2,"x":3}',
+      '{"value":[-1e999]}',
+    ],
     "/v1/cluster/leader-transfer": [
       '{"to":1}',
       '{"to":null}',
@@ -104,7 +143,12 @@ function wrongMembers(random: Draw): Malformed {
     ],
   };
   const { method, path } = pick(random, writes);
-  return { method, path, headers: json, body: bytesOf(pick(random, [...scalars, ...bodies[path]])) };
+  return {
+    method,
+    path,
+    headers: json,
+    body: bytesOf(pick(random, [...scalars, ...bodies[path]])),
+  };
 }
 
 function brokenName(random: Draw): Malformed {
@@ -159,9 +203,27 @@ function brokenQuery(random: Draw): Malformed {
 
 function wrongRoute(random: Draw): Malformed {
   const segment = () =>
-    pick(random, ["v1", "counters", "registers", "increments", "%2e", "..", "", "status", "%", "é", "\\"]);
+    pick(random, [
+      "v1",
+      "counters",
+      "registers",
+      "increments",
+      "%2e",
+      "..",
+      "",
+      "status",
+      "%",
+      "é",
+      "\\",
+    ]);
   const path = `/${Array.from({ length: random(6) }, segment).join("/")}/nowhere`;
-  const route = pick(random, [path, "/v1/counters/c/increments/", "//v1/status", "/v1/status/x", "/V1/status"]);
+  const route = pick(random, [
+    path,
+    "/v1/counters/c/increments/",
+    "//v1/status",
+    "/v1/status/x",
+    "/V1/status",
+  ]);
   const method = pick(random, ["GET", "POST", "PUT", "DELETE", "PATCH", "OPTIONS", "PROPFIND"]);
   return pick(random, [
     { method, path: route, headers: {}, body: undefined },

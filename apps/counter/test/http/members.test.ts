@@ -14,19 +14,33 @@ beforeEach(() => {
 });
 
 function refused(reason: string, code = "QUORATE_CHANGE_REFUSED"): QuorateError {
-  return new QuorateError({ code, message: `refused: ${reason}`, hint: "look again", details: { reason } });
+  return new QuorateError({
+    code,
+    message: `refused: ${reason}`,
+    hint: "look again",
+    details: { reason },
+  });
 }
 
 test("the leader lists every member with role, addresses, and how far behind it is", async () => {
   service.status = {
     lastIndex: 5,
     commitIndex: 5,
-    configuration: { voters: ["n1", "n2"], learners: ["n3"], records: [{ id: "n3", promotes: true, priority: 7 }] },
+    configuration: {
+      voters: ["n1", "n2"],
+      learners: ["n3"],
+      records: [{ id: "n3", promotes: true, priority: 7 }],
+    },
   };
   const reply = await service.request("GET", members);
   expect(reply.status).toBe(200);
   expect(reply.headers.get("etag")).toBe('"0"');
-  expect(reply.json).toMatchObject({ cluster: "demo", leader: { id: "n1" }, configurationIndex: 0, committed: true });
+  expect(reply.json).toMatchObject({
+    cluster: "demo",
+    leader: { id: "n1" },
+    configurationIndex: 0,
+    committed: true,
+  });
   expect(reply.json["members"]).toContainEqual({
     id: "n3",
     role: "learner",
@@ -45,8 +59,14 @@ test("the leader lists every member with role, addresses, and how far behind it 
 });
 
 test("addresses in the log go before those that the node was started with", async () => {
-  const address = JSON.stringify({ peer: "10.0.0.2:1", http: "http://10.0.0.2:2", client: "10.0.0.2:3" });
-  service.status = { configuration: { voters: ["n1", "n2"], learners: [], records: [{ id: "n2", address }] } };
+  const address = JSON.stringify({
+    peer: "10.0.0.2:1",
+    http: "http://10.0.0.2:2",
+    client: "10.0.0.2:3",
+  });
+  service.status = {
+    configuration: { voters: ["n1", "n2"], learners: [], records: [{ id: "n2", address }] },
+  };
   const reply = await service.request("GET", members);
   const moved = { id: "n2", peer: "10.0.0.2:1", http: "http://10.0.0.2:2", client: "10.0.0.2:3" };
   expect(reply.json["members"]).toContainEqual(expect.objectContaining(moved));
@@ -56,11 +76,17 @@ test("addresses in the log go before those that the node was started with", asyn
 });
 
 test("a voter is added as a learner that is promoted, with its addresses for the log", async () => {
-  const reply = await service.request("POST", members, { body: n4, headers: { "if-match": '"17"' } });
+  const reply = await service.request("POST", members, {
+    body: n4,
+    headers: { "if-match": '"17"' },
+  });
   expect(reply.status).toBe(200);
   const address = JSON.stringify({ peer: "127.0.0.1:7104", http: "http://127.0.0.1:8104" });
   expect(service.changes).toEqual([
-    { changes: [{ type: "addLearner", id: "n4", address, promotes: true }], options: { expectedIndex: 17 } },
+    {
+      changes: [{ type: "addLearner", id: "n4", address, promotes: true }],
+      options: { expectedIndex: 17 },
+    },
   ]);
 });
 
@@ -99,19 +125,26 @@ test("a member may have the https:// address of a proxy", async () => {
 
 test.each([-1, 101, 1.5, "7", null])("%j is no priority", async (priority) => {
   const reply = await service.request("PATCH", `${members}/n2`, { body: { priority } });
-  expect(reply).toMatchObject({ status: 400, json: { detail: expect.stringContaining("0 to 100") } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { detail: expect.stringContaining("0 to 100") },
+  });
   expect(service.changes).toEqual([]);
 });
 
 test("force is passed on with a removal", async () => {
   await service.request("DELETE", `${members}/n2?force=true`);
-  expect(service.changes).toEqual([{ changes: [{ type: "remove", id: "n2" }], options: { force: true } }]);
+  expect(service.changes).toEqual([
+    { changes: [{ type: "remove", id: "n2" }], options: { force: true } },
+  ]);
 });
 
 test("a member with another store is readmitted with that store, others are not", async () => {
   const { peers } = service.leaderStatus();
   service.status = {
-    peers: peers.map((peer) => (peer.id === "n2" ? { ...peer, mismatchedIncarnation: "new" } : peer)),
+    peers: peers.map((peer) =>
+      peer.id === "n2" ? { ...peer, mismatchedIncarnation: "new" } : peer,
+    ),
   };
   expect((await service.request("GET", members)).json["members"]).toContainEqual(
     expect.objectContaining({ id: "n2", store: "replaced" }),
@@ -119,7 +152,10 @@ test("a member with another store is readmitted with that store, others are not"
   expect((await service.request("POST", `${members}/n2/readmission`)).status).toBe(200);
   expect(service.changes[0]?.changes).toEqual([{ type: "readmit", id: "n2", incarnation: "new" }]);
   const reply = await service.request("POST", `${members}/n3/readmission`);
-  expect(reply).toMatchObject({ status: 409, json: { code: "QUORATE_CHANGE_REFUSED", reason: "notReplaced" } });
+  expect(reply).toMatchObject({
+    status: 409,
+    json: { code: "QUORATE_CHANGE_REFUSED", reason: "notReplaced" },
+  });
 });
 
 test.each([
@@ -128,17 +164,24 @@ test.each([
     status: 409,
     code: "QUORATE_CHANGE_IN_PROGRESS",
   },
-  { failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"), status: 422, code: "QUORATE_WOULD_LOSE_QUORUM" },
+  {
+    failure: refused("wouldLoseQuorum", "QUORATE_WOULD_LOSE_QUORUM"),
+    status: 422,
+    code: "QUORATE_WOULD_LOSE_QUORUM",
+  },
   { failure: refused("configurationChanged"), status: 412, code: "QUORATE_PRECONDITION" },
   { failure: refused("unknownServer"), status: 404, code: "QUORATE_CHANGE_REFUSED" },
   { failure: refused("noVotersLeft"), status: 422, code: "QUORATE_CHANGE_REFUSED" },
   { failure: refused("notCaughtUp"), status: 409, code: "QUORATE_CHANGE_REFUSED" },
   { failure: timedOut, status: 504, code: "QUORATE_PROPOSAL_TIMEOUT" },
-])("a change that fails because of $failure.message is answered with $status $code", async (expected) => {
-  service.failure = expected.failure;
-  const reply = await service.request("DELETE", `${members}/n2`);
-  expect(reply).toMatchObject({ status: expected.status, json: { code: expected.code } });
-});
+])(
+  "a change that fails because of $failure.message is answered with $status $code",
+  async (expected) => {
+    service.failure = expected.failure;
+    const reply = await service.request("DELETE", `${members}/n2`);
+    expect(reply).toMatchObject({ status: expected.status, json: { code: expected.code } });
+  },
+);
 
 test("a follower sends whoever wants a change to the leader", async () => {
   service.status = { role: "follower", leaderId: "n3", peers: [] };
@@ -180,8 +223,13 @@ test.each([
 
 test("a member that does not exist cannot be changed", async () => {
   const reply = await service.request("PATCH", `${members}/n9`, { body: { role: "voter" } });
-  expect(reply).toMatchObject({ status: 404, json: { code: "QUORATE_CHANGE_REFUSED", reason: "unknownServer" } });
-  expect((await service.request("DELETE", `${members}/%20`)).json["code"]).toBe("QUORATE_NAME_INVALID");
+  expect(reply).toMatchObject({
+    status: 404,
+    json: { code: "QUORATE_CHANGE_REFUSED", reason: "unknownServer" },
+  });
+  expect((await service.request("DELETE", `${members}/%20`)).json["code"]).toBe(
+    "QUORATE_NAME_INVALID",
+  );
 });
 
 test("a read may ask a follower to answer itself", async () => {
@@ -189,6 +237,10 @@ test("a read may ask a follower to answer itself", async () => {
   const reply = await service.request("GET", "/v1/counters/a?forward=true");
   expect(service.lastQuery).toEqual({ consistency: "linearizable", forward: true });
   expect(reply.headers.get("raft-consistency")).toBe("linearizable");
-  expect((await service.request("GET", "/v1/counters/a?forward=maybe")).json["field"]).toBe("forward");
-  expect((await service.request("GET", "/v1/counters/a?forward=true&consistency=stale")).status).toBe(400);
+  expect((await service.request("GET", "/v1/counters/a?forward=maybe")).json["field"]).toBe(
+    "forward",
+  );
+  expect(
+    (await service.request("GET", "/v1/counters/a?forward=true&consistency=stale")).status,
+  ).toBe(400);
 });

@@ -11,7 +11,9 @@ await cluster.leader();
 const { text } = await cluster.request("n1", "GET", "/openapi.json");
 // Closes the objects, so that a member which the document lacks is found.
 const { paths, components } = JSON.parse(text, (_key, value) =>
-  value?.type === "object" && value.properties?.code === undefined ? { additionalProperties: false, ...value } : value,
+  value?.type === "object" && value.properties?.code === undefined
+    ? { additionalProperties: false, ...value }
+    : value,
 );
 const ajv = new Ajv2020();
 
@@ -20,14 +22,20 @@ test("the document is valid OpenAPI", async () => {
 });
 
 test("every route declares an operation", () => {
-  const all = Object.values<Record<string, { summary?: string; operationId: string }>>(paths).flatMap((one) =>
-    Object.values(one),
-  );
-  expect(all.filter(({ summary }) => summary === undefined).map(({ operationId }) => operationId)).toEqual([]);
+  const all = Object.values<Record<string, { summary?: string; operationId: string }>>(
+    paths,
+  ).flatMap((one) => Object.values(one));
+  expect(
+    all.filter(({ summary }) => summary === undefined).map(({ operationId }) => operationId),
+  ).toEqual([]);
 });
 
 test("parameters have the bounds, and routes the roles, that the node enforces", () => {
-  const limit = { name: "limit", required: false, schema: { type: "integer", minimum: 1, maximum: 1000 } };
+  const limit = {
+    name: "limit",
+    required: false,
+    schema: { type: "integer", minimum: 1, maximum: 1000 },
+  };
   expect(paths["/v1/counters"].get.parameters).toContainEqual(expect.objectContaining(limit));
   expect(paths["/v1/cluster/snapshot"].get.security).toContainEqual({ token: ["admin"] });
 });
@@ -50,12 +58,22 @@ test.each<[string, string, number, object?]>([
   ["post", "/v1/cluster/snapshot", 200, {}],
   ["get", "/v1/status", 200],
   ["get", "/livez", 200],
-])("%s %s responds with %i to %j, as the document describes", async (method, path, status, body?) => {
-  const { requestBody, responses } = paths[path][method];
-  const reply = await cluster.request("n1", method.toUpperCase(), path.replace(/{\w+}/, "n1"), body && { body });
-  expect(reply.status).toBe(status);
-  expect(ajv.validate(requestBody?.content["application/json"].schema ?? {}, body)).toBe(status !== 400);
-  const { content } = responses[status] ?? components.responses.Problem;
-  ajv.validate(content[reply.headers.get("content-type") ?? ""].schema, reply.json);
-  expect(ajv.errors).toBeNull();
-});
+])(
+  "%s %s responds with %i to %j, as the document describes",
+  async (method, path, status, body?) => {
+    const { requestBody, responses } = paths[path][method];
+    const reply = await cluster.request(
+      "n1",
+      method.toUpperCase(),
+      path.replace(/{\w+}/, "n1"),
+      body && { body },
+    );
+    expect(reply.status).toBe(status);
+    expect(ajv.validate(requestBody?.content["application/json"].schema ?? {}, body)).toBe(
+      status !== 400,
+    );
+    const { content } = responses[status] ?? components.responses.Problem;
+    ajv.validate(content[reply.headers.get("content-type") ?? ""].schema, reply.json);
+    expect(ajv.errors).toBeNull();
+  },
+);

@@ -12,11 +12,22 @@ beforeEach(() => {
 });
 
 /** The node's error for a read that it could not answer in time. */
-const tooLate = new QuorateError({ code: "QUORATE_READ_TIMEOUT", message: "not confirmed", hint: "", retryable: true });
+const tooLate = new QuorateError({
+  code: "QUORATE_READ_TIMEOUT",
+  message: "not confirmed",
+  hint: "",
+  retryable: true,
+});
 
 test("a node that can answer is alive and ready", async () => {
-  expect(await service.request("GET", "/livez")).toMatchObject({ status: 200, json: { status: "ok" } });
-  expect(await service.request("GET", "/readyz")).toMatchObject({ status: 200, json: { status: "ok" } });
+  expect(await service.request("GET", "/livez")).toMatchObject({
+    status: 200,
+    json: { status: "ok" },
+  });
+  expect(await service.request("GET", "/readyz")).toMatchObject({
+    status: 200,
+    json: { status: "ok" },
+  });
   expect(service.lastQuery).toMatchObject({ forward: true, timeoutMs: 800 });
 });
 
@@ -51,11 +62,18 @@ test.each<Moment>([
     when: "it installs a snapshot",
     status: { incomingSnapshot: { index: 900, receivedBytes: 10, sizeBytes: 40 } },
     fields: { failure: tooLate },
-    reason: "the node installs a snapshot from the leader that ends with index 900: 10 of 40 bytes have arrived",
+    reason:
+      "the node installs a snapshot from the leader that ends with index 900: 10 of 40 bytes have arrived",
   },
   {
     when: "it has too many reads",
-    fields: { failure: new QuorateError({ code: "QUORATE_BUSY", message: "too many reads are waiting", hint: "" }) },
+    fields: {
+      failure: new QuorateError({
+        code: "QUORATE_BUSY",
+        message: "too many reads are waiting",
+        hint: "",
+      }),
+    },
     reason: "too many reads are waiting",
   },
 ])("a node is alive and not ready while $when", async ({ status = {}, fields = {}, reason }) => {
@@ -63,7 +81,10 @@ test.each<Moment>([
   Object.assign(service, fields);
   expect((await service.request("GET", "/livez")).status).toBe(200);
   const reply = await service.request("GET", "/readyz");
-  expect(reply).toMatchObject({ status: 503, json: { code: "QUORATE_NOT_READY", reasons: [reason] } });
+  expect(reply).toMatchObject({
+    status: 503,
+    json: { code: "QUORATE_NOT_READY", reasons: [reason] },
+  });
   expect(reply.headers.get("retry-after")).toBe("1");
 });
 
@@ -91,5 +112,7 @@ test("a node that has stopped because of an error is not alive", async () => {
 
 test("a reason that is a sentence gets no second full stop", async () => {
   service.explanation = "n1 was removed.";
-  expect((await service.request("GET", "/readyz")).json["detail"]).toBe("n1 is not ready: n1 was removed.");
+  expect((await service.request("GET", "/readyz")).json["detail"]).toBe(
+    "n1 is not ready: n1 was removed.",
+  );
 });

@@ -17,19 +17,31 @@ function put(value: unknown, headers: Readonly<Record<string, string>> = {}) {
 test("setting answers 201 for a new register and 200 afterwards", async () => {
   const created = await put({ b: 1, a: [null] });
   expect(created.status).toBe(201);
-  expect(created.json).toEqual({ key: "config", value: { a: [null], b: 1 }, revision: 2, index: 2, term: 2 });
+  expect(created.json).toEqual({
+    key: "config",
+    value: { a: [null], b: 1 },
+    revision: 2,
+    index: 2,
+    term: 2,
+  });
   expect(created.headers.get("etag")).toBe('"2"');
   const changed = await put("x");
   expect(changed).toMatchObject({ status: 200, json: { value: "x", revision: 3 } });
 });
 
-test.each([null, false, 0, "", [], {}, "\u0000é🎉", { __proto__x: 1 }])("%j is a value", async (value) => {
-  expect((await put(value)).json["value"]).toEqual(value);
-  expect((await service.request("GET", path)).json["value"]).toEqual(value);
-});
+test.each([null, false, 0, "", [], {}, "\u0000é🎉", { __proto__x: 1 }])(
+  "%j is a value",
+  async (value) => {
+    expect((await put(value)).json["value"]).toEqual(value);
+    expect((await service.request("GET", path)).json["value"]).toEqual(value);
+  },
+);
 
 test("reading answers the value with its revision as ETag, and 404 if there is none", async () => {
-  expect(await service.request("GET", path)).toMatchObject({ status: 404, json: { code: "QUORATE_NOT_FOUND" } });
+  expect(await service.request("GET", path)).toMatchObject({
+    status: 404,
+    json: { code: "QUORATE_NOT_FOUND" },
+  });
   await put(1);
   const reply = await service.request("GET", path);
   expect(reply.status).toBe(200);
@@ -55,13 +67,19 @@ test("If-Match lets only the current revision through", async () => {
 });
 
 test("If-Match on a register that does not exist is 412", async () => {
-  expect(await put(1, { "if-match": '"1"' })).toMatchObject({ status: 412, json: { exists: false, revision: null } });
+  expect(await put(1, { "if-match": '"1"' })).toMatchObject({
+    status: 412,
+    json: { exists: false, revision: null },
+  });
   expect(await put(1, { "if-match": "*" })).toMatchObject({ status: 412 });
 });
 
 test("If-None-Match: * only creates", async () => {
   expect(await put(1, { "if-none-match": "*" })).toMatchObject({ status: 201 });
-  expect(await put(2, { "if-none-match": "*" })).toMatchObject({ status: 412, json: { revision: 2 } });
+  expect(await put(2, { "if-none-match": "*" })).toMatchObject({
+    status: 412,
+    json: { revision: 2 },
+  });
 });
 
 test.each([
@@ -101,7 +119,10 @@ test("a failed compare-and-set is 412 with the current value", async () => {
 
 test("without expected, compare-and-set only creates; expected null is a value", async () => {
   const cas = (body: object) => service.request("POST", `${path}/compare-and-set`, { body });
-  expect(await cas({ expected: null, value: 1 })).toMatchObject({ status: 412, json: { exists: false } });
+  expect(await cas({ expected: null, value: 1 })).toMatchObject({
+    status: 412,
+    json: { exists: false },
+  });
   expect(await cas({ value: null })).toMatchObject({ status: 201 });
   expect(await cas({ value: 2 })).toMatchObject({ status: 412, json: { value: null } });
   expect(await cas({ expected: null, value: 2 })).toMatchObject({ status: 200 });
@@ -113,14 +134,21 @@ test("deleting is 204 without a body, then 404", async () => {
   expect(reply.status).toBe(204);
   expect(reply.text).toBe("");
   expect(Object.fromEntries(reply.headers)).toMatchObject({ "raft-index": "3", "raft-term": "2" });
-  expect(await service.request("DELETE", path)).toMatchObject({ status: 404, json: { code: "QUORATE_NOT_FOUND" } });
+  expect(await service.request("DELETE", path)).toMatchObject({
+    status: 404,
+    json: { code: "QUORATE_NOT_FOUND" },
+  });
   expect(await service.request("GET", path)).toMatchObject({ status: 404 });
 });
 
 test("deleting with If-Match needs the current revision", async () => {
   await put(1);
-  expect(await service.request("DELETE", path, { headers: { "if-match": '"7"' } })).toMatchObject({ status: 412 });
-  expect(await service.request("DELETE", path, { headers: { "if-match": '"2"' } })).toMatchObject({ status: 204 });
+  expect(await service.request("DELETE", path, { headers: { "if-match": '"7"' } })).toMatchObject({
+    status: 412,
+  });
+  expect(await service.request("DELETE", path, { headers: { "if-match": '"2"' } })).toMatchObject({
+    status: 204,
+  });
 });
 
 test("a value is needed", async () => {
@@ -132,12 +160,17 @@ test("a value is needed", async () => {
 
 test("a number that JSON.parse turns into infinity is refused", async () => {
   const reply = await service.request("PUT", path, { body: '{"value":[1e999]}' });
-  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_REQUEST_INVALID", field: "value" } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { code: "QUORATE_REQUEST_INVALID", field: "value" },
+  });
 });
 
 test("a value may have 100 levels of nesting, and a deeper one is refused before it is parsed", async () => {
   const text = "[".repeat(100) + "]".repeat(100);
-  expect(await service.request("PUT", path, { body: `{"value":${text}}` })).toMatchObject({ status: 201 });
+  expect(await service.request("PUT", path, { body: `{"value":${text}}` })).toMatchObject({
+    status: 201,
+  });
   expect((await service.request("GET", path)).text).toContain(text);
   const parse = vi.spyOn(JSON, "parse");
   const response = await service.handle(
@@ -154,7 +187,9 @@ test("a value may have 100 levels of nesting, and a deeper one is refused before
 });
 
 test("an integer that would be rounded is refused with its position, and nothing is written", async () => {
-  const refused = await service.request("PUT", path, { body: '{"value":{"owner":1048693844750901359}}' });
+  const refused = await service.request("PUT", path, {
+    body: '{"value":{"owner":1048693844750901359}}',
+  });
   expect(refused).toMatchObject({
     status: 400,
     json: { code: "QUORATE_REQUEST_INVALID", outcome: "none", position: 18 },
@@ -162,5 +197,7 @@ test("an integer that would be rounded is refused with its position, and nothing
   expect(refused.json["detail"]).toContain("1048693844750901359");
   expect(await service.request("GET", path)).toMatchObject({ status: 404 });
   const body = '{"expected":9007199254740993,"value":1}';
-  expect(await service.request("POST", `${path}/compare-and-set`, { body })).toMatchObject({ status: 400 });
+  expect(await service.request("POST", `${path}/compare-and-set`, { body })).toMatchObject({
+    status: 400,
+  });
 });

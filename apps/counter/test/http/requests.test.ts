@@ -10,14 +10,21 @@ beforeEach(() => {
   service = new FakeService();
 });
 
-test.each(["/v1", "/v1/counter", "/v1/counters/", "/v2/counters/a", "/v1/counters/a/", "/v1/counters/a/b/c"])(
-  "%s is 404 as a problem",
-  async (path) => {
-    const reply = await service.request("GET", path);
-    expect(reply).toMatchObject({ status: 404, json: { code: "QUORATE_ROUTE_NOT_FOUND", instance: path } });
-    expect(reply.headers.get("content-type")).toBe("application/problem+json");
-  },
-);
+test.each([
+  "/v1",
+  "/v1/counter",
+  "/v1/counters/",
+  "/v2/counters/a",
+  "/v1/counters/a/",
+  "/v1/counters/a/b/c",
+])("%s is 404 as a problem", async (path) => {
+  const reply = await service.request("GET", path);
+  expect(reply).toMatchObject({
+    status: 404,
+    json: { code: "QUORATE_ROUTE_NOT_FOUND", instance: path },
+  });
+  expect(reply.headers.get("content-type")).toBe("application/problem+json");
+});
 
 test.each([
   { method: "PUT", path: "/v1/counters/a", allow: "DELETE, GET, HEAD" },
@@ -51,19 +58,32 @@ test.each([
 ])("the name $segment is taken as $name", async ({ segment, name }) => {
   const reply = await service.request("POST", `/v1/counters/${segment}/increments`);
   expect(reply).toMatchObject({ status: 200, json: { name, value: 1 } });
-  expect((await service.request("GET", `/v1/counters/${segment}`)).json).toMatchObject({ name, value: 1 });
+  expect((await service.request("GET", `/v1/counters/${segment}`)).json).toMatchObject({
+    name,
+    value: 1,
+  });
 });
 
-test.each(["%", "%zz", "%E4%A2", "%C3%28", "%ED%A0%80", "a%2", "x".repeat(257), "%C3%BC".repeat(129)])(
-  "the name %s is 400",
-  async (segment) => {
-    const reply = await service.request("GET", `/v1/registers/${segment}`);
-    expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_NAME_INVALID" } });
-  },
-);
+test.each([
+  "%",
+  "%zz",
+  "%E4%A2",
+  "%C3%28",
+  "%ED%A0%80",
+  "a%2",
+  "x".repeat(257),
+  "%C3%BC".repeat(129),
+])("the name %s is 400", async (segment) => {
+  const reply = await service.request("GET", `/v1/registers/${segment}`);
+  expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_NAME_INVALID" } });
+});
 
 test.each([".", ".."])("the name %s is 400 if it arrives at all", async (name) => {
-  const request = { url: `http://node.test/v1/counters/${name}`, method: "GET", headers: new Headers() };
+  const request = {
+    url: `http://node.test/v1/counters/${name}`,
+    method: "GET",
+    headers: new Headers(),
+  };
   // A Request would drop such segments; a raw HTTP request need not.
   const reply = await replyOf(await service.handle(request as unknown as Request));
   expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_NAME_INVALID" } });
@@ -85,16 +105,17 @@ test.each([
   expect(service.proposals).toBe(0);
 });
 
-test.each(["application/json", "application/json; charset=utf-8", 'Application/JSON;charset="UTF-8"'])(
-  "the content type %s is accepted",
-  async (type) => {
-    const reply = await service.request("PUT", "/v1/registers/a", {
-      body: { value: 1 },
-      headers: { "content-type": type },
-    });
-    expect(reply.status).toBe(201);
-  },
-);
+test.each([
+  "application/json",
+  "application/json; charset=utf-8",
+  'Application/JSON;charset="UTF-8"',
+])("the content type %s is accepted", async (type) => {
+  const reply = await service.request("PUT", "/v1/registers/a", {
+    body: { value: 1 },
+    headers: { "content-type": type },
+  });
+  expect(reply.status).toBe(201);
+});
 
 test("a body without a content type is 415", async () => {
   const body = new TextEncoder().encode('{"value":1}');
@@ -147,12 +168,18 @@ test("an announced body over 1 MiB is 413 before it is read", async () => {
     body: "{}",
     headers: { "content-length": "1048577" },
   });
-  expect(reply).toMatchObject({ status: 413, json: { code: "QUORATE_TOO_LARGE", limitBytes: 1_048_576 } });
+  expect(reply).toMatchObject({
+    status: 413,
+    json: { code: "QUORATE_TOO_LARGE", limitBytes: 1_048_576 },
+  });
 });
 
 test("a body that is longer than announced is 413 all the same", async () => {
   const body = `{"value":"${"x".repeat(1024 * 1024)}"}`;
-  const reply = await service.request("PUT", "/v1/registers/a", { body, headers: { "content-length": "7" } });
+  const reply = await service.request("PUT", "/v1/registers/a", {
+    body,
+    headers: { "content-length": "7" },
+  });
   expect(reply).toMatchObject({ status: 413, json: { code: "QUORATE_TOO_LARGE" } });
 });
 
@@ -165,7 +192,12 @@ test("a much longer body is 413 after 1 MiB, and no more of it is read", async (
       else controller.enqueue(new Uint8Array(64 * 1024).fill(0x20));
     },
   });
-  const init = { method: "PUT", headers: { "content-type": "application/json" }, body: long, duplex: "half" };
+  const init = {
+    method: "PUT",
+    headers: { "content-type": "application/json" },
+    body: long,
+    duplex: "half",
+  };
   const request = new Request("http://node.test/v1/registers/a", init as RequestInit);
   expect((await replyOf(await service.handle(request))).status).toBe(413);
   expect(pulled).toBeLessThan(25);
@@ -178,9 +210,16 @@ test("a body of exactly 1 MiB is accepted", async () => {
 });
 
 test("a client that leaves in the middle of its request is no defect of the node", async () => {
-  const body = new ReadableStream({ pull: (controller) => controller.error(new Error("ECONNRESET")) });
+  const body = new ReadableStream({
+    pull: (controller) => controller.error(new Error("ECONNRESET")),
+  });
   const headers = { "content-type": "application/json" };
-  const request = new Request(`http://node.test${increments}`, { method: "POST", headers, body, duplex: "half" });
+  const request = new Request(`http://node.test${increments}`, {
+    method: "POST",
+    headers,
+    body,
+    duplex: "half",
+  });
   const reply = await replyOf(await service.handle(request));
   expect(reply).toMatchObject({
     status: 400,
@@ -190,6 +229,12 @@ test("a client that leaves in the middle of its request is no defect of the node
 });
 
 test("a compressed body is 415", async () => {
-  const reply = await service.request("POST", increments, { body: {}, headers: { "content-encoding": "gzip" } });
-  expect(reply).toMatchObject({ status: 415, json: { code: "QUORATE_CONTENT_TYPE", outcome: "none" } });
+  const reply = await service.request("POST", increments, {
+    body: {},
+    headers: { "content-encoding": "gzip" },
+  });
+  expect(reply).toMatchObject({
+    status: 415,
+    json: { code: "QUORATE_CONTENT_TYPE", outcome: "none" },
+  });
 });

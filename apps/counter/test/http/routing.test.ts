@@ -13,7 +13,13 @@ beforeEach(() => {
 
 function becomeFollower(): void {
   service.failure = notLeader;
-  service.status = { role: "follower", leaderId: "n3", leaderHeardMsAgo: 40, stateAgeMs: 40, peers: [] };
+  service.status = {
+    role: "follower",
+    leaderId: "n3",
+    leaderHeardMsAgo: 40,
+    stateAgeMs: 40,
+    peers: [],
+  };
 }
 
 function facts({ code, message, hint }: QuorateError) {
@@ -31,21 +37,24 @@ const leaderRequests = [
   { method: "POST", path: "/v1/cluster/leader-transfer", options: { body: { to: "n2" } } },
 ] as const;
 
-test.each(leaderRequests)("$method $path at a follower is 307 to the leader", async ({ method, path, options }) => {
-  becomeFollower();
-  const reply = await service.request(method, path, options);
-  expect(reply.status).toBe(307);
-  expect(reply.headers.get("location")).toBe(`http://127.0.0.1:8103${path}`);
-  expect(reply.headers.get("raft-leader")).toBe("n3");
-  expect(reply.headers.get("content-type")).toBe("application/problem+json");
-  expect(reply.json).toMatchObject({
-    status: 307,
-    code: "QUORATE_NOT_LEADER",
-    leader: { id: "n3", http: "http://127.0.0.1:8103" },
-    outcome: "none",
-    instance: path,
-  });
-});
+test.each(leaderRequests)(
+  "$method $path at a follower is 307 to the leader",
+  async ({ method, path, options }) => {
+    becomeFollower();
+    const reply = await service.request(method, path, options);
+    expect(reply.status).toBe(307);
+    expect(reply.headers.get("location")).toBe(`http://127.0.0.1:8103${path}`);
+    expect(reply.headers.get("raft-leader")).toBe("n3");
+    expect(reply.headers.get("content-type")).toBe("application/problem+json");
+    expect(reply.json).toMatchObject({
+      status: 307,
+      code: "QUORATE_NOT_LEADER",
+      leader: { id: "n3", http: "http://127.0.0.1:8103" },
+      outcome: "none",
+      instance: path,
+    });
+  },
+);
 
 test.each([
   { path: "/v1/counters/a?redirect=never", headers: {} },
@@ -56,7 +65,11 @@ test.each([
   const reply = await service.request("GET", path, { headers });
   expect(reply.status).toBe(421);
   expect(reply.headers.get("raft-leader")).toBe("n3");
-  expect(reply.json).toMatchObject({ status: 421, code: "QUORATE_NOT_LEADER", leader: { id: "n3" } });
+  expect(reply.json).toMatchObject({
+    status: 421,
+    code: "QUORATE_NOT_LEADER",
+    leader: { id: "n3" },
+  });
 });
 
 test("without a leader it is 503 with Retry-After, and a promise that nothing happened", async () => {
@@ -73,7 +86,10 @@ test("without a leader it is 503 with Retry-After, and a promise that nothing ha
 test("a node that refuses although it leads by now does not redirect to itself", async () => {
   service.failure = new QuorateError({ ...facts(notLeader), details: { leaderId: "n1" } });
   const reply = await service.request("GET", "/v1/counters/a");
-  expect(reply).toMatchObject({ status: 503, json: { code: "QUORATE_NO_LEADER", retryable: true } });
+  expect(reply).toMatchObject({
+    status: 503,
+    json: { code: "QUORATE_NO_LEADER", retryable: true },
+  });
 });
 
 test("an unknown outcome is 504 and says so", async () => {
@@ -81,7 +97,11 @@ test("an unknown outcome is 504 and says so", async () => {
   const reply = await service.request("POST", "/v1/counters/a/increments");
   expect(reply).toMatchObject({
     status: 504,
-    json: { code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown", type: "urn:quorate:error:proposal-timeout" },
+    json: {
+      code: "QUORATE_PROPOSAL_TIMEOUT",
+      outcome: "unknown",
+      type: "urn:quorate:error:proposal-timeout",
+    },
   });
 });
 
@@ -107,7 +127,10 @@ test("every member of a problem is there", async () => {
 test("a defect is 500 with an unknown outcome, and is reported", async () => {
   service.failure = new Error("secret detail");
   const reply = await service.request("POST", "/v1/counters/a/increments");
-  expect(reply).toMatchObject({ status: 500, json: { code: "QUORATE_INTERNAL", outcome: "unknown" } });
+  expect(reply).toMatchObject({
+    status: 500,
+    json: { code: "QUORATE_INTERNAL", outcome: "unknown" },
+  });
   expect(reply.text).not.toContain("secret detail");
   expect(service.defects).toHaveLength(1);
 });
@@ -123,7 +146,12 @@ test("a stale read is answered by any node and labelled with its age", async () 
 
 test("a stale read works without a leader too", async () => {
   service.failure = noLeader;
-  service.status = { role: "follower", leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
+  service.status = {
+    role: "follower",
+    leaderId: undefined,
+    leaderHeardMsAgo: undefined,
+    stateAgeMs: undefined,
+  };
   expect((await service.request("GET", "/v1/registers/a?consistency=stale")).status).toBe(404);
 });
 
@@ -155,7 +183,13 @@ test("an index that the node does not reach in time is 503 with both indexes and
   });
   expect(reply).toMatchObject({
     status: 503,
-    json: { code: "QUORATE_INDEX_NOT_REACHED", minIndex: 99, lastApplied: 1, retryable: true, outcome: "none" },
+    json: {
+      code: "QUORATE_INDEX_NOT_REACHED",
+      minIndex: 99,
+      lastApplied: 1,
+      retryable: true,
+      outcome: "none",
+    },
   });
   expect(reply.json["hint"]).not.toBe("");
 });
@@ -163,8 +197,13 @@ test("an index that the node does not reach in time is 503 with both indexes and
 test.each(["", "-1", "1.5", "0x10", "1, 2", '"7"', "9007199254740993"])(
   "Raft-Min-Index: %s is 400 and named",
   async (value) => {
-    const reply = await service.request("GET", "/v1/counters/a", { headers: { "raft-min-index": value } });
-    expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_REQUEST_INVALID", field: "Raft-Min-Index" } });
+    const reply = await service.request("GET", "/v1/counters/a", {
+      headers: { "raft-min-index": value },
+    });
+    expect(reply).toMatchObject({
+      status: 400,
+      json: { code: "QUORATE_REQUEST_INVALID", field: "Raft-Min-Index" },
+    });
   },
 );
 

@@ -30,7 +30,13 @@ test("a line of facts comes first, then the state", async () => {
   const text = await response.text();
   expect(response.headers.get("content-length")).toBe(String(text.length));
   const [header = "", state] = text.split("\n");
-  expect(JSON.parse(header)).toEqual({ format: "quorate-snapshot", version: 1, cluster: "demo", node: "n1", ...facts });
+  expect(JSON.parse(header)).toEqual({
+    format: "quorate-snapshot",
+    version: 1,
+    cluster: "demo",
+    node: "n1",
+    ...facts,
+  });
   expect(state).toBe("state!");
 });
 
@@ -38,7 +44,10 @@ test("two clients at once get one; the next may come when one was read, left, or
   const service = withSnapshot();
   await get(service);
   const first = await get(service);
-  expect(await (await get(service)).json()).toMatchObject({ code: "QUORATE_BUSY", retryable: true });
+  expect(await (await get(service)).json()).toMatchObject({
+    code: "QUORATE_BUSY",
+    retryable: true,
+  });
   await first.text();
   expect((await get(service, "HEAD")).status).toBe(200);
   const second = await get(service);
@@ -66,15 +75,23 @@ test("a follower stores one too when it is asked to, and says what it holds", as
   const service = withSnapshot();
   service.status = { role: "follower", leaderId: "n3", firstIndex: 9 };
   const reply = await service.request("POST", path);
-  expect(reply).toMatchObject({ status: 200, json: { node: "n1", index: 8, term: 2, sizeBytes: 6, firstIndex: 9 } });
+  expect(reply).toMatchObject({
+    status: 200,
+    json: { node: "n1", index: 8, term: 2, sizeBytes: 6, firstIndex: 9 },
+  });
   expect(reply.headers.get("raft-index")).toBe("8");
   expect((await service.request("POST", path, { body: { now: true } })).json["field"]).toBe("now");
-  expect((await new FakeService().request("POST", path)).json).toMatchObject({ detail: "n1 has no snapshot." });
+  expect((await new FakeService().request("POST", path)).json).toMatchObject({
+    detail: "n1 has no snapshot.",
+  });
 });
 
 test("a node without snapshots says so, and a follower points to the leader", async () => {
   const none = await get(new FakeService());
-  expect(await none.json()).toMatchObject({ code: "QUORATE_NOT_FOUND", detail: "n1 has no snapshot." });
+  expect(await none.json()).toMatchObject({
+    code: "QUORATE_NOT_FOUND",
+    detail: "n1 has no snapshot.",
+  });
   const service = withSnapshot();
   service.failure = notLeader;
   service.status = { role: "follower", leaderId: "n3" };

@@ -7,14 +7,18 @@ const path = "/v1/counters?consistency=stale&max_age_ms=100";
 
 async function idleCluster(): Promise<VirtualCluster> {
   const cluster = await VirtualCluster.start({ raft: { adaptive: true } });
-  while ((cluster.service("n2").node.raft.currentStatus().stateAgeMs ?? 0) < 300) await cluster.clock.run(10);
+  while ((cluster.service("n2").node.raft.currentStatus().stateAgeMs ?? 0) < 300)
+    await cluster.clock.run(10);
   return cluster;
 }
 
-test.each(["n1", "n2"])("%s answers a read of limited age between two idle heartbeats", async (id) => {
-  await using cluster = await idleCluster();
-  expect(await cluster.settle(cluster.get(id, path))).toMatchObject({ status: 200 });
-});
+test.each(["n1", "n2"])(
+  "%s answers a read of limited age between two idle heartbeats",
+  async (id) => {
+    await using cluster = await idleCluster();
+    expect(await cluster.settle(cluster.get(id, path))).toMatchObject({ status: 200 });
+  },
+);
 
 test.each(["n1", "n2"])("%s refuses a read of limited age while it is cut off", async (id) => {
   await using cluster = await idleCluster();

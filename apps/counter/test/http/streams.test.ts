@@ -5,16 +5,25 @@ import { FakeService } from "./fake-node.ts";
 
 afterEach(() => void vi.useRealTimers());
 
-const snapshot = { index: 8, term: 2, configuration: { voters: ["n1"], learners: [] }, sizeBytes: 0, checksum: 99 };
+const snapshot = {
+  index: 8,
+  term: 2,
+  configuration: { voters: ["n1"], learners: [] },
+  sizeBytes: 0,
+  checksum: 99,
+};
 
-test.each(["/v1/watch?counter=hits", "/v1/cluster/snapshot"])("no proxy holds back or changes %s", async (path) => {
-  const service = new FakeService();
-  service.snapshot = { snapshot, chunks: async function* () {} };
-  const { headers, body } = await service.handle(new Request(`http://node.test${path}`));
-  expect(headers.get("x-accel-buffering")).toBe("no");
-  expect(headers.get("cache-control")).toBe("no-store, no-transform");
-  await body?.cancel();
-});
+test.each(["/v1/watch?counter=hits", "/v1/cluster/snapshot"])(
+  "no proxy holds back or changes %s",
+  async (path) => {
+    const service = new FakeService();
+    service.snapshot = { snapshot, chunks: async function* () {} };
+    const { headers, body } = await service.handle(new Request(`http://node.test${path}`));
+    expect(headers.get("x-accel-buffering")).toBe("no");
+    expect(headers.get("cache-control")).toBe("no-store, no-transform");
+    await body?.cancel();
+  },
+);
 
 test("all watches of one value are sent the same bytes, so that it is in memory once", async () => {
   const service = new FakeService();
@@ -32,7 +41,9 @@ test("all watches of one value are sent the same bytes, so that it is in memory 
 });
 
 test("a watch sends a first byte at once, also if the state that it waits for is far away", async () => {
-  const request = new Request("http://node.test/v1/watch?counter=hits", { headers: { "last-event-id": "1000" } });
+  const request = new Request("http://node.test/v1/watch?counter=hits", {
+    headers: { "last-event-id": "1000" },
+  });
   const { body } = await new FakeService().handle(request);
   const reader = body?.getReader();
   expect(new TextDecoder().decode((await reader?.read())?.value)).toBe(":\n\n");
@@ -41,7 +52,9 @@ test("a watch sends a first byte at once, also if the state that it waits for is
 
 test("a quiet watch sends a comment every 15 seconds, but never a second one that its client has not read", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
-  const { body } = await new FakeService().handle(new Request("http://node.test/v1/watch?counter=hits"));
+  const { body } = await new FakeService().handle(
+    new Request("http://node.test/v1/watch?counter=hits"),
+  );
   const reader = body?.getReader();
   // The first byte and the present state.
   await reader?.read();

@@ -26,6 +26,8 @@ test("large bodies that arrive together are processed in different turns", async
   };
   setImmediate(sample);
   const body = { value: "x".repeat(100_000) };
-  await Promise.all([1, 2, 3, 4, 5].map((key) => service.request("PUT", `/v1/registers/${key}`, { body })));
+  await Promise.all(
+    [1, 2, 3, 4, 5].map((key) => service.request("PUT", `/v1/registers/${key}`, { body })),
+  );
   expect(Math.max(...perTurn)).toBe(1);
 });

@@ -14,8 +14,17 @@ test("after a failover every node has the same summary of the election, also one
   await cluster.startEmpty("n1");
   await cluster.clock.run(1000);
   const { lastElection, leader, term } = await cluster.status("n2");
-  expect(lastElection).toMatchObject({ term, leaderId: leader?.id, reason: "leaderSilent", previousLeaderId: "n1" });
-  expect(lastElection).toMatchObject({ rounds: 1, asked: ["n1", expect.any(String)], votes: ["n2", "n3"] });
+  expect(lastElection).toMatchObject({
+    term,
+    leaderId: leader?.id,
+    reason: "leaderSilent",
+    previousLeaderId: "n1",
+  });
+  expect(lastElection).toMatchObject({
+    rounds: 1,
+    asked: ["n1", expect.any(String)],
+    votes: ["n2", "n3"],
+  });
   const { silentMs = 0, pauseMs = 0, startedAtMs = 0, committedAtMs = 0 } = lastElection ?? {};
   expect(Math.abs(startedAtMs - silentMs - killedAtMs)).toBeLessThan(10);
   expect(pauseMs).toBe(silentMs + committedAtMs - startedAtMs);
@@ -47,7 +56,8 @@ test.each([true, false])(
     cluster.report("n2", unreachable("n1"));
     await cluster.clock.run(5000);
     // The notice `noLeader` follows real time.
-    const recorded = async () => (await cluster.events("n2")).filter(({ type }) => type !== "noLeader");
+    const recorded = async () =>
+      (await cluster.events("n2")).filter(({ type }) => type !== "noLeader");
     const before = await recorded();
     await cluster.clock.run(5000);
     cluster.report("n2", unreachable("n1"));
@@ -59,12 +69,21 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
   await using cluster = await VirtualCluster.start();
   for (let i = 0; i < 1000; i += 1) {
     cluster.report("n1", dropped);
-    cluster.report("n1", { type: "peerRefused", peer: `x${i}`, from: `h:${i}`, code: "X", detail: "a\nb" });
+    cluster.report("n1", {
+      type: "peerRefused",
+      peer: `x${i}`,
+      from: `h:${i}`,
+      code: "X",
+      detail: "a\nb",
+    });
   }
   cluster.clock.leap(60_000);
   cluster.report("n1", dropped);
   const events = await cluster.events("n1");
-  expect(events.filter(({ type }) => type === "messagesDropped")).toMatchObject([{ count: 7 }, { repeats: 999 }]);
+  expect(events.filter(({ type }) => type === "messagesDropped")).toMatchObject([
+    { count: 7 },
+    { repeats: 999 },
+  ]);
   expect(events.filter(({ text }) => text.endsWith("a b (X)"))).toHaveLength(65);
   expect(cluster.service("n1").node.monitor.peers.size).toBe(256);
 });
@@ -72,7 +91,9 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
 test("Last-Event-ID continues a stream, and an id of another process replays everything", async () => {
   await using cluster = await VirtualCluster.start();
   const all = await cluster.events("n1");
-  expect(await cluster.events("n1", { "last-event-id": all.at(-2)?.id ?? "" })).toEqual(all.slice(-1));
+  expect(await cluster.events("n1", { "last-event-id": all.at(-2)?.id ?? "" })).toEqual(
+    all.slice(-1),
+  );
   expect(await cluster.events("n1", { "last-event-id": "17" })).toEqual(all);
   expect((await cluster.get("n1", "/v1/events?follow=maybe")).status).toBe(400);
 });
@@ -86,7 +107,9 @@ test("a slow reader receives the number of events that it missed, and its stream
   const received = [];
   while (received.length < 500) received.push(...(await next()));
   const missed = 600 - received.filter(({ type }) => type === "peerConnected").length;
-  expect(received.filter(({ type }) => type === "eventsDropped")).toMatchObject([{ count: missed }]);
+  expect(received.filter(({ type }) => type === "eventsDropped")).toMatchObject([
+    { count: missed },
+  ]);
   expect((await cluster.get("n1", "/metrics")).text).toMatch(
     new RegExp(`^quorate_events_dropped_total.* ${missed}$`, "m"),
   );

@@ -14,7 +14,9 @@ test("a healthy cluster tolerates one failure and has no problems", async () => 
 });
 
 test("a leader that no majority confirms does not count, although it still claims to lead", async () => {
-  await using cluster = await VirtualCluster.start({ raft: { checkQuorum: false, leaderLease: false } });
+  await using cluster = await VirtualCluster.start({
+    raft: { checkQuorum: false, leaderLease: false },
+  });
   cluster.loses = () => true;
   expect(await cluster.cli(["status"])).toMatchObject({
     exitCode: 3,
@@ -31,14 +33,20 @@ test.each<Fault>([
   ["a full disk", (c) => c.fullDisks.add("n3"), "disk full"],
   ["a lost broker", (c) => c.report("n3", brokerDown), "broker unreachable"],
   ["an empty disk", (c) => c.startEmpty("n3"), "replaced"],
-  ["missing entries", (c) => (c.loses = ({ type, to }) => type === "appendRequest" && to === "n3"), "behind"],
+  [
+    "missing entries",
+    (c) => (c.loses = ({ type, to }) => type === "appendRequest" && to === "n3"),
+    "behind",
+  ],
 ])("with %s the table names it, and no failure is tolerated", async (_name, inject, error) => {
   await using cluster = await VirtualCluster.start({ raft: { readmission: "manual" } });
   await inject(cluster);
   await cluster.write();
   await cluster.clock.run(1500);
   const { exitCode, stdout } = await cluster.cli(["status"]);
-  expect(stdout).toMatch(new RegExp(`^n3 .*${error}\n.* tolerates 0 more failures \\(1 impaired\\)`, "m"));
+  expect(stdout).toMatch(
+    new RegExp(`^n3 .*${error}\n.* tolerates 0 more failures \\(1 impaired\\)`, "m"),
+  );
   expect([exitCode, (await cluster.cli(["doctor"])).exitCode]).toEqual([0, 1]);
 });
 
@@ -46,20 +54,38 @@ test("the last errors of a peer and of the broker stay in the status after they 
   await using cluster = await VirtualCluster.start();
   cluster.report("n1", unreachable("n2"));
   cluster.report("n1", brokerDown);
-  expect((await cluster.status("n1")).problems).toMatchObject([{ code: brokerDown.code }, { peer: "n2" }]);
+  expect((await cluster.status("n1")).problems).toMatchObject([
+    { code: brokerDown.code },
+    { peer: "n2" },
+  ]);
   cluster.report("n1", { type: "brokerConnected", broker: "nats://b" });
   await cluster.write();
   expect(await cluster.status("n1")).toMatchObject({
     problems: [],
     broker: { connected: true, lastError: { detail: "refused", current: false } },
-    members: [{}, { state: "ok", roundTripMs: 2, lastError: { detail: "timed out", current: false } }, {}],
+    members: [
+      {},
+      { state: "ok", roundTripMs: 2, lastError: { detail: "timed out", current: false } },
+      {},
+    ],
   });
 });
 
 test("--watch prints only changes, and continues when its one endpoint fails", async () => {
   await using cluster = await VirtualCluster.start();
   let rounds = 0;
-  const argv = ["status", "--watch", "--count", "4", "--interval-ms", "1", "--endpoints", "n1.test", "-o", "json"];
+  const argv = [
+    "status",
+    "--watch",
+    "--count",
+    "4",
+    "--interval-ms",
+    "1",
+    "--endpoints",
+    "n1.test",
+    "-o",
+    "json",
+  ];
   const { stdout } = await cluster.cli(argv, async (url) => {
     if (!url.includes("n1.test/v1/cluster") || (rounds += 1) !== 3) return;
     await cluster.kill("n1");
@@ -79,10 +105,26 @@ test.each<Fault>([
     (c) => Promise.all([c.kill("n1"), c.kill("n2")]),
     "n1, n2 cannot be reached. Start 1 of them.",
   ],
-  ["the broker is down", (c) => ids.map((id) => c.report(id, brokerDown)), "n1, n2, n3 cannot reach the broker"],
-  ["all links are broken", (c) => ids.map((id, i) => c.report(id, unreachable(ids[i + 1] ?? "n1"))), "too few reach"],
-  ["two disks are empty", (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2")]), "disk of n1, n2 is empty"],
-  ["a founder is missing", (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2"), c.kill("n3")]), "Start n3."],
+  [
+    "the broker is down",
+    (c) => ids.map((id) => c.report(id, brokerDown)),
+    "n1, n2, n3 cannot reach the broker",
+  ],
+  [
+    "all links are broken",
+    (c) => ids.map((id, i) => c.report(id, unreachable(ids[i + 1] ?? "n1"))),
+    "too few reach",
+  ],
+  [
+    "two disks are empty",
+    (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2")]),
+    "disk of n1, n2 is empty",
+  ],
+  [
+    "a founder is missing",
+    (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2"), c.kill("n3")]),
+    "Start n3.",
+  ],
   ["messages vanish", () => {}, "votes do not arrive"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {
   await using cluster = await VirtualCluster.start();
@@ -98,17 +140,29 @@ test("a bundle has events and metrics of all nodes, and neither passwords nor da
   const folder = await mkdtemp(join(tmpdir(), "quorate-doctor-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   await cluster.write("secret-key", "secret-value");
-  await cluster.cli(["doctor", "--bundle", join(folder, "b.json"), "--endpoints", "http://me:secret@n1.test"]);
+  await cluster.cli([
+    "doctor",
+    "--bundle",
+    join(folder, "b.json"),
+    "--endpoints",
+    "http://me:secret@n1.test",
+  ]);
   const text = await readFile(join(folder, "b.json"), "utf8");
   expect(text).not.toContain("secret");
   expect(Object.keys(JSON.parse(text).metrics)).toEqual(ids);
-  expect(JSON.parse(text).events).toContainEqual(expect.objectContaining({ node: "n3", type: "started" }));
+  expect(JSON.parse(text).events).toContainEqual(
+    expect.objectContaining({ node: "n3", type: "started" }),
+  );
 });
 
 test.each<Fault>([
   ["the leader's disk is full", (c) => c.fullDisks.add("n1"), "the disk of n1 is full"],
   ["the state is full", (c) => c.write("big", "x".repeat(9000)), "maxStateBytes of 10000 bytes"],
-  ["nothing commits", (c) => (c.loses = ({ type }) => type === "appendRequest"), "no entry was committed"],
+  [
+    "nothing commits",
+    (c) => (c.loses = ({ type }) => type === "appendRequest"),
+    "no entry was committed",
+  ],
 ])("a follower is ready only for reads while %s", async (_name, inject, cause) => {
   await using cluster = await VirtualCluster.start({ stateLimits: { maxStateBytes: 10_000 } });
   await cluster.write();

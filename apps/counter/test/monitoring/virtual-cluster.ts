@@ -50,7 +50,8 @@ export class VirtualCluster implements AsyncDisposable {
 
   service(id: string): RunningService {
     const service = this.services.get(id);
-    if (service === undefined) throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+    if (service === undefined)
+      throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
     return service;
   }
 
@@ -92,7 +93,9 @@ export class VirtualCluster implements AsyncDisposable {
 
   async fetch(url: string, init: RequestInit = {}): Promise<Response> {
     const request = new Request(url, { headers: init.headers ?? {} });
-    const response = Promise.resolve(this.service(new URL(url).hostname.slice(0, 2)).handle(request));
+    const response = Promise.resolve(
+      this.service(new URL(url).hostname.slice(0, 2)).handle(request),
+    );
     return /readyz|members/.test(url) ? this.settle(response) : response;
   }
 
@@ -112,7 +115,11 @@ export class VirtualCluster implements AsyncDisposable {
       previous = response.catch(() => {});
       return response;
     };
-    return run(argv, {}, { env: { QUORATE_ENDPOINTS: ids.map((id) => `${id}.test`).join(",") }, fetch });
+    return run(
+      argv,
+      {},
+      { env: { QUORATE_ENDPOINTS: ids.map((id) => `${id}.test`).join(",") }, fetch },
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -124,7 +131,9 @@ export class VirtualCluster implements AsyncDisposable {
     const write = storage.write.bind(storage);
     storage.write = async (change) => {
       await write(change);
-      await new Promise<void>((resolve) => void this.clock.schedule(this.clock.now() + this.syncMs, resolve));
+      await new Promise<void>(
+        (resolve) => void this.clock.schedule(this.clock.now() + this.syncMs, resolve),
+      );
     };
     return Object.defineProperty(storage, "isShortOfSpace", { get: () => this.fullDisks.has(id) });
   }
@@ -141,7 +150,8 @@ export class VirtualCluster implements AsyncDisposable {
       setPeers: (peers) => transport.setPeers(peers),
       close: () => transport.close(),
       send: (message) => {
-        if (!this.loses(message)) this.clock.schedule(this.clock.now() + 1, () => transport.send(message));
+        if (!this.loses(message))
+          this.clock.schedule(this.clock.now() + 1, () => transport.send(message));
       },
     };
   }
@@ -157,7 +167,13 @@ export const brokerDown = {
   code: "QUORATE_NATS_UNAVAILABLE",
   detail: "refused",
 } as const;
-export const dropped = { type: "messagesDropped", peer: "n2", lane: "append", count: 7, reason: "queueFull" } as const;
+export const dropped = {
+  type: "messagesDropped",
+  peer: "n2",
+  lane: "append",
+  count: 7,
+  reason: "queueFull",
+} as const;
 
 export function unreachable(peer: string): TransportEvent {
   return { type: "peerUnreachable", peer, code: "QUORATE_PEER_UNREACHABLE", detail: "timed out" };

@@ -40,7 +40,10 @@ export class MemoryCluster implements AsyncDisposable {
   }
 
   /** `decorate` may put something between the node and its storage. */
-  async startNode(id: string, decorate: (storage: LogStorage) => LogStorage = (storage) => storage): Promise<void> {
+  async startNode(
+    id: string,
+    decorate: (storage: LogStorage) => LogStorage = (storage) => storage,
+  ): Promise<void> {
     const disk = this.#disks.get(id);
     if (disk === undefined) throw new Error(`${id} is not a member`);
     const joins = !this.#founders.includes(id);
@@ -51,7 +54,10 @@ export class MemoryCluster implements AsyncDisposable {
         // Who joins is told other addresses than those in the log.
         [...this.#founders, id].map((member) => [
           member,
-          { http: `http://${member}.${joins && member !== id ? "told" : "test"}`, client: `${member}.test:1` },
+          {
+            http: `http://${member}.${joins && member !== id ? "told" : "test"}`,
+            client: `${member}.test:1`,
+          },
         ]),
       ),
       joins,
@@ -108,12 +114,20 @@ export class MemoryCluster implements AsyncDisposable {
   }
 
   /** Sends a request to one node. */
-  async request(id: string, method: string, path: string, options: RequestOptions = {}): Promise<Reply> {
+  async request(
+    id: string,
+    method: string,
+    path: string,
+    options: RequestOptions = {},
+  ): Promise<Reply> {
     const { body, headers = {} } = options;
     const text = typeof body === "object" ? JSON.stringify(body) : body;
     return this.fetch(`http://${id}.test${path}`, {
       method,
-      headers: { ...(text === undefined ? {} : { "content-type": "application/json" }), ...headers },
+      headers: {
+        ...(text === undefined ? {} : { "content-type": "application/json" }),
+        ...headers,
+      },
       ...(text === undefined ? {} : { body: text }),
     }).then(replyOf);
   }
@@ -121,7 +135,8 @@ export class MemoryCluster implements AsyncDisposable {
   /** Like the global function, but the hosts are this cluster's nodes. */
   async fetch(url: string, init: RequestInit): Promise<Response> {
     const service = this.#running.get(new URL(url).hostname.split(".")[0] ?? "");
-    if (service === undefined) throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+    if (service === undefined)
+      throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
     return service.handle(new Request(url, init));
   }
 

@@ -50,9 +50,9 @@ export class Site {
           .listen(first + offset, "127.0.0.1")
           .unref(),
       );
-      const isFree = (await Promise.allSettled(servers.map((server) => once(server, "listening")))).every(
-        ({ status }) => status === "fulfilled",
-      );
+      const isFree = (
+        await Promise.allSettled(servers.map((server) => once(server, "listening")))
+      ).every(({ status }) => status === "fulfilled");
       for (const server of servers.slice(isFree ? 1 : 0)) server.close();
       if (isFree) return new Site(first);
     }
@@ -76,7 +76,8 @@ export class Site {
   }
 
   addressOf(id: string): { readonly peer: string; readonly http: string; readonly client: string } {
-    const at = (offset: number): string => `127.0.0.1:${this.#firstPort + 3 * Number(id.slice(1)) + offset}`;
+    const at = (offset: number): string =>
+      `127.0.0.1:${this.#firstPort + 3 * Number(id.slice(1)) + offset}`;
     return { peer: at(0), http: `https://${at(1)}`, client: at(2) };
   }
 
@@ -95,7 +96,9 @@ export class Site {
   }
 
   async start(ids: readonly string[], file: string, ...flags: readonly string[]): Promise<void> {
-    await Promise.all(ids.map((id) => this.quorate([`start --config ${file} --id ${id}`, ...flags].join(" "))));
+    await Promise.all(
+      ids.map((id) => this.quorate([`start --config ${file} --id ${id}`, ...flags].join(" "))),
+    );
   }
 
   async stop(ids: readonly string[], signal: NodeJS.Signals = "SIGTERM"): Promise<void> {

@@ -31,7 +31,9 @@ test.each(transports("tcp"))(
     await Promise.all(Array.from({ length: writers }, write));
     await killing;
     const total = writers * writesEach;
-    expect(values.toSorted((a, b) => a - b)).toEqual(Array.from({ length: total }, (_, each) => each + 1));
+    expect(values.toSorted((a, b) => a - b)).toEqual(
+      Array.from({ length: total }, (_, each) => each + 1),
+    );
     await expect(client.read.counters.get("hits")).resolves.toBe(total);
     const overHttp = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 30_000 });
     onTestFinished(() => overHttp.close());

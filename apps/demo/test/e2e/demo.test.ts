@@ -65,23 +65,18 @@ describe("the demo", () => {
       { transport: "nats", line: /broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/ },
       { transport: "tcp+tls", line: /PROOF HELD/ },
     ]),
-  )("proves the same over $transport, with a broker or certificates of its own", async ({ transport, line }) => {
-    const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "2", "--kills", "1");
-    expect({ code: await ended, said }).toMatchObject({ code: 0 });
-    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
-      ok: true,
-      transport,
-      lost: 0,
-      duplicated: 0,
-    });
-    expect(said.stderr).toMatch(line);
-  });
-
-  test.each(variants(["tcp", "nats"]))(
-    "proves the same over %s on a bad network, with the leader cut off",
-    async (transport) => {
-      const faults = ["--network", "bad", "--partitions", "1", "--kills", "1"];
-      const { said, ended } = startDemo("--once", "--transport", transport, "--seconds", "3", ...faults);
+  )(
+    "proves the same over $transport, with a broker or certificates of its own",
+    async ({ transport, line }) => {
+      const { said, ended } = startDemo(
+        "--once",
+        "--transport",
+        transport,
+        "--seconds",
+        "2",
+        "--kills",
+        "1",
+      );
       expect({ code: await ended, said }).toMatchObject({ code: 0 });
       expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
         ok: true,
@@ -89,7 +84,32 @@ describe("the demo", () => {
         lost: 0,
         duplicated: 0,
       });
-      expect(said.stderr).toMatch(/n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/);
+      expect(said.stderr).toMatch(line);
+    },
+  );
+
+  test.each(variants(["tcp", "nats"]))(
+    "proves the same over %s on a bad network, with the leader cut off",
+    async (transport) => {
+      const faults = ["--network", "bad", "--partitions", "1", "--kills", "1"];
+      const { said, ended } = startDemo(
+        "--once",
+        "--transport",
+        transport,
+        "--seconds",
+        "3",
+        ...faults,
+      );
+      expect({ code: await ended, said }).toMatchObject({ code: 0 });
+      expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+        ok: true,
+        transport,
+        lost: 0,
+        duplicated: 0,
+      });
+      expect(said.stderr).toMatch(
+        /n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/,
+      );
       const some = "[1-9]\\d*";
       expect(said.stderr).toMatch(
         new RegExp(
@@ -100,7 +120,16 @@ describe("the demo", () => {
   );
 
   test("proves the same on SQLite, and says where its page is", async () => {
-    const { said, ended } = startDemo("--once", "--page", "--storage", "sqlite", "--seconds", "2", "--kills", "1");
+    const { said, ended } = startDemo(
+      "--once",
+      "--page",
+      "--storage",
+      "sqlite",
+      "--seconds",
+      "2",
+      "--kills",
+      "1",
+    );
     expect({ code: await ended, said }).toMatchObject({ code: 0 });
     expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
       ok: true,
@@ -112,7 +141,11 @@ describe("the demo", () => {
   });
 
   test("says how to get a broker where none is found", async () => {
-    const { said, ended } = startDemoIn({ ...process.env, NATS_SERVER: "/nowhere" }, "--transport", "nats");
+    const { said, ended } = startDemoIn(
+      { ...process.env, NATS_SERVER: "/nowhere" },
+      "--transport",
+      "nats",
+    );
     expect(await ended).toBe(1);
     expect(said.stderr).toMatch(/The program \/nowhere cannot be started: .+ Install nats-server/);
   });
@@ -131,29 +164,38 @@ describe("the demo", () => {
 
   test("does not even leave its nodes behind when it is killed", async () => {
     const { child, said, ended } = startDemo("--once", "--seconds", "60");
-    await until({ what: "the nodes", withinMs: 30_000 }, () => (urlsIn(said.stderr).length === 3 ? true : undefined));
+    await until({ what: "the nodes", withinMs: 30_000 }, () =>
+      urlsIn(said.stderr).length === 3 ? true : undefined,
+    );
     child.kill("SIGKILL");
     await ended;
-    const noneAnswers = async () => !(await Promise.all(urlsIn(said.stderr).map(answers))).includes(true) || undefined;
-    await expect(until({ what: "the end of all nodes", withinMs: 10_000 }, noneAnswers)).resolves.toBe(true);
+    const noneAnswers = async () =>
+      !(await Promise.all(urlsIn(said.stderr).map(answers))).includes(true) || undefined;
+    await expect(
+      until({ what: "the end of all nodes", withinMs: 10_000 }, noneAnswers),
+    ).resolves.toBe(true);
   });
 
   test("does not even leave its nodes behind when it is interrupted twice", async () => {
     const { child, said, ended } = startDemo("--once", "--seconds", "60");
-    await until({ what: "the nodes", withinMs: 30_000 }, () => (urlsIn(said.stderr).length === 3 ? true : undefined));
+    await until({ what: "the nodes", withinMs: 30_000 }, () =>
+      urlsIn(said.stderr).length === 3 ? true : undefined,
+    );
     child.kill("SIGTERM");
     child.kill("SIGTERM");
     expect(await ended).toBe(143);
     expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
   });
 
-  test.each([[["--frob"]], [["--nodes", "many"]], [["--transport", "carrier-pigeon"]], [["--storage", "floppy"]]])(
-    "%j is a usage error",
-    async (args) => {
-      const { said, ended } = startDemo(...args);
-      expect(await ended).toBe(2);
-      expect(said.stdout).toBe("");
-      expect(said.stderr).toMatch(/^demo: /);
-    },
-  );
+  test.each([
+    [["--frob"]],
+    [["--nodes", "many"]],
+    [["--transport", "carrier-pigeon"]],
+    [["--storage", "floppy"]],
+  ])("%j is a usage error", async (args) => {
+    const { said, ended } = startDemo(...args);
+    expect(await ended).toBe(2);
+    expect(said.stdout).toBe("");
+    expect(said.stderr).toMatch(/^demo: /);
+  });
 });

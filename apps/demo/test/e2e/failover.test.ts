@@ -10,8 +10,15 @@ describe.each(transports("tcp"))("over %s, when the leader is killed", (transpor
   test("another one leads, nothing is lost, and the dead node catches up when it is back", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
-    await until({ what: "50 writes", withinMs: 20_000 }, () => (ledger.acknowledged >= 50 ? true : undefined));
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
+    await until({ what: "50 writes", withinMs: 20_000 }, () =>
+      ledger.acknowledged >= 50 ? true : undefined,
+    );
     const dead = await observer.leader();
     await cluster.kill(dead.id);
     const next = await observer.leader(dead.term);
@@ -40,7 +47,10 @@ describe.each(transports("tcp"))("over %s, when the leader is killed", (transpor
     expect(again.headers.get("idempotency-replayed")).toBe("true");
     expect(again.body).toEqual(before.body);
     const reused = await ask(url, path, { ...request, body: { by: 6 } });
-    expect(reused).toMatchObject({ status: 422, body: { code: "QUORATE_KEY_REUSED", outcome: "none" } });
+    expect(reused).toMatchObject({
+      status: 422,
+      body: { code: "QUORATE_KEY_REUSED", outcome: "none" },
+    });
     await expect(client.read.counters.get("orders")).resolves.toBe(6);
   });
 });
@@ -58,42 +68,57 @@ describe.each(transports("nats"))("over %s, when the leader is asked to end", (t
   });
 });
 
-describe.each(transports("tcp+tls"))("over %s, when all nodes are killed at once under load", (transport) => {
-  test("everything that was acknowledged is there after the restart", async () => {
-    const { cluster, observer } = await startCluster(3, transport);
-    const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 8, writesPerSecond: 400 });
-    await until({ what: "200 writes", withinMs: 20_000 }, () => (ledger.acknowledged >= 200 ? true : undefined));
-    await Promise.all(cluster.members.map(({ id }) => cluster.kill(id)));
-    await cluster.startAll();
-    await observer.leader();
-    await workload.stop(20_000);
-    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
-  });
-});
-
-describe.each(transports("tcp"))("over %s, when the leader is stopped in its tracks", (transport) => {
-  test("another one leads, and the old one serves no old value when it wakes", async () => {
-    const { cluster, observer, client } = await startCluster(3, transport);
-    await client.call.registers.set({ key: "x", value: "old" });
-    const asleep = await observer.leader();
-    cluster.pause(asleep.id);
-    const pausedAtMs = performance.now();
-    const next = await observer.leader(asleep.term);
-    expect(next.id).not.toBe(asleep.id);
-    await client.call.registers.set({ key: "x", value: "new" });
-    // These wait in the sleeper's sockets and are the first that it sees when it wakes, before any message of its peers.
-    const { url } = cluster.member(asleep.id);
-    const reads = Array.from({ length: 20 }, () => ask(url, "/v1/registers/x"));
-    await until({ what: "a sleep of 2 s", withinMs: 10_000 }, async () => {
-      const { term } = await observer.leader();
-      return term > asleep.term && performance.now() - pausedAtMs >= 2000 ? true : undefined;
+describe.each(transports("tcp+tls"))(
+  "over %s, when all nodes are killed at once under load",
+  (transport) => {
+    test("everything that was acknowledged is there after the restart", async () => {
+      const { cluster, observer } = await startCluster(3, transport);
+      const ledger = new Ledger();
+      const workload = new Workload({
+        endpoints: cluster.urls,
+        ledger,
+        workers: 8,
+        writesPerSecond: 400,
+      });
+      await until({ what: "200 writes", withinMs: 20_000 }, () =>
+        ledger.acknowledged >= 200 ? true : undefined,
+      );
+      await Promise.all(cluster.members.map(({ id }) => cluster.kill(id)));
+      await cluster.startAll();
+      await observer.leader();
+      await workload.stop(20_000);
+      expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
     });
-    cluster.resume(asleep.id);
-    const answers = await Promise.all(reads);
-    expect(answers.filter(({ body }) => body["value"] === "old")).toEqual([]);
-    expect(answers.filter(({ status, body }) => status === 200 && body["value"] !== "new")).toEqual([]);
-    const { lastApplied } = await observer.leader(asleep.term);
-    await observer.applied(lastApplied, [asleep.id]);
-  });
-});
+  },
+);
+
+describe.each(transports("tcp"))(
+  "over %s, when the leader is stopped in its tracks",
+  (transport) => {
+    test("another one leads, and the old one serves no old value when it wakes", async () => {
+      const { cluster, observer, client } = await startCluster(3, transport);
+      await client.call.registers.set({ key: "x", value: "old" });
+      const asleep = await observer.leader();
+      cluster.pause(asleep.id);
+      const pausedAtMs = performance.now();
+      const next = await observer.leader(asleep.term);
+      expect(next.id).not.toBe(asleep.id);
+      await client.call.registers.set({ key: "x", value: "new" });
+      // These wait in the sleeper's sockets and are the first that it sees when it wakes, before any message of its peers.
+      const { url } = cluster.member(asleep.id);
+      const reads = Array.from({ length: 20 }, () => ask(url, "/v1/registers/x"));
+      await until({ what: "a sleep of 2 s", withinMs: 10_000 }, async () => {
+        const { term } = await observer.leader();
+        return term > asleep.term && performance.now() - pausedAtMs >= 2000 ? true : undefined;
+      });
+      cluster.resume(asleep.id);
+      const answers = await Promise.all(reads);
+      expect(answers.filter(({ body }) => body["value"] === "old")).toEqual([]);
+      expect(
+        answers.filter(({ status, body }) => status === 200 && body["value"] !== "new"),
+      ).toEqual([]);
+      const { lastApplied } = await observer.leader(asleep.term);
+      await observer.applied(lastApplied, [asleep.id]);
+    });
+  },
+);

@@ -8,7 +8,11 @@ describe.each(transports("tcp"))("three processes over %s", (transport) => {
     const leader = await observer.leader();
     await observer.settled(1);
     const statuses = await observer.statuses();
-    expect([...statuses.values()].map(({ leader: known }) => known?.id)).toEqual([leader.id, leader.id, leader.id]);
+    expect([...statuses.values()].map(({ leader: known }) => known?.id)).toEqual([
+      leader.id,
+      leader.id,
+      leader.id,
+    ]);
     expect(leader.members.map(({ id }) => id).toSorted()).toEqual(["n1", "n2", "n3"]);
     expect(cluster.members).toHaveLength(3);
   });
@@ -19,7 +23,10 @@ describe.each(transports("tcp"))("three processes over %s", (transport) => {
     for (const id of others(cluster, leader.id)) {
       await observer.applied(1, [id]);
       const { url } = cluster.member(id);
-      const refused = await ask(url, "/v1/counters/hits/increments?via=x", { method: "POST", body: { by: 2 } });
+      const refused = await ask(url, "/v1/counters/hits/increments?via=x", {
+        method: "POST",
+        body: { by: 2 },
+      });
       expect(refused.status).toBe(307);
       expect(refused.headers.get("raft-leader")).toBe(leader.id);
       expect(refused.headers.get("location")).toBe(
@@ -42,7 +49,10 @@ describe.each(transports("tcp"))("three processes over %s", (transport) => {
 
   test("answer stale reads from any node, with the position of its state", async () => {
     const { cluster, observer, client } = await startCluster(3, transport);
-    const { revision: index } = await client.call.registers.set({ key: "greeting", value: { text: "hello" } });
+    const { revision: index } = await client.call.registers.set({
+      key: "greeting",
+      value: { text: "hello" },
+    });
     await observer.settled(index);
     for (const { url } of cluster.members) {
       const read = await ask(url, "/v1/registers/greeting?consistency=stale");

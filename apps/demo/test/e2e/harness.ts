@@ -32,8 +32,16 @@ export function transports(first: TransportName): readonly TransportName[] {
 }
 
 /** A cluster whose configuration exists and whose processes do not run yet. */
-export async function prepareCluster(nodes = 3, transport: TransportName = "tcp"): Promise<TestCluster> {
-  const cluster = await Cluster.create({ command: testedCommand, nodes, transport, storage: "file" });
+export async function prepareCluster(
+  nodes = 3,
+  transport: TransportName = "tcp",
+): Promise<TestCluster> {
+  const cluster = await Cluster.create({
+    command: testedCommand,
+    nodes,
+    transport,
+    storage: "file",
+  });
   const observer = new Observer(cluster);
   const client = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 20_000 });
   onTestFinished(async () => {
@@ -44,7 +52,10 @@ export async function prepareCluster(nodes = 3, transport: TransportName = "tcp"
 }
 
 /** A running cluster with a leader. */
-export async function startCluster(nodes = 3, transport: TransportName = "tcp"): Promise<TestCluster> {
+export async function startCluster(
+  nodes = 3,
+  transport: TransportName = "tcp",
+): Promise<TestCluster> {
   const prepared = await prepareCluster(nodes, transport);
   await prepared.cluster.startAll();
   // Until all have the first entry, whoever is killed may be the only one that knows that the cluster was formed.
@@ -53,15 +64,23 @@ export async function startCluster(nodes = 3, transport: TransportName = "tcp"):
 }
 
 /** Waits until every node counts this one as a voter, and it has applied what was committed before the call. */
-export async function toBeVoter({ cluster, observer }: Omit<TestCluster, "client">, id: string): Promise<void> {
+export async function toBeVoter(
+  { cluster, observer }: Omit<TestCluster, "client">,
+  id: string,
+): Promise<void> {
   // As long as its new store is not noted it still counts as the voter that it was; what it applies comes after that.
   await observer.applied((await observer.leader()).commitIndex, [id]);
-  await until({ what: `${id} to be a voter that has caught up`, withinMs: 30_000, everyMs: 50 }, async () => {
-    const statuses = await observer.statuses();
-    if (statuses.size < cluster.members.length) return undefined;
-    const isVoter = [...statuses.values()].every(({ members }) => members.some((one) => one.id === id && one.voter));
-    return isVoter ? true : undefined;
-  });
+  await until(
+    { what: `${id} to be a voter that has caught up`, withinMs: 30_000, everyMs: 50 },
+    async () => {
+      const statuses = await observer.statuses();
+      if (statuses.size < cluster.members.length) return undefined;
+      const isVoter = [...statuses.values()].every(({ members }) =>
+        members.some((one) => one.id === id && one.voter),
+      );
+      return isVoter ? true : undefined;
+    },
+  );
 }
 
 /** Runs a command of `quorate` as a process of its own, to its end. */
@@ -71,7 +90,11 @@ export async function quorate(
   const [program, ...first] = testedCommand;
   const child = spawn(program, [...first, ...args], { stdio: ["ignore", "pipe", "pipe"] });
   const ended = once(child, "close") as Promise<[number | null]>;
-  const [[exitCode], stdout, stderr] = await Promise.all([ended, readText(child.stdout), readText(child.stderr)]);
+  const [[exitCode], stdout, stderr] = await Promise.all([
+    ended,
+    readText(child.stdout),
+    readText(child.stderr),
+  ]);
   return { exitCode, stdout, stderr };
 }
 
@@ -84,7 +107,11 @@ export async function ask(
     readonly body?: unknown;
     readonly headers?: Readonly<Record<string, string>>;
   } = {},
-): Promise<{ readonly status: number; readonly headers: Headers; readonly body: Readonly<Record<string, unknown>> }> {
+): Promise<{
+  readonly status: number;
+  readonly headers: Headers;
+  readonly body: Readonly<Record<string, unknown>>;
+}> {
   const { method = "GET", body, headers = {} } = request;
   const response = await fetch(url + path, {
     method,
@@ -95,7 +122,11 @@ export async function ask(
   });
   const text = await response.text();
   // Every answer of the service with a body is a JSON object.
-  return { status: response.status, headers: response.headers, body: text === "" ? {} : JSON.parse(text) };
+  return {
+    status: response.status,
+    headers: response.headers,
+    body: text === "" ? {} : JSON.parse(text),
+  };
 }
 
 /** Members other than `id`. */

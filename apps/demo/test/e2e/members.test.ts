@@ -8,7 +8,14 @@ import { findFreePorts } from "../../src/ports.ts";
 import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { ask, prepareCluster, type TestCluster, type TransportName, transports, variants } from "./harness.ts";
+import {
+  ask,
+  prepareCluster,
+  type TestCluster,
+  type TransportName,
+  transports,
+  variants,
+} from "./harness.ts";
 
 const timeout = 120_000;
 const path = "/v1/cluster/members";
@@ -23,7 +30,11 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
     const isSpare = founders[id] === undefined;
     // Elections must not come from the machine being busy with ten other processes.
     const raft = { electionTimeoutMs: [400, 800], heartbeatMs: 100 };
-    cluster.configure(id, { members: { ...founders, [id]: all[id] }, raft, ...(isSpare && { join: true }) });
+    cluster.configure(id, {
+      members: { ...founders, [id]: all[id] },
+      raft,
+      ...(isSpare && { join: true }),
+    });
   }
   await Promise.all(Object.keys(founders).map((id) => cluster.start(id)));
   // Until all have the first entry, whoever is killed may be the only one that knows that the cluster was formed.
@@ -38,7 +49,12 @@ function entriesOf(cluster: Cluster, id: string): Readonly<Record<string, Entry>
 }
 
 /** Asks whoever leads until it is done, also if that was an earlier attempt whose answer was lost. */
-async function change(observer: Observer, method: string, route: string, body?: object): Promise<void> {
+async function change(
+  observer: Observer,
+  method: string,
+  route: string,
+  body?: object,
+): Promise<void> {
   let last = "no answer";
   const done = async (): Promise<true | undefined> => {
     const { leader } = await observer.leader();
@@ -46,12 +62,15 @@ async function change(observer: Observer, method: string, route: string, body?: 
     const reply = await ask(leader?.http ?? "", route, request).catch(() => undefined);
     last = JSON.stringify(reply?.body ?? last);
     const reason = reply?.body["reason"];
-    const isDone = reply?.status === 200 || reason === "alreadyMember" || reason === "unknownServer";
+    const isDone =
+      reply?.status === 200 || reason === "alreadyMember" || reason === "unknownServer";
     return isDone ? true : undefined;
   };
-  await until({ what: `${method} ${route}`, withinMs: 30_000, everyMs: 100 }, done).catch((error: unknown) => {
-    throw new Error(`the last answer was ${last}`, { cause: error });
-  });
+  await until({ what: `${method} ${route}`, withinMs: 30_000, everyMs: 100 }, done).catch(
+    (error: unknown) => {
+      throw new Error(`the last answer was ${last}`, { cause: error });
+    },
+  );
 }
 
 /** Makes a node the leader. */
@@ -59,7 +78,10 @@ async function lead({ cluster, observer }: TestCluster, id: string): Promise<voi
   await until({ what: `${id} to lead`, withinMs: 30_000, everyMs: 100 }, async () => {
     const leader = await observer.leader();
     if (leader.id === id) return true;
-    await ask(cluster.member(leader.id).url, "/v1/cluster/leader-transfer", { method: "POST", body: { to: id } });
+    await ask(cluster.member(leader.id).url, "/v1/cluster/leader-transfer", {
+      method: "POST",
+      body: { to: id },
+    });
     return undefined;
   });
 }
@@ -77,12 +99,18 @@ async function remove({ observer }: TestCluster, id: string): Promise<void> {
 }
 
 /** Waits until the leader's voters are as they should be. */
-async function voters(observer: Observer, areRight: (ids: readonly string[]) => boolean): Promise<readonly string[]> {
-  return until({ what: "the voters to be as they should", withinMs: 30_000, everyMs: 50 }, async () => {
-    const leader = await observer.leader();
-    const ids = leader.members.filter(({ voter }) => voter).map(({ id }) => id);
-    return areRight(ids) ? ids.toSorted() : undefined;
-  });
+async function voters(
+  observer: Observer,
+  areRight: (ids: readonly string[]) => boolean,
+): Promise<readonly string[]> {
+  return until(
+    { what: "the voters to be as they should", withinMs: 30_000, everyMs: 50 },
+    async () => {
+      const leader = await observer.leader();
+      const ids = leader.members.filter(({ voter }) => voter).map(({ id }) => id);
+      return areRight(ids) ? ids.toSorted() : undefined;
+    },
+  );
 }
 
 /** What a node says is wrong. */
@@ -103,9 +131,20 @@ test.each(transports("tcp+tls"))(
     const running = await withSpares(3, transport);
     const { cluster, observer } = running;
     const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
     for (const id of ["n4", "n5"]) await add(running, id);
-    expect(await voters(observer, (ids) => ids.length === 5)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
+    expect(await voters(observer, (ids) => ids.length === 5)).toEqual([
+      "n1",
+      "n2",
+      "n3",
+      "n4",
+      "n5",
+    ]);
     await add(running, "n6");
     // The second one only follows when it is removed, so nobody has to tell it but those that it asks.
     for (const [next, leader] of [
@@ -115,7 +154,9 @@ test.each(transports("tcp+tls"))(
     ] as const) {
       await lead(running, leader);
       await remove(running, next);
-      expect(await diagnosis(cluster, next, `${next} was removed from the cluster`)).toContain("Stop this node");
+      expect(await diagnosis(cluster, next, `${next} was removed from the cluster`)).toContain(
+        "Stop this node",
+      );
       expect(cluster.process(next)?.output).toContain('"msg":"removed"');
       await cluster.kill(next);
     }
@@ -137,8 +178,15 @@ test.each(transports("nats"))(
   async (transport) => {
     const { cluster, observer } = await withSpares(0, transport);
     const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
-    await until({ what: "50 writes", withinMs: 20_000 }, () => (ledger.acknowledged >= 50 ? true : undefined));
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
+    await until({ what: "50 writes", withinMs: 20_000 }, () =>
+      ledger.acknowledged >= 50 ? true : undefined,
+    );
     const leader = await observer.leader();
     const victim = leader.id === "n1" ? "n2" : "n1";
     await cluster.kill(victim);
@@ -147,7 +195,9 @@ test.each(transports("nats"))(
     const index = await until({ what: "the new store to be noted", withinMs: 30_000 }, async () => {
       const { leader: now } = await observer.leader();
       const { body } = await ask(now?.http ?? "", path);
-      return Number(body["configurationIndex"]) > 2 ? Number(body["configurationIndex"]) : undefined;
+      return Number(body["configurationIndex"]) > 2
+        ? Number(body["configurationIndex"])
+        : undefined;
     });
     expect(index).toBeGreaterThan(50);
     await voters(observer, (ids) => ids.length === 3);
@@ -211,7 +261,9 @@ test("a node that was away while all others were replaced and ended finds the ne
   expect(members.map(({ id }) => id).toSorted()).toEqual(["n3", "n4", "n5"]);
 });
 
-test("nodes that have all moved at once find each other by their files, if they are told to", { timeout }, async () => {
+test("nodes that have all moved at once find each other by their files, if they are told to", {
+  timeout,
+}, async () => {
   const { cluster, observer, client } = await withSpares(0);
   await client.call.counters.add({ name: "hits", by: 3 });
   for (const { id } of cluster.members) await cluster.kill(id);
@@ -221,9 +273,12 @@ test("nodes that have all moved at once find each other by their files, if they 
     id,
     { ...entry, peer: `127.0.0.1:${ports[id]}` },
   ]);
-  for (const { id } of cluster.members) cluster.configure(id, { members: Object.fromEntries(moved) });
+  for (const { id } of cluster.members)
+    cluster.configure(id, { members: Object.fromEntries(moved) });
   await cluster.startAll();
-  expect(cluster.process("n1")?.output).toContain(`quorate members move n1 --peer 127.0.0.1:${first}`);
+  expect(cluster.process("n1")?.output).toContain(
+    `quorate members move n1 --peer 127.0.0.1:${first}`,
+  );
   await diagnosis(cluster, "n1", "No answer: n2, n3");
   for (const { id } of cluster.members) {
     await cluster.kill(id);

@@ -14,7 +14,12 @@ const withinMs = 30_000;
 
 /** A cluster over a broker of its own; no process of it runs yet. */
 async function prepareNatsCluster() {
-  const cluster = await Cluster.create({ command: testedCommand, nodes: 3, transport: "nats", storage: "file" });
+  const cluster = await Cluster.create({
+    command: testedCommand,
+    nodes: 3,
+    transport: "nats",
+    storage: "file",
+  });
   onTestFinished(() => cluster.close());
   assert(cluster.broker !== undefined);
   return { broker: cluster.broker, cluster, observer: new Observer(cluster) };
@@ -25,10 +30,17 @@ test("over NATS, a killed leader and a killed broker cost no acknowledged write"
   await cluster.startAll();
   await observer.leader();
   const ledger = new Ledger();
-  const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
+  const workload = new Workload({
+    endpoints: cluster.urls,
+    ledger,
+    workers: 4,
+    writesPerSecond: 200,
+  });
   const moreWrites = (count: number) => {
     const target = ledger.acknowledged + count;
-    return until({ what: `${count} more writes`, withinMs }, () => (ledger.acknowledged >= target ? true : undefined));
+    return until({ what: `${count} more writes`, withinMs }, () =>
+      ledger.acknowledged >= target ? true : undefined,
+    );
   };
   await moreWrites(50);
   const dead = await observer.leader();
@@ -54,10 +66,17 @@ test("over NATS, a broker that sleeps and wakes under load costs no acknowledged
   await cluster.startAll();
   await observer.leader();
   const ledger = new Ledger();
-  const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
+  const workload = new Workload({
+    endpoints: cluster.urls,
+    ledger,
+    workers: 4,
+    writesPerSecond: 200,
+  });
   const moreWrites = (count: number) => {
     const target = ledger.acknowledged + count;
-    return until({ what: `${count} more writes`, withinMs }, () => (ledger.acknowledged >= target ? true : undefined));
+    return until({ what: `${count} more writes`, withinMs }, () =>
+      ledger.acknowledged >= target ? true : undefined,
+    );
   };
   await moreWrites(50);
   for (let round = 0; round < 2; round += 1) {

@@ -1,6 +1,14 @@
 // No majority is left: one node's directory, or a saved snapshot, becomes a new cluster that real processes run.
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -41,7 +49,9 @@ function entriesOf(cluster: Cluster, id: string): Readonly<Record<string, object
 async function add(url: string, key: string): Promise<Readonly<Record<string, unknown>>> {
   return until({ what: "a write to be acknowledged", withinMs: 20_000 }, async () => {
     const headers = { "idempotency-key": key };
-    const reply = await ask(url, increments, { method: "POST", headers, body: {} }).catch(() => undefined);
+    const reply = await ask(url, increments, { method: "POST", headers, body: {} }).catch(
+      () => undefined,
+    );
     return reply?.status === 200 ? reply.body : undefined;
   });
 }
@@ -58,13 +68,27 @@ test.each(variants(["file", "sqlite"]))(
     await observer.applied(lastApplied, ["n1"]);
     const { data } = cluster.member("n1");
     const into = join(temporary(), "n1");
-    const recover = ["recover", "--data", data, "--into", into, "--new-cluster", "second", "--id", "n1"];
+    const recover = [
+      "recover",
+      "--data",
+      data,
+      "--into",
+      into,
+      "--new-cluster",
+      "second",
+      "--id",
+      "n1",
+    ];
     expect((await quorate([...recover, "--yes"])).stderr).toContain("QUORATE_DATA_LOCKED");
     for (const { id } of cluster.members) await cluster.kill(id);
 
     const before = contentOf(data);
     const asked = await quorate(recover);
-    expect(asked).toMatchObject({ exitCode: 2, stdout: "", stderr: expect.stringContaining("ARE LOST") });
+    expect(asked).toMatchObject({
+      exitCode: 2,
+      stdout: "",
+      stderr: expect.stringContaining("ARE LOST"),
+    });
     expect(asked.stderr).toContain("Nothing was changed. Add --yes");
     expect(existsSync(into)).toBe(false);
     const done = await quorate([...recover, "--yes"]);
@@ -130,9 +154,13 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const rotten = readFileSync(file);
   rotten[rotten.length - 1] = (rotten.at(-1) ?? 0) ^ 1;
   writeFileSync(cut, rotten);
-  expect((await quorate(["snapshot", "restore", cut, ...founder])).stderr).toContain("QUORATE_SNAPSHOT_CORRUPT");
+  expect((await quorate(["snapshot", "restore", cut, ...founder])).stderr).toContain(
+    "QUORATE_SNAPSHOT_CORRUPT",
+  );
   expect(existsSync(data)).toBe(false);
-  expect(await quorate(["snapshot", "restore", file, ...founder, "--http", "127.0.0.1:1"])).toMatchObject({
+  expect(
+    await quorate(["snapshot", "restore", file, ...founder, "--http", "127.0.0.1:1"]),
+  ).toMatchObject({
     exitCode: 0,
   });
 
@@ -147,5 +175,8 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
 
 async function lockToken(endpoints: string): Promise<number> {
   const program = ["/bin/sh", "-c", "echo $QUORATE_LOCK_TOKEN"];
-  return Number.parseInt((await quorate(["lock", "x", "--endpoints", endpoints, "--", ...program])).stdout, 10);
+  return Number.parseInt(
+    (await quorate(["lock", "x", "--endpoints", endpoints, "--", ...program])).stdout,
+    10,
+  );
 }

@@ -13,7 +13,12 @@ beforeAll(async () => {
   const demo = parseOptions([], true);
   assert(demo !== undefined);
   const { signal } = new AbortController();
-  session = await Session.start({ demo, story: { tell: () => {} }, signal, onFailure: console.error });
+  session = await Session.start({
+    demo,
+    story: { tell: () => {} },
+    signal,
+    onFailure: console.error,
+  });
   session.startLoad();
   served = await openPage(session, "3 nodes");
 });
@@ -21,10 +26,14 @@ afterAll(() => Promise.all([served.close(), session.close()]));
 
 const open = (url = served.url) => visit(url, { reducedMotion: "reduce" });
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const expectText = (page: Page, text: RegExp) => expect.poll(() => page.locator("main").innerText()).toMatch(text);
+const expectText = (page: Page, text: RegExp) =>
+  expect.poll(() => page.locator("main").innerText()).toMatch(text);
 const offered = () => actionsOf(session).map(({ id }) => id);
 
-async function post(id: string, token = new URL(served.url).searchParams.get("token")): Promise<number> {
+async function post(
+  id: string,
+  token = new URL(served.url).searchParams.get("token"),
+): Promise<number> {
   const request = { method: "POST", headers: { authorization: `Bearer ${token}` } };
   return (await fetch(new URL(`/api/actions/${id}`, served.url), request)).status;
 }
@@ -50,39 +59,53 @@ test.each([
   ["Bad network", "Good network"],
 ])("%s is possible once, and %s only after it", async (fault, repair) => {
   const before = offered();
-  expect([await post(repair), await post(fault), await post(fault), await post(repair)]).toEqual([409, 204, 409, 204]);
+  expect([await post(repair), await post(fault), await post(fault), await post(repair)]).toEqual([
+    409, 204, 409, 204,
+  ]);
   expect(offered()).toEqual(before);
 });
 
-browserTest("a click kills a node; the demo and the other nodes explain who leads then", async () => {
-  const { page, complaints } = await open();
-  await expectText(page, /[1-9][\d,]* writes\s+acknowledged · 0 lost · 0 doubled so far/);
-  const { id } = await session.observer.leader();
-  await button(page, id).click();
-  await button(page, "Kill").press("Enter");
-  await expectText(page, new RegExp(`leads in term \\d+\\s+${id} is down. If one more node fails, writes wait.`));
-  await expectText(page, /Why (n\d) leads[^]*voted for \1[^]*paused for .+, none was lost/);
-  await page.close();
+browserTest(
+  "a click kills a node; the demo and the other nodes explain who leads then",
+  async () => {
+    const { page, complaints } = await open();
+    await expectText(page, /[1-9][\d,]* writes\s+acknowledged · 0 lost · 0 doubled so far/);
+    const { id } = await session.observer.leader();
+    await button(page, id).click();
+    await button(page, "Kill").press("Enter");
+    await expectText(
+      page,
+      new RegExp(`leads in term \\d+\\s+${id} is down. If one more node fails, writes wait.`),
+    );
+    await expectText(page, /Why (n\d) leads[^]*voted for \1[^]*paused for .+, none was lost/);
+    await page.close();
 
-  const other = session.cluster.member(id === "n1" ? "n2" : "n1");
-  const { page: own } = await open(other.url);
-  await expectText(own, new RegExp(`view of ${other.id}[^]*${id} is unreachable[^]*Why n\\d leads[^]*voted for`));
-  expect(await button(own, other.id).count()).toBe(0);
-  await session.cutOff(other.id);
-  await expectText(own, /Why there is no leader[^]*A leader needs 2 of 3 votes/);
-  await session.heal();
-  expect(complaints).toEqual([]);
-});
+    const other = session.cluster.member(id === "n1" ? "n2" : "n1");
+    const { page: own } = await open(other.url);
+    await expectText(
+      own,
+      new RegExp(`view of ${other.id}[^]*${id} is unreachable[^]*Why n\\d leads[^]*voted for`),
+    );
+    expect(await button(own, other.id).count()).toBe(0);
+    await session.cutOff(other.id);
+    await expectText(own, /Why there is no leader[^]*A leader needs 2 of 3 votes/);
+    await session.heal();
+    expect(complaints).toEqual([]);
+  },
+);
 
-browserTest("a click cuts a link, and the verdict replaces the headline and all actions", async () => {
-  const { page } = await open();
-  await button(page, "n1–n2").click();
-  await button(page, "Cut").press("Enter");
-  await button(page, "Heal all cuts").waitFor();
-  expect(session.network.companionsOf("n1")).toEqual(["n1", "n3"]);
-  await page.keyboard.press("q");
-  await expectText(page, /Proving/);
-  expect((await session.prove()).problems).toEqual([]);
-  await page.getByRole("heading", { level: 1, name: "The proof held" }).waitFor();
-  expect(offered()).toEqual([]);
-});
+browserTest(
+  "a click cuts a link, and the verdict replaces the headline and all actions",
+  async () => {
+    const { page } = await open();
+    await button(page, "n1–n2").click();
+    await button(page, "Cut").press("Enter");
+    await button(page, "Heal all cuts").waitFor();
+    expect(session.network.companionsOf("n1")).toEqual(["n1", "n3"]);
+    await page.keyboard.press("q");
+    await expectText(page, /Proving/);
+    expect((await session.prove()).problems).toEqual([]);
+    await page.getByRole("heading", { level: 1, name: "The proof held" }).waitFor();
+    expect(offered()).toEqual([]);
+  },
+);

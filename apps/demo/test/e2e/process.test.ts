@@ -19,12 +19,16 @@ test("a node whose log is not read starts, serves and ends on SIGTERM", async ()
   onTestFinished(() => closeSync(reader));
   fill(reader);
   const log = openSync(pipe, "w");
-  const child = spawn(node, [...nodeArgs, "start", "--config", configFile], { stdio: ["ignore", log, log] });
+  const child = spawn(node, [...nodeArgs, "start", "--config", configFile], {
+    stdio: ["ignore", log, log],
+  });
   closeSync(log);
   onTestFinished(() => void child.kill("SIGKILL"));
   const ended = once(child, "exit");
   await until({ what: "an increment", withinMs: 60_000, everyMs: 100 }, async () => {
-    const answer = await ask(url, "/v1/counters/hits/increments", { method: "POST" }).catch(() => undefined);
+    const answer = await ask(url, "/v1/counters/hits/increments", { method: "POST" }).catch(
+      () => undefined,
+    );
     return answer?.status === 200 ? true : undefined;
   });
   child.kill("SIGTERM");

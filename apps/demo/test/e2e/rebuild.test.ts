@@ -14,7 +14,12 @@ describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log"
   test("refuses to start, is rebuilt under load, votes again, and nothing is lost", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
     await acknowledge(ledger, 100);
     const victim = (await observer.leader()).id;
     await cluster.kill(victim);
@@ -47,18 +52,23 @@ describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log"
 describe("flipped bits on two nodes of three", () => {
   test("stop both with a text that says what is left to do, the third serves what it has, and nothing is lost", async () => {
     const { cluster, observer, client } = await startCluster();
-    for (let count = 1; count <= 30; count += 1) await client.call.counters.add({ name: "hits", by: 1 });
+    for (let count = 1; count <= 30; count += 1)
+      await client.call.counters.add({ name: "hits", by: 1 });
     const [first = "", second = "", third = ""] = cluster.members.map(({ id }) => id);
     await observer.applied((await observer.leader()).commitIndex, [third]);
-    const files = [first, second].map((id) => join(cluster.member(id).data, "segment-0000000001.log"));
+    const files = [first, second].map((id) =>
+      join(cluster.member(id).data, "segment-0000000001.log"),
+    );
     await Promise.all([first, second].map((id) => cluster.kill(id)));
     const intact = files.map((file) => readFileSync(file));
     files.forEach(flipBit);
     const damaged = files.map((file) => readFileSync(file));
 
-    for (const id of [first, second]) changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
+    for (const id of [first, second])
+      changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
     const refused = [first, second].map((id) => cluster.launch(id));
-    for (const { exited } of refused) await expect(exited).resolves.toEqual({ code: 1, signal: null });
+    for (const { exited } of refused)
+      await expect(exited).resolves.toEqual({ code: 1, signal: null });
     for (const { output } of refused) {
       expect(output).toContain("QUORATE_REBUILD_IMPOSSIBLE");
       expect(output).toContain("requires 2 of 3 nodes with intact files");
@@ -72,8 +82,14 @@ describe("flipped bits on two nodes of three", () => {
     // The third makes no quorum of itself: it leads nobody, takes nothing, and serves what may be old.
     const { url } = cluster.member(third);
     expect((await ask(url, "/v1/status")).body).toMatchObject({ leader: null });
-    const write = await ask(url, "/v1/counters/hits/increments", { method: "POST", body: { by: 1 } });
-    expect(write).toMatchObject({ status: 503, body: { code: "QUORATE_NO_LEADER", outcome: "none" } });
+    const write = await ask(url, "/v1/counters/hits/increments", {
+      method: "POST",
+      body: { by: 1 },
+    });
+    expect(write).toMatchObject({
+      status: 503,
+      body: { code: "QUORATE_NO_LEADER", outcome: "none" },
+    });
     const stale = await ask(url, "/v1/counters/hits?consistency=stale");
     expect(stale.body).toMatchObject({ value: 30 });
 
@@ -107,7 +123,8 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
 
     // Acknowledged by n1 and n2 alone, which n2 then forgets. With n3 it would make a majority that has none of it.
     await cluster.kill("n3");
-    for (let count = 1; count <= 20; count += 1) await client.call.counters.add({ name: "hits", by: 1 });
+    for (let count = 1; count <= 20; count += 1)
+      await client.call.counters.add({ name: "hits", by: 1 });
     await Promise.all([cluster.kill("n1"), cluster.kill("n2")]);
     const putBack = (): void => {
       rmSync(data, { recursive: true });
@@ -141,12 +158,17 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
 
 function changeStorage(configFile: string, change: Readonly<Record<string, unknown>>): void {
   const config = JSON.parse(readFileSync(configFile, "utf8")) as Record<string, object>;
-  writeFileSync(configFile, JSON.stringify({ ...config, storage: { ...config["storage"], ...change } }));
+  writeFileSync(
+    configFile,
+    JSON.stringify({ ...config, storage: { ...config["storage"], ...change } }),
+  );
 }
 
 async function acknowledge(ledger: Ledger, count: number): Promise<void> {
   const goal = ledger.acknowledged + count;
-  await until({ what: `${count} writes`, withinMs: 30_000 }, () => (ledger.acknowledged >= goal ? true : undefined));
+  await until({ what: `${count} writes`, withinMs: 30_000 }, () =>
+    ledger.acknowledged >= goal ? true : undefined,
+  );
 }
 
 /** In the middle of what was written. */

@@ -11,11 +11,18 @@ import { ask, prepareCluster, startCluster, testedCommand } from "./harness.ts";
 type Config = Readonly<Record<string, unknown>>;
 
 /** Starts a node from a changed copy of a member's configuration. */
-function launchChanged(cluster: Cluster, id: string, change: (config: Config) => Config): NodeProcess {
+function launchChanged(
+  cluster: Cluster,
+  id: string,
+  change: (config: Config) => Config,
+): NodeProcess {
   const { configFile } = cluster.member(id);
   const changedFile = `${configFile}.changed.json`;
   // Written by the cluster as one JSON object.
-  writeFileSync(changedFile, JSON.stringify(change(JSON.parse(readFileSync(configFile, "utf8")) as Config)));
+  writeFileSync(
+    changedFile,
+    JSON.stringify(change(JSON.parse(readFileSync(configFile, "utf8")) as Config)),
+  );
   return launch(changedFile);
 }
 
@@ -40,11 +47,15 @@ describe("a start is refused", () => {
   test("on a data directory that another process uses, within a second more than loading the program takes", async () => {
     const { cluster, client } = await startCluster(1);
     const addresses = await otherAddresses("n1");
-    const loading = await endOf(launchChanged(cluster, "n1", (config) => ({ ...config, colour: "red" })));
+    const loading = await endOf(
+      launchChanged(cluster, "n1", (config) => ({ ...config, colour: "red" })),
+    );
     expect(loading.code).not.toBe(0);
     expect(loading.output).toContain("colour");
 
-    const second = await endOf(launchChanged(cluster, "n1", (config) => ({ ...config, members: addresses })));
+    const second = await endOf(
+      launchChanged(cluster, "n1", (config) => ({ ...config, members: addresses })),
+    );
     expect(second.code).not.toBe(0);
     expect(second.output).toContain("QUORATE_DATA_LOCKED");
     expect(second.output).toContain(String(cluster.process("n1")?.pid));
@@ -56,7 +67,9 @@ describe("a start is refused", () => {
     const { cluster, client, observer } = await startCluster(1);
     await client.call.counters.add({ name: "hits", by: 1 });
     await cluster.kill("n1");
-    const end = await endOf(launchChanged(cluster, "n1", (config) => ({ ...config, cluster: "other" })));
+    const end = await endOf(
+      launchChanged(cluster, "n1", (config) => ({ ...config, cluster: "other" })),
+    );
     expect(end.code).not.toBe(0);
     expect(end.output).toContain("QUORATE_CLUSTER_MISMATCH");
     expect(end.output).toMatch(/demo[^]*other|other[^]*demo/);

@@ -46,7 +46,12 @@ test.each(
     const ids = cluster.members.map(({ id }) => id);
     const other = await open(ids);
     const ledger = new Ledger();
-    const workload = new Workload({ endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 });
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
     const moreWrites = (count: number) => {
       const target = ledger.acknowledged + count;
       return until({ what: `${count} more writes`, withinMs }, () =>

@@ -3,17 +3,23 @@
 import type { Action, LinkName } from "@quorate/simulator";
 
 /** Describes a fault in one sentence. */
-export function describeAction<Fault extends Action["fault"]>(action: Action & { readonly fault: Fault }): string {
+export function describeAction<Fault extends Action["fault"]>(
+  action: Action & { readonly fault: Fault },
+): string {
   return sentences[action.fault](action);
 }
 
-const sentences: { readonly [Fault in Action["fault"]]: (action: Action & { readonly fault: Fault }) => string } = {
+const sentences: {
+  readonly [Fault in Action["fault"]]: (action: Action & { readonly fault: Fault }) => string;
+} = {
   partition: ({ forMs, links }) => `the network splits for ${time(forMs)}: ${named(links)} cut`,
   isolate: ({ forMs, links }) => `a node is cut off for ${time(forMs)}: ${named(links)} cut`,
   oneWay: ({ forMs, links }) => `for ${time(forMs)} nothing goes over ${named(links)}`,
   bridge: ({ forMs, links }) => `two groups share one node for ${time(forMs)}: ${named(links)} cut`,
-  flap: ({ links, periodsMs }) => `${named(links)} go down and up ${Math.ceil(periodsMs.length / 2)} times`,
-  slowLink: ({ links, messageMs, forMs }) => `${named(links)} take ${time(messageMs)} a message for ${time(forMs)}`,
+  flap: ({ links, periodsMs }) =>
+    `${named(links)} go down and up ${Math.ceil(periodsMs.length / 2)} times`,
+  slowLink: ({ links, messageMs, forMs }) =>
+    `${named(links)} take ${time(messageMs)} a message for ${time(forMs)}`,
   crash: ({ node, downMs }) => `${node} crashes and is away for up to ${time(downMs)}`,
   crashMidTurn: ({ node, effects }) =>
     `${node === "next leader" ? "the next leader" : node} crashes after ${effects} more effects`,
@@ -22,7 +28,8 @@ const sentences: { readonly [Fault in Action["fault"]]: (action: Action & { read
   suspend: ({ node, forMs }) => `the machine of ${node} is suspended for ${time(forMs)}`,
   hold: ({ message, node, until, forMs }) =>
     `the next ${message} to ${node} waits until its ${until} changes, at most ${time(forMs)}`,
-  transfer: ({ node, to }) => `${node} is asked to hand leadership over${to === undefined ? "" : ` to ${to}`}`,
+  transfer: ({ node, to }) =>
+    `${node} is asked to hand leadership over${to === undefined ? "" : ` to ${to}`}`,
   membership: ({ node, changes }) =>
     `${node} is asked to change the members: ${changes.map(({ type, id }) => `${type} ${id}`).join(", ")}`,
   diskStall: ({ node, forMs }) => `the disk of ${node} completes nothing for ${time(forMs)}`,
@@ -30,7 +37,8 @@ const sentences: { readonly [Fault in Action["fault"]]: (action: Action & { read
   diskFull: ({ node }) => `the disk of ${node} is full`,
   bitRot: ({ node, index }) =>
     `a bit changes on the disk of ${node}, in ${index === undefined ? "the snapshot" : `entry ${index}`}`,
-  misdirectedWrite: ({ node, index, over }) => `the disk of ${node} has entry ${index} where entry ${over} belongs`,
+  misdirectedWrite: ({ node, index, over }) =>
+    `the disk of ${node} has entry ${index} where entry ${over} belongs`,
   lostSnapshot: ({ node }) => `the snapshot on the disk of ${node} is gone`,
   applyError: ({ node }) => `the state machine of ${node} throws in the middle of its next batch`,
   upgrade: ({ node, build }) => `${node} is stopped and started with build ${build}`,
@@ -41,12 +49,18 @@ const sentences: { readonly [Fault in Action["fault"]]: (action: Action & { read
 };
 
 /** The links that an action cuts, and until when at the latest, in ms after it began; undefined if it cuts none. */
-export function cutsOf(action: Action): { readonly links: readonly LinkName[]; readonly forMs: number } | undefined {
-  return "links" in action && action.fault !== "flap" && action.fault !== "slowLink" ? action : undefined;
+export function cutsOf(
+  action: Action,
+): { readonly links: readonly LinkName[]; readonly forMs: number } | undefined {
+  return "links" in action && action.fault !== "flap" && action.fault !== "slowLink"
+    ? action
+    : undefined;
 }
 
 /** Returns the ends of links. Links that are there in both directions are returned once. */
-export function endsOf(links: readonly LinkName[]): readonly { from: string; to: string; isBothWays: boolean }[] {
+export function endsOf(
+  links: readonly LinkName[],
+): readonly { from: string; to: string; isBothWays: boolean }[] {
   return links.flatMap((link) => {
     const [from = "", to = ""] = link.split(">");
     const isBothWays = links.includes(`${to}>${from}`);
@@ -55,7 +69,9 @@ export function endsOf(links: readonly LinkName[]): readonly { from: string; to:
 }
 
 function named(links: readonly LinkName[]): string {
-  const names = endsOf(links).map(({ from, to, isBothWays }) => `${from}${isBothWays ? "↔" : "→"}${to}`);
+  const names = endsOf(links).map(
+    ({ from, to, isBothWays }) => `${from}${isBothWays ? "↔" : "→"}${to}`,
+  );
   return names.join(", ");
 }
 

@@ -5,7 +5,10 @@ import type { Line } from "./report.ts";
 
 /** Describes a message: sender, receiver, type and the fields that matter. */
 export function describeMessage(message: Message): Line {
-  const kind = message.type === "heartbeatRequest" || message.type === "heartbeatResponse" ? "heartbeat" : "message";
+  const kind =
+    message.type === "heartbeatRequest" || message.type === "heartbeatResponse"
+      ? "heartbeat"
+      : "message";
   return { kind, text: `${message.from} → ${message.to}: ${whatItSays(message)}` };
 }
 
@@ -55,7 +58,13 @@ function place(index: number, term: number): string {
   return index === 0 ? "the beginning" : `${index} of term ${term}`;
 }
 
-function verdict({ granted, reason }: { readonly granted: boolean; readonly reason?: string }): string {
+function verdict({
+  granted,
+  reason,
+}: {
+  readonly granted: boolean;
+  readonly reason?: string;
+}): string {
   return granted ? "yes" : `no${reason === undefined ? "" : ` (${reason})`}`;
 }
 

@@ -6,7 +6,10 @@ import { describeMessage } from "./describe-message.ts";
 import type { Line, ShownStep } from "./report.ts";
 
 /** Returns the step with its lines of text. `before`: the nodes after the previous step. */
-export function narrate({ atMs, events, nodes }: SimulationStep, before: readonly NodeView[]): ShownStep {
+export function narrate(
+  { atMs, events, nodes }: SimulationStep,
+  before: readonly NodeView[],
+): ShownStep {
   const changes = nodes.flatMap((node, position) => {
     const previous = before[position];
     return previous === undefined || previous === node ? [] : changesOf(previous, node);
@@ -20,7 +23,9 @@ export function narrate({ atMs, events, nodes }: SimulationStep, before: readonl
 
 /** Whether a reader who skips ahead stops at this step: a fault, or a change of role. */
 export function isLandmark({ lines }: ShownStep): boolean {
-  return lines.some(({ kind }) => kind === "fault" || kind === "role" || kind === "node" || kind === "broken");
+  return lines.some(
+    ({ kind }) => kind === "fault" || kind === "role" || kind === "node" || kind === "broken",
+  );
 }
 
 /** Whether nothing happens but what happens all the time. */
@@ -44,13 +49,19 @@ function lineOf(event: StepEvent): Line {
     case "heal":
       return { kind: "fault", text: "All faults end" };
     case "invoke":
-      return { kind: "client", text: `A client asks ${event.nodeId}: ${event.call} (operation ${event.operation})` };
+      return {
+        kind: "client",
+        text: `A client asks ${event.nodeId}: ${event.call} (operation ${event.operation})`,
+      };
     case "ok":
       return { kind: "client", text: `${event.client} is answered${at}` };
     case "fail":
       return { kind: "client", text: `${event.client} is answered: the comparison failed${at}` };
     case "info":
-      return { kind: "client", text: `${event.client} does not learn whether its operation took effect` };
+      return {
+        kind: "client",
+        text: `${event.client} does not learn whether its operation took effect`,
+      };
     case "refused":
       return { kind: "client", text: `${event.client} is refused: the operation had no effect` };
   }
@@ -59,7 +70,8 @@ function lineOf(event: StepEvent): Line {
 function changesOf(before: NodeView, now: NodeView): readonly Line[] {
   const { id, condition, term, votedFor, status, log } = now;
   const lines: Line[] = [];
-  const add = (kind: Line["kind"], text: string): void => void lines.push({ kind, text: `${id} ${text}` });
+  const add = (kind: Line["kind"], text: string): void =>
+    void lines.push({ kind, text: `${id} ${text}` });
   // There are events for the other conditions.
   const conditions: Partial<Record<NodeView["condition"], string>> = {
     paused: "is paused",
@@ -69,21 +81,27 @@ function changesOf(before: NodeView, now: NodeView): readonly Line[] {
   };
   if (condition !== before.condition && conditions[condition]) add("node", conditions[condition]);
 
-  const hasNewRole = status !== undefined && before.status !== undefined && status.role !== before.status.role;
+  const hasNewRole =
+    status !== undefined && before.status !== undefined && status.role !== before.status.role;
   if (hasNewRole) add("role", `becomes ${titleOfRole(status.role)} in term ${term}`);
   else if (term !== before.term) add("log", `is now in term ${term}`);
-  const isNewVote = votedFor !== undefined && (votedFor !== before.votedFor || term !== before.term);
+  const isNewVote =
+    votedFor !== undefined && (votedFor !== before.votedFor || term !== before.term);
   if (isNewVote && votedFor !== id) add("log", `votes for ${votedFor} in term ${term}`);
   const leaderId = status?.leaderId ?? id;
   if (leaderId !== id && leaderId !== before.status?.leaderId) add("log", `follows ${leaderId}`);
 
-  if (log.lastIndex < before.log.lastIndex) add("log", `removes entries from ${log.lastIndex + 1} on`);
+  if (log.lastIndex < before.log.lastIndex)
+    add("log", `removes entries from ${log.lastIndex + 1} on`);
   if (log.lastIndex > before.log.lastIndex) add("log", `has entries up to ${log.lastIndex}`);
-  if (log.base.index > before.log.base.index) add("log", `keeps a snapshot instead of entries up to ${log.base.index}`);
+  if (log.base.index > before.log.base.index)
+    add("log", `keeps a snapshot instead of entries up to ${log.base.index}`);
   if (status === undefined || before.status === undefined) return lines;
   const { commitIndex, lastApplied } = status;
-  if (commitIndex > before.status.commitIndex) add("log", `knows entries up to ${commitIndex} to be committed`);
-  if (lastApplied > before.status.lastApplied) add("log", `has applied entries up to ${lastApplied}`);
+  if (commitIndex > before.status.commitIndex)
+    add("log", `knows entries up to ${commitIndex} to be committed`);
+  if (lastApplied > before.status.lastApplied)
+    add("log", `has applied entries up to ${lastApplied}`);
   return lines;
 }
 

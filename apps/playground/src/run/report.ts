@@ -1,9 +1,18 @@
 // Requests of the page to its worker, and the answers: plain data, because it crosses threads.
 
-import type { NodeView, Settings, SimulationOptions, SimulationResult, TimedAction } from "@quorate/simulator";
+import type {
+  NodeView,
+  Settings,
+  SimulationOptions,
+  SimulationResult,
+  TimedAction,
+} from "@quorate/simulator";
 
 /** The options that a link or the form can set. State machine and workload are fixed in the worker. */
-export type RunOptions = Omit<SimulationOptions<never, unknown, unknown>, "stateMachine" | "workload" | "onStep">;
+export type RunOptions = Omit<
+  SimulationOptions<never, unknown, unknown>,
+  "stateMachine" | "workload" | "onStep"
+>;
 
 /** One line of the story. */
 export type Line = {
@@ -27,7 +36,12 @@ type Figures = "simulatedMs" | "recoveryMs" | "traceHash" | "committed" | "opera
 /** How a run ended: every property held, or one is broken. */
 export type Outcome =
   | ({ readonly type: "held" } & Pick<SimulationResult, Figures>)
-  | { readonly type: "broken"; readonly property: string; readonly finding: string; readonly atMs: number };
+  | {
+      readonly type: "broken";
+      readonly property: string;
+      readonly finding: string;
+      readonly atMs: number;
+    };
 
 /** A run that was played to its end. */
 export type FinishedRun = {

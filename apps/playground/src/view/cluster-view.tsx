@@ -12,7 +12,9 @@ import type { FinishedRun, ShownStep } from "../run/report.ts";
 export function ClusterView({ playground, run }: RunProps): JSX.Element {
   const { nodes = [], arrows = [], atMs = 0 } = playground.step.value ?? {};
   const links = [
-    ...nodes.map(({ id, status }): RingLink => ({ from: id, to: status?.leaderId ?? id, kind: "idle" })),
+    ...nodes.map(
+      ({ id, status }): RingLink => ({ from: id, to: status?.leaderId ?? id, kind: "idle" }),
+    ),
     ...cutAt(run, atMs),
     ...arrows.map((arrow): RingLink => ({ ...arrow, kind: "messages" })),
   ];
@@ -33,7 +35,9 @@ function cutAt({ script, settings }: FinishedRun, atMs: number): readonly RingLi
   if (atMs >= settings.durationMs) return [];
   const names = script.flatMap((action) => {
     const cut = cutsOf(action);
-    return cut !== undefined && action.atMs <= atMs && atMs < action.atMs + cut.forMs ? cut.links : [];
+    return cut !== undefined && action.atMs <= atMs && atMs < action.atMs + cut.forMs
+      ? cut.links
+      : [];
   });
   const cuts = endsOf([...new Set(names)]);
   return cuts.map(({ from, to, isBothWays }) => ({
@@ -75,7 +79,9 @@ export function lanesOf(steps: readonly ShownStep[]) {
       const view = nodes[position];
       return view === undefined ? [] : [{ atMs, role: roleOf(view), term: view.term }];
     });
-    const changes = all.filter(({ role, term }, at) => all[at - 1]?.role !== role || all[at - 1]?.term !== term);
+    const changes = all.filter(
+      ({ role, term }, at) => all[at - 1]?.role !== role || all[at - 1]?.term !== term,
+    );
     return { id, changes };
   });
 }

@@ -14,7 +14,11 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
     <div class="controls">
       <div class="buttons">
         <Step label="First event" icon="first" onClick={() => playground.seek(0)} />
-        <Step label="Previous fault or change of role" icon="leapBack" onClick={() => playground.leap(-1)} />
+        <Step
+          label="Previous fault or change of role"
+          icon="leapBack"
+          onClick={() => playground.leap(-1)}
+        />
         <Step label="Previous event" icon="back" onClick={() => playground.walk(-1)} />
         {mayPlay && (
           <button class="play" onClick={() => playground.togglePlay()}>
@@ -22,18 +26,26 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
           </button>
         )}
         <Step label="Next event" icon="forward" onClick={() => playground.walk(1)} />
-        <Step label="Next fault or change of role" icon="leapForward" onClick={() => playground.leap(1)} />
+        <Step
+          label="Next fault or change of role"
+          icon="leapForward"
+          onClick={() => playground.leap(1)}
+        />
         <Step label="Last event" icon="last" onClick={() => playground.seek(Infinity)} />
         <label class="routine">
-          <input type="checkbox" checked={showsRoutine} onChange={() => (showsRoutine.value = !showsRoutine.value)} />{" "}
+          <input
+            type="checkbox"
+            checked={showsRoutine}
+            onChange={() => (showsRoutine.value = !showsRoutine.value)}
+          />{" "}
           stop at heartbeats too
         </label>
       </div>
       <RunLanes playground={playground} run={run} />
       <Slider playground={playground} run={run} />
       <p class="keys">
-        Keys: <kbd>←</kbd> <kbd>→</kbd> event, <kbd>Shift</kbd> with them fault or change of role, <kbd>Home</kbd>{" "}
-        <kbd>End</kbd>, <kbd>Space</kbd> play
+        Keys: <kbd>←</kbd> <kbd>→</kbd> event, <kbd>Shift</kbd> with them fault or change of role,{" "}
+        <kbd>Home</kbd> <kbd>End</kbd>, <kbd>Space</kbd> play
       </p>
     </div>
   );
@@ -48,7 +60,11 @@ const icons = {
   last: "M11 3h2v10h-2z M3 3v10l7-5z",
 } as const;
 
-type StepProps = { readonly label: string; readonly icon: keyof typeof icons; readonly onClick: () => void };
+type StepProps = {
+  readonly label: string;
+  readonly icon: keyof typeof icons;
+  readonly onClick: () => void;
+};
 
 function Step({ label, icon, onClick }: StepProps): JSX.Element {
   return (

@@ -26,7 +26,12 @@ const signs: Readonly<Record<Line["kind"], string>> = {
 export function StepView({ playground, run }: RunProps): JSX.Element {
   const isFirst = playground.position.value === 0;
   return (
-    <div class="now" role="group" aria-live={playground.isPlaying.value ? "off" : "polite"} aria-label="This step">
+    <div
+      class="now"
+      role="group"
+      aria-live={playground.isPlaying.value ? "off" : "polite"}
+      aria-label="This step"
+    >
       {isFirst && run.forgotten > 0 && <p>{run.forgotten} earlier steps were too many to keep.</p>}
       <ul>
         {playground.step.value?.lines.map(({ kind, text }, position) => (
@@ -43,13 +48,17 @@ export function EventLog({ playground, run }: RunProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const position = playground.position.value;
   const showsRoutine = playground.showsRoutine.value;
-  const isListed = (step: ShownStep, place: number) => place === position || showsRoutine || !isRoutine(step);
-  const all = run.steps.map((step, place) => ({ step, place })).filter(({ step, place }) => isListed(step, place));
+  const isListed = (step: ShownStep, place: number) =>
+    place === position || showsRoutine || !isRoutine(step);
+  const all = run.steps
+    .map((step, place) => ({ step, place }))
+    .filter(({ step, place }) => isListed(step, place));
   const middle = all.findIndex(({ place }) => place === position);
   const listed = all.slice(Math.max(0, middle - AROUND), middle + AROUND + 1);
   useEffect(() => {
     const current = list.current?.querySelector<HTMLElement>("[aria-current]");
-    if (list.current && current) list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;
+    if (list.current && current)
+      list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;
   }, [position, showsRoutine]);
   return (
     <section class="log" aria-label="Log">
@@ -81,6 +90,9 @@ function save({ steps, settings }: FinishedRun): void {
     each.map(({ text }) => `${exactMilliseconds(atMs).padStart(14)}  ${text}`),
   );
   const url = URL.createObjectURL(new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
-  Object.assign(document.createElement("a"), { href: url, download: `quorate-seed-${settings.seed}.txt` }).click();
+  Object.assign(document.createElement("a"), {
+    href: url,
+    download: `quorate-seed-${settings.seed}.txt`,
+  }).click();
   URL.revokeObjectURL(url);
 }

@@ -15,7 +15,10 @@ export function LogGrid({ playground }: PageProps): JSX.Element {
   const nodes = playground.step.value?.nodes ?? [];
   const lastIndex = Math.max(0, ...nodes.map(({ log }) => log.lastIndex));
   const firstIndex = Math.max(1, lastIndex - COLUMNS + 1);
-  const indexes = Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) => firstIndex + offset);
+  const indexes = Array.from(
+    { length: lastIndex - firstIndex + 1 },
+    (_, offset) => firstIndex + offset,
+  );
   const table = useRef<HTMLDivElement>(null);
   // Where not all fit, the latest are seen first.
   useEffect(() => table.current?.scrollTo({ left: table.current.scrollWidth }), [lastIndex]);
@@ -55,8 +58,9 @@ export function LogGrid({ playground }: PageProps): JSX.Element {
         </table>
       </div>
       <p class="legend">
-        <Sample kind="committed" /> committed entry of term 2, as this node knows <Sample kind="" /> not known to be
-        committed <Sample kind="committed applied" /> with a dot: applied <Sample kind="snapshot" /> in a snapshot
+        <Sample kind="committed" /> committed entry of term 2, as this node knows <Sample kind="" />{" "}
+        not known to be committed <Sample kind="committed applied" /> with a dot: applied{" "}
+        <Sample kind="snapshot" /> in a snapshot
       </p>
     </section>
   );
@@ -88,7 +92,11 @@ function entryAt({ log, status }: NodeView, index: number): JSX.Element | undefi
   const hue = (200 + term * 137.5) % 360;
   const colour = `light-dark(oklch(0.82 0.09 ${hue}), oklch(0.45 0.08 ${hue}))`;
   return (
-    <span class={kind} style={{ "--term": colour }} title={`entry ${index} of term ${term}: ${state}`}>
+    <span
+      class={kind}
+      style={{ "--term": colour }}
+      title={`entry ${index} of term ${term}: ${state}`}
+    >
       {term}
       <span class="unseen">, {state}</span>
     </span>

@@ -20,7 +20,8 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
         <div class="outcome">
           <h2>Running</h2>
           <p>
-            {milliseconds(phase.atMs)} of virtual time so far. <button onClick={() => playground.stop()}>Stop</button>
+            {milliseconds(phase.atMs)} of virtual time so far.{" "}
+            <button onClick={() => playground.stop()}>Stop</button>
           </p>
         </div>
       )}
@@ -33,8 +34,9 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
         <div class={`outcome ${phase.run.outcome.type}`}>
           {verdictOf(phase.run.outcome)}
           <p class="note">
-            Seed {phase.run.settings.seed}, with the state machine of this page, which is <code>registers()</code>. A
-            failure that comes from another state machine needs that one: run the test that printed the link.
+            Seed {phase.run.settings.seed}, with the state machine of this page, which is{" "}
+            <code>registers()</code>. A failure that comes from another state machine needs that
+            one: run the test that printed the link.
           </p>
           <CopyLink playground={playground} />
         </div>
@@ -58,7 +60,15 @@ function verdictOf(outcome: Outcome): JSX.Element {
   return <Verdict sign="✓" title="Every property held" text={text} />;
 }
 
-function Verdict({ sign, title, text }: { sign: string; title: string; text: ComponentChildren }): JSX.Element {
+function Verdict({
+  sign,
+  title,
+  text,
+}: {
+  sign: string;
+  title: string;
+  text: ComponentChildren;
+}): JSX.Element {
   return (
     <>
       <h2>

@@ -1,7 +1,13 @@
 // The inputs of a run: seed, cluster and faults. A view shows those of the current run, and a form chooses the next.
 
 import { useSignal } from "@preact/signals";
-import { allFaults, type FaultChoice, faultKinds, type Settings, type TimedAction } from "@quorate/simulator";
+import {
+  allFaults,
+  type FaultChoice,
+  faultKinds,
+  type Settings,
+  type TimedAction,
+} from "@quorate/simulator";
 import type { JSX, TargetedSubmitEvent } from "preact";
 import type { PageProps } from "../playground.ts";
 import { describeAction } from "../run/describe-action.ts";
@@ -10,7 +16,15 @@ import { ambientFaults, faultGroups } from "./fault-words.ts";
 import { milliseconds } from "./milliseconds.ts";
 
 /** With seed 34, n3 leads the three nodes; the faults begin after its election. */
-const calm = { seed: 34, nodes: 3, faults: "none", raft: {}, snapshots: false, spares: 0, clients: 2 } as const;
+const calm = {
+  seed: 34,
+  nodes: 3,
+  faults: "none",
+  raft: {},
+  snapshots: false,
+  spares: 0,
+  clients: 2,
+} as const;
 const crash = { fault: "crash", node: "n3" } as const;
 const isolation = { fault: "isolate", links: ["n1>n3", "n3>n1", "n2>n3", "n3>n2"] } as const;
 
@@ -18,8 +32,15 @@ const isolation = { fault: "isolate", links: ["n1>n3", "n3>n1", "n2>n3", "n3>n2"
 const examples: Readonly<Record<string, Partial<RunOptions>>> = {
   "A first election": { durationMs: 1000 },
   "The leader crashes": { durationMs: 3000, script: [{ ...crash, downMs: 1000, atMs: 1000 }] },
-  "An old leader returns": { durationMs: 4000, script: [{ ...isolation, forMs: 1500, atMs: 1000 }] },
-  "Too little time to recover": { durationMs: 2000, recoveryMs: 100, script: [{ ...crash, downMs: 200, atMs: 1950 }] },
+  "An old leader returns": {
+    durationMs: 4000,
+    script: [{ ...isolation, forMs: 1500, atMs: 1000 }],
+  },
+  "Too little time to recover": {
+    durationMs: 2000,
+    recoveryMs: 100,
+    script: [{ ...crash, downMs: 200, atMs: 1950 }],
+  },
 };
 
 /** The form for the next run. */
@@ -30,12 +51,20 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
     const form = new FormData(event.currentTarget);
     const number = (name: string): number => Number(form.get(name));
     const durationMs = number("seconds") * 1000;
-    playground.start({ seed: number("seed"), nodes: number("nodes"), durationMs, faults: faultsOf(form) });
+    playground.start({
+      seed: number("seed"),
+      nodes: number("nodes"),
+      durationMs,
+      faults: faultsOf(form),
+    });
   };
   return (
     <section class="choose" aria-label="Run a cluster">
       <h2>{playground.phase.value.type === "finished" ? "Run another" : "Run a cluster"}</h2>
-      <p class="note">An example, or a seed of your own. A link that a failed simulation has printed opens here too.</p>
+      <p class="note">
+        An example, or a seed of your own. A link that a failed simulation has printed opens here
+        too.
+      </p>
       <p class="examples">
         {Object.entries(examples).map(([title, options]) => (
           <button key={title} onClick={() => playground.start({ ...calm, ...options })}>
@@ -50,7 +79,11 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
           <NumberField name="seconds" label="Seconds with faults" value={5} max={60} />
           <span>
             <label for="faults">Faults</label>
-            <select id="faults" name="faults" onChange={(event) => (preset.value = event.currentTarget.value)}>
+            <select
+              id="faults"
+              name="faults"
+              onChange={(event) => (preset.value = event.currentTarget.value)}
+            >
               <option value="swarm">as the seed chooses</option>
               <option value="all">everything</option>
               <option value="none">none</option>
@@ -65,7 +98,17 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
   );
 }
 
-function NumberField({ name, label, value, max }: { name: string; label: string; value: number; max: number }) {
+function NumberField({
+  name,
+  label,
+  value,
+  max,
+}: {
+  name: string;
+  label: string;
+  value: number;
+  max: number;
+}) {
   return (
     <label>
       {label}
@@ -134,8 +177,14 @@ function Script({ script }: { readonly script: readonly TimedAction[] }): JSX.El
 }
 
 function factsOf(settings: Settings): Readonly<Record<string, string>> {
-  const { seed, nodes, spares, clients, thinkMs, durationMs, recoveryMs, faults, snapshots } = settings;
-  const { preVote = true, leaderLease = true, checkQuorum = true, leaseReads = false } = settings.raft;
+  const { seed, nodes, spares, clients, thinkMs, durationMs, recoveryMs, faults, snapshots } =
+    settings;
+  const {
+    preVote = true,
+    leaderLease = true,
+    checkQuorum = true,
+    leaseReads = false,
+  } = settings.raft;
   const switches = {
     PreVote: preVote,
     "leader lease": leaderLease,
@@ -150,6 +199,8 @@ function factsOf(settings: Settings): Readonly<Record<string, string>> {
     Time: `${milliseconds(durationMs)} with faults, then ${milliseconds(recoveryMs)} to recover`,
     "All along": ambientFaults(faults).join("; ") || "nothing else goes wrong",
     Protocol: protocol.join(", "),
-    Snapshots: snapshots ? `every ${snapshots.everyEntries} entries, ${snapshots.retainEntries} kept` : "never",
+    Snapshots: snapshots
+      ? `every ${snapshots.everyEntries} entries, ${snapshots.retainEntries} kept`
+      : "never",
   };
 }

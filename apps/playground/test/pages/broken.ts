@@ -1,4 +1,6 @@
 // The playground as it is, with another worker.
 import { openPlayground } from "../../src/open-playground.tsx";
 
-openPlayground(() => new Worker(new URL("./broken-worker.ts", import.meta.url), { type: "module" }));
+openPlayground(
+  () => new Worker(new URL("./broken-worker.ts", import.meta.url), { type: "module" }),
+);

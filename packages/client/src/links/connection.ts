@@ -1,13 +1,25 @@
 // One connection to one node. Sends all requests of one turn of the event loop in one frame. Requests beyond the node's
 // limit wait here.
 
-import { frameOf, FrameReader, Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection";
+import {
+  frameOf,
+  FrameReader,
+  Liveness,
+  maxHandshakeBytes,
+  readRefusal,
+} from "@quorate/connection";
 import type { FrameLimits, FrameType, Overdue } from "@quorate/connection";
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
 import type { ByteChannel } from "../protocol/channel.ts";
-import { helloFrame, maxFrameBytes, MessageReader, MessageWriter, readWelcome } from "../protocol/frames.ts";
+import {
+  helloFrame,
+  maxFrameBytes,
+  MessageReader,
+  MessageWriter,
+  readWelcome,
+} from "../protocol/frames.ts";
 import { type EncodedRequest, encodeRequest, watchKind } from "../protocol/requests.ts";
 import { tokenFor } from "./credentials.ts";
 import { denied, lost, type Receiver, type Sent } from "./link.ts";
@@ -172,7 +184,10 @@ export class Connection {
       const { code, detail } = readRefusal(payload);
       // After a revocation, the next connection may have a new token.
       const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
-      this.#destroy(`${code}: ${detail}`, isDenied ? denied(this.#endpoint, { code, detail }) : undefined);
+      this.#destroy(
+        `${code}: ${detail}`,
+        isDenied ? denied(this.#endpoint, { code, detail }) : undefined,
+      );
     }
   }
 

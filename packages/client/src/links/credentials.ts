@@ -21,7 +21,8 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   const isLoopback = /^(?:localhost|\[::1\]|127(?:\.\d{1,3}){3})$/.test(hostname);
   if (protocol !== "https:" && protocol !== "tls:" && !isLoopback && insecure !== true) {
     const message = `the token was not sent to ${protocol}//${host}, because it would travel unencrypted`;
-    const hint = "use https:// or tls:// for all nodes, or the option insecure in a trusted network";
+    const hint =
+      "use https:// or tls:// for all nodes, or the option insecure in a trusted network";
     throw new QuorateError({ code: "QUORATE_TLS_REQUIRED", message, hint });
   }
   const text = typeof token === "function" ? token() : token;
@@ -36,11 +37,15 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
  * Returns a `fetch` that sends the credentials. It rejects with the errors of `tokenFor`, and follows no redirects: each URL is
  * checked. Bodies are text or bytes. With the option `fetch`, `tls` is not used. Throws `QUORATE_TLS_UNUSABLE`.
  */
-export function fetchWith(options: Credentials & { readonly fetch?: FetchFunction | undefined }): FetchFunction {
+export function fetchWith(
+  options: Credentials & { readonly fetch?: FetchFunction | undefined },
+): FetchFunction {
   const https = options.tls && httpsFetch(options.tls);
   return async (url, init) => {
     const token = tokenFor(url, options);
-    const identified = token && { headers: { ...headersOf(init), authorization: `Bearer ${token}` } };
+    const identified = token && {
+      headers: { ...headersOf(init), authorization: `Bearer ${token}` },
+    };
     // Called as a plain function: browsers refuse another `this`.
     const send = options.fetch ?? (url.startsWith("https:") ? https : undefined) ?? fetch;
     return await send(url, { redirect: "manual", ...init, ...identified });
@@ -53,12 +58,18 @@ function httpsFetch(tls: TlsOptions): FetchFunction {
   return (url, init) =>
     new Promise((resolve, reject) => {
       const { method, body, signal } = init;
-      const options = { ...certificates, method, headers: headersOf(init), signal: signal ?? undefined };
+      const options = {
+        ...certificates,
+        method,
+        headers: headersOf(init),
+        signal: signal ?? undefined,
+      };
       const request = platform().getBuiltinModule("node:https").request(url, options);
       request.on("error", (error) => reject(signal?.aborted === true ? signal.reason : error));
       request.once("response", (incoming) => {
         const { statusCode: status = 0 } = incoming;
-        if (status < 200 || status > 599) return void request.destroy(new Error(`the status ${status} is not valid`));
+        if (status < 200 || status > 599)
+          return void request.destroy(new Error(`the status ${status} is not valid`));
         const headers = Object.entries(incoming.headers).map(([name, value]): [string, string] => [
           name,
           String(value),

@@ -11,7 +11,11 @@ import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } fro
 /** The part of `fetch` that the client uses. It must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
 
-type Exchange = { readonly endpoint: string; readonly request: EncodedRequest; readonly receiver: Receiver };
+type Exchange = {
+  readonly endpoint: string;
+  readonly request: EncodedRequest;
+  readonly receiver: Receiver;
+};
 
 /** The request has certainly not left: nothing listens there, or the name is unknown. */
 const notConnected: ReadonlySet<string> = new Set([
@@ -25,7 +29,10 @@ const notConnected: ReadonlySet<string> = new Set([
 ]);
 
 /** Posts one request, and passes the answers in its response to the receiver. */
-export function post({ clock, fetch }: ConnectSettings, { endpoint, request, receiver }: Exchange): Sent {
+export function post(
+  { clock, fetch }: ConnectSettings,
+  { endpoint, request, receiver }: Exchange,
+): Sent {
   const ending = new AbortController();
   let cancelTimer = (): void => {};
   let isOver = false;
@@ -41,7 +48,8 @@ export function post({ clock, fetch }: ConnectSettings, { endpoint, request, rec
   };
   // A node that hangs does not close the connection, and `fetch` would wait for it without limit.
   const expectProgress = (): void => {
-    const onSilence = (): void => lose(lost(endpoint, `no sign of life for ${maxSilenceMs} ms`, "unknown"));
+    const onSilence = (): void =>
+      lose(lost(endpoint, `no sign of life for ${maxSilenceMs} ms`, "unknown"));
     cancelTimer();
     if (!isOver) cancelTimer = clock.schedule(clock.now() + maxSilenceMs, onSilence);
   };
@@ -63,7 +71,8 @@ export function post({ clock, fetch }: ConnectSettings, { endpoint, request, rec
     lose(lost(endpoint, "the response has ended", "unknown"));
   };
   const onResponse = async (response: Response): Promise<void> => {
-    const isAnswer = response.status === 200 && response.headers.get("content-type") === contentType;
+    const isAnswer =
+      response.status === 200 && response.headers.get("content-type") === contentType;
     if (!isAnswer) return lose(await errorIn(response, endpoint));
     return request.kind === watchKind ? readStream(response) : readAnswer(response);
   };
@@ -87,7 +96,8 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   const isRejection = status >= 400 && status < 500 && status !== 408;
   if (isRejection && headers.get("content-type") === "application/problem+json") {
     const { code, detail, hint }: Record<string, unknown> = Object(await response.json());
-    if (typeof code === "string" && code.startsWith("QUORATE_")) return denied(endpoint, { code, detail, hint });
+    if (typeof code === "string" && code.startsWith("QUORATE_"))
+      return denied(endpoint, { code, detail, hint });
   } else await body?.cancel();
   return new QuorateError({
     code: "QUORATE_ANSWER_INVALID",
@@ -104,7 +114,8 @@ function failureOf(error: unknown, endpoint: string): QuorateError {
   const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REFUSED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
   const codes = causesOf(error).flatMap((cause) => codeOf(cause) ?? []);
-  const wasRefused = codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
+  const wasRefused =
+    codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
   return lost(endpoint, describeFailure(error), wasRefused ? "none" : "unknown");
 }
 

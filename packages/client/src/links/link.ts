@@ -18,11 +18,19 @@ export function isClientPort(endpoint: string): boolean {
 }
 
 /** The error for a request that a node has rejected before it had an effect, such as for its credentials or its size. */
-export function denied(endpoint: string, reason: { code: string; detail: unknown; hint?: unknown }): QuorateError {
+export function denied(
+  endpoint: string,
+  reason: { code: string; detail: unknown; hint?: unknown },
+): QuorateError {
   const { code, detail } = reason;
   // Where both exist, the hint of the node is for users of plain HTTP.
   const hint = errorCatalogue[code]?.hint ?? (typeof reason.hint === "string" ? reason.hint : "");
-  return new QuorateError({ code, message: `${endpoint}: ${String(detail)}`, hint, details: { endpoint } });
+  return new QuorateError({
+    code,
+    message: `${endpoint}: ${String(detail)}`,
+    hint,
+    details: { endpoint },
+  });
 }
 
 /** The error for a request without an answer. */

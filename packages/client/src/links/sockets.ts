@@ -29,7 +29,9 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     // An IP address is no server name.
     const servername = tls.servername ?? (/^[\d.]+$|:/.test(host) ? "" : host);
     const socket = isTls
-      ? node.getBuiltinModule("node:tls").connect({ host, port, minVersion: "TLSv1.3", servername, ...texts })
+      ? node
+          .getBuiltinModule("node:tls")
+          .connect({ host, port, minVersion: "TLSv1.3", servername, ...texts })
       : node.getBuiltinModule("node:net").connect({ host, port });
     socket.setNoDelay(true);
     let reason = "the connection was closed";
@@ -42,9 +44,16 @@ export function socketDial(tls: TlsOptions = {}): Dial {
   };
 }
 
-export function readTexts({ ca, cert, key }: TlsOptions): { ca?: string[]; cert?: string; key?: string } {
+export function readTexts({ ca, cert, key }: TlsOptions): {
+  ca?: string[];
+  cert?: string;
+  key?: string;
+} {
   return {
-    ...(ca !== undefined && { ca: [...certificatesIn(ca, "tls.ca")], allowPartialTrustChain: true }),
+    ...(ca !== undefined && {
+      ca: [...certificatesIn(ca, "tls.ca")],
+      allowPartialTrustChain: true,
+    }),
     ...(cert !== undefined && { cert: certificatesIn(cert, "tls.cert").join("\n") }),
     ...(key !== undefined && { key: privateKeyIn(key, "tls.key") }),
   };
@@ -55,5 +64,9 @@ export function platform(): NodeJS.Process {
   if (typeof globalThis.process?.getBuiltinModule === "function") return globalThis.process;
   const message =
     "Client options: this platform has no sockets for tcp:// and tls:// endpoints, or for the option tls.";
-  throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: "Use the HTTP addresses of the nodes." });
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message,
+    hint: "Use the HTTP addresses of the nodes.",
+  });
 }

@@ -29,7 +29,10 @@ export type ByteChannelEvents = {
 };
 
 /** Opens a channel to an endpoint such as `tcp://127.0.0.1:8201`. */
-export type Dial = (endpoint: string, events: ByteChannelEvents & { onOpen(): void }) => ByteChannel;
+export type Dial = (
+  endpoint: string,
+  events: ByteChannelEvents & { onOpen(): void },
+) => ByteChannel;
 
 /** The channel of a socket, whose events go to its `ByteChannelEvents`. */
 export function channelOf(socket: {
@@ -47,7 +50,10 @@ export function channelOf(socket: {
     end() {
       if (socket.destroyed) return;
       socket.destroySoon();
-      const cancel = systemClock.schedule(systemClock.now() + LINGER_MS, () => void socket.destroy());
+      const cancel = systemClock.schedule(
+        systemClock.now() + LINGER_MS,
+        () => void socket.destroy(),
+      );
       socket.once("close", cancel);
     },
     destroy: () => void socket.destroy(),

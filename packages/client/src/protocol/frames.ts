@@ -3,7 +3,13 @@
 //
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 
-import { handshakeFrame, headerBytes, protocolVersion, readHandshake, writeHeader } from "@quorate/connection";
+import {
+  handshakeFrame,
+  headerBytes,
+  protocolVersion,
+  readHandshake,
+  writeHeader,
+} from "@quorate/connection";
 import type { FrameType } from "@quorate/connection";
 import { BytePool, shape } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";
@@ -56,7 +62,10 @@ export function welcomeFrame(welcome: Welcome): Uint8Array {
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readWelcome(payload: Uint8Array): Welcome {
   const fields = { version: shape.count, clusterId: shape.string, nodeId: shape.string };
-  return readHandshake<Welcome>("welcome", payload, { maxInFlight: shape.wholeNumber({ from: 1 }), ...fields });
+  return readHandshake<Welcome>("welcome", payload, {
+    maxInFlight: shape.wholeNumber({ from: 1 }),
+    ...fields,
+  });
 }
 
 /** Collects messages into frames of one type. */

@@ -41,7 +41,8 @@ export class StreamReader {
     if (this.#missingBytes > 0) return [];
     const answers: Uint8Array[] = [];
     for (let rest = joined(this.#parts); ; ) {
-      const answerBytes = rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
+      const answerBytes =
+        rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
       if (answerBytes > this.#maxBytes) throw notUnderstood(`an answer of ${answerBytes} bytes`);
       const end = lengthBytes + answerBytes;
       this.#parts = [rest];

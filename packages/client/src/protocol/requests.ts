@@ -53,7 +53,12 @@ const forwardFlag = 0x80;
 const scratch = new Uint8Array(conditionBytes);
 const view = new DataView(scratch.buffer);
 const nothing = new Uint8Array(0);
-const anyState = { consistency: "stale", forward: false, maxAgeMs: Number.POSITIVE_INFINITY, timeoutMs: 0 } as const;
+const anyState = {
+  consistency: "stale",
+  forward: false,
+  maxAgeMs: Number.POSITIVE_INFINITY,
+  timeoutMs: 0,
+} as const;
 
 /** The kind of a message that answers a request. */
 export const answerKind = 0;
@@ -68,7 +73,10 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
     case "query":
       return { kind, content: withConditions(request.conditions, request.call) };
     case "watch":
-      return { kind, content: withConditions({ ...anyState, minIndex: request.minIndex }, request.call) };
+      return {
+        kind,
+        content: withConditions({ ...anyState, minIndex: request.minIndex }, request.call),
+      };
     case "transfer":
       return { kind, content: new TextEncoder().encode(request.to ?? "") };
     case "cancel":
@@ -86,7 +94,11 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
     case "query":
       return { type, conditions: readConditions(content), call: content.subarray(conditionBytes) };
     case "watch":
-      return { type, minIndex: readConditions(content).minIndex, call: content.subarray(conditionBytes) };
+      return {
+        type,
+        minIndex: readConditions(content).minIndex,
+        call: content.subarray(conditionBytes),
+      };
     case "transfer":
       return { type, to: new TextDecoder().decode(content) || undefined };
     case "cancel":
@@ -124,8 +136,14 @@ function readConditions(content: Uint8Array): ReadConditions {
   scratch.set(content.subarray(0, conditionBytes));
   const first = view.getUint8(0);
   const consistency = consistencies[first & ~forwardFlag];
-  const [minIndex, maxAgeMs, timeoutMs] = [view.getFloat64(1), view.getFloat64(9), view.getFloat64(17)];
-  const isInRange = Number.isSafeInteger(minIndex) && minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0;
-  if (consistency === undefined || !isInRange) throw notUnderstood("conditions of a query that are out of range");
+  const [minIndex, maxAgeMs, timeoutMs] = [
+    view.getFloat64(1),
+    view.getFloat64(9),
+    view.getFloat64(17),
+  ];
+  const isInRange =
+    Number.isSafeInteger(minIndex) && minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0;
+  if (consistency === undefined || !isInRange)
+    throw notUnderstood("conditions of a query that are out of range");
   return { consistency, forward: first >= forwardFlag, minIndex, maxAgeMs, timeoutMs };
 }

@@ -18,7 +18,11 @@ export type ServerStatus = {
     readonly id: string;
     readonly voter: boolean;
     /** The addresses that the log has for the member: for other members, for HTTP, and for clients. */
-    readonly addresses: { readonly peer?: string; readonly http?: string; readonly client?: string };
+    readonly addresses: {
+      readonly peer?: string;
+      readonly http?: string;
+      readonly client?: string;
+    };
     /** Only from the leader: the highest index known to be durable on the member. */
     readonly matchIndex?: number;
     /** Only from the leader: milliseconds since the member's last response. */

@@ -29,7 +29,9 @@ export function chainOf(
     const signed = links.at(-1) ?? own;
     const authority = authorities.find((each) => isIssuedBy(signed, each));
     if (authority !== undefined) return { links: [...links, authority], isTrusted: true };
-    const next = intermediates.find((each) => each.ca && !links.includes(each) && isIssuedBy(signed, each));
+    const next = intermediates.find(
+      (each) => each.ca && !links.includes(each) && isIssuedBy(signed, each),
+    );
     if (next === undefined) break;
     links.push(next);
   }
@@ -37,10 +39,16 @@ export function chainOf(
 }
 
 /** The link whose validity ends first, and the time when it ends, in ms since 1970. */
-export function firstToExpire(chain: Chain): { readonly subject: string; readonly validUntilMs: number } {
+export function firstToExpire(chain: Chain): {
+  readonly subject: string;
+  readonly validUntilMs: number;
+} {
   checkArgument(shape.object({ links: shape.listOf(shape.anyObject) }), "chain", chain);
   const { links } = chain;
-  const ends = links.map(({ subject, validTo }) => ({ subject: oneLine(subject), validUntilMs: Date.parse(validTo) }));
+  const ends = links.map(({ subject, validTo }) => ({
+    subject: oneLine(subject),
+    validUntilMs: Date.parse(validTo),
+  }));
   return ends.reduce((first, next) => (next.validUntilMs < first.validUntilMs ? next : first));
 }
 
@@ -87,11 +95,16 @@ export class PeerTrust {
     const { links, isTrusted } = this.#chainOf(presented);
     for (const { subject, validFrom, validTo } of links) {
       const which =
-        subject === presented.certificate.subject ? "its certificate" : `the certificate ${oneLine(subject)}`;
+        subject === presented.certificate.subject
+          ? "its certificate"
+          : `the certificate ${oneLine(subject)}`;
       if (Date.parse(validTo) < nowMs) return `${which} expired on ${validTo}`;
-      if (Date.parse(validFrom) > nowMs) return `${which} is not valid before ${validFrom}: compare the clocks`;
+      if (Date.parse(validFrom) > nowMs)
+        return `${which} is not valid before ${validFrom}: compare the clocks`;
     }
-    return isTrusted ? undefined : "its certificate is signed by an authority that is not trusted here";
+    return isTrusted
+      ? undefined
+      : "its certificate is signed by an authority that is not trusted here";
   }
 
   /** Returns the certificate of the other end, whether it is trusted or not. A socket of Node 22 returns it only once. */
@@ -112,7 +125,10 @@ export class PeerTrust {
   #chainOf(presented: Presented): Chain {
     const by = this.#authorities;
     if (presented.checked?.by !== by) {
-      presented.checked = { by, chain: chainOf(presented.certificate, presented.intermediates, by) };
+      presented.checked = {
+        by,
+        chain: chainOf(presented.certificate, presented.intermediates, by),
+      };
     }
     return presented.checked.chain;
   }

@@ -61,7 +61,11 @@ export function makeCredentials(
   facts: { readonly sources: CertificateSet; readonly uses: readonly CertificateUse[] },
 ): Credentials {
   checkArgument(shape.object({ cert: shape.string, key: shape.string }), "texts", texts);
-  checkArgument(shape.object({ sources: shape.anyObject, uses: shape.listOf(shape.text) }), "facts", facts);
+  checkArgument(
+    shape.object({ sources: shape.anyObject, uses: shape.listOf(shape.text) }),
+    "facts",
+    facts,
+  );
   const { sources, uses } = facts;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const [own, ...intermediates] = readAll(texts.cert, sources.cert);
@@ -98,7 +102,9 @@ function contextOf(options: Credentials["tlsOptions"], sources: CertificateSet):
     return createSecureContext(options);
   } catch (error) {
     const isMismatch = codeOf(error) === "ERR_OSSL_X509_KEY_VALUES_MISMATCH";
-    const reason = isMismatch ? `it is not the key of the certificate in ${sources.cert}` : "it cannot be read";
+    const reason = isMismatch
+      ? `it is not the key of the certificate in ${sources.cert}`
+      : "it cannot be read";
     throw unusable(sources.key, reason, error);
   }
 }
@@ -133,7 +139,12 @@ function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source
 function trustAnchor(certificate: X509Certificate): string {
   const base64 = Buffer.concat([certificate.raw, trustMark]).toString("base64");
   const lines = base64.match(/.{1,64}/g) ?? [];
-  return ["-----BEGIN TRUSTED CERTIFICATE-----", ...lines, "-----END TRUSTED CERTIFICATE-----", ""].join("\n");
+  return [
+    "-----BEGIN TRUSTED CERTIFICATE-----",
+    ...lines,
+    "-----END TRUSTED CERTIFICATE-----",
+    "",
+  ].join("\n");
 }
 
 /** In ASN.1: a sequence with the sequence of the two object identifiers. */

@@ -6,7 +6,12 @@ import { isDeepStrictEqual } from "node:util";
 import { type Clock, codeOf, systemClock } from "@quorate/contracts";
 import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { unusable } from "../pem.ts";
-import { type CertificateSet, type CertificateUse, type Credentials, makeCredentials } from "./credentials.ts";
+import {
+  type CertificateSet,
+  type CertificateUse,
+  type Credentials,
+  makeCredentials,
+} from "./credentials.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
 const bothUses: readonly CertificateUse[] = ["serverAuth", "clientAuth"];
@@ -57,9 +62,19 @@ export class CertificateFiles {
   #suspected: string | undefined;
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
-    checkArgument(shape.object({ files: shape.object({ cert: shape.string, key: shape.string }) }), "options", options);
+    checkArgument(
+      shape.object({ files: shape.object({ cert: shape.string, key: shape.string }) }),
+      "options",
+      options,
+    );
     checkArgument(shape.port("an object", "onLoaded", "onWarning"), "events", events);
-    const { files, name = "tls", uses = bothUses, reloadMs = 5000, expiryWarningDays = 14 } = options;
+    const {
+      files,
+      name = "tls",
+      uses = bothUses,
+      reloadMs = 5000,
+      expiryWarningDays = 14,
+    } = options;
     const { wallClock = Date.now, clock = systemClock } = options;
     this.#options = { files, name, uses, reloadMs, expiryWarningDays, wallClock, clock };
     this.#events = events;
@@ -109,11 +124,18 @@ export class CertificateFiles {
     // One after the other, so that the error always names the first one that cannot be read.
     const caText = ca === undefined ? undefined : await read(ca, this.#sources.ca ?? ca);
     const certText = await read(cert, this.#sources.cert);
-    return { ...(caText !== undefined && { ca: caText }), cert: certText, key: await read(key, this.#sources.key) };
+    return {
+      ...(caText !== undefined && { ca: caText }),
+      cert: certText,
+      key: await read(key, this.#sources.key),
+    };
   }
 
   #use(texts: CertificateSet): void {
-    const credentials = makeCredentials(texts, { sources: this.#sources, uses: this.#options.uses });
+    const credentials = makeCredentials(texts, {
+      sources: this.#sources,
+      uses: this.#options.uses,
+    });
     this.#events.check?.(credentials);
     this.#inUse = { texts, credentials };
     this.#reported = undefined;
@@ -123,7 +145,10 @@ export class CertificateFiles {
 
   #suspect(problem: string): void {
     if (this.#suspected === problem) {
-      this.#warn({ code: "QUORATE_TLS_UNUSABLE", detail: `${problem} The files read before stay in use.` });
+      this.#warn({
+        code: "QUORATE_TLS_UNUSABLE",
+        detail: `${problem} The files read before stay in use.`,
+      });
     }
     this.#suspected = problem;
   }
@@ -136,8 +161,10 @@ export class CertificateFiles {
     if (!(leftMs <= expiryWarningDays * dayMs)) return;
     const which = `the certificate ${subject}, in the chain of ${this.#sources.cert},`;
     const date = new Date(validUntilMs).toISOString();
-    if (leftMs <= 0) this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRED", detail: `${which} expired on ${date}` });
-    else this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRING", detail: `${which} expires on ${date}` });
+    if (leftMs <= 0)
+      this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRED", detail: `${which} expired on ${date}` });
+    else
+      this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRING", detail: `${which} expires on ${date}` });
   }
 
   #warn(warning: CertificateWarning): void {

@@ -13,7 +13,10 @@ const scheme = "quorate://";
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not text.
  */
-export function certificateIdentity(server: { readonly clusterId: string; readonly nodeId: string }): string {
+export function certificateIdentity(server: {
+  readonly clusterId: string;
+  readonly nodeId: string;
+}): string {
   checkArgument(shape.object({ clusterId: shape.string, nodeId: shape.string }), "server", server);
   return `${scheme}${segment(server.clusterId)}/${segment(server.nodeId)}`;
 }
@@ -23,7 +26,9 @@ export function identitiesOf(certificate: X509Certificate): readonly string[] {
   checkArgument(shape.port("an X509Certificate", "checkIssued"), "certificate", certificate);
   // Node writes a value that has a comma in it with an escape instead, so no value can look like two.
   const names = (certificate.subjectAltName ?? "").split(", ");
-  return names.filter((name) => name.startsWith(`URI:${scheme}`)).map((name) => name.slice("URI:".length));
+  return names
+    .filter((name) => name.startsWith(`URI:${scheme}`))
+    .map((name) => name.slice("URI:".length));
 }
 
 function segment(name: string): string {

@@ -5,6 +5,10 @@ export { chainOf, firstToExpire, oneLine, PeerTrust } from "./chain.ts";
 export type { Chain } from "./chain.ts";
 export { certificateIdentity, identitiesOf } from "./identity.ts";
 export { CertificateFiles } from "./files.ts";
-export type { CertificateFilesEvents, CertificateFilesOptions, CertificateWarning } from "./files.ts";
+export type {
+  CertificateFilesEvents,
+  CertificateFilesOptions,
+  CertificateWarning,
+} from "./files.ts";
 export { makeCredentials } from "./credentials.ts";
 export type { CertificateSet, CertificateUse, Credentials, TlsFiles } from "./credentials.ts";

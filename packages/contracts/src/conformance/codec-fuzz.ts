@@ -28,7 +28,9 @@ export type CodecFuzzReport = {
 };
 
 /** Bytes at the boundaries of length and number encodings. */
-const edges: readonly number[] = [0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc, 0xdd, 0xde, 0xdf, 0xfe, 0xff];
+const edges: readonly number[] = [
+  0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc, 0xdd, 0xde, 0xdf, 0xfe, 0xff,
+];
 
 /**
  * Decodes invalid inputs: messages with changed, missing, repeated, inserted and extreme bytes, and random bytes.
@@ -37,7 +39,11 @@ const edges: readonly number[] = [0x00, 0x01, 0x7f, 0x80, 0x81, 0xc0, 0xc1, 0xdc
  * decoded to a well-formed message.
  */
 export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
-  checkArgument(object({ codec: port("a codec", "encode", "decode"), runs: number, seed: number }), "options", options);
+  checkArgument(
+    object({ codec: port("a codec", "encode", "decode"), runs: number, seed: number }),
+    "options",
+    options,
+  );
   const { codec, runs, seed } = options;
   const valid = sampleEnvelopes().map((envelope) => codec.encode(envelope));
   let understood = 0;
@@ -64,7 +70,11 @@ function isUnderstood(codec: Codec, bytes: Uint8Array, seed: number): boolean {
 }
 
 /** Returns the envelope, or undefined if the codec rejects the bytes. Fails on another error, or a malformed envelope. */
-export function decodeOrRefuse(codec: Codec, bytes: Uint8Array, what: string): Envelope | undefined {
+export function decodeOrRefuse(
+  codec: Codec,
+  bytes: Uint8Array,
+  what: string,
+): Envelope | undefined {
   let envelope: Envelope;
   try {
     envelope = codec.decode(bytes);
@@ -73,7 +83,10 @@ export function decodeOrRefuse(codec: Codec, bytes: Uint8Array, what: string): E
     return undefined;
   }
   const malformed = findMalformed(envelope);
-  assertThat(malformed === undefined, `${what} is well-formed, but ${malformed?.field} ${malformed?.problem}`);
+  assertThat(
+    malformed === undefined,
+    `${what} is well-formed, but ${malformed?.field} ${malformed?.problem}`,
+  );
   return envelope;
 }
 
@@ -87,15 +100,31 @@ export function hostileInput(random: SeededRandom, valid: readonly Uint8Array[])
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {
     case 0: // a part is missing
-      return joined([original.subarray(0, position), original.subarray(position + random.integer(0, 16))]);
+      return joined([
+        original.subarray(0, position),
+        original.subarray(position + random.integer(0, 16)),
+      ]);
     case 1: // the end of another message
-      return joined([original.subarray(0, position), random.pick(valid).subarray(random.integer(0, position))]);
+      return joined([
+        original.subarray(0, position),
+        random.pick(valid).subarray(random.integer(0, position)),
+      ]);
     case 2: // a part is repeated
-      return joined([original.subarray(0, position), original.subarray(random.integer(0, position))]);
+      return joined([
+        original.subarray(0, position),
+        original.subarray(random.integer(0, position)),
+      ]);
     case 3: // random bytes are inserted
-      return joined([original.subarray(0, position), random.bytes(random.integer(1, 12)), original.subarray(position)]);
+      return joined([
+        original.subarray(0, position),
+        random.bytes(random.integer(1, 12)),
+        original.subarray(position),
+      ]);
     case 4: // only random bytes after a valid prefix
-      return joined([original.subarray(0, random.integer(0, 4)), random.bytes(random.integer(0, 120))]);
+      return joined([
+        original.subarray(0, random.integer(0, 4)),
+        random.bytes(random.integer(0, 120)),
+      ]);
     default:
       return withChangedBytes(random, original);
   }

@@ -4,7 +4,13 @@
 import type { Entry, EntryKind } from "@quorate/core";
 import { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
 import type { FieldKind, Fields } from "@quorate/core/message-fields";
-import { type Envelope, envelopeFields, type Message, messageFields, type MessageType } from "../message.ts";
+import {
+  type Envelope,
+  envelopeFields,
+  type Message,
+  messageFields,
+  type MessageType,
+} from "../message.ts";
 import { range, type SeededRandom } from "./harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;
@@ -45,7 +51,9 @@ export function sampleEnvelopes(): readonly Envelope[] {
 export function randomEnvelope(random: SeededRandom): Envelope {
   const bytes = () => random.bytes(random.pick([0, 1, 31, 32, 200, 255, 256, 300]));
   const draw: Readonly<Record<FieldKind, () => unknown>> = {
-    name: () => random.pick(["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) + random.integer(0, 99),
+    name: () =>
+      random.pick(["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) +
+      random.integer(0, 99),
     count: () => randomNumber(random),
     "count?": () => (random.chance(0.5) ? randomNumber(random) : undefined),
     flag: () => random.chance(0.5),
@@ -53,7 +61,10 @@ export function randomEnvelope(random: SeededRandom): Envelope {
     entries: () =>
       Array.from({ length: random.pick([0, 1, 2, 15, 16, 17, 40]) }, () => {
         const kind = random.pick(entryKinds);
-        return { ...entryOf(kind, kind === "empty" ? new Uint8Array(0) : bytes()), term: random.integer(0, 1) };
+        return {
+          ...entryOf(kind, kind === "empty" ? new Uint8Array(0) : bytes()),
+          term: random.integer(0, 1),
+        };
       }),
     "refusal?": () => random.pick(voteRefusals),
   };
@@ -88,7 +99,10 @@ function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): 
   const message = fill(messageFields[type], fill(headerFields, { type }));
   if (message["granted"] === true) delete message["reason"];
   // Each field has just got a value of its kind.
-  return { ...fill(envelopeFields, {}), message: withConsecutiveEntries(message as Message) } as Envelope;
+  return {
+    ...fill(envelopeFields, {}),
+    message: withConsecutiveEntries(message as Message),
+  } as Envelope;
 }
 
 /** Moves the entries behind the previous position. Their terms are differences until then. */
@@ -109,6 +123,19 @@ function entryOf(kind: EntryKind, data: Uint8Array): Entry {
 }
 
 function randomNumber(random: SeededRandom): number {
-  const edge = random.pick([0, 127, 128, 255, 256, 65_535, 65_536, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 40, largest]);
+  const edge = random.pick([
+    0,
+    127,
+    128,
+    255,
+    256,
+    65_535,
+    65_536,
+    2 ** 31,
+    2 ** 32 - 1,
+    2 ** 32,
+    2 ** 40,
+    largest,
+  ]);
   return random.chance(0.5) ? edge : Math.floor(random.next() * edge);
 }

@@ -35,13 +35,18 @@ export type Suite<Options, Session> = {
 /** Declares the suite of a port. `inSession` runs one test and cleans up after it. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function declareSuite<Options extends { readonly name: string }, Session>(
   framework: TestFramework,
-  contract: { port: string; options: Options; inSession(check: Check<Session>, title: string): unknown },
+  contract: {
+    port: string;
+    options: Options;
+    inSession(check: Check<Session>, title: string): unknown;
+  },
   declare: (suite: Suite<Options, Session>) => void,
 ): void {
   const { options } = contract;
   checkArgument(port("a test framework", "describe", "test"), "framework", framework);
   checkArgument(object({ name: text }), "options", options);
-  const skip = (reason: string) => (title: string) => framework.test.skip(`${title} (skipped: ${reason})`, () => {});
+  const skip = (reason: string) => (title: string) =>
+    framework.test.skip(`${title} (skipped: ${reason})`, () => {});
   const test: Law<void> = (title, check) => framework.test(title, async () => void (await check()));
   const law: Law<Session> = (title, check) => test(title, () => contract.inSession(check, title));
   const suite: Suite<Options, Session> = {
@@ -49,9 +54,12 @@ export function declareSuite<Options extends { readonly name: string }, Session>
     law,
     test,
     lawUnless: (reason) => (reason === undefined ? law : skip(reason)),
-    lawWith: (part, missing) => (part === undefined ? skip(missing) : (title, check) => test(title, () => check(part))),
+    lawWith: (part, missing) =>
+      part === undefined ? skip(missing) : (title, check) => test(title, () => check(part)),
   };
-  framework.describe(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
+  framework.describe(`${options.name} satisfies the ${contract.port} contract`, () =>
+    declare(suite),
+  );
 }
 
 /** Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after the one before it". */
@@ -66,7 +74,11 @@ export function assertEqual(actual: unknown, expected: unknown, what: string): v
 }
 
 /** Fails unless the promise rejects with an error with this code. Returns the error. */
-export async function assertRejects(promise: Promise<unknown>, code: string, what: string): Promise<unknown> {
+export async function assertRejects(
+  promise: Promise<unknown>,
+  code: string,
+  what: string,
+): Promise<unknown> {
   const failure = await failureOf(promise);
   assertThat(failure !== undefined, `${what} rejects with ${code}, but it resolved`);
   assertCode(failure.reason, code, what);
@@ -91,7 +103,9 @@ export function assertCode(cause: unknown, code: string, what: string): void {
 }
 
 /** Returns the reason if the promise rejects, and undefined if it resolves. */
-export async function failureOf(promise: Promise<unknown>): Promise<{ readonly reason: unknown } | undefined> {
+export async function failureOf(
+  promise: Promise<unknown>,
+): Promise<{ readonly reason: unknown } | undefined> {
   const [outcome] = await Promise.allSettled([promise]);
   return outcome.status === "rejected" ? outcome : undefined;
 }
@@ -103,7 +117,11 @@ export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
 }
 
 /** Returns the promise's value. Fails after the deadline, which counts like that of `eventually`, with `what` in the message. */
-export async function withDeadline<Value>(promise: Promise<Value>, what: string, deadlineMs = 4000): Promise<Value> {
+export async function withDeadline<Value>(
+  promise: Promise<Value>,
+  what: string,
+  deadlineMs = 4000,
+): Promise<Value> {
   let isSettled = false;
   const settled = promise.finally(() => (isSettled = true));
   await Promise.race([settled, eventually(() => isSettled, what, deadlineMs)]);
@@ -111,7 +129,11 @@ export async function withDeadline<Value>(promise: Promise<Value>, what: string,
 }
 
 /** Waits until the condition holds; fails after the deadline. Only the pauses count, so a busy machine has more time. */
-export async function eventually(condition: () => boolean, what: string, deadlineMs = 4000): Promise<void> {
+export async function eventually(
+  condition: () => boolean,
+  what: string,
+  deadlineMs = 4000,
+): Promise<void> {
   for (let waitedMs = 0; !condition(); waitedMs += 2) {
     if (waitedMs > deadlineMs) throw new Error(`Expected within ${deadlineMs} ms: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
@@ -185,10 +207,17 @@ export async function forEachSeed(
 function findDifference(actual: unknown, expected: unknown, path: string): string | undefined {
   if (Object.is(actual, expected)) return undefined;
   if (actual instanceof Uint8Array && expected instanceof Uint8Array) {
-    const same = actual.length === expected.length && actual.every((byte, index) => byte === expected[index]);
-    return same ? undefined : `${path}: got bytes ${describe(actual)}, expected ${describe(expected)}`;
+    const same =
+      actual.length === expected.length && actual.every((byte, index) => byte === expected[index]);
+    return same
+      ? undefined
+      : `${path}: got bytes ${describe(actual)}, expected ${describe(expected)}`;
   }
-  if (!isRecord(actual) || !isRecord(expected) || Array.isArray(actual) !== Array.isArray(expected)) {
+  if (
+    !isRecord(actual) ||
+    !isRecord(expected) ||
+    Array.isArray(actual) !== Array.isArray(expected)
+  ) {
     return `${path}: got ${describe(actual)}, expected ${describe(expected)}`;
   }
   if (Array.isArray(actual) && Array.isArray(expected) && actual.length !== expected.length) {
@@ -206,6 +235,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 function describe(value: unknown): string {
-  if (value instanceof Uint8Array) return `[${value.slice(0, 32).join(" ")}${value.length > 32 ? " …" : ""}]`;
+  if (value instanceof Uint8Array)
+    return `[${value.slice(0, 32).join(" ")}${value.length > 32 ? " …" : ""}]`;
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }

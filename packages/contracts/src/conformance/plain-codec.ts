@@ -10,7 +10,9 @@ import { joined } from "../snapshot-content.ts";
  * Creates a codec for tests of transports. Handshakes compare `name` and `version`. The codec does not validate its input, so
  * do not use it elsewhere.
  */
-export function plainCodec(facts: { readonly name?: string; readonly version?: number } = {}): Codec {
+export function plainCodec(
+  facts: { readonly name?: string; readonly version?: number } = {},
+): Codec {
   checkArgument(object({ name: optional(text), version: optional(number) }), "facts", facts);
   return { name: facts.name ?? "plain", version: facts.version ?? 1, encode, decode };
 }
@@ -22,14 +24,19 @@ function encode(envelope: Envelope): Uint8Array {
   const entries = message.type === "appendRequest" ? message.entries : [];
   const lengths = entries.map((entry) => entry.data.length);
   const slim = { ...message, entries: entries.map((entry) => ({ ...entry, data: null })) };
-  const head = new TextEncoder().encode(`${JSON.stringify({ ...envelope, message: slim, lengths }, wrapBytes)}\n`);
+  const head = new TextEncoder().encode(
+    `${JSON.stringify({ ...envelope, message: slim, lengths }, wrapBytes)}\n`,
+  );
   return joined([head, ...entries.map((entry) => entry.data)]);
 }
 
 function decode(bytes: Uint8Array): Envelope {
   try {
     const end = bytes.indexOf(lineFeed);
-    const { lengths, ...envelope } = JSON.parse(new TextDecoder().decode(bytes.subarray(0, end)), unwrapBytes);
+    const { lengths, ...envelope } = JSON.parse(
+      new TextDecoder().decode(bytes.subarray(0, end)),
+      unwrapBytes,
+    );
     let offset = end + 1;
     for (const [position, length] of lengths.entries()) {
       envelope.message.entries[position].data = bytes.subarray(offset, offset + length);

@@ -3,9 +3,28 @@
 
 import { crc32 } from "../crc32.ts";
 import { codeOf } from "../errors.ts";
-import type { SnapshotPosition, SnapshotReader, SnapshotStore, StoredSnapshot } from "../snapshot-store.ts";
-import { assertCode, assertEqual, assertRejects, assertThat, failureOf, type Suite } from "./harness.ts";
-import { assertRemedy, declareAccessLaws, declareFileLaws, noCrashes, noSmallDisk, withStore } from "./stores.ts";
+import type {
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  StoredSnapshot,
+} from "../snapshot-store.ts";
+import {
+  assertCode,
+  assertEqual,
+  assertRejects,
+  assertThat,
+  failureOf,
+  type Suite,
+} from "./harness.ts";
+import {
+  assertRemedy,
+  declareAccessLaws,
+  declareFileLaws,
+  noCrashes,
+  noSmallDisk,
+  withStore,
+} from "./stores.ts";
 import type { StorageCrash, StoreHazards, StoreSession } from "./stores.ts";
 
 export type SnapshotToWrite = { readonly position: SnapshotPosition; readonly content: Uint8Array };
@@ -38,13 +57,18 @@ export function declareHazardLaws(suite: SnapshotSuite): void {
       withStore(suite.options, location, async ({ store }) => {
         for (const snapshot of [older, latest]) await writeSnapshot(store, snapshot);
       }),
-    look: (location) => withStore(suite.options, location, (session) => assertLoaded(session, latest)),
+    look: (location) =>
+      withStore(suite.options, location, (session) => assertLoaded(session, latest)),
   });
   declareFullDiskLaw(suite);
   declareAccessLaws(suite, {
-    needsNoLock: suite.options.isDurable === true ? undefined : "the store is not declared durable (isDurable)",
+    needsNoLock:
+      suite.options.isDurable === true
+        ? undefined
+        : "the store is not declared durable (isDurable)",
     before: ({ store }) => writeSnapshot(store, older),
-    after: (session) => writeSnapshot(session.store, latest).then(() => assertKept(session, latest)),
+    after: (session) =>
+      writeSnapshot(session.store, latest).then(() => assertKept(session, latest)),
   });
 }
 
@@ -58,7 +82,10 @@ function declareCrashLaw({ lawWith, options }: SnapshotSuite): void {
       await withStore(options, location, async ({ store, loaded }) => {
         const permitted = [undefined, ...snapshots].slice(acknowledged, begun + 1);
         const place = permitted.findIndex((each) => each?.position.index === loaded?.index);
-        assertThat(place >= 0, `a crash (${moment}) after ${acknowledged} commits leaves a permitted snapshot`);
+        assertThat(
+          place >= 0,
+          `a crash (${moment}) after ${acknowledged} commits leaves a permitted snapshot`,
+        );
         if (permitted[place] !== undefined) await assertLatest(store, permitted[place]);
       });
       moments.add(acknowledged);
@@ -70,19 +97,29 @@ function declareCrashLaw({ lawWith, options }: SnapshotSuite): void {
 
 function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
-  law("on a full disk a snapshot fails, alone or with the store, and the previous one is kept", async (open) => {
-    const location = await options.newLocation();
-    await withStore({ open }, location, async ({ store }) => {
-      await writeSnapshot(store, older);
-      const failure = await failureOf(fillUp(store));
-      assertThat(failure !== undefined, `a small disk is full after ${mostChunks} chunks of 64 KiB`);
-      assertRemedy(failure.reason);
-      if (codeOf(failure.reason) === "QUORATE_STORAGE_FULL") return assertLatest(store, older);
-      assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a snapshot on a full disk");
-      await assertRejects(store.openLatest(), "QUORATE_STORAGE_FAILED", "openLatest after a failed write");
-    });
-    await withStore(options, location, (session) => assertLoaded(session, older));
-  });
+  law(
+    "on a full disk a snapshot fails, alone or with the store, and the previous one is kept",
+    async (open) => {
+      const location = await options.newLocation();
+      await withStore({ open }, location, async ({ store }) => {
+        await writeSnapshot(store, older);
+        const failure = await failureOf(fillUp(store));
+        assertThat(
+          failure !== undefined,
+          `a small disk is full after ${mostChunks} chunks of 64 KiB`,
+        );
+        assertRemedy(failure.reason);
+        if (codeOf(failure.reason) === "QUORATE_STORAGE_FULL") return assertLatest(store, older);
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a snapshot on a full disk");
+        await assertRejects(
+          store.openLatest(),
+          "QUORATE_STORAGE_FAILED",
+          "openLatest after a failed write",
+        );
+      });
+      await withStore(options, location, (session) => assertLoaded(session, older));
+    },
+  );
 }
 
 /** Writes a snapshot that is too large for a small disk. */
@@ -99,8 +136,15 @@ export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
     { id: "n1", incarnation: "first", address: "n1.example:7101" },
     { id: "n4", promotes: true },
   ];
-  const configuration = { voters: ["n1", "n2", `ñ-${index}`], learners: ["n4"], outgoing: ["n1", "n5"], records };
-  const content = new Uint8Array(sizeBytes).map((_, at) => at * 31 + (at >>> 8) * 17 + (at >>> 16) * 5 + index * 7);
+  const configuration = {
+    voters: ["n1", "n2", `ñ-${index}`],
+    learners: ["n4"],
+    outgoing: ["n1", "n5"],
+    records,
+  };
+  const content = new Uint8Array(sizeBytes).map(
+    (_, at) => at * 31 + (at >>> 8) * 17 + (at >>> 16) * 5 + index * 7,
+  );
   return { position: { index, term: 3, configuration }, content };
 }
 
@@ -116,7 +160,8 @@ export async function writeSnapshot(
   chunkBytes = 10_000,
 ): Promise<StoredSnapshot> {
   const writer = await store.create(position);
-  for (let at = 0; at < content.length; at += chunkBytes) await writer.write(content.subarray(at, at + chunkBytes));
+  for (let at = 0; at < content.length; at += chunkBytes)
+    await writer.write(content.subarray(at, at + chunkBytes));
   return writer.commit();
 }
 
@@ -131,18 +176,28 @@ export async function openedLatest(store: SnapshotStore): Promise<SnapshotReader
 export async function assertLatest(store: SnapshotStore, expected: SnapshotToWrite): Promise<void> {
   const reader = await openedLatest(store);
   assertEqual(reader.snapshot, storedOf(expected), "latest snapshot");
-  assertEqual(await reader.read(0, expected.content.length + 1), expected.content, "content of the latest snapshot");
+  assertEqual(
+    await reader.read(0, expected.content.length + 1),
+    expected.content,
+    "content of the latest snapshot",
+  );
   await reader.close();
 }
 
 /** Fails unless this is the latest snapshot, now and after a restart. */
-export async function assertKept(session: SnapshotSession, expected: SnapshotToWrite): Promise<void> {
+export async function assertKept(
+  session: SnapshotSession,
+  expected: SnapshotToWrite,
+): Promise<void> {
   await assertLatest(session.store, expected);
   await session.reopen();
   await assertLoaded(session, expected);
 }
 
-async function assertLoaded({ store, loaded }: SnapshotSession, expected: SnapshotToWrite): Promise<void> {
+async function assertLoaded(
+  { store, loaded }: SnapshotSession,
+  expected: SnapshotToWrite,
+): Promise<void> {
   assertEqual(loaded, storedOf(expected), "the result of load");
   await assertLatest(store, expected);
 }

@@ -13,7 +13,12 @@ import {
   storedOf,
   writeSnapshot,
 } from "./snapshot-hazards.ts";
-import type { SnapshotSession, SnapshotStoreConformance, SnapshotSuite, SnapshotToWrite } from "./snapshot-hazards.ts";
+import type {
+  SnapshotSession,
+  SnapshotStoreConformance,
+  SnapshotSuite,
+  SnapshotToWrite,
+} from "./snapshot-hazards.ts";
 import { declareCloseLaws, inTime, withStore } from "./stores.ts";
 
 /**
@@ -33,13 +38,17 @@ export function snapshotStoreConformance<Location>(
 ): void {
   const inSession = async (check: Check<SnapshotSession>, title: string) =>
     withStore(options, await options.newLocation(), inTime(check, title));
-  declareSuite(framework, { port: "snapshot store", options, inSession }, (suite: SnapshotSuite) => {
-    framework.describe("a snapshot", () => declareContentLaws(suite));
-    framework.describe("commit", () => declareCommitLaws(suite));
-    framework.describe("readers", () => declareReaderLaws(suite));
-    framework.describe("hazards", () => declareHazardLaws(suite));
-    framework.describe("lifetime", () => declareLifetimeLaws(suite));
-  });
+  declareSuite(
+    framework,
+    { port: "snapshot store", options, inSession },
+    (suite: SnapshotSuite) => {
+      framework.describe("a snapshot", () => declareContentLaws(suite));
+      framework.describe("commit", () => declareCommitLaws(suite));
+      framework.describe("readers", () => declareReaderLaws(suite));
+      framework.describe("hazards", () => declareHazardLaws(suite));
+      framework.describe("lifetime", () => declareLifetimeLaws(suite));
+    },
+  );
 }
 
 const first = snapshotAt(10, 30_000);
@@ -53,7 +62,11 @@ function declareContentLaws({ law }: SnapshotSuite): void {
 
   for (const chunkBytes of [1000, 65_536, 200_000]) {
     law(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
-      assertEqual(await writeSnapshot(session.store, second, chunkBytes), storedOf(second), "the result of commit");
+      assertEqual(
+        await writeSnapshot(session.store, second, chunkBytes),
+        storedOf(second),
+        "the result of commit",
+      );
       await assertKept(session, second);
     });
   }
@@ -66,23 +79,30 @@ function declareContentLaws({ law }: SnapshotSuite): void {
   }
 
   law("may lie at a large index and term, with any configuration", async (session) => {
-    const position = { index: 2 ** 50, term: 2 ** 49 + 1, configuration: { voters: [], learners: ["only"] } };
+    const position = {
+      index: 2 ** 50,
+      term: 2 ** 49 + 1,
+      configuration: { voters: [], learners: ["only"] },
+    };
     const snapshot = { ...snapshotAt(4, 10), position };
     await writeSnapshot(session.store, snapshot);
     await assertKept(session, snapshot);
   });
 
-  law("continues at the writer's size, also with chunks that are views of a larger buffer", async ({ store }) => {
-    const writer = await store.create(first.position);
-    assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
-    await writer.write(first.content.subarray(0, 12_345));
-    assertEqual(writer.sizeBytes, 12_345, "bytes after the first chunk");
-    await writer.write(new Uint8Array(0));
-    await writer.write(first.content.subarray(writer.sizeBytes));
-    assertEqual(writer.sizeBytes, 30_000, "bytes after the last chunk");
-    await writer.commit();
-    await assertLatest(store, first);
-  });
+  law(
+    "continues at the writer's size, also with chunks that are views of a larger buffer",
+    async ({ store }) => {
+      const writer = await store.create(first.position);
+      assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
+      await writer.write(first.content.subarray(0, 12_345));
+      assertEqual(writer.sizeBytes, 12_345, "bytes after the first chunk");
+      await writer.write(new Uint8Array(0));
+      await writer.write(first.content.subarray(writer.sizeBytes));
+      assertEqual(writer.sizeBytes, 30_000, "bytes after the last chunk");
+      await writer.commit();
+      await assertLatest(store, first);
+    },
+  );
 }
 
 function declareCommitLaws({ law }: SnapshotSuite): void {
@@ -113,7 +133,11 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
     law(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
       await writeSnapshot(session.store, first);
       const writer = await uncommitted(session.store, second);
-      await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", `commit with ${what}`);
+      await assertRejects(
+        writer.commit(expected),
+        "QUORATE_SNAPSHOT_CORRUPT",
+        `commit with ${what}`,
+      );
       await assertRejects(writer.commit(), "QUORATE_CLOSED", "a second commit");
       await assertKept(session, first);
       await writeSnapshot(session.store, second);
@@ -138,23 +162,40 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
     await assertLatest(store, first);
   });
 
-  law("a snapshot whose index is not higher than that of the latest one is rejected", async (session) => {
-    await writeSnapshot(session.store, first);
-    await session.reopen();
-    for (const index of [9, 10, 0]) {
-      const { position } = snapshotAt(index, 0);
-      await assertRejects(session.store.create(position), "QUORATE_SNAPSHOT_STALE", `one at ${index}`);
-    }
-    await assertLatest(session.store, first);
-  });
+  law(
+    "a snapshot whose index is not higher than that of the latest one is rejected",
+    async (session) => {
+      await writeSnapshot(session.store, first);
+      await session.reopen();
+      for (const index of [9, 10, 0]) {
+        const { position } = snapshotAt(index, 0);
+        await assertRejects(
+          session.store.create(position),
+          "QUORATE_SNAPSHOT_STALE",
+          `one at ${index}`,
+        );
+      }
+      await assertLatest(session.store, first);
+    },
+  );
 
-  law("of two snapshots that are written concurrently, the one with the higher index is kept", async (session) => {
-    const [lower, higher] = [await session.store.create(first.position), await session.store.create(second.position)];
-    await Promise.all([lower.write(first.content), higher.write(second.content)]);
-    await higher.commit();
-    await assertRejects(lower.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the one that is behind");
-    await assertKept(session, second);
-  });
+  law(
+    "of two snapshots that are written concurrently, the one with the higher index is kept",
+    async (session) => {
+      const [lower, higher] = [
+        await session.store.create(first.position),
+        await session.store.create(second.position),
+      ];
+      await Promise.all([lower.write(first.content), higher.write(second.content)]);
+      await higher.commit();
+      await assertRejects(
+        lower.commit(),
+        "QUORATE_SNAPSHOT_STALE",
+        "commit of the one that is behind",
+      );
+      await assertKept(session, second);
+    },
+  );
 
   law("two snapshots at the same index are written independently", async ({ store }) => {
     const [one, other] = [await store.create(first.position), await store.create(first.position)];
@@ -169,10 +210,16 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
   law("return any range, fewer bytes at the end and none after it", async ({ store }) => {
     await writeSnapshot(store, second);
     const reader = await openedLatest(store);
-    for (const offset of [0, 1, 65_535, 65_536, 100_000, 131_071, 169_999, 170_000, 170_001, 999_999]) {
+    for (const offset of [
+      0, 1, 65_535, 65_536, 100_000, 131_071, 169_999, 170_000, 170_001, 999_999,
+    ]) {
       for (const length of [0, 1, 2, 65_536, 65_537, 200_000]) {
         const part = await reader.read(offset, length);
-        assertEqual(part, second.content.slice(offset, offset + length), `${length} bytes from ${offset} on`);
+        assertEqual(
+          part,
+          second.content.slice(offset, offset + length),
+          `${length} bytes from ${offset} on`,
+        );
       }
     }
     await reader.close();
@@ -182,8 +229,12 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     await writeSnapshot(store, second);
     const readers = [await openedLatest(store), await openedLatest(store)];
     const offsets = range(0, 19).map((part) => part * 8000);
-    const parts = await Promise.all(offsets.flatMap((offset) => readers.map((reader) => reader.read(offset, 8000))));
-    const expected = offsets.flatMap((offset) => readers.map(() => second.content.slice(offset, offset + 8000)));
+    const parts = await Promise.all(
+      offsets.flatMap((offset) => readers.map((reader) => reader.read(offset, 8000))),
+    );
+    const expected = offsets.flatMap((offset) =>
+      readers.map(() => second.content.slice(offset, offset + 8000)),
+    );
     assertEqual(parts, expected, "parts that were read at the same time");
     await Promise.all(readers.map((reader) => reader.close()));
   });
@@ -203,7 +254,11 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     await writeSnapshot(store, first);
     const committed = inFlight((await uncommitted(store, second)).commit());
     const reader = await openedLatest(store);
-    assertEqual(crc32(await reader.read(0, 200_000)), reader.snapshot.checksum, "checksum of what was read");
+    assertEqual(
+      crc32(await reader.read(0, 200_000)),
+      reader.snapshot.checksum,
+      "checksum of what was read",
+    );
     await committed;
     await reader.close();
   });
@@ -220,18 +275,21 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
 
-  suite.law("every call after close is rejected, also on writers and readers", async ({ store }) => {
-    await writeSnapshot(store, first);
-    const writer = await uncommitted(store, second);
-    const reader = await openedLatest(store);
-    await store.close();
-    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
-    await assertRejects(store.create(second.position), "QUORATE_CLOSED", "create after close");
-    await assertRejects(store.openLatest(), "QUORATE_CLOSED", "openLatest after close");
-    await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
-    await assertEnded(writer, "close");
-    await reader.close();
-  });
+  suite.law(
+    "every call after close is rejected, also on writers and readers",
+    async ({ store }) => {
+      await writeSnapshot(store, first);
+      const writer = await uncommitted(store, second);
+      const reader = await openedLatest(store);
+      await store.close();
+      await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+      await assertRejects(store.create(second.position), "QUORATE_CLOSED", "create after close");
+      await assertRejects(store.openLatest(), "QUORATE_CLOSED", "openLatest after close");
+      await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
+      await assertEnded(writer, "close");
+      await reader.close();
+    },
+  );
 
   suite.law("snapshot after snapshot is found again, and goes on", async (session) => {
     for (const index of range(1, 8)) {
@@ -244,7 +302,10 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
 }
 
 /** Writes a snapshot in one chunk and returns its writer. */
-async function uncommitted(store: SnapshotStore, { position, content }: SnapshotToWrite): Promise<SnapshotWriter> {
+async function uncommitted(
+  store: SnapshotStore,
+  { position, content }: SnapshotToWrite,
+): Promise<SnapshotWriter> {
   const writer = await store.create(position);
   await writer.write(content);
   return writer;

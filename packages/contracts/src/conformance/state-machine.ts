@@ -66,7 +66,10 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     for (const [at, query] of queries.entries()) {
       assertEqual(actual.query(query), expected.query(query), `the answer to query ${at}`);
     }
-    const [bytes, expectedBytes] = [snapshotBytes(actual.snapshot()), snapshotBytes(expected.snapshot())];
+    const [bytes, expectedBytes] = [
+      snapshotBytes(actual.snapshot()),
+      snapshotBytes(expected.snapshot()),
+    ];
     assertEqual(bytes.byteLength, expectedBytes.byteLength, "the bytes of the snapshot");
     assertEqual(bytes, expectedBytes, "the snapshot");
   };
@@ -99,18 +102,25 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
       snapshotBytes(asked.snapshot());
       return asked.apply([command])[0];
     });
-    assertEqual(results, applyEach(other, log), "the results of a machine that is queried between commands");
+    assertEqual(
+      results,
+      applyEach(other, log),
+      "the results of a machine that is queried between commands",
+    );
     assertSameState(asked, other);
   });
 
-  law("a snapshot and the rest of the log give the same state as the whole log", ({ log, random }) => {
-    const cut = random.integer(0, log.length);
-    const [whole, restored] = [options.newMachine(), options.newMachine()];
-    const expected = applyEach(whole, log).slice(cut);
-    restored.restore(snapshotBytes(machineAfter(log.slice(0, cut)).snapshot()));
-    assertEqual(applyEach(restored, log.slice(cut)), expected, "the results after the snapshot");
-    assertSameState(restored, whole);
-  });
+  law(
+    "a snapshot and the rest of the log give the same state as the whole log",
+    ({ log, random }) => {
+      const cut = random.integer(0, log.length);
+      const [whole, restored] = [options.newMachine(), options.newMachine()];
+      const expected = applyEach(whole, log).slice(cut);
+      restored.restore(snapshotBytes(machineAfter(log.slice(0, cut)).snapshot()));
+      assertEqual(applyEach(restored, log.slice(cut)), expected, "the results after the snapshot");
+      assertSameState(restored, whole);
+    },
+  );
 
   law("restore replaces the whole previous state", ({ log, random }) => {
     const [machine, other] = [machineAfter(log), machineAfter(randomLog(options, random))];
@@ -118,27 +128,37 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     assertSameState(machine, other);
   });
 
-  law("a snapshot describes the state when it was begun, however late its pieces are produced", ({ log, random }) => {
-    const rest = [...log];
-    const machine = machineAfter(rest.splice(0, random.integer(0, log.length)));
-    const atOnce = snapshotBytes(machine.snapshot());
-    const made: Uint8Array[] = [];
-    for (const piece of snapshotPieces(machine.snapshot())) {
-      made.push(piece.slice());
-      machine.apply(rest.splice(0, random.integer(0, 3)));
-    }
-    assertEqual(snapshotBytes(made), atOnce, "the snapshot that was produced while commands were applied");
-    machine.apply(rest);
-    assertSameState(machine, machineAfter(log));
-  });
+  law(
+    "a snapshot describes the state when it was begun, however late its pieces are produced",
+    ({ log, random }) => {
+      const rest = [...log];
+      const machine = machineAfter(rest.splice(0, random.integer(0, log.length)));
+      const atOnce = snapshotBytes(machine.snapshot());
+      const made: Uint8Array[] = [];
+      for (const piece of snapshotPieces(machine.snapshot())) {
+        made.push(piece.slice());
+        machine.apply(rest.splice(0, random.integer(0, 3)));
+      }
+      assertEqual(
+        snapshotBytes(made),
+        atOnce,
+        "the snapshot that was produced while commands were applied",
+      );
+      machine.apply(rest);
+      assertSameState(machine, machineAfter(log));
+    },
+  );
 
-  law("a snapshot that is not read to its end affects neither the state nor the next one", ({ log }) => {
-    const machine = machineAfter(log);
-    const pieces = snapshotPieces(machine.snapshot())[Symbol.iterator]();
-    pieces.next();
-    pieces.return?.();
-    assertSameState(machine, machineAfter(log));
-  });
+  law(
+    "a snapshot that is not read to its end affects neither the state nor the next one",
+    ({ log }) => {
+      const machine = machineAfter(log);
+      const pieces = snapshotPieces(machine.snapshot())[Symbol.iterator]();
+      pieces.next();
+      pieces.return?.();
+      assertSameState(machine, machineAfter(log));
+    },
+  );
 }
 
 /** Creates a random log. Its indexes have gaps, as in a log that also contains other entries. */

@@ -22,11 +22,13 @@ export function callStorage(store: LogStorage, call: StorageCall): Promise<void>
 /** Describes the call briefly, for failure messages. */
 export function describeCall(call: StorageCall): string {
   if (call.type === "initialise") return "initialise";
-  if (call.type === "compact") return `compact to index ${call.base.index} of term ${call.base.term}`;
+  if (call.type === "compact")
+    return `compact to index ${call.base.index} of term ${call.base.term}`;
   const { hardState, truncateFrom, entries: appended } = call.write;
   const first = appended[0];
   const parts = [
-    hardState && `term ${hardState.term} with ${hardState.votedFor === undefined ? "no vote" : "a vote"}`,
+    hardState &&
+      `term ${hardState.term} with ${hardState.votedFor === undefined ? "no vote" : "a vote"}`,
     truncateFrom === undefined ? undefined : `truncation from ${truncateFrom}`,
     first && `entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`,
   ].filter((part) => part !== undefined);
@@ -38,7 +40,12 @@ export type Span = readonly [number, number];
 
 /** Creates an entry whose data is this text; without text, an entry of kind `empty`. */
 export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
-  return { index, term, kind: kind ?? (content === "" ? "empty" : "command"), data: new TextEncoder().encode(content) };
+  return {
+    index,
+    term,
+    kind: kind ?? (content === "" ? "empty" : "command"),
+    data: new TextEncoder().encode(content),
+  };
 }
 
 /** Creates entries of one term, with distinct data. */
@@ -47,7 +54,10 @@ export function entries(span: Span, term: number): readonly Entry[] {
 }
 
 /** A write that appends these entries, with the other parts of a write if they are given. */
-export function append(appended: readonly Entry[], parts: Omit<LogWrite, "entries"> = {}): StorageCall {
+export function append(
+  appended: readonly Entry[],
+  parts: Omit<LogWrite, "entries"> = {},
+): StorageCall {
   return { type: "write", write: { ...parts, entries: appended } };
 }
 
@@ -57,7 +67,11 @@ export function truncate(truncateFrom: number, appended: readonly Entry[] = []):
 }
 
 /** A write of term and vote that appends entries if they are given. */
-export function vote(term: number, votedFor: string | undefined, appended: readonly Entry[] = []): StorageCall {
+export function vote(
+  term: number,
+  votedFor: string | undefined,
+  appended: readonly Entry[] = [],
+): StorageCall {
   return append(appended, { hardState: { term, votedFor } });
 }
 

@@ -25,8 +25,23 @@ import {
   vote,
 } from "./storage-calls.ts";
 import type { StorageCall } from "./storage-calls.ts";
-import { compareLoaded, LogModel, read, restart, run, withLog, type LogSuite, type Opener } from "./storage-model.ts";
-import { assertRemedy, declareAccessLaws, declareFileLaws, noCrashes, noSmallDisk } from "./stores.ts";
+import {
+  compareLoaded,
+  LogModel,
+  read,
+  restart,
+  run,
+  withLog,
+  type LogSuite,
+  type Opener,
+} from "./storage-model.ts";
+import {
+  assertRemedy,
+  declareAccessLaws,
+  declareFileLaws,
+  noCrashes,
+  noSmallDisk,
+} from "./stores.ts";
 import type { StorageCrash } from "./stores.ts";
 
 /** Writes of every kind, an identity, both kinds of compaction and a large entry. */
@@ -66,33 +81,50 @@ export function declareHazardLaws(suite: LogSuite): void {
 
 function declareCrashLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.crashes?.bind(options), noCrashes);
-  law("after a crash at any time, the store has everything acknowledged, and no call in part", async (crashes) => {
-    const moments = new Set<number>();
-    for await (const crash of crashes(script)) {
-      await assertRecovered(options, script, crash);
-      moments.add(crash.acknowledged);
-    }
-    assertThat(moments.size > script.length / 2, "there are crashes all along the calls");
-  });
+  law(
+    "after a crash at any time, the store has everything acknowledged, and no call in part",
+    async (crashes) => {
+      const moments = new Set<number>();
+      for await (const crash of crashes(script)) {
+        await assertRecovered(options, script, crash);
+        moments.add(crash.acknowledged);
+      }
+      assertThat(moments.size > script.length / 2, "there are crashes all along the calls");
+    },
+  );
 }
 
 function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
-  law("on a full disk a write fails, later writes are rejected, and everything acknowledged is kept", async (open) => {
-    const location = await options.newLocation();
-    const calls: StorageCall[] = [];
-    await withLog({ open }, location, async ({ store }) => {
-      const failure = await failureOf(fillUp(store, calls));
-      assertThat(failure !== undefined, `a small disk is full after ${mostWrites} writes of 60,000 bytes`);
-      assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write on a full disk");
-      assertRemedy(failure.reason);
-      await assertRejects(store.write({ entries: [] }), "QUORATE_STORAGE_FAILED", "a write after a failed one");
-      await assertRejects(read(store, [1, 1], 1), "QUORATE_STORAGE_FAILED", "a read after a failed write");
-    });
-    // The write that failed was not acknowledged, so it need not be there.
-    const progress = { acknowledged: calls.length - 1, begun: calls.length };
-    await assertRecovered(options, calls, { location, ...progress, moment: "the disk was full" });
-  });
+  law(
+    "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept",
+    async (open) => {
+      const location = await options.newLocation();
+      const calls: StorageCall[] = [];
+      await withLog({ open }, location, async ({ store }) => {
+        const failure = await failureOf(fillUp(store, calls));
+        assertThat(
+          failure !== undefined,
+          `a small disk is full after ${mostWrites} writes of 60,000 bytes`,
+        );
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write on a full disk");
+        assertRemedy(failure.reason);
+        await assertRejects(
+          store.write({ entries: [] }),
+          "QUORATE_STORAGE_FAILED",
+          "a write after a failed one",
+        );
+        await assertRejects(
+          read(store, [1, 1], 1),
+          "QUORATE_STORAGE_FAILED",
+          "a read after a failed write",
+        );
+      });
+      // The write that failed was not acknowledged, so it need not be there.
+      const progress = { acknowledged: calls.length - 1, begun: calls.length };
+      await assertRecovered(options, calls, { location, ...progress, moment: "the disk was full" });
+    },
+  );
 }
 
 function declareSpaceLaw({ lawWith, options }: LogSuite): void {
@@ -105,12 +137,17 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
     await withLog({ open }, location, async ({ store }) => {
       assertEqual(store.isShortOfSpace, false, "isShortOfSpace of a store that has space");
       await fillUp(store, calls);
-      assertThat(store.isShortOfSpace === true, `a small disk is short of space after ${mostWrites} writes`);
+      assertThat(
+        store.isShortOfSpace === true,
+        `a small disk is short of space after ${mostWrites} writes`,
+      );
       await callStorage(store, vote(2, "n2"));
       const lastIndex = calls.length;
       let isSettled = false;
       const waiting = inFlight(
-        store.write({ entries: [filled(lastIndex + 1, 2, largeBytes)] }).finally(() => (isSettled = true)),
+        store
+          .write({ entries: [filled(lastIndex + 1, 2, largeBytes)] })
+          .finally(() => (isSettled = true)),
       );
       const found = await read(store, [lastIndex, lastIndex], 1);
       assertEqual(found.length, 1, "entries that are read while a write waits for space");
@@ -136,12 +173,18 @@ async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
     const call = append([filled(index, 1, 60_000)]);
     calls.push(call);
     const write = callStorage(store, call);
-    await (reserves ? withDeadline(write, "a write to a store that does not report that space runs short") : write);
+    await (reserves
+      ? withDeadline(write, "a write to a store that does not report that space runs short")
+      : write);
   }
 }
 
 /** Fails unless the store equals the model after some number of calls, between those acknowledged and those begun. */
-async function assertRecovered(setup: Opener, calls: readonly StorageCall[], crash: StorageCrash<unknown>) {
+async function assertRecovered(
+  setup: Opener,
+  calls: readonly StorageCall[],
+  crash: StorageCrash<unknown>,
+) {
   const { location, acknowledged, begun, moment } = crash;
   let reasons = "";
   for (const count of range(acknowledged, begun)) {
@@ -150,11 +193,14 @@ async function assertRecovered(setup: Opener, calls: readonly StorageCall[], cra
     reasons += `\n  compared with the log after ${count} calls: ${messageOf(failure.reason)}`;
   }
   const last = calls[acknowledged - 1];
-  const after = last === undefined ? "before any call" : `after "${describeCall(last)}" was acknowledged`;
+  const after =
+    last === undefined ? "before any call" : `after "${describeCall(last)}" was acknowledged`;
   throw new Error(`A crash ${after} (${moment}) left an unexpected state.${reasons}`);
 }
 
 /** Opens the location and compares it with the result of the calls. Rejects with the store's error or the difference. */
 function look(setup: Opener, location: unknown, calls: readonly StorageCall[]): Promise<void> {
-  return withLog(setup, location, (session) => compareLoaded({ ...session, model: new LogModel(calls) }));
+  return withLog(setup, location, (session) =>
+    compareLoaded({ ...session, model: new LogModel(calls) }),
+  );
 }

@@ -28,7 +28,9 @@ export type Opener = Pick<StorageConformance<unknown>, "open">;
 
 /** Runs the check with the store at this location and an empty model. */
 export function withLog(setup: Opener, location: unknown, check: Check<LogSession>): Promise<void> {
-  return withStore(setup, location, (session) => check(Object.assign(session, { model: new LogModel() })));
+  return withStore(setup, location, (session) =>
+    check(Object.assign(session, { model: new LogModel() })),
+  );
 }
 
 /** The expected content of a store. It shares no code with the adapter kit, because the suite tests that too. */
@@ -78,11 +80,15 @@ export type Step = StorageCall | ((session: LogSession) => Promise<unknown>);
 
 /** Runs each step after the previous one has resolved. */
 export async function run(session: LogSession, ...steps: readonly Step[]): Promise<void> {
-  for (const step of steps) await (typeof step === "function" ? step(session) : begin(session, step));
+  for (const step of steps)
+    await (typeof step === "function" ? step(session) : begin(session, step));
 }
 
 /** Declares a test for each title. It runs the steps, and then `restart`. */
-export function declareScripts({ law }: LogSuite, scripts: Readonly<Record<string, readonly Step[]>>): void {
+export function declareScripts(
+  { law }: LogSuite,
+  scripts: Readonly<Record<string, readonly Step[]>>,
+): void {
   for (const [title, steps] of Object.entries(scripts)) {
     law(title, (session) => run(session, ...steps, restart));
   }
@@ -92,7 +98,8 @@ export function declareScripts({ law }: LogSuite, scripts: Readonly<Record<strin
 export async function compare({ store, model }: LogSession): Promise<void> {
   const { base, lastIndex, entries: expected } = model;
   if (base.index > 0) await assertOutOfRange(store, [base.index, base.index]);
-  if (expected.length > 0) assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "entries of the log");
+  if (expected.length > 0)
+    assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "entries of the log");
 }
 
 /** Fails unless the store, which was just loaded, equals the model in everything. */
@@ -118,10 +125,18 @@ export async function restart(session: LogSession): Promise<void> {
 
 const unlimited = Number.MAX_SAFE_INTEGER;
 
-export function read(store: LogStorage, span: Span, maxBytes: number = unlimited): Promise<readonly Entry[]> {
+export function read(
+  store: LogStorage,
+  span: Span,
+  maxBytes: number = unlimited,
+): Promise<readonly Entry[]> {
   return inFlight(store.read({ firstIndex: span[0], lastIndex: span[1], maxBytes }));
 }
 
 export function assertOutOfRange(store: LogStorage, span: Span): Promise<unknown> {
-  return assertRejects(read(store, span), "QUORATE_OUT_OF_RANGE", `a read of entries ${span.join(" to ")}`);
+  return assertRejects(
+    read(store, span),
+    "QUORATE_OUT_OF_RANGE",
+    `a read of entries ${span.join(" to ")}`,
+  );
 }

@@ -3,9 +3,26 @@
 
 import type { LogWrite } from "../log-storage.ts";
 import { assertEqual, assertRejects, range } from "./harness.ts";
-import { append, compact, describeCall, entries, entry, initialise, truncate, vote } from "./storage-calls.ts";
+import {
+  append,
+  compact,
+  describeCall,
+  entries,
+  entry,
+  initialise,
+  truncate,
+  vote,
+} from "./storage-calls.ts";
 import type { Span, StorageCall } from "./storage-calls.ts";
-import { assertOutOfRange, begin, compare, declareScripts, read, restart, run } from "./storage-model.ts";
+import {
+  assertOutOfRange,
+  begin,
+  compare,
+  declareScripts,
+  read,
+  restart,
+  run,
+} from "./storage-model.ts";
 import type { LogSession, LogSuite, Step } from "./storage-model.ts";
 
 const large = Uint8Array.from({ length: 300_000 }, (_, position) => (position * 31) % 251);
@@ -25,7 +42,10 @@ const writeScripts: Record<string, readonly Step[]> = {
   "large indexes, terms and data are kept exactly": [
     vote(2 ** 45 + 8, "ñ-节点", [{ index: 1, term: 2 ** 45 + 7, kind: "command", data: large }]),
   ],
-  "a truncation deletes the entry at its index and all after it": [append(entries([1, 10], 1)), truncate(4)],
+  "a truncation deletes the entry at its index and all after it": [
+    append(entries([1, 10], 1)),
+    truncate(4),
+  ],
   "a truncation right after the last entry deletes nothing": [
     append(entries([1, 3], 1)),
     truncate(4, entries([4, 4], 1)),
@@ -48,12 +68,20 @@ const writeScripts: Record<string, readonly Step[]> = {
     compare,
   ],
   "the latest term and vote are kept": [vote(1, "n1"), vote(2, "n3")],
-  "a term without a vote differs from a vote for an empty id": [vote(4, ""), restart, vote(5, undefined)],
+  "a term without a vote differs from a vote for an empty id": [
+    vote(4, ""),
+    restart,
+    vote(5, undefined),
+  ],
   "one write takes hard state, truncation and entries together": [
     append(entries([1, 5], 1)),
     append(entries([3, 4], 7), { hardState: { term: 7, votedFor: "n2" }, truncateFrom: 3 }),
   ],
-  "a write without hard state leaves it as it was": [vote(3, "n2"), append([entry(1, 3)]), truncate(1)],
+  "a write without hard state leaves it as it was": [
+    vote(3, "n2"),
+    append([entry(1, 3)]),
+    truncate(1),
+  ],
   "a write of nothing changes nothing": [vote(3, "n2", [entry(1, 2)]), append([])],
   "writes in flight take effect in call order": [
     together(
@@ -73,7 +101,11 @@ export function declareWriteLaws(suite: LogSuite): void {
 
   law("data that is a view into a larger buffer is stored as the view alone", async (session) => {
     const larger = Uint8Array.of(9, 9, 1, 2, 3, 9, 9);
-    await run(session, append([{ index: 1, term: 1, kind: "command", data: larger.subarray(2, 5) }]), restart);
+    await run(
+      session,
+      append([{ index: 1, term: 1, kind: "command", data: larger.subarray(2, 5) }]),
+      restart,
+    );
     assertEqual(larger, Uint8Array.of(9, 9, 1, 2, 3, 9, 9), "the buffer that was handed over");
   });
 
@@ -83,7 +115,9 @@ export function declareWriteLaws(suite: LogSuite): void {
   });
 
   law("large and small writes in flight resolve in call order", async (session) => {
-    const first = append([{ index: 1, term: 1, kind: "command", data: new Uint8Array(500_000).fill(7) }]);
+    const first = append([
+      { index: 1, term: 1, kind: "command", data: new Uint8Array(500_000).fill(7) },
+    ]);
     await assertResolvedInOrder(session, [first, append([entry(2, 1)]), vote(2, undefined)]);
   });
 
@@ -137,7 +171,11 @@ const compactScripts: Record<string, readonly Step[]> = {
   "a base at or before the present one changes nothing": [
     append(log),
     compact(6, 3),
-    ...[compact(6, 3), compact(6, 9), compact(2, 2), compact(0, 0)].flatMap((call) => [call, compare, restart]),
+    ...[compact(6, 3), compact(6, 9), compact(2, 2), compact(0, 0)].flatMap((call) => [
+      call,
+      compare,
+      restart,
+    ]),
   ],
   "a compaction leaves identity, term and vote as they were": [
     initialise,
@@ -171,16 +209,27 @@ export function declareCompactLaws(suite: LogSuite): void {
     "with another term than the last entry": { index: 10, term: 6 },
   };
   for (const [what, { index, term }] of Object.entries(resets)) {
-    law(`a compaction to a base ${what} replaces the log with an empty one after the base`, async (session) => {
-      await run(session, append(log), compact(index, term), compare, restart);
-      await run(session, append(entries([index + 1, index + 3], term + 1)), restart);
-    });
+    law(
+      `a compaction to a base ${what} replaces the log with an empty one after the base`,
+      async (session) => {
+        await run(session, append(log), compact(index, term), compare, restart);
+        await run(session, append(entries([index + 1, index + 3], term + 1)), restart);
+      },
+    );
   }
 
   law("a compacted log is read, truncated and written to as before", async (session) => {
     await run(session, append(log), compact(6, 3));
-    assertEqual(await read(session.store, [8, 10], 0), log.slice(7, 8), "entries 8 to 10 within 0 bytes");
-    await run(session, truncate(9, [entry(9, 8, "new"), entry(10, 8, "c", "configuration")]), restart);
+    assertEqual(
+      await read(session.store, [8, 10], 0),
+      log.slice(7, 8),
+      "entries 8 to 10 within 0 bytes",
+    );
+    await run(
+      session,
+      truncate(9, [entry(9, 8, "new"), entry(10, 8, "c", "configuration")]),
+      restart,
+    );
     await run(session, truncate(7), restart, append([entry(7, 3, "again")]), restart);
   });
 
@@ -213,15 +262,24 @@ export function declareCompactLaws(suite: LogSuite): void {
   }
 
   law("compactions and writes in flight resolve in call order", async (session) => {
-    const calls = range(1, 10).flatMap((index) => [append([entry(index, 1, "x")]), compact(index, 1)]);
+    const calls = range(1, 10).flatMap((index) => [
+      append([entry(index, 1, "x")]),
+      compact(index, 1),
+    ]);
     await assertResolvedInOrder(session, calls);
   });
 
-  law("a read that began before a compaction gives what the log was when it was called", async (session) => {
-    await run(session, append(log));
-    const [found] = await Promise.all([read(session.store, [1, 10]), begin(session, compact(30, 6))]);
-    assertEqual(found, log, "entries 1 to 10");
-  });
+  law(
+    "a read that began before a compaction gives what the log was when it was called",
+    async (session) => {
+      await run(session, append(log));
+      const [found] = await Promise.all([
+        read(session.store, [1, 10]),
+        begin(session, compact(30, 6)),
+      ]);
+      assertEqual(found, log, "entries 1 to 10");
+    },
+  );
 
   law("close waits for a compaction that was called before it", async (session) => {
     await run(session, append(log));
@@ -239,13 +297,22 @@ function together(...calls: readonly StorageCall[]): Step {
   return (session) => Promise.all(calls.map((call) => begin(session, call)));
 }
 
-async function assertResolvedInOrder(session: LogSession, calls: readonly StorageCall[]): Promise<void> {
+async function assertResolvedInOrder(
+  session: LogSession,
+  calls: readonly StorageCall[],
+): Promise<void> {
   const resolved: number[] = [];
-  await Promise.all(calls.map((call, position) => begin(session, call).then(() => resolved.push(position))));
+  await Promise.all(
+    calls.map((call, position) => begin(session, call).then(() => resolved.push(position))),
+  );
   assertEqual(resolved, [...calls.keys()], "order of resolution");
 }
 
 /** Makes a write that the store must reject. The model does not take it. */
 function assertRefused({ store }: LogSession, write: LogWrite): Promise<unknown> {
-  return assertRejects(store.write(write), "QUORATE_WRITE_REFUSED", describeCall({ type: "write", write }));
+  return assertRejects(
+    store.write(write),
+    "QUORATE_WRITE_REFUSED",
+    describeCall({ type: "write", write }),
+  );
 }

@@ -12,7 +12,16 @@ import {
 } from "./harness.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
-import { append, entries, entry, initialise, someIdentity, truncate, vote, type Span } from "./storage-calls.ts";
+import {
+  append,
+  entries,
+  entry,
+  initialise,
+  someIdentity,
+  truncate,
+  vote,
+  type Span,
+} from "./storage-calls.ts";
 import { assertOutOfRange, begin, compare, read, restart, run, withLog } from "./storage-model.ts";
 import type { LogSession, LogSuite, StorageConformance } from "./storage-model.ts";
 import { declareCompactLaws, declareWriteLaws } from "./storage-write.ts";
@@ -30,7 +39,10 @@ import { declareCloseLaws, inTime } from "./stores.ts";
  *   supports: { durable: true },
  * });
  */
-export function storageConformance<Location>(framework: TestFramework, options: StorageConformance<Location>): void {
+export function storageConformance<Location>(
+  framework: TestFramework,
+  options: StorageConformance<Location>,
+): void {
   const inSession = async (check: Check<LogSession>, title: string) =>
     withLog(options, await options.newLocation(), inTime(check, title));
   declareSuite(framework, { port: "log storage", options, inSession }, (suite: LogSuite) => {
@@ -46,9 +58,15 @@ export function storageConformance<Location>(framework: TestFramework, options: 
 function declareLifetimeLaws(suite: LogSuite): void {
   const { law, options } = suite;
   const emptyLog = { base: { index: 0, term: 0 }, lastIndex: 0, termRuns: [] };
-  const emptyState = { hardState: { term: 0, votedFor: undefined }, log: emptyLog, configurations: [] };
+  const emptyState = {
+    hardState: { term: 0, votedFor: undefined },
+    log: emptyLog,
+    configurations: [],
+  };
 
-  law("reports the expected guarantees", ({ store }) => assertEqual(store.supports, options.supports, "supports"));
+  law("reports the expected guarantees", ({ store }) =>
+    assertEqual(store.supports, options.supports, "supports"),
+  );
 
   law("a fresh store has no identity, no term, no vote and no entries", ({ loaded }) => {
     assertEqual(loaded, emptyState, "state of a fresh store");
@@ -60,7 +78,11 @@ function declareLifetimeLaws(suite: LogSuite): void {
 
   law("an identity is found again, with everything else still empty", async (session) => {
     await run(session, initialise);
-    assertEqual(await session.reopen(), { ...emptyState, identity: someIdentity }, "state after initialise");
+    assertEqual(
+      await session.reopen(),
+      { ...emptyState, identity: someIdentity },
+      "state after initialise",
+    );
   });
 
   law("a second identity is refused", async ({ store }) => {
@@ -69,35 +91,52 @@ function declareLifetimeLaws(suite: LogSuite): void {
     await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "a second initialise");
   });
 
-  law("a second identity is refused after a restart too, and the first one stays", async (session) => {
-    await run(session, initialise, restart);
-    const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
-    await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "initialise after a restart");
-    await restart(session);
-  });
+  law(
+    "a second identity is refused after a restart too, and the first one stays",
+    async (session) => {
+      await run(session, initialise, restart);
+      const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
+      await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "initialise after a restart");
+      await restart(session);
+    },
+  );
 
   law("an identity may come after the first write", async (session) => {
     await run(session, append([entry(1, 1)]), initialise, restart);
   });
 
-  law("notes are found again, the latest alone, and leave log, term and vote as they are", async (session) => {
-    await run(session, vote(3, "n2", [entry(1, 3)]));
-    await session.store.writeNotes("an older note");
-    await Promise.all([session.store.writeNotes("a long note".repeat(300)), session.store.writeNotes("schön: 中")]);
-    await restart(session);
-    assertEqual(session.loaded.notes, "schön: 中", "notes");
-    await run(session, append([entry(2, 3)]), restart);
-    assertEqual(session.loaded.notes, "schön: 中", "notes after another write");
-  });
+  law(
+    "notes are found again, the latest alone, and leave log, term and vote as they are",
+    async (session) => {
+      await run(session, vote(3, "n2", [entry(1, 3)]));
+      await session.store.writeNotes("an older note");
+      await Promise.all([
+        session.store.writeNotes("a long note".repeat(300)),
+        session.store.writeNotes("schön: 中"),
+      ]);
+      await restart(session);
+      assertEqual(session.loaded.notes, "schön: 中", "notes");
+      await run(session, append([entry(2, 3)]), restart);
+      assertEqual(session.loaded.notes, "schön: 中", "notes after another write");
+    },
+  );
 
   declareCloseLaws(suite);
 
   law("every call after close is rejected", async ({ store }) => {
     await store.write({ entries: entries([1, 2], 1) });
     await store.close();
-    await assertRejects(store.write({ entries: [entry(3, 1)] }), "QUORATE_CLOSED", "write after close");
+    await assertRejects(
+      store.write({ entries: [entry(3, 1)] }),
+      "QUORATE_CLOSED",
+      "write after close",
+    );
     await assertRejects(read(store, [1, 1], 100), "QUORATE_CLOSED", "read after close");
-    await assertRejects(store.compact({ index: 1, term: 1 }), "QUORATE_CLOSED", "compact after close");
+    await assertRejects(
+      store.compact({ index: 1, term: 1 }),
+      "QUORATE_CLOSED",
+      "compact after close",
+    );
     await assertRejects(store.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
     await assertRejects(store.writeNotes("a note"), "QUORATE_CLOSED", "writeNotes after close");
     await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
@@ -105,7 +144,9 @@ function declareLifetimeLaws(suite: LogSuite): void {
 
   law("close waits for the writes that were called before it", async (session) => {
     let settled = 0;
-    const writes = entries([1, 20], 1).map((one) => begin(session, append([one])).then(() => (settled += 1)));
+    const writes = entries([1, 20], 1).map((one) =>
+      begin(session, append([one])).then(() => (settled += 1)),
+    );
     const closed = session.store.close().then(() => settled);
     await Promise.all(writes);
     assertEqual(await closed, 20, "writes that were settled when close was");
@@ -141,7 +182,9 @@ function declareReadLaws({ law }: LogSuite): void {
   });
 
   law("a read stops before it passes maxBytes of data", async ({ store }) => {
-    await store.write({ entries: ["aa", "bbb", "c", "dddd"].map((text, offset) => entry(offset + 1, 1, text)) });
+    await store.write({
+      entries: ["aa", "bbb", "c", "dddd"].map((text, offset) => entry(offset + 1, 1, text)),
+    });
     const countWithin = async (maxBytes: number) => (await read(store, [1, 4], maxBytes)).length;
     assertEqual(await countWithin(10), 4, "entries within 10 bytes");
     assertEqual(await countWithin(9), 3, "entries within 9 bytes");
@@ -151,8 +194,14 @@ function declareReadLaws({ law }: LogSuite): void {
   });
 
   law("a read returns one entry even if that one alone passes maxBytes", async ({ store }) => {
-    await store.write({ entries: [entry(1, 1, "a"), entry(2, 1, "much too long"), entry(3, 1, "c")] });
-    assertEqual(await read(store, [2, 3], 0), [entry(2, 1, "much too long")], "entries within 0 bytes");
+    await store.write({
+      entries: [entry(1, 1, "a"), entry(2, 1, "much too long"), entry(3, 1, "c")],
+    });
+    assertEqual(
+      await read(store, [2, 3], 0),
+      [entry(2, 1, "much too long")],
+      "entries within 0 bytes",
+    );
   });
 
   law("entries without data cost no bytes", async ({ store }) => {
@@ -161,21 +210,34 @@ function declareReadLaws({ law }: LogSuite): void {
     assertEqual(await read(store, [1, 3], 1), empty, "empty entries");
   });
 
-  law("a read sees the writes that were called before it and are still in flight", async (session) => {
-    const writes = [begin(session, append(log)), begin(session, truncate(6, [entry(6, 2, "new")]))];
-    assertEqual(await read(session.store, [4, 6]), [...log.slice(3, 5), entry(6, 2, "new")], "entries 4 to 6");
-    await Promise.all(writes);
-  });
+  law(
+    "a read sees the writes that were called before it and are still in flight",
+    async (session) => {
+      const writes = [
+        begin(session, append(log)),
+        begin(session, truncate(6, [entry(6, 2, "new")])),
+      ];
+      assertEqual(
+        await read(session.store, [4, 6]),
+        [...log.slice(3, 5), entry(6, 2, "new")],
+        "entries 4 to 6",
+      );
+      await Promise.all(writes);
+    },
+  );
 
-  law("a read that began before a truncation gives what the log was when it was called", async (session) => {
-    await run(session, append(log));
-    const [found] = await Promise.all([
-      read(session.store, [1, 12]),
-      begin(session, truncate(2, [entry(2, 5, "other")])),
-    ]);
-    assertEqual(found, log, "entries 1 to 12");
-    await compare(session);
-  });
+  law(
+    "a read that began before a truncation gives what the log was when it was called",
+    async (session) => {
+      await run(session, append(log));
+      const [found] = await Promise.all([
+        read(session.store, [1, 12]),
+        begin(session, truncate(2, [entry(2, 5, "other")])),
+      ]);
+      assertEqual(found, log, "entries 1 to 12");
+      await compare(session);
+    },
+  );
 
   const outside: Record<string, Span> = {
     "behind the last entry": [13, 13],
@@ -189,7 +251,9 @@ function declareReadLaws({ law }: LogSuite): void {
     });
   }
 
-  law("the first entry of an empty log is out of range", ({ store }) => assertOutOfRange(store, [1, 1]));
+  law("the first entry of an empty log is out of range", ({ store }) =>
+    assertOutOfRange(store, [1, 1]),
+  );
 
   law("a truncated entry is out of range at once", async (session) => {
     await run(session, append(log));
@@ -200,8 +264,12 @@ function declareReadLaws({ law }: LogSuite): void {
     const readAll = () => read(session.store, [1, 12]);
     await run(session, append(log));
     const readFirst = await readAll();
-    const [, readInFlight] = await Promise.all([begin(session, truncate(1, entries([1, 12], 9))), readAll()]);
-    for (const term of range(10, 19)) await run(session, truncate(1, entries([1, 12], term)), readAll);
+    const [, readInFlight] = await Promise.all([
+      begin(session, truncate(1, entries([1, 12], 9))),
+      readAll(),
+    ]);
+    for (const term of range(10, 19))
+      await run(session, truncate(1, entries([1, 12], term)), readAll);
     assertEqual(readFirst, log, "entries that were read first");
     assertEqual(readInFlight, entries([1, 12], 9), "entries that were read in flight");
   });

@@ -127,7 +127,10 @@ type StoredContent = {
 /** Yields damaged versions of a file, each with its description. */
 type Damages = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
-export function declareFileLaws({ lawWith, options }: StoreSuite<unknown>, content: StoredContent): void {
+export function declareFileLaws(
+  { lawWith, options }: StoreSuite<unknown>,
+  content: StoredContent,
+): void {
   const law = lawWith(options.files, "the test setup has no access to the files (files)");
   const codes = [content.corrupt, "QUORATE_FORMAT_UNSUPPORTED"];
 
@@ -143,7 +146,10 @@ export function declareFileLaws({ lawWith, options }: StoreSuite<unknown>, conte
         const failure = await failureOf(content.look(copy));
         if (failure === undefined) continue;
         const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
-        assertThat(codes.includes(codeOf(failure.reason) ?? ""), `${expectation}; but: ${messageOf(failure.reason)}`);
+        assertThat(
+          codes.includes(codeOf(failure.reason) ?? ""),
+          `${expectation}; but: ${messageOf(failure.reason)}`,
+        );
         rejected += 1;
       }
     }
@@ -153,7 +159,11 @@ export function declareFileLaws({ lawWith, options }: StoreSuite<unknown>, conte
   law("a flipped bit in a closed store is rejected or harmless", async (files) => {
     const random = new SeededRandom(content.seed);
     await countRejected(files, function* (name, bytes) {
-      for (let count = 0; count < Math.min(options.flipsPerFile ?? 100, bytes.length * 8); count += 1) {
+      for (
+        let count = 0;
+        count < Math.min(options.flipsPerFile ?? 100, bytes.length * 8);
+        count += 1
+      ) {
         const bit = random.integer(0, bytes.length * 8 - 1);
         yield [`bit ${bit} of ${name} flipped`, withFlippedBit(bytes, bit)];
       }
@@ -164,7 +174,10 @@ export function declareFileLaws({ lawWith, options }: StoreSuite<unknown>, conte
     const rejected = await countRejected(files, function* (name, bytes) {
       if (bytes.length < 2) return;
       yield [`${name} truncated to half`, bytes.slice(0, bytes.length >>> 1)];
-      yield [`${name} replaced by unrelated bytes`, Uint8Array.from(bytes, (_, at) => 65 + (at % 23))];
+      yield [
+        `${name} replaced by unrelated bytes`,
+        Uint8Array.from(bytes, (_, at) => 65 + (at % 23)),
+      ];
     });
     assertThat(rejected > 0, "at least one damaged file is detected");
   });
@@ -201,16 +214,27 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
   const noReadOnly = "the test setup has no such location (readOnlyLocation)";
   const readOnlyLaw = lawWith(options.readOnlyLocation?.bind(options), noReadOnly);
   readOnlyLaw("a read-only location is rejected, with a remedy", async (readOnlyLocation) => {
-    await assertLoadFails(await readOnlyLocation(), "QUORATE_STORAGE_FAILED", "load from a read-only location");
+    await assertLoadFails(
+      await readOnlyLocation(),
+      "QUORATE_STORAGE_FAILED",
+      "load from a read-only location",
+    );
   });
 
   const lockLaw = lawUnless(options.cannotLock ?? use.needsNoLock);
-  lockLaw("a second process cannot open the store until the first has closed it", async (session) => {
-    await use.before(session);
-    await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load by a second process");
-    await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load after the second process was closed");
-    await use.after(session);
-  });
+  lockLaw(
+    "a second process cannot open the store until the first has closed it",
+    async (session) => {
+      await use.before(session);
+      await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load by a second process");
+      await assertLoadFails(
+        session.location,
+        "QUORATE_DATA_LOCKED",
+        "load after the second process was closed",
+      );
+      await use.after(session);
+    },
+  );
 }
 
 /** Fails unless the error has a hint. */

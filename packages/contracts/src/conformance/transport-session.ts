@@ -51,7 +51,12 @@ export class TestServer {
 
   async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
     await this.transport.start({
-      identity: { clusterId: "c-1", nodeId: this.nodeId, incarnation: `${this.nodeId}-i`, ...identity },
+      identity: {
+        clusterId: "c-1",
+        nodeId: this.nodeId,
+        incarnation: `${this.nodeId}-i`,
+        ...identity,
+      },
       onMessage: (message, incarnation) => {
         this.messages.push(message);
         this.incarnations.push(incarnation);
@@ -64,16 +69,23 @@ export class TestServer {
 
   /** Rounds of the heartbeats received, in order of arrival. */
   rounds(): readonly number[] {
-    return this.messages.flatMap((message) => (message.type === "heartbeatRequest" ? [message.round] : []));
+    return this.messages.flatMap((message) =>
+      message.type === "heartbeatRequest" ? [message.round] : [],
+    );
   }
 
   /** The received messages without the markers. */
   payload(): readonly Message[] {
-    return this.messages.filter((message) => message.type !== "heartbeatRequest" || message.round < firstMarker);
+    return this.messages.filter(
+      (message) => message.type !== "heartbeatRequest" || message.round < firstMarker,
+    );
   }
 
   setPeers(nodeIds: readonly string[], configurationIndex?: number): void {
-    this.transport.setPeers(new Map(nodeIds.map((nodeId) => [nodeId, undefined])), configurationIndex);
+    this.transport.setPeers(
+      new Map(nodeIds.map((nodeId) => [nodeId, undefined])),
+      configurationIndex,
+    );
   }
 
   /** Sends a message on the control lane for each round. */
@@ -101,7 +113,10 @@ export type TransportSession = {
 };
 
 /** Runs the check on a new network, and closes everything afterwards. */
-export async function withNetwork(options: TransportConformance, check: Check<TransportSession>): Promise<void> {
+export async function withNetwork(
+  options: TransportConformance,
+  check: Check<TransportSession>,
+): Promise<void> {
   const network = await options.newNetwork();
   const servers: TestServer[] = [];
   const add = (nodeId: string): TestServer => {
@@ -124,7 +139,11 @@ export async function withNetwork(options: TransportConformance, check: Check<Tr
 }
 
 /** Creates a message for the control lane. */
-export function heartbeat(facts: { readonly from: string; readonly to: string; readonly round: number }): Message {
+export function heartbeat(facts: {
+  readonly from: string;
+  readonly to: string;
+  readonly round: number;
+}): Message {
   return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...facts };
 }
 

@@ -4,7 +4,14 @@
 import type { Message } from "../message.ts";
 import type { DropReason } from "../transport.ts";
 import { appendRequest } from "./envelopes.ts";
-import { assertEqual, assertThat, declareSuite, eventually, range, withDeadline } from "./harness.ts";
+import {
+  assertEqual,
+  assertThat,
+  declareSuite,
+  eventually,
+  range,
+  withDeadline,
+} from "./harness.ts";
 import type { Check, Suite, TestFramework } from "./harness.ts";
 import { assertOnlyMarkers, heartbeat, withNetwork } from "./transport-session.ts";
 import type { TestServer, TransportConformance, TransportSession } from "./transport-session.ts";
@@ -23,7 +30,10 @@ type TransportSuite = Suite<TransportConformance, TransportSession>;
  *   },
  * });
  */
-export function transportConformance(framework: TestFramework, options: TransportConformance): void {
+export function transportConformance(
+  framework: TestFramework,
+  options: TransportConformance,
+): void {
   const inSession = (check: Check<TransportSession>) => withNetwork(options, check);
   declareSuite(framework, { port: "transport", options, inSession }, (suite) => {
     framework.describe("delivery", () => declareDelivery(suite));
@@ -74,19 +84,26 @@ function declareDelivery({ law }: TransportSuite): void {
   law("reports the sender's incarnation with every message", async ({ start }) => {
     const [n1, n2] = [await start("n1", { incarnation: "first store" }), await start("n2")];
     await n1.reach(n2);
-    assertEqual([...new Set(n2.incarnations)], ["first store"], "the incarnations of the received messages");
+    assertEqual(
+      [...new Set(n2.incarnations)],
+      ["first store"],
+      "the incarnations of the received messages",
+    );
   });
 
-  law("delivers every message exactly once while there are no failures, in any order", async ({ connect }) => {
-    const [n1, n2] = await connect();
-    for (const round of range(1, 2000)) {
-      n1.sendHeartbeats("n2", round);
-      if (round % 200 === 0) await n1.reach(n2);
-    }
-    await eventually(() => n2.payload().length >= 2000, "2,000 messages arrive");
-    const inOrder = n2.rounds().toSorted((left, right) => left - right);
-    assertEqual(inOrder.slice(0, n2.payload().length), range(1, 2000), "the rounds that arrived");
-  });
+  law(
+    "delivers every message exactly once while there are no failures, in any order",
+    async ({ connect }) => {
+      const [n1, n2] = await connect();
+      for (const round of range(1, 2000)) {
+        n1.sendHeartbeats("n2", round);
+        if (round % 200 === 0) await n1.reach(n2);
+      }
+      await eventually(() => n2.payload().length >= 2000, "2,000 messages arrive");
+      const inOrder = n2.rounds().toSorted((left, right) => left - right);
+      assertEqual(inOrder.slice(0, n2.payload().length), range(1, 2000), "the rounds that arrived");
+    },
+  );
 
   law("never delivers inside a call of send", async ({ connect }) => {
     const [n1, n2] = await connect();
@@ -107,26 +124,38 @@ function declareDelivery({ law }: TransportSuite): void {
 }
 
 function declareSize({ law, lawUnless, options }: TransportSuite): void {
-  law("delivers a message of the declared maximum size, and control messages after it", async ({ connect }) => {
-    const [n1, n2] = await connect();
-    const large = appendRequest(options.largestDataBytes ?? Math.min(n1.transport.maxMessageBytes - 4096, 8 * 2 ** 20));
-    await openAppendLane(n1, n2);
-    n1.transport.send(large);
-    await n1.reach(n2);
-    await eventually(() => findLike(n2, large) !== undefined, "the large message arrives", 10_000);
-    assertEqual(findLike(n2, large), large, "the large message");
-  });
+  law(
+    "delivers a message of the declared maximum size, and control messages after it",
+    async ({ connect }) => {
+      const [n1, n2] = await connect();
+      const large = appendRequest(
+        options.largestDataBytes ?? Math.min(n1.transport.maxMessageBytes - 4096, 8 * 2 ** 20),
+      );
+      await openAppendLane(n1, n2);
+      n1.transport.send(large);
+      await n1.reach(n2);
+      await eventually(
+        () => findLike(n2, large) !== undefined,
+        "the large message arrives",
+        10_000,
+      );
+      assertEqual(findLike(n2, large), large, "the large message");
+    },
+  );
 
   const limitLaw = lawUnless(options.hasNoSizeLimit);
-  limitLaw("drops and reports a message that is too large, and delivers the next one", async ({ connect }) => {
-    const [n1, n2] = await connect();
-    await openAppendLane(n1, n2);
-    n1.transport.send(appendRequest(n1.transport.maxMessageBytes + 1));
-    await untilDropped(n1, "tooLarge");
-    await n1.reach(n2);
-    await openAppendLane(n1, n2);
-    assertThat(countLarge(n2) === 0, "the large message is not delivered");
-  });
+  limitLaw(
+    "drops and reports a message that is too large, and delivers the next one",
+    async ({ connect }) => {
+      const [n1, n2] = await connect();
+      await openAppendLane(n1, n2);
+      n1.transport.send(appendRequest(n1.transport.maxMessageBytes + 1));
+      await untilDropped(n1, "tooLarge");
+      await n1.reach(n2);
+      await openAppendLane(n1, n2);
+      assertThat(countLarge(n2) === 0, "the large message is not delivered");
+    },
+  );
 }
 
 function declareLifetime({ law }: TransportSuite): void {
@@ -152,12 +181,15 @@ function declareLifetime({ law }: TransportSuite): void {
     assertEqual(received(), known, "messages and events of a closed transport");
   });
 
-  law("can be closed twice, at the same time, and without having been started", async ({ add, start }) => {
-    const [n1, n2] = [await start("n1"), add("n2")];
-    const closing = [n1, n1, n2, n2].map(({ transport }) => transport.close());
-    await withDeadline(Promise.all(closing), "all four calls of close resolve");
-    await withDeadline(n1.transport.close(), "close resolves once more");
-  });
+  law(
+    "can be closed twice, at the same time, and without having been started",
+    async ({ add, start }) => {
+      const [n1, n2] = [await start("n1"), add("n2")];
+      const closing = [n1, n1, n2, n2].map(({ transport }) => transport.close());
+      await withDeadline(Promise.all(closing), "all four calls of close resolve");
+      await withDeadline(n1.transport.close(), "close resolves once more");
+    },
+  );
 
   law("can be closed while messages are under way", async ({ connect }) => {
     const [n1, n2] = await connect();
@@ -165,7 +197,10 @@ function declareLifetime({ law }: TransportSuite): void {
       n1.transport.send(appendRequest(50_000));
       n2.sendHeartbeats("n1", round);
     }
-    await withDeadline(Promise.all([n1.transport.close(), n2.transport.close()]), "both transports close");
+    await withDeadline(
+      Promise.all([n1.transport.close(), n2.transport.close()]),
+      "both transports close",
+    );
   });
 }
 
@@ -202,11 +237,18 @@ function declarePeers({ law }: TransportSuite): void {
     const n2 = await start("n2");
     await n1.reach(n2);
     await openAppendLane(n1, n2);
-    assertThat(countLarge(n2) <= 64, `at most 64 of 200 large messages were kept, not ${countLarge(n2)}`);
+    assertThat(
+      countLarge(n2) <= 64,
+      `at most 64 of 200 large messages were kept, not ${countLarge(n2)}`,
+    );
   });
 
   law("keeps two clusters apart", async ({ start }) => {
-    const [n1, n2, n3] = [await start("n1"), await start("n2", { clusterId: "c-2" }), await start("n3")];
+    const [n1, n2, n3] = [
+      await start("n1"),
+      await start("n2", { clusterId: "c-2" }),
+      await start("n3"),
+    ];
     for (const round of range(1, 20)) {
       n1.sendHeartbeats("n2", round);
       n2.sendHeartbeats("n1", round);
@@ -219,25 +261,41 @@ function declarePeers({ law }: TransportSuite): void {
 
 function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   const limitLaw = lawUnless(options.hasNoSizeLimit);
-  limitLaw("drops and counts messages that exceed its queue, and continues", async ({ connect }) => {
-    const [n1, n2] = await connect();
-    const dataBytes = Math.floor(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
-    const large = appendRequest(dataBytes);
-    const sent = Math.ceil(2 ** 27 / dataBytes);
-    // Send all messages in one turn of the event loop, so that none can leave the queue meanwhile.
-    for (let count = 0; count < sent; count += 1) n1.transport.send(large);
-    await untilDropped(n1, "queueFull");
-    await n1.reach(n2);
-    assertThat(countLarge(n2) < sent, `of ${sent} messages of ${dataBytes} bytes, some are dropped`);
-  });
+  limitLaw(
+    "drops and counts messages that exceed its queue, and continues",
+    async ({ connect }) => {
+      const [n1, n2] = await connect();
+      const dataBytes = Math.floor(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
+      const large = appendRequest(dataBytes);
+      const sent = Math.ceil(2 ** 27 / dataBytes);
+      // Send all messages in one turn of the event loop, so that none can leave the queue meanwhile.
+      for (let count = 0; count < sent; count += 1) n1.transport.send(large);
+      await untilDropped(n1, "queueFull");
+      await n1.reach(n2);
+      assertThat(
+        countLarge(n2) < sent,
+        `of ${sent} messages of ${dataBytes} bytes, some are dropped`,
+      );
+    },
+  );
 
-  const noiseLaw = lawUnless(options.sendNoise ? undefined : "this transport receives no bytes from outside");
+  const noiseLaw = lawUnless(
+    options.sendNoise ? undefined : "this transport receives no bytes from outside",
+  );
   noiseLaw("reports invalid data, delivers nothing of it, and continues", async ({ connect }) => {
     const [n1, n2] = await connect();
     const otherProtocol = new TextEncoder().encode("GET / HTTP/1.1\r\nHost: example\r\n\r\n");
-    const noises = [otherProtocol, new Uint8Array(64), new Uint8Array(64).fill(0xff), Uint8Array.from(range(0, 4999))];
+    const noises = [
+      otherProtocol,
+      new Uint8Array(64),
+      new Uint8Array(64).fill(0xff),
+      Uint8Array.from(range(0, 4999)),
+    ];
     for (const noise of noises) await options.sendNoise?.(n2, noise);
-    await eventually(() => n2.events.some((event) => event.type === "garbageReceived"), "an event garbageReceived");
+    await eventually(
+      () => n2.events.some((event) => event.type === "garbageReceived"),
+      "an event garbageReceived",
+    );
     await n1.reach(n2);
     assertOnlyMarkers(n2, "no message is delivered from invalid data");
   });
@@ -255,7 +313,10 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       n1.sendHeartbeats("n9", 1);
       assertThat(openHandles() > before, "openHandles counts the handles of running transports");
     });
-    await eventually(() => openHandles() <= before, `no more than the ${before} handles from before are open`);
+    await eventually(
+      () => openHandles() <= before,
+      `no more than the ${before} handles from before are open`,
+    );
   });
 }
 
@@ -278,30 +339,39 @@ function declareMembership({ law, lawUnless, options }: TransportSuite): void {
     await n1.reach(n2);
   });
 
-  law("uses the peers that were set before start, and accepts a new one later", async ({ add, start }) => {
-    const [n2, n3, n1] = [await start("n2"), await start("n3"), add("n1")];
-    n1.setPeers(["n1", "n3"]);
-    await n1.start();
-    await assertBlocked(n2, n1, () => n3.reach(n1));
-    n1.setPeers(["n1", "n2", "n3"]);
-    await reachEachOther(n2, n1);
-  });
+  law(
+    "uses the peers that were set before start, and accepts a new one later",
+    async ({ add, start }) => {
+      const [n2, n3, n1] = [await start("n2"), await start("n3"), add("n1")];
+      n1.setPeers(["n1", "n3"]);
+      await n1.start();
+      await assertBlocked(n2, n1, () => n3.reach(n1));
+      n1.setPeers(["n1", "n2", "n3"]);
+      await reachEachOther(n2, n1);
+    },
+  );
 
   const refusalLaw = lawUnless(options.hasNoRefusals);
-  refusalLaw("reports to a refused server the index as of which it is not a peer", async ({ start }) => {
-    const [n1, n2] = [await start("n1"), await start("n2")];
-    n2.setPeers(["n1", "n2"], 3);
-    await n2.reach(n1);
-    for (const index of [9, 12]) {
-      n1.setPeers(["n1", "n3"], index);
-      await eventually(() => {
-        n2.sendHeartbeats("n1", ...range(1, 20));
-        return refusalsOf(n2).includes(index);
-      }, `an event with configurationIndex ${index}`);
-    }
-    // The end of a connection and the first failed attempt after it are two changes.
-    assertThat(refusalsOf(n2).length <= 4, "a refusal is reported once for each change, not for each message");
-  });
+  refusalLaw(
+    "reports to a refused server the index as of which it is not a peer",
+    async ({ start }) => {
+      const [n1, n2] = [await start("n1"), await start("n2")];
+      n2.setPeers(["n1", "n2"], 3);
+      await n2.reach(n1);
+      for (const index of [9, 12]) {
+        n1.setPeers(["n1", "n3"], index);
+        await eventually(() => {
+          n2.sendHeartbeats("n1", ...range(1, 20));
+          return refusalsOf(n2).includes(index);
+        }, `an event with configurationIndex ${index}`);
+      }
+      // The end of a connection and the first failed attempt after it are two changes.
+      assertThat(
+        refusalsOf(n2).length <= 4,
+        "a refusal is reported once for each change, not for each message",
+      );
+    },
+  );
 }
 
 async function reachEachOther(one: TestServer, other: TestServer): Promise<void> {
@@ -320,12 +390,19 @@ async function openAppendLane(n1: TestServer, n2: TestServer): Promise<void> {
 }
 
 /** Fails if one of 20 messages arrives. After each, `detour` waits for a message on another way. */
-async function assertBlocked(from: TestServer, to: TestServer, detour: () => Promise<void>): Promise<void> {
+async function assertBlocked(
+  from: TestServer,
+  to: TestServer,
+  detour: () => Promise<void>,
+): Promise<void> {
   for (const round of range(1, 20)) {
     from.sendHeartbeats(to.nodeId, round);
     await detour();
   }
-  assertOnlyMarkers(to, `nothing is delivered from ${from.nodeId} to ${to.nodeId} while they are not peers`);
+  assertOnlyMarkers(
+    to,
+    `nothing is delivered from ${from.nodeId} to ${to.nodeId} while they are not peers`,
+  );
 }
 
 function untilDropped({ events }: TestServer, reason: DropReason): Promise<void> {
@@ -345,14 +422,19 @@ function refusalsOf({ events }: TestServer): readonly number[] {
 
 /** Finds a received message by its type and size: the small entries that opened a lane may still arrive. */
 function findLike(server: TestServer, sent: Message): Message | undefined {
-  return server.payload().find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
+  return server
+    .payload()
+    .find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
 }
 
 /** Counts the received entries, without the small ones that opened the lane. */
 function countLarge({ messages }: TestServer): number {
-  return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1).length;
+  return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1)
+    .length;
 }
 
 function entryBytes(message: Message): number {
-  return message.type === "appendRequest" ? message.entries.reduce((sum, { data }) => sum + data.length, 0) : 0;
+  return message.type === "appendRequest"
+    ? message.entries.reduce((sum, { data }) => sum + data.length, 0)
+    : 0;
 }

@@ -19,8 +19,11 @@ function copy(value: unknown): unknown {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
   if (Array.isArray(value)) return value.map(copy);
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, copy(item)]));
-  const twin: Record<string, unknown> = Object.create(Object.getPrototypeOf(value) as object | null);
-  for (const [key, item] of Object.entries(value)) twin[key] = constants.has(key) ? item : copy(item);
+  const twin: Record<string, unknown> = Object.create(
+    Object.getPrototypeOf(value) as object | null,
+  );
+  for (const [key, item] of Object.entries(value))
+    twin[key] = constants.has(key) ? item : copy(item);
   return twin;
 }
 
@@ -42,7 +45,8 @@ export function textOf(value: unknown, durable = 0): string {
 function textOfObject(value: object, durable: number): string {
   if (value instanceof Uint8Array) return `"${String.fromCharCode(...value)}"`;
   if (Array.isArray(value)) return `[${value.map((item) => textOf(item, durable)).join()}]`;
-  if (value instanceof Map) return `[${[...value].map(([key, item]) => `${key}:${textOf(item, durable)}`).join()}]`;
+  if (value instanceof Map)
+    return `[${[...value].map(([key, item]) => `${key}:${textOf(item, durable)}`).join()}]`;
   const parts = Object.entries(value)
     .filter(([key]) => !withoutInfluence.has(key))
     .map(([key, item]) => `${key}:${textOfField(key, item, durable)}`);

@@ -37,7 +37,8 @@ export const defects: readonly Defect[] = [
     name: "secondVote",
     says: "votes for everybody who asks",
     file: "election.ts",
-    correct: '  if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";\n',
+    correct:
+      '  if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";\n',
     wrong: "",
     scope: "elections",
     breaks: "One vote per term",
@@ -127,7 +128,8 @@ export const defects: readonly Defect[] = [
     name: "newMajorityAlone",
     says: "asks only the new majority while two configurations count",
     file: "quorum.ts",
-    correct: "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
+    correct:
+      "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
     wrong: "return reached;",
     scope: "joint consensus that leaves one voter",
     breaks: "Leader Completeness",

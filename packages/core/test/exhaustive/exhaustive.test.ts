@@ -19,13 +19,16 @@ test.each(names)("every order of events keeps the laws: %s", (name) => {
   expect(states, "a search that sees little proves little").toBeGreaterThan(1_000);
 });
 
-test.each(["elections", "entries in one term", "a leader crashes", "figure 8", "a learner is promoted"])(
-  "the short cuts of the search miss nothing: %s",
-  (name) => {
-    const scope = scopeOf(name, core);
-    const literal = search({ ...scope, isLiteral: true });
-    const { states, looks } = search(scope);
-    expect(looks).toBe(literal.looks);
-    expect(states).toBeLessThan(literal.states);
-  },
-);
+test.each([
+  "elections",
+  "entries in one term",
+  "a leader crashes",
+  "figure 8",
+  "a learner is promoted",
+])("the short cuts of the search miss nothing: %s", (name) => {
+  const scope = scopeOf(name, core);
+  const literal = search({ ...scope, isLiteral: true });
+  const { states, looks } = search(scope);
+  expect(looks).toBe(literal.looks);
+  expect(states).toBeLessThan(literal.states);
+});

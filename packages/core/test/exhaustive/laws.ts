@@ -20,7 +20,10 @@ export type View = {
   /** The one by which it decides now. */
   readonly configuration: Configuration;
   /** The configurations of the log with their places, oldest first; the first one is the one the cluster began with. */
-  readonly configurations: readonly { readonly index: number; readonly configuration: Configuration }[];
+  readonly configurations: readonly {
+    readonly index: number;
+    readonly configuration: Configuration;
+  }[];
 };
 
 /** Looks at one server. */
@@ -69,7 +72,8 @@ export function checkLaws(views: readonly View[]): void {
 /** At most one leader can be elected in a given term. */
 function electionSafety(a: View, b: View): void {
   const term = a.ledTerms.find((led) => b.ledTerms.includes(led));
-  if (term !== undefined) throw new Error(`Election Safety: ${a.id} and ${b.id} both led term ${term}`);
+  if (term !== undefined)
+    throw new Error(`Election Safety: ${a.id} and ${b.id} both led term ${term}`);
 }
 
 /** Logs that have the same entry in one place are equal up to there. */
@@ -83,7 +87,9 @@ function logMatching(a: View, b: View): void {
 function stateMachineSafety(a: View, b: View): void {
   const isSame = a.promised.every((word, position) => word === (b.promised[position] ?? word));
   if (!isSame)
-    throw new Error(`State Machine Safety: ${a.id} applied ${a.promised.join()}, ${b.id} applied ${b.promised.join()}`);
+    throw new Error(
+      `State Machine Safety: ${a.id} applied ${a.promised.join()}, ${b.id} applied ${b.promised.join()}`,
+    );
 }
 
 /** What was committed, or applied, is in the log of every leader of that or a later term. */
@@ -118,9 +124,13 @@ function committedIsDurable(view: View, views: readonly View[]): void {
 
 /** A server decides by the newest configuration in its log, committed or not. Thesis 4.1. */
 function configurationInUse({ id, configuration, configurations }: View): void {
-  const [used, newest] = [configuration, configurations.at(-1)?.configuration].map((each) => JSON.stringify(each));
+  const [used, newest] = [configuration, configurations.at(-1)?.configuration].map((each) =>
+    JSON.stringify(each),
+  );
   if (used !== newest)
-    throw new Error(`Configuration in use: ${id} uses ${used}, but the newest in its log is ${newest}`);
+    throw new Error(
+      `Configuration in use: ${id} uses ${used}, but the newest in its log is ${newest}`,
+    );
 }
 
 /** Each configuration's majorities meet those of the one before, and a leader has at most one that is not committed. */
@@ -128,15 +138,20 @@ function configurationsOverlap({ id, isLeader, commitIndex, configurations }: Vi
   for (const [position, { configuration }] of configurations.entries()) {
     const before = configurations[position - 1]?.configuration;
     if (before !== undefined && !doOverlap(before, configuration)) {
-      throw new Error(`Configuration overlap: ${JSON.stringify(before)} and ${JSON.stringify(configuration)} at ${id}`);
+      throw new Error(
+        `Configuration overlap: ${JSON.stringify(before)} and ${JSON.stringify(configuration)} at ${id}`,
+      );
     }
   }
   const open = configurations.filter(({ index }) => index > commitIndex);
-  if (isLeader && open.length > 1) throw new Error(`One change at a time: ${JSON.stringify(open)} at leader ${id}`);
+  if (isLeader && open.length > 1)
+    throw new Error(`One change at a time: ${JSON.stringify(open)} at leader ${id}`);
 }
 
 function doOverlap(a: Configuration, b: Configuration): boolean {
-  const ids = [...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])])];
+  const ids = [
+    ...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])]),
+  ];
   const sets = ids.reduce<readonly (readonly string[])[]>(
     (all, id) => [...all, ...all.map((set) => [...set, id])],
     [[]],
@@ -154,7 +169,9 @@ function doOverlap(a: Configuration, b: Configuration): boolean {
 }
 
 function isMajority(ids: readonly string[], { voters, outgoing = voters }: Configuration): boolean {
-  return [voters, outgoing].every((side) => 2 * side.filter((id) => ids.includes(id)).length > side.length);
+  return [voters, outgoing].every(
+    (side) => 2 * side.filter((id) => ids.includes(id)).length > side.length,
+  );
 }
 
 function wordFor(entry: Entry): string {

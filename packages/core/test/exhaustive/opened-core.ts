@@ -21,14 +21,18 @@ export function openedCore(): Plugin {
 
 /** Private names become ordinary ones that nothing else uses, and imports stay within the copy. */
 function opened(code: string, mark: string): string {
-  return code.replaceAll(/#(?=[a-z])/g, "hidden_").replaceAll(/(from "\.\/[^"]+\.ts)"/g, `$1${mark}"`);
+  return code
+    .replaceAll(/#(?=[a-z])/g, "hidden_")
+    .replaceAll(/(from "\.\/[^"]+\.ts)"/g, `$1${mark}"`);
 }
 
 function withDefect(code: string, id: string, name: string | undefined): string {
   const defect = defects.find((known) => known.name === name);
   if (defect === undefined || !id.includes(`/src/${defect.file}?`)) return code;
   if (!code.includes(defect.correct)) {
-    throw new Error(`the defect ${defect.name} no longer fits ${defect.file}: "${defect.correct}" is not there`);
+    throw new Error(
+      `the defect ${defect.name} no longer fits ${defect.file}: "${defect.correct}" is not there`,
+    );
   }
   return code.replace(defect.correct, defect.wrong);
 }

@@ -12,7 +12,10 @@ export type Scope = {
   readonly configuration: core.Configuration;
   /** What is on the disks at the start; nothing by default. */
   readonly servers: Readonly<
-    Record<string, { readonly terms?: readonly number[]; readonly term?: number; readonly votedFor?: string }>
+    Record<
+      string,
+      { readonly terms?: readonly number[]; readonly term?: number; readonly votedFor?: string }
+    >
   >;
   readonly protection: core.ProtectionOptions;
   /** Who may time out, once for each mention, while its term is below `maxTerm`. */

@@ -19,10 +19,17 @@ export function scopeOf(name: string, core: Core): Scope {
   if (bounds === undefined) throw new Error(`no scope "${name}"`);
   // The protections only forbid: what holds without them holds with them.
   const protection = { preVote: false, leaderLease: false, checkQuorum: false };
-  return { core, configuration: { voters: ["n1", "n2", "n3"], learners: [] }, servers: {}, protection, ...bounds };
+  return {
+    core,
+    configuration: { voters: ["n1", "n2", "n3"], learners: [] },
+    servers: {},
+    protection,
+    ...bounds,
+  };
 }
 
-const isHeartbeat = ({ type }: Message) => type === "heartbeatRequest" || type === "heartbeatResponse";
+const isHeartbeat = ({ type }: Message) =>
+  type === "heartbeatRequest" || type === "heartbeatResponse";
 const isRefusal = (message: Message) =>
   (message.type === "voteResponse" || message.type === "preVoteResponse") && !message.granted;
 const isQuiet = (message: Message) => isHeartbeat(message) || isRefusal(message);
@@ -33,7 +40,11 @@ const withLearner = { configuration: { voters: ["n1", "n2"], learners: ["n3"] } 
 const twoLeaders = { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0, isLost: isQuiet };
 /** n1 and n3 have an entry each that is nowhere else, as in the middle of figure 8; both may lead two terms later. */
 const figure8 = {
-  servers: { n1: { terms: [1], term: 2 }, n2: { term: 2 }, n3: { terms: [2], term: 3, votedFor: "n3" } },
+  servers: {
+    n1: { terms: [1], term: 2 },
+    n2: { term: 2 },
+    n3: { terms: [2], term: 3, votedFor: "n3" },
+  },
   timeouts: ["n1", "n3"],
   maxTerm: 4,
   maxIndex: 0,
@@ -56,7 +67,12 @@ const removal = [{ type: "remove", id: "n3" }] as const;
 /** Searched with every test. */
 export const smallScopes: Readonly<Record<string, Bounds>> = {
   elections: { timeouts: ["n1", "n2", "n3"], maxTerm: 2, maxIndex: 0, isLost: isQuiet },
-  "elections, refusals and entries": { timeouts: ["n1", "n2", "n3"], maxTerm: 2, maxIndex: 0, isLost: isHeartbeat },
+  "elections, refusals and entries": {
+    timeouts: ["n1", "n2", "n3"],
+    maxTerm: 2,
+    maxIndex: 0,
+    isLost: isHeartbeat,
+  },
   "elections with a crash": {
     timeouts: ["n1", "n2", "n3"],
     maxTerm: 2,
@@ -64,7 +80,12 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
     crashes: "n3",
     isLost: (message) => isHeartbeat(message) || isAppend(message),
   },
-  "elections of one server, again": { timeouts: ["n1", "n1", "n2"], maxTerm: 2, maxIndex: 0, isLost: isQuiet },
+  "elections of one server, again": {
+    timeouts: ["n1", "n1", "n2"],
+    maxTerm: 2,
+    maxIndex: 0,
+    isLost: isQuiet,
+  },
   "elections with pre-votes and a crash": {
     protection: allProtections,
     timeouts: ["n1", "n2"],
@@ -74,14 +95,24 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
     isLost: (message) => isQuiet(message) || isAppend(message),
   },
   heartbeats: { timeouts: ["n1"], maxTerm: 1, maxIndex: 0 },
-  "entries in one term": { timeouts: ["n1"], maxTerm: 1, maxIndex: 3, commands: 2, isLost: isHeartbeat },
+  "entries in one term": {
+    timeouts: ["n1"],
+    maxTerm: 1,
+    maxIndex: 3,
+    commands: 2,
+    isLost: isHeartbeat,
+  },
   "entries over two terms": { ...twoLeaders, maxIndex: 3, commands: 1 },
   "a follower crashes": { ...twoLeaders, ...crash, crashes: "n3" },
   "a leader crashes": { ...twoLeaders, ...crash },
   "figure 8": { ...figure8, isLost: isQuiet },
   "figure 8 with refusals": { ...figure8, isLost: isHeartbeat },
   "a follower with another tail": {
-    servers: { n1: { terms: [1, 1], term: 2 }, n2: { terms: [1, 2], term: 2 }, n3: { terms: [1, 2], term: 2 } },
+    servers: {
+      n1: { terms: [1, 1], term: 2 },
+      n2: { terms: [1, 2], term: 2 },
+      n3: { terms: [1, 2], term: 2 },
+    },
     timeouts: ["n3"],
     maxTerm: 3,
     maxIndex: 0,
@@ -100,10 +131,22 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
     ...crash,
     change: promotion,
   },
-  "a new voter crashes": { ...twoLeaders, ...withLearner, ...crash, change: promotion, crashes: "n3" },
+  "a new voter crashes": {
+    ...twoLeaders,
+    ...withLearner,
+    ...crash,
+    change: promotion,
+    crashes: "n3",
+  },
   "a leader changes voters and goes": { ...twoLeaders, change: [{ type: "remove", id: "n1" }] },
   "joint consensus": { ...twoLeaders, ...withLearner, change: handover },
-  "joint consensus and a crash": { ...twoLeaders, ...withLearner, ...crash, timeouts: ["n1", "n3"], change: handover },
+  "joint consensus and a crash": {
+    ...twoLeaders,
+    ...withLearner,
+    ...crash,
+    timeouts: ["n1", "n3"],
+    change: handover,
+  },
 };
 
 /** With everything bounded at once: millions of states each. */
@@ -112,7 +155,11 @@ export const mediumScopes: Readonly<Record<string, Bounds>> = {
   "a leader crashes among three entries": everything,
   "joint consensus that leaves one voter": { ...twoLeaders, change: retreat },
   "three entries, a removal, and a leader crashes": { ...everything, change: removal },
-  "three entries, a removal, and the removed server crashes": { ...everything, change: removal, crashes: "n3" },
+  "three entries, a removal, and the removed server crashes": {
+    ...everything,
+    change: removal,
+    crashes: "n3",
+  },
   "three entries, joint consensus, and a leader crashes": {
     ...everything,
     ...withLearner,
@@ -124,21 +171,36 @@ export const mediumScopes: Readonly<Record<string, Bounds>> = {
 /** Searched when asked for; minutes, and up to 2 GB of memory. */
 export const largeScopes: Readonly<Record<string, Bounds>> = {
   "elections, refusals and heartbeats": { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0 },
-  "joint consensus that leaves one voter, and a leader crashes": { ...twoLeaders, ...crash, change: retreat },
-  "three entries, a promotion, and a leader crashes": { ...everything, ...withLearner, change: promotion },
+  "joint consensus that leaves one voter, and a leader crashes": {
+    ...twoLeaders,
+    ...crash,
+    change: retreat,
+  },
+  "three entries, a promotion, and a leader crashes": {
+    ...everything,
+    ...withLearner,
+    change: promotion,
+  },
   "three entries, a promotion, and the new voter crashes": {
     ...everything,
     ...withLearner,
     change: promotion,
     crashes: "n3",
   },
-  "three entries, a leader is removed and crashes": { ...everything, change: [{ type: "remove", id: "n1" }] },
+  "three entries, a leader is removed and crashes": {
+    ...everything,
+    change: [{ type: "remove", id: "n1" }],
+  },
   "three entries, a removal, and a leader with a very slow disk crashes": {
     ...everything,
     change: removal,
     maxWritesUnderWay: Number.POSITIVE_INFINITY,
   },
-  "three entries, a removal, a crash, and refusals": { ...everything, change: removal, isLost: isHeartbeat },
+  "three entries, a removal, a crash, and refusals": {
+    ...everything,
+    change: removal,
+    isLost: isHeartbeat,
+  },
   "three entries, a removal, a crash, and three candidates": {
     ...everything,
     change: removal,

@@ -65,7 +65,8 @@ class Search {
     const sides = this.#sidesAt(place);
     try {
       for (let who = 0; who < sides.length; who++) {
-        for (const next of this.#nextSides(who, sides)) this.#reach(replaced(sides, who, next), place);
+        for (const next of this.#nextSides(who, sides))
+          this.#reach(replaced(sides, who, next), place);
       }
     } catch (error) {
       const law = error instanceof Error ? error.message : String(error);
@@ -108,11 +109,18 @@ class Search {
 
   #effects(who: number, sender: number, sides: Sides): Effects {
     const server = this.#server(who);
-    return server.effects(sides[who] ?? 0, this.#server(sender).saidTo(sides[sender] ?? 0, server.id));
+    return server.effects(
+      sides[who] ?? 0,
+      this.#server(sender).saidTo(sides[sender] ?? 0, server.id),
+    );
   }
 
   #check(sides: Sides): void {
-    const [a, b, c] = [this.#viewNumber(0, sides[0]), this.#viewNumber(1, sides[1]), this.#viewNumber(2, sides[2])];
+    const [a, b, c] = [
+      this.#viewNumber(0, sides[0]),
+      this.#viewNumber(1, sides[1]),
+      this.#viewNumber(2, sides[2]),
+    ];
     if (this.#checked.add(a, b, c, 0)) this.#checkViews([a, b, c]);
   }
 
@@ -137,7 +145,9 @@ class Search {
   #story(to: number): readonly string[] {
     const story: string[] = [];
     for (let place = to; place !== 0; place = this.#states.before(place)) {
-      story.push(this.#stepBetween(this.#sidesAt(this.#states.before(place)), this.#sidesAt(place)));
+      story.push(
+        this.#stepBetween(this.#sidesAt(this.#states.before(place)), this.#sidesAt(place)),
+      );
     }
     return story.toReversed();
   }
@@ -165,9 +175,14 @@ class Search {
   #steps(sides: Sides): readonly { readonly step: string; readonly reached: () => Sides }[] {
     return this.#servers.flatMap((server, who) => {
       const side = sides[who] ?? 0;
-      const mails = this.#servers.map((sender, number) => sender.saidTo(sides[number] ?? 0, server.id).messages);
+      const mails = this.#servers.map(
+        (sender, number) => sender.saidTo(sides[number] ?? 0, server.id).messages,
+      );
       return [...server.actions(side), ...mails.flat()].map((input) => ({
-        step: typeof input === "number" ? arrival(this.#messages.message(input)) : `${server.id} ${input}`,
+        step:
+          typeof input === "number"
+            ? arrival(this.#messages.message(input))
+            : `${server.id} ${input}`,
         reached: () => this.#afterReplies(replaced(sides, who, server.after(side, input))),
       }));
     });

@@ -43,7 +43,9 @@ export class SentMessages {
     const key = `${set}:${messages.join()}`;
     const known = this.#sums.get(key);
     if (known !== undefined) return known;
-    const sum = this.#numberOf([...new Set([...this.all(set), ...messages])].toSorted((a, b) => a - b));
+    const sum = this.#numberOf(
+      [...new Set([...this.all(set), ...messages])].toSorted((a, b) => a - b),
+    );
     this.#sums.set(key, sum);
     return sum;
   }
@@ -54,7 +56,9 @@ export class SentMessages {
     if (known !== undefined) return known;
     this.#oneVotePerTerm(all);
     const byReceiver = Map.groupBy(all, (number) => this.#messages.message(number).to);
-    const to = new Map([...byReceiver].map(([receiver, messages]) => [receiver, this.#mailOf(messages)]));
+    const to = new Map(
+      [...byReceiver].map(([receiver, messages]) => [receiver, this.#mailOf(messages)]),
+    );
     const number = this.#sets.push({ all: new Set(all), to }) - 1;
     this.#numbers.set(key, number);
     return number;
@@ -72,7 +76,8 @@ export class SentMessages {
     const candidates = new Map<number, string>();
     for (const { term, to } of all.map((number) => this.#messages.message(number)).filter(isVote)) {
       const other = candidates.get(term) ?? to;
-      if (other !== to) throw new Error(`One vote per term: votes for ${other} and ${to} in term ${term}`);
+      if (other !== to)
+        throw new Error(`One vote per term: votes for ${other} and ${to} in term ${term}`);
       candidates.set(term, to);
     }
   }

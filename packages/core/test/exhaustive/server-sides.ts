@@ -3,7 +3,12 @@
 
 import type { Scope } from "./scope.ts";
 import { type Mail, SentMessages } from "./sent-messages.ts";
-import { type Action, type MessageNumbers, type ServerState, ServerStates } from "./server-states.ts";
+import {
+  type Action,
+  type MessageNumbers,
+  type ServerState,
+  ServerStates,
+} from "./server-states.ts";
 
 /** What can happen to a server: an action, or the number of a message that arrives. */
 export type Input = number | Action;
@@ -76,7 +81,10 @@ export class ServerSides {
     if (known !== undefined) return known;
     const transition = this.#servers.after(this.stateNumber(side), input);
     const sent = this.#sent.with(this.#sentOf[side] ?? 0, transition.sent);
-    const next = this.#numberOf(this.#servers.withoutRepetition(transition.state, this.#sent.all(sent)), sent);
+    const next = this.#numberOf(
+      this.#servers.withoutRepetition(transition.state, this.#sent.all(sent)),
+      sent,
+    );
     this.#steps[side]?.set(input, next);
     return next;
   }
@@ -98,7 +106,9 @@ export class ServerSides {
       if (isReply(next)) replied = next;
     }
     if (replied !== side && this.#scope.isLiteral !== true) return { replied, next: [] };
-    const next = messages.map((message) => this.after(side, message)).filter((each) => each !== side);
+    const next = messages
+      .map((message) => this.after(side, message))
+      .filter((each) => each !== side);
     return { replied: undefined, next: [...new Set(next)] };
   }
 

@@ -29,7 +29,13 @@ export type ServerState = {
   now: number;
   readonly disk: Disk;
   readonly pendingWrites: LogWrite[];
-  readonly spent: { timeouts: number; crashes: number; commands: number; changes: number; heartbeats: number };
+  readonly spent: {
+    timeouts: number;
+    crashes: number;
+    commands: number;
+    changes: number;
+    heartbeats: number;
+  };
   /** Everything that this server has ever applied, also before a crash: its clients may know of it. */
   promised: Entry[];
   /** The latest term in which it applied something. */
@@ -104,7 +110,8 @@ export class ServerStates {
   withoutRepetition(number: number, sent: ReadonlySet<number>): number {
     const state = this.states[number];
     const isNew = ({ message }: Held) => !sent.has(this.#messages.numberOf(message));
-    if (state === undefined || this.#scope.isLiteral === true || heldBy(state.raft).every(isNew)) return number;
+    if (state === undefined || this.#scope.isLiteral === true || heldBy(state.raft).every(isNew))
+      return number;
     const next = copyOf(state);
     keepHeld(next.raft, isNew);
     return this.#numberOf(next);
@@ -141,7 +148,8 @@ export class ServerStates {
   #settle(state: ServerState): readonly Message[] {
     const sent: Message[] = [];
     for (let isBusy = true, rounds = 0; isBusy; rounds++) {
-      if (rounds > MAX_ROUNDS) throw new Error(`Work comes to an end: ${this.id} asks for more and more`);
+      if (rounds > MAX_ROUNDS)
+        throw new Error(`Work comes to an end: ${this.id} asks for more and more`);
       const { write, messages, committed, logReads } = state.raft.ready();
       sent.push(...messages);
       if (write !== undefined) state.pendingWrites.push(write);
@@ -166,15 +174,20 @@ export class ServerStates {
     const { maxTerm, timeouts, isLost } = this.#scope;
     keepHeld(raft, ({ message }) => isLost?.(message) !== true);
     const { role, term } = raft.status();
-    const mayLead = role !== "follower" || (term < maxTerm && spent.timeouts < this.#allowed(timeouts));
-    if (!mayLead) Object.assign(spent, { timeouts: ALL, commands: ALL, changes: ALL, heartbeats: ALL });
+    const mayLead =
+      role !== "follower" || (term < maxTerm && spent.timeouts < this.#allowed(timeouts));
+    if (!mayLead)
+      Object.assign(spent, { timeouts: ALL, commands: ALL, changes: ALL, heartbeats: ALL });
   }
 
   #possibleActions({ raft, pendingWrites, spent }: ServerState): readonly Action[] {
     const { role, term, lastIndex } = raft.status();
     const { timeouts, maxTerm, maxIndex, commands = 0, change, heartbeats = 0 } = this.#scope;
     const possible: readonly [Action, boolean][] = [
-      ["times out", role !== "leader" && term < maxTerm && spent.timeouts < this.#allowed(timeouts)],
+      [
+        "times out",
+        role !== "leader" && term < maxTerm && spent.timeouts < this.#allowed(timeouts),
+      ],
       ["completes a write", pendingWrites.length > 0],
       ["crashes", this.#mayCrash(spent)],
       ["proposes", role === "leader" && spent.commands < commands && lastIndex < maxIndex],
@@ -260,7 +273,10 @@ function commandAt(index: number, term: number, command: string): Entry {
 /** The log as the server sees it: what is on disk with what is on its way there. */
 export function logOf({ disk, pendingWrites }: ServerState): readonly Entry[] {
   return pendingWrites.reduce<readonly Entry[]>(
-    (log, { truncateFrom, entries }) => [...log.slice(0, (truncateFrom ?? log.length + 1) - 1), ...entries],
+    (log, { truncateFrom, entries }) => [
+      ...log.slice(0, (truncateFrom ?? log.length + 1) - 1),
+      ...entries,
+    ],
     disk.entries,
   );
 }

@@ -54,7 +54,8 @@ export class StateTable {
     this.#rows = rows;
     this.#slots = new Uint32Array(2 * this.#slots.length);
     for (let place = 0; place < this.size; place++) {
-      this.#slots[this.#slotOf(this.part(place, 0), this.part(place, 1), this.part(place, 2))] = place + 1;
+      this.#slots[this.#slotOf(this.part(place, 0), this.part(place, 1), this.part(place, 2))] =
+        place + 1;
     }
   }
 }

@@ -5,15 +5,24 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 test("P02 no vote leaves before its term and vote are durable, so a restart cannot vote twice", () => {
   const server = new LoneServer();
   const ask = (from: string) =>
-    ({ type: "voteRequest", from, to: "n1", term: 1, lastLogIndex: 0, lastLogTerm: 0, isTransfer: false }) as const;
+    ({
+      type: "voteRequest",
+      from,
+      to: "n1",
+      term: 1,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      isTransfer: false,
+    }) as const;
   server.raft.step(ask("n2"), 0);
   expect(server.ready().messages).toEqual([]);
   const restarted = new LoneServer();
   restarted.raft.step(ask("n3"), 0);
   restarted.ready();
-  expect(restarted.completeWrites(), "the first vote was never seen, so this one is the only one").toMatchObject([
-    { to: "n3", granted: true },
-  ]);
+  expect(
+    restarted.completeWrites(),
+    "the first vote was never seen, so this one is the only one",
+  ).toMatchObject([{ to: "n3", granted: true }]);
 });
 
 test("P02 a candidate asks for votes only when its term and its own vote are durable", () => {
@@ -27,7 +36,14 @@ test("P02 a candidate asks for votes only when its term and its own vote are dur
 
 test("P06 the term of entries is never durable after them: both travel in one atomic write", () => {
   const server = new LoneServer({ term: 1 });
-  const append = { type: "appendRequest", from: "n2", to: "n1", term: 5, prevLogIndex: 0, prevLogTerm: 0 } as const;
+  const append = {
+    type: "appendRequest",
+    from: "n2",
+    to: "n1",
+    term: 5,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+  } as const;
   server.raft.step({ ...append, entries: logOf(5), leaderCommit: 0 }, 0);
   const { write } = server.ready();
   expect(write?.hardState).toEqual({ term: 5, votedFor: undefined });
@@ -65,7 +81,10 @@ test("P08 but does not wait for its own disk when a majority of the others has i
   server.raft.propose(bytes("x"));
   server.ready();
   for (const from of ["n2", "n3"]) {
-    server.raft.step({ type: "appendResponse", from, to: "n1", term: 1, accepted: true, matchIndex: 2 }, server.now);
+    server.raft.step(
+      { type: "appendResponse", from, to: "n1", term: 1, accepted: true, matchIndex: 2 },
+      server.now,
+    );
   }
   expect(server.raft.status()).toMatchObject({ commitIndex: 2, durableIndex: 1 });
   expect(
@@ -95,7 +114,10 @@ test("P11 completions that are reported in reverse lose no progress", () => {
   server.ready();
   const [first, second] = server.pendingWrites.map(({ sequence }) => sequence);
   server.raft.persisted(second ?? 0);
-  expect(server.raft.status().commitIndex, "the storage keeps the order, so the first one is durable too").toBe(3);
+  expect(
+    server.raft.status().commitIndex,
+    "the storage keeps the order, so the first one is durable too",
+  ).toBe(3);
   server.raft.persisted(first ?? 0);
   server.raft.persisted(99);
   expect(server.raft.status()).toMatchObject({ commitIndex: 3, durableIndex: 3 });
@@ -103,7 +125,13 @@ test("P11 completions that are reported in reverse lose no progress", () => {
 
 test("a late completion does not mark a rewritten index as durable", () => {
   const server = new LoneServer();
-  const append = { type: "appendRequest", to: "n1", prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 } as const;
+  const append = {
+    type: "appendRequest",
+    to: "n1",
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    leaderCommit: 0,
+  } as const;
   server.raft.step({ ...append, from: "n2", term: 1, entries: logOf(1, 1, 1) }, 0);
   const old = server.ready().write;
   server.raft.step({ ...append, from: "n3", term: 2, entries: [entryOf(1, 2)] }, 0);
@@ -119,7 +147,14 @@ test("a late completion does not mark a rewritten index as durable", () => {
 
 test("P13 an append whose entries do not follow each other changes nothing", () => {
   const server = new LoneServer({ term: 1, log: logOf(1) });
-  const append = { type: "appendRequest", from: "n2", to: "n1", term: 2, prevLogIndex: 1, prevLogTerm: 1 } as const;
+  const append = {
+    type: "appendRequest",
+    from: "n2",
+    to: "n1",
+    term: 2,
+    prevLogIndex: 1,
+    prevLogTerm: 1,
+  } as const;
   const malformed = [
     [entryOf(3, 2)],
     [entryOf(2, 2), entryOf(4, 2)],
@@ -137,7 +172,13 @@ test("P13 an append whose entries do not follow each other changes nothing", () 
 test("P13 entries that storage returns with a gap are not sent", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
-  const refusal = { type: "appendResponse", from: "n2", to: "n1", accepted: false, prevLogIndex: 3 } as const;
+  const refusal = {
+    type: "appendResponse",
+    from: "n2",
+    to: "n1",
+    accepted: false,
+    prevLogIndex: 3,
+  } as const;
   server.raft.step({ ...refusal, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
   const [logRead] = server.raft.ready().logReads;
   server.raft.logRead(logRead?.logReadId ?? 0, [entryOf(1, 1), entryOf(3, 1)]);
@@ -149,7 +190,13 @@ test("P13 entries that storage returns with a gap are not sent", () => {
 test("P14 entries that were read in one term are not sent in another", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
-  const refusal = { type: "appendResponse", from: "n2", to: "n1", accepted: false, prevLogIndex: 3 } as const;
+  const refusal = {
+    type: "appendResponse",
+    from: "n2",
+    to: "n1",
+    accepted: false,
+    prevLogIndex: 3,
+  } as const;
   server.raft.step({ ...refusal, term: 2, hintIndex: 0, hintTerm: 0 }, server.now);
   const [logRead] = server.raft.ready().logReads;
   expect(logRead).toMatchObject({ firstIndex: 1, lastIndex: 4 });
@@ -173,7 +220,10 @@ describe("P76 a disk that hangs while heartbeats go on", () => {
       server.now += 50;
       server.raft.tick(server.now);
       const { term } = server.raft.status();
-      server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term, round: 1 }, server.now);
+      server.raft.step(
+        { type: "heartbeatResponse", from: "n2", to: "n1", term, round: 1 },
+        server.now,
+      );
     }
     expect(server.now - stuckAt).toBe(1_000);
     expect(server.ready().events).toContainEqual(

@@ -29,36 +29,54 @@ test("P28 a candidate that is told that its log is behind leaves the others more
 });
 
 describe("P29 servers with different protections", () => {
-  const flags = [false, true].flatMap((preVote) => [false, true].map((checkQuorum) => ({ preVote, checkQuorum })));
+  const flags = [false, true].flatMap((preVote) =>
+    [false, true].map((checkQuorum) => ({ preVote, checkQuorum })),
+  );
   const mixes = flags.flatMap((first) => flags.map((second) => ({ first, second })));
 
-  test.each(mixes)("P29 a high term with a short log and a low term with a long one elect: %o", ({ first, second }) => {
-    const configuration = { voters: ["n1", "n2"], learners: [] };
-    let seed = 0;
-    const random = () => (seed = (seed + 0.37) % 1);
-    const servers = [
-      new Raft({ id: "n1", configuration, random, protection: first }, restoredFrom(logOf(1), 9)),
-      new Raft({ id: "n2", configuration, random, protection: second }, restoredFrom(logOf(1, 1, 1), 1)),
-    ];
-    for (let now = 1; now < 5_000 && !servers.some((raft) => raft.status().role === "leader"); now++) {
-      for (const raft of servers) {
-        if (now >= raft.nextDeadline()) raft.tick(now);
-        const { write, messages } = raft.ready();
-        if (write !== undefined) raft.persisted(write.sequence);
-        for (const message of [...messages, ...raft.ready().messages]) {
-          servers.find((other) => other !== raft)?.step(message, now);
+  test.each(mixes)(
+    "P29 a high term with a short log and a low term with a long one elect: %o",
+    ({ first, second }) => {
+      const configuration = { voters: ["n1", "n2"], learners: [] };
+      let seed = 0;
+      const random = () => (seed = (seed + 0.37) % 1);
+      const servers = [
+        new Raft({ id: "n1", configuration, random, protection: first }, restoredFrom(logOf(1), 9)),
+        new Raft(
+          { id: "n2", configuration, random, protection: second },
+          restoredFrom(logOf(1, 1, 1), 1),
+        ),
+      ];
+      for (
+        let now = 1;
+        now < 5_000 && !servers.some((raft) => raft.status().role === "leader");
+        now++
+      ) {
+        for (const raft of servers) {
+          if (now >= raft.nextDeadline()) raft.tick(now);
+          const { write, messages } = raft.ready();
+          if (write !== undefined) raft.persisted(write.sequence);
+          for (const message of [...messages, ...raft.ready().messages]) {
+            servers.find((other) => other !== raft)?.step(message, now);
+          }
         }
       }
-    }
-    expect(servers.map((raft) => raft.status().role)).toContain("leader");
-    expect(servers[1]?.status().role, "only the long log may win").toBe("leader");
-  });
+      expect(servers.map((raft) => raft.status().role)).toContain("leader");
+      expect(servers[1]?.status().role, "only the long log may win").toBe("leader");
+    },
+  );
 });
 
 test("P30 an answer to a pre-vote says what it answers, so a voter of an older term is counted", () => {
   const server = new LoneServer({ term: 7 });
   server.wait(225);
-  const answer = { type: "preVoteResponse", from: "n2", term: 3, campaignTerm: 8, granted: true } as const;
+  const answer = {
+    type: "preVoteResponse",
+    from: "n2",
+    term: 3,
+    campaignTerm: 8,
+    granted: true,
+  } as const;
   server.tell(answer);
   expect(server.raft.status()).toMatchObject({ role: "candidate", term: 8 });
 });
@@ -87,11 +105,18 @@ describe("P31 pre-votes and votes never mix", () => {
   });
 
   test("P31 a vote of an earlier term, or from a stranger, or given twice, does not count", () => {
-    const server = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"], protection: { preVote: false }, term: 4 });
+    const server = new LoneServer({
+      members: ["n1", "n2", "n3", "n4", "n5"],
+      protection: { preVote: false },
+      term: 4,
+    });
     server.wait(225);
-    for (const from of ["n2", "n3", "n4"]) server.tell({ type: "voteResponse", from, term: 4, granted: true });
-    for (const from of ["x1", "x2", "x3"]) server.tell({ type: "voteResponse", from, term: 5, granted: true });
-    for (const from of ["n2", "n2", "n2"]) server.tell({ type: "voteResponse", from, term: 5, granted: true });
+    for (const from of ["n2", "n3", "n4"])
+      server.tell({ type: "voteResponse", from, term: 4, granted: true });
+    for (const from of ["x1", "x2", "x3"])
+      server.tell({ type: "voteResponse", from, term: 5, granted: true });
+    for (const from of ["n2", "n2", "n2"])
+      server.tell({ type: "voteResponse", from, term: 5, granted: true });
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 5 });
     server.tell({ type: "voteResponse", from: "n3", term: 5, granted: true });
     expect(server.raft.status().role).toBe("leader");
@@ -99,9 +124,18 @@ describe("P31 pre-votes and votes never mix", () => {
 
   test("P31 granting a pre-vote leaves nothing to write", () => {
     const server = new LoneServer();
-    const request = { type: "preVoteRequest", from: "n2", to: "n1", term: 0, campaignTerm: 1 } as const;
+    const request = {
+      type: "preVoteRequest",
+      from: "n2",
+      to: "n1",
+      term: 0,
+      campaignTerm: 1,
+    } as const;
     server.raft.step({ ...request, lastLogIndex: 0, lastLogTerm: 0 }, 0);
-    expect(server.ready()).toMatchObject({ write: undefined, messages: [{ type: "preVoteResponse", granted: true }] });
+    expect(server.ready()).toMatchObject({
+      write: undefined,
+      messages: [{ type: "preVoteResponse", granted: true }],
+    });
   });
 });
 
@@ -141,7 +175,13 @@ test("P36 a configuration without voters is refused", () => {
 test("P38 a candidate that hears the leader of its own term follows it and takes its entries", () => {
   const server = new LoneServer({ protection: { preVote: false }, term: 4 });
   server.wait(225);
-  const append = { type: "appendRequest", from: "n2", term: 5, prevLogIndex: 0, prevLogTerm: 0 } as const;
+  const append = {
+    type: "appendRequest",
+    from: "n2",
+    term: 5,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+  } as const;
   server.tell({ ...append, entries: logOf(5), leaderCommit: 0 });
   expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n2", lastIndex: 1 });
 });

@@ -22,7 +22,13 @@ function askForVotes(voter: LoneServer): readonly Message[] {
   const term = voter.raft.status().term + 1;
   const log = { lastLogIndex: 9, lastLogTerm: 1 } as const;
   return [
-    ...voter.tell({ type: "preVoteRequest", from: "n3", term: term - 1, campaignTerm: term, ...log }),
+    ...voter.tell({
+      type: "preVoteRequest",
+      from: "n3",
+      term: term - 1,
+      campaignTerm: term,
+      ...log,
+    }),
     ...voter.tell({ type: "voteRequest", from: "n3", term, isTransfer: false, ...log }),
   ];
 }
@@ -39,7 +45,14 @@ const grants = [
 describe("P81 a voter refuses votes for the minimum election timeout after it accepted a message of a leader", () => {
   test("P81 also when a late answer to its pre-vote has moved it to a later term", () => {
     const voter = promisingVoter();
-    voter.tell({ type: "preVoteResponse", from: "n3", term: 2, campaignTerm: 1, granted: false, reason: "olderTerm" });
+    voter.tell({
+      type: "preVoteResponse",
+      from: "n3",
+      term: 2,
+      campaignTerm: 1,
+      granted: false,
+      reason: "olderTerm",
+    });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });
     voter.wait(minTimeoutMs - 1);
     expect(askForVotes(voter)).toMatchObject(refusals);
@@ -57,14 +70,17 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
     expect(askForVotes(voter)).toMatchObject(grants);
   });
 
-  test.each([true, false])("P81 also when it is told to campaign; its own vote waits too (PreVote: %s)", (preVote) => {
-    const voter = promisingVoter(preVote);
-    voter.raft.campaign();
-    expect(voter.messages()).toEqual([]);
-    expect(voter.wait(minTimeoutMs - 1)).toEqual([]);
-    expect(askForVotes(voter)).toMatchObject(refusals);
-    expect(voter.wait(1)).toMatchObject([{ to: "n1" }, { to: "n3" }]);
-  });
+  test.each([true, false])(
+    "P81 also when it is told to campaign; its own vote waits too (PreVote: %s)",
+    (preVote) => {
+      const voter = promisingVoter(preVote);
+      voter.raft.campaign();
+      expect(voter.messages()).toEqual([]);
+      expect(voter.wait(minTimeoutMs - 1)).toEqual([]);
+      expect(askForVotes(voter)).toMatchObject(refusals);
+      expect(voter.wait(1)).toMatchObject([{ to: "n1" }, { to: "n3" }]);
+    },
+  );
 });
 
 test("P81 two followers that are told to campaign do not replace a leader whose lease runs", () => {
@@ -87,7 +103,13 @@ describe("a leader that hands over gives its lease up, so the promise to it does
       { type: "voteRequest", to: "n3", term: 2, isTransfer: true },
     ]);
     const voter = promisingVoter();
-    const request = { type: "voteRequest", from: "n3", term: 2, lastLogIndex: 9, lastLogTerm: 1 } as const;
+    const request = {
+      type: "voteRequest",
+      from: "n3",
+      term: 2,
+      lastLogIndex: 9,
+      lastLogTerm: 1,
+    } as const;
     expect(voter.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
@@ -106,6 +128,12 @@ test("without the leader lease nothing is promised: a server campaigns and votes
   voter.tell({ type: "heartbeatRequest", from: "n1", term: 1, commitIndex: 0, round: 1 });
   voter.raft.campaign();
   expect(voter.messages()).toMatchObject([{ type: "voteRequest" }, { type: "voteRequest" }]);
-  const request = { type: "voteRequest", from: "n3", term: 3, lastLogIndex: 9, lastLogTerm: 1 } as const;
+  const request = {
+    type: "voteRequest",
+    from: "n3",
+    term: 3,
+    lastLogIndex: 9,
+    lastLogTerm: 1,
+  } as const;
   expect(voter.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
 });

@@ -32,7 +32,10 @@ describe("P67 the lease", () => {
   test("P67 does not cover the moment after a pause of the leader, however the answer was computed", () => {
     const server = leader();
     expect(server.raft.leaseReadIndex(server.now), "before the read").toBe(1);
-    expect(server.raft.leaseReadIndex(server.now + 600), "after a pause in the middle of it").toBeUndefined();
+    expect(
+      server.raft.leaseReadIndex(server.now + 600),
+      "after a pause in the middle of it",
+    ).toBeUndefined();
   });
 
   test("P67 is renewed by every confirmed round", () => {
@@ -92,9 +95,17 @@ test("a membership change ends the lease: it was granted by another majority", (
 
 test("a voter that has just started may have forgotten a leader that counts on it: it refuses votes for a while", () => {
   const server = new LoneServer({ reads, term: 3 });
-  const request = { type: "voteRequest", from: "n2", term: 4, lastLogIndex: 9, lastLogTerm: 3 } as const;
+  const request = {
+    type: "voteRequest",
+    from: "n2",
+    term: 4,
+    lastLogIndex: 9,
+    lastLogTerm: 3,
+  } as const;
   server.wait(149);
-  expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: false, reason: "hearsLeader" }]);
+  expect(server.tell({ ...request, isTransfer: false })).toMatchObject([
+    { granted: false, reason: "hearsLeader" },
+  ]);
   server.wait(1);
   expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
 });
@@ -106,8 +117,13 @@ test("lease reads are off unless asked for, and refused without the leader lease
   server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
   expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
 
-  const options = { id: "n1", configuration: { voters: ["n1"], learners: [] }, random: Math.random };
-  const unsafe = () => new Raft({ ...options, reads: { lease: true }, protection: { leaderLease: false } });
+  const options = {
+    id: "n1",
+    configuration: { voters: ["n1"], learners: [] },
+    random: Math.random,
+  };
+  const unsafe = () =>
+    new Raft({ ...options, reads: { lease: true }, protection: { leaderLease: false } });
   expect(unsafe).toThrow(/lease reads are on, but the leader lease is off/);
   expect(() => new Raft({ ...options, reads: { maxClockDrift: 1 } })).toThrow(/maxClockDrift is 1/);
 });

@@ -1,6 +1,11 @@
 // Mistakes about changing who belongs to the cluster. Thesis chapter 4.
 import { describe, expect, test } from "vitest";
-import { type Configuration, encodeConfiguration, type MembershipChange, type Message } from "../../src/index.ts";
+import {
+  type Configuration,
+  encodeConfiguration,
+  type MembershipChange,
+  type Message,
+} from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 
@@ -54,16 +59,23 @@ describe("P41 a second change", () => {
     });
     acknowledge(server, "n2");
     expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n2"], learners: [] });
-    expect(server.raft.proposeConfiguration({ changes: [addLearner("n3")] })).toMatchObject({ accepted: true });
+    expect(server.raft.proposeConfiguration({ changes: [addLearner("n3")] })).toMatchObject({
+      accepted: true,
+    });
   });
 
   test("P41 is refused if the configuration is not the one that the caller has seen", () => {
     const server = leader();
     const { configurationIndex } = server.raft.status();
-    server.raft.proposeConfiguration({ changes: [addLearner("n4")], expectedIndex: configurationIndex });
+    server.raft.proposeConfiguration({
+      changes: [addLearner("n4")],
+      expectedIndex: configurationIndex,
+    });
     acknowledge(server, "n2", "n3");
     const late = { changes: [addLearner("n5")], expectedIndex: configurationIndex };
-    expect(server.raft.proposeConfiguration(late)).toMatchObject({ reason: "configurationChanged" });
+    expect(server.raft.proposeConfiguration(late)).toMatchObject({
+      reason: "configurationChanged",
+    });
   });
 });
 
@@ -75,13 +87,19 @@ describe("P42 a configuration counts as soon as it is in the log", () => {
     acknowledge(server, "n3");
     server.raft.proposeConfiguration({ changes: [promote("n3")] });
     server.messages();
-    expect(server.raft.status(), "on the disk of one of three").toMatchObject({ commitIndex: 2, lastIndex: 3 });
+    expect(server.raft.status(), "on the disk of one of three").toMatchObject({
+      commitIndex: 2,
+      lastIndex: 3,
+    });
     acknowledge(server, "n3");
     expect(server.raft.status().commitIndex).toBe(3);
   });
 
   test("P42 at a candidate: it asks the voters of its newest configuration, committed or not", () => {
-    const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] })];
+    const log = [
+      ...logOf(1),
+      configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] }),
+    ];
     const server = new LoneServer({ term: 1, log, protection: { preVote: false } });
     expect(server.wait(225).map(({ to }) => to)).toEqual(["n2", "n3", "n4"]);
   });
@@ -108,7 +126,14 @@ describe("P42 a configuration counts as soon as it is in the log", () => {
 });
 
 describe("joint consensus", () => {
-  const swap = [addLearner("n4"), promote("n4"), addLearner("n5"), promote("n5"), remove("n2"), remove("n3")];
+  const swap = [
+    addLearner("n4"),
+    promote("n4"),
+    addLearner("n5"),
+    promote("n5"),
+    remove("n2"),
+    remove("n3"),
+  ];
 
   test("replacing several voters needs both majorities until the old one is left", () => {
     const server = leader();
@@ -123,7 +148,10 @@ describe("joint consensus", () => {
     expect(server.raft.status().commitIndex, "all new voters, but one of three old ones").toBe(1);
     acknowledge(server, "n2");
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, lastIndex: 3 });
-    expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n4", "n5"], learners: [] });
+    expect(server.raft.status().configuration).toEqual({
+      voters: ["n1", "n4", "n5"],
+      learners: [],
+    });
     acknowledge(server, "n4");
     expect(server.raft.status().commitIndex, "the new majority alone decides now").toBe(3);
   });
@@ -141,20 +169,38 @@ describe("joint consensus", () => {
   });
 
   test("P44 a leader that dies in between: the next one leaves the joint configuration", () => {
-    const joint = configurationEntry(2, 1, { voters: ["n1", "n4"], learners: [], outgoing: ["n1", "n2", "n3"] });
-    const server = new LoneServer({ term: 1, log: [...logOf(1), joint], protection: { preVote: false } });
+    const joint = configurationEntry(2, 1, {
+      voters: ["n1", "n4"],
+      learners: [],
+      outgoing: ["n1", "n2", "n3"],
+    });
+    const server = new LoneServer({
+      term: 1,
+      log: [...logOf(1), joint],
+      protection: { preVote: false },
+    });
     server.wait(225);
-    for (const from of ["n2", "n4"]) server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    for (const from of ["n2", "n4"])
+      server.tell({ type: "voteResponse", from, term: 2, granted: true });
     expect(server.raft.status().role).toBe("leader");
     acknowledge(server, "n2", "n4");
     expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n4"], learners: [] });
   });
 
   test("an election in a joint configuration needs both majorities", () => {
-    const joint = configurationEntry(2, 1, { voters: ["n1", "n4", "n5"], learners: [], outgoing: ["n1", "n2", "n3"] });
-    const server = new LoneServer({ term: 1, log: [...logOf(1), joint], protection: { preVote: false } });
+    const joint = configurationEntry(2, 1, {
+      voters: ["n1", "n4", "n5"],
+      learners: [],
+      outgoing: ["n1", "n2", "n3"],
+    });
+    const server = new LoneServer({
+      term: 1,
+      log: [...logOf(1), joint],
+      protection: { preVote: false },
+    });
     server.wait(225);
-    for (const from of ["n4", "n5"]) server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    for (const from of ["n4", "n5"])
+      server.tell({ type: "voteResponse", from, term: 2, granted: true });
     expect(server.raft.status().role).toBe("candidate");
     server.tell({ type: "voteResponse", from: "n3", term: 2, granted: true });
     expect(server.raft.status().role).toBe("leader");
@@ -163,12 +209,18 @@ describe("joint consensus", () => {
   test("P54 changes of two administrators, one after the other, end in a configuration that is not joint", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
-    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({ reason: "changeInProgress" });
+    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({
+      reason: "changeInProgress",
+    });
     server.messages();
     acknowledge(server, "n2", "n4", "n5");
-    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({ reason: "changeInProgress" });
+    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({
+      reason: "changeInProgress",
+    });
     acknowledge(server, "n4", "n5");
-    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({ accepted: true });
+    expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({
+      accepted: true,
+    });
     acknowledge(server, "n5");
     expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n5"], learners: [] });
   });
@@ -177,7 +229,13 @@ describe("joint consensus", () => {
 test("P35 a server that does not know yet that it may vote answers by the candidate's view", () => {
   const founders = { voters: ["n1", "n2"], learners: ["n3"] };
   const learner = new LoneServer({ id: "n3", members: ["n1", "n2"], configuration: founders });
-  const request = { type: "voteRequest", from: "n2", term: 2, lastLogIndex: 5, lastLogTerm: 1 } as const;
+  const request = {
+    type: "voteRequest",
+    from: "n2",
+    term: 2,
+    lastLogIndex: 5,
+    lastLogTerm: 1,
+  } as const;
   expect(learner.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
 });
 
@@ -188,7 +246,9 @@ describe("P47 a leader that removes itself", () => {
     server.raft.propose(bytes("in flight"));
     server.messages();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 2 });
-    expect(server.raft.status(), "its own disk and n2: one of the two new voters").toMatchObject({ commitIndex: 1 });
+    expect(server.raft.status(), "its own disk and n2: one of the two new voters").toMatchObject({
+      commitIndex: 1,
+    });
     const said = server.tell({ ...accepted, from: "n3", term: 1, matchIndex: 2 });
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, role: "follower" });
     expect(said.filter(({ type }) => type === "timeoutNow").length).toBe(1);
@@ -217,7 +277,10 @@ test("P48 a leader that leaves a group of two and dies before the other knows: t
   cluster.crash(old);
   cluster.heal();
   cluster.run(1_000);
-  expect(cluster.leader(), "one of two is no majority, and the change never left the old leader").toBeUndefined();
+  expect(
+    cluster.leader(),
+    "one of two is no majority, and the change never left the old leader",
+  ).toBeUndefined();
   cluster.restart(old);
   cluster.runUntil(() => cluster.status(other).configuration.voters.length === 1, 5_000);
   cluster.runUntil(() => cluster.leader() === other, 5_000);
@@ -225,7 +288,10 @@ test("P48 a leader that leaves a group of two and dies before the other knows: t
 });
 
 test("P49 a restarted server uses the newest configuration of its log, although it is not committed", () => {
-  const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: ["n5"] })];
+  const log = [
+    ...logOf(1),
+    configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: ["n5"] }),
+  ];
   const server = new LoneServer({ term: 1, log });
   expect(server.raft.status()).toMatchObject({ commitIndex: 0, configurationIndex: 2 });
   expect(server.raft.status().configuration.voters).toEqual(["n1", "n2", "n3", "n4"]);
@@ -255,7 +321,9 @@ describe("P39 new servers", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [addLearner("n4")] });
     const said = server.messages();
-    expect(said.filter((message) => message.type === "appendRequest").map(({ to }) => to)).toContain("n4");
+    expect(
+      said.filter((message) => message.type === "appendRequest").map(({ to }) => to),
+    ).toContain("n4");
     acknowledge(server, "n4");
     expect(server.raft.status().commitIndex).toBe(1);
   });
@@ -268,8 +336,13 @@ describe("P39 new servers", () => {
     for (let count = 0; count < 5; count++) server.raft.propose(bytes("x"));
     acknowledge(server, "n2", "n3");
     const request = { changes: [promote("n4")] };
-    expect(server.raft.proposeConfiguration(request)).toMatchObject({ reason: "notCaughtUp", id: "n4" });
-    expect(server.raft.proposeConfiguration({ ...request, force: true })).toMatchObject({ accepted: true });
+    expect(server.raft.proposeConfiguration(request)).toMatchObject({
+      reason: "notCaughtUp",
+      id: "n4",
+    });
+    expect(server.raft.proposeConfiguration({ ...request, force: true })).toMatchObject({
+      accepted: true,
+    });
   });
 });
 
@@ -281,7 +354,9 @@ test("a change after which the servers that answer would be no majority is refus
   }
   const request = { changes: [remove("n2")] };
   expect(server.raft.proposeConfiguration(request)).toMatchObject({ reason: "wouldLoseQuorum" });
-  expect(server.raft.proposeConfiguration({ ...request, force: true })).toMatchObject({ accepted: true });
+  expect(server.raft.proposeConfiguration({ ...request, force: true })).toMatchObject({
+    accepted: true,
+  });
 });
 
 test("a server whose connection has closed does not count for that majority until it responds again", () => {
@@ -303,13 +378,18 @@ test.each([
   [{ type: "demote", id: "n9" }, "notAVoter"],
   [remove("n9"), "unknownServer"],
 ] as const)("a change that makes no sense is refused: %o is %s", (change, reason) => {
-  expect(leader().raft.proposeConfiguration({ changes: [change] })).toMatchObject({ accepted: false, reason });
+  expect(leader().raft.proposeConfiguration({ changes: [change] })).toMatchObject({
+    accepted: false,
+    reason,
+  });
 });
 
 test("the last voter cannot be removed", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(300);
-  expect(server.raft.proposeConfiguration({ changes: [remove("n1")] })).toMatchObject({ reason: "noVotersLeft" });
+  expect(server.raft.proposeConfiguration({ changes: [remove("n1")] })).toMatchObject({
+    reason: "noVotersLeft",
+  });
 });
 
 test("P33 a removed server that keeps campaigning does not disturb the others", () => {
@@ -350,7 +430,9 @@ test("P33 a removed server that counted its term up to forty is taken back with 
   cluster.runUntil(() => cluster.applied("s4").includes("x"), 3_000);
   const terms = cluster.ids.map((id) => cluster.status(id).term);
   expect(new Set(terms).size, "all are in one term").toBe(1);
-  const later = ["s1", "s2", "s3"].flatMap((id) => cluster.events(id).filter(({ type }) => type === "electionWon"));
+  const later = ["s1", "s2", "s3"].flatMap((id) =>
+    cluster.events(id).filter(({ type }) => type === "electionWon"),
+  );
   expect(later.filter((event) => "term" in event && event.term > 30).length).toBeLessThanOrEqual(1);
 });
 
@@ -378,13 +460,20 @@ describe("P42 a server that lacks two committed changes", () => {
   );
 
   test("P42 so that its small majority is not enough, while the large one elects", () => {
-    const behind = new LoneServer({ id: "n3", term: 1, log: logOf(1), protection: { preVote: false } });
+    const behind = new LoneServer({
+      id: "n3",
+      term: 1,
+      log: logOf(1),
+      protection: { preVote: false },
+    });
     behind.wait(225);
-    for (const from of ["n4", "n5"]) behind.tell({ type: "voteResponse", from, term: 2, granted: true });
+    for (const from of ["n4", "n5"])
+      behind.tell({ type: "voteResponse", from, term: 2, granted: true });
     expect(behind.raft.isLeader, "votes of servers that it does not know do not count").toBe(false);
     const ahead = new LoneServer({ id: "n2", term: 1, log, protection: { preVote: false } });
     ahead.wait(225);
-    for (const from of ["n4", "n5"]) ahead.tell({ type: "voteResponse", from, term: 2, granted: true });
+    for (const from of ["n4", "n5"])
+      ahead.tell({ type: "voteResponse", from, term: 2, granted: true });
     expect(ahead.raft.isLeader).toBe(true);
   });
 });

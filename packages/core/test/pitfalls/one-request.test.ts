@@ -24,8 +24,14 @@ describe("P84 one request", () => {
   ])("P84 replaces the only voter, with its removal listed %s", (_, changes) => {
     const server = new LoneServer({ members: ["n1"] });
     server.wait(300);
-    expect(server.raft.proposeConfiguration({ changes, force: true })).toMatchObject({ accepted: true });
-    expect(server.raft.status().configuration).toEqual({ voters: ["n2"], learners: [], outgoing: ["n1"] });
+    expect(server.raft.proposeConfiguration({ changes, force: true })).toMatchObject({
+      accepted: true,
+    });
+    expect(server.raft.status().configuration).toEqual({
+      voters: ["n2"],
+      learners: [],
+      outgoing: ["n1"],
+    });
   });
 
   test.each([

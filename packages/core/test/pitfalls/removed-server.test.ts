@@ -68,7 +68,10 @@ test("a removal that is not committed yet removes nothing", () => {
 test("a server that restarts still knows from its log that it was removed", () => {
   const founders = { voters: ["n1", "n2", "n3"], learners: [] };
   const data = encodeConfiguration({ voters: ["n2", "n3"], learners: [] });
-  const restored = restoredFrom([...logOf(1), { index: 2, term: 1, kind: "configuration", data }], 1);
+  const restored = restoredFrom(
+    [...logOf(1), { index: 2, term: 1, kind: "configuration", data }],
+    1,
+  );
   const start = (applied: number) =>
     new Raft({ id: "n1", configuration: founders, random: () => 0.5 }, { ...restored, applied });
   expect(start(2).status().isRemoved).toBe(true);
@@ -86,13 +89,18 @@ test("a server that is removed while it is away learns of it from a peer that re
   expect(cluster.status(removed).isRemoved, "a leader may still contact it").toBe(false);
   cluster.run(2_000);
   expect(cluster.status(removed).isRemoved).toBe(true);
-  expect(cluster.events(removed).filter(({ type }) => type === "removed")).toEqual([{ type: "removed", index }]);
+  expect(cluster.events(removed).filter(({ type }) => type === "removed")).toEqual([
+    { type: "removed", index },
+  ]);
   expect(cluster.raft(removed).explain()).toContain(`${removed} was removed from the cluster`);
 
   cluster.heal();
   cluster.proposeConfiguration(leader, { changes: [{ type: "addLearner", id: removed }] });
   cluster.run(500);
-  expect(cluster.status(removed), "it is added again").toMatchObject({ leaderId: leader, isRemoved: false });
+  expect(cluster.status(removed), "it is added again").toMatchObject({
+    leaderId: leader,
+    isRemoved: false,
+  });
   cluster.isolate(removed);
   cluster.run(2_000);
   expect(cluster.status(removed).isRemoved, "the old report does not count any more").toBe(false);

@@ -13,7 +13,9 @@ describe("P55 a founder that loses its store right after it was elected", () => 
     isTransfer: false,
   } as const;
   const verdict = (server: LoneServer, store: string) =>
-    server.tell(request, store).flatMap((message) => (message.type === "voteResponse" ? [message.granted] : []));
+    server
+      .tell(request, store)
+      .flatMap((message) => (message.type === "voteResponse" ? [message.granted] : []));
 
   test("P55 is not elected again in that term: it would write another first entry", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
@@ -55,9 +57,14 @@ describe("P55 word by word", () => {
   test("P55 a vote from another store does not elect anybody", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
-    server.tell({ type: "preVoteResponse", from: "n2", term: 1, campaignTerm: 2, granted: true }, "n2 a");
+    server.tell(
+      { type: "preVoteResponse", from: "n2", term: 1, campaignTerm: 2, granted: true },
+      "n2 a",
+    );
     const vote = { type: "voteResponse", to: "n1", term: 2, granted: true } as const;
-    expect(server.raft.step({ ...vote, from: "n3", incarnation: "n3 b" }, server.now)).toMatchObject({
+    expect(
+      server.raft.step({ ...vote, from: "n3", incarnation: "n3 b" }, server.now),
+    ).toMatchObject({
       reason: "incarnationMismatch",
     });
     expect(server.raft.status().role).toBe("candidate");
@@ -68,8 +75,16 @@ describe("P55 word by word", () => {
   test("P55 a pre-vote from another store does not start an election", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
-    const answer = { type: "preVoteResponse", to: "n1", term: 1, campaignTerm: 2, granted: true } as const;
-    expect(server.raft.step({ ...answer, from: "n3", incarnation: "n3 b" }, server.now)).toMatchObject({
+    const answer = {
+      type: "preVoteResponse",
+      to: "n1",
+      term: 1,
+      campaignTerm: 2,
+      granted: true,
+    } as const;
+    expect(
+      server.raft.step({ ...answer, from: "n3", incarnation: "n3 b" }, server.now),
+    ).toMatchObject({
       reason: "incarnationMismatch",
     });
     expect(server.raft.status().role).toBe("preCandidate");
@@ -94,16 +109,25 @@ describe("P55 word by word", () => {
     server.messages();
     acknowledge("n4", "n4 a", 2);
     server.tell({ type: "heartbeatResponse", from: "n4", term: 1, round: 1 }, "n4 b");
-    expect(server.raft.status().peers.find(({ id }) => id === "n4")).toMatchObject({ matchIndex: 0, mode: "probe" });
+    expect(server.raft.status().peers.find(({ id }) => id === "n4")).toMatchObject({
+      matchIndex: 0,
+      mode: "probe",
+    });
   });
 
   test("P55 a learner is promoted together with the store that the leader has heard, and not before it has", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
-    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 }, "n2 a");
+    server.tell(
+      { type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 },
+      "n2 a",
+    );
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n4" }] });
     server.messages();
-    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 }, "n2 a");
+    server.tell(
+      { type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 },
+      "n2 a",
+    );
     const promote = { changes: [{ type: "promote", id: "n4" }], force: true } as const;
     expect(server.raft.proposeConfiguration(promote)).toMatchObject({
       accepted: false,
@@ -111,9 +135,15 @@ describe("P55 word by word", () => {
       id: "n4",
     });
     answerHeartbeat(server, "n4", "n4 a");
-    server.tell({ type: "appendResponse", from: "n4", term: 1, accepted: true, matchIndex: 2 }, "n4 a");
+    server.tell(
+      { type: "appendResponse", from: "n4", term: 1, accepted: true, matchIndex: 2 },
+      "n4 a",
+    );
     expect(server.raft.proposeConfiguration(promote)).toMatchObject({ accepted: true });
-    expect(server.raft.status().configuration.records).toContainEqual({ id: "n4", incarnation: "n4 a" });
+    expect(server.raft.status().configuration.records).toContainEqual({
+      id: "n4",
+      incarnation: "n4 a",
+    });
   });
 
   test("P55 a voter on its way out of a joint configuration counts by its store until the end", () => {
@@ -136,7 +166,9 @@ describe("P55 word by word", () => {
 
 /** The next heartbeat of the leader is answered by this server from this store. */
 function answerHeartbeat(server: LoneServer, from: string, store: string): void {
-  const heartbeats = server.wait(50).flatMap((said) => (said.type === "heartbeatRequest" ? [said.round] : []));
+  const heartbeats = server
+    .wait(50)
+    .flatMap((said) => (said.type === "heartbeatRequest" ? [said.round] : []));
   server.tell({ type: "heartbeatResponse", from, term: 1, round: Math.max(...heartbeats) }, store);
 }
 
@@ -159,7 +191,9 @@ describe("P82 a member that was removed and added again in one term", () => {
       { type: "remove", id: "n3" },
       { type: "addLearner", id: "n3", promotes: true },
     ] as const) {
-      expect(server.raft.proposeConfiguration({ changes: [change] })).toMatchObject({ accepted: true });
+      expect(server.raft.proposeConfiguration({ changes: [change] })).toMatchObject({
+        accepted: true,
+      });
       server.messages();
       acknowledge(server, "n2", "n2 a");
     }
@@ -171,8 +205,14 @@ describe("P82 a member that was removed and added again in one term", () => {
     acknowledge(server, "n3", "n3 a");
     server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round: 1 }, "n3 a");
     acknowledge(server, "n3", "n3 a");
-    expect(server.raft.status().configuration).toMatchObject({ voters: ["n1", "n2"], learners: ["n3"] });
-    expect(server.raft.status().peers.find(({ id }) => id === "n3")).toMatchObject({ matchIndex: 0, mode: "probe" });
+    expect(server.raft.status().configuration).toMatchObject({
+      voters: ["n1", "n2"],
+      learners: ["n3"],
+    });
+    expect(server.raft.status().peers.find(({ id }) => id === "n3")).toMatchObject({
+      matchIndex: 0,
+      mode: "probe",
+    });
   });
 
   test("P82 is promoted with the store that answers now, whatever still arrives from the earlier one", () => {
@@ -182,7 +222,10 @@ describe("P82 a member that was removed and added again in one term", () => {
     server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round: 2 }, "n3 a");
     expect(server.raft.status().configuration.learners).toEqual(["n3"]);
     acknowledge(server, "n3", "n3 b");
-    expect(server.raft.status().configuration.records).toContainEqual({ id: "n3", incarnation: "n3 b" });
+    expect(server.raft.status().configuration.records).toContainEqual({
+      id: "n3",
+      incarnation: "n3 b",
+    });
     expect(server.raft.status().configuration.voters).toContain("n3");
   });
 });

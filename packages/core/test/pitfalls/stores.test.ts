@@ -16,7 +16,9 @@ function formed(options: Partial<ConstructorParameters<typeof Cluster>[0]> = {})
 }
 
 function ignored(cluster: Cluster, id: string, reason: IgnoredReason): number {
-  return cluster.events(id).filter((event) => event.type === "messageIgnored" && event.reason === reason).length;
+  return cluster
+    .events(id)
+    .filter((event) => event.type === "messageIgnored" && event.reason === reason).length;
 }
 
 describe("P55 a cluster is formed", () => {
@@ -33,7 +35,9 @@ describe("P55 a cluster is formed", () => {
 
   test("P55 with an entry that says whose store is whose", () => {
     const { cluster } = formed();
-    const records = cluster.status("s1").configuration.records?.toSorted((a, b) => a.id.localeCompare(b.id));
+    const records = cluster
+      .status("s1")
+      .configuration.records?.toSorted((a, b) => a.id.localeCompare(b.id));
     expect(records).toEqual([
       { id: "s1", incarnation: "s1, store 1" },
       { id: "s2", incarnation: "s2, store 1" },
@@ -104,7 +108,9 @@ describe("P55 a wiped voter", () => {
     cluster.isolate(silent);
     cluster.wipe(wiped);
     cluster.runUntil(() => cluster.leaders().length === 0);
-    expect(cluster.events(leader)).toContainEqual(expect.objectContaining({ reason: "quorumLost" }));
+    expect(cluster.events(leader)).toContainEqual(
+      expect.objectContaining({ reason: "quorumLost" }),
+    );
   });
 
   test("P55 comes back as a learner and gets its vote again when it has caught up", () => {
@@ -133,7 +139,8 @@ describe("P55 a wiped voter", () => {
       cluster
         .status(leader)
         .configuration.records?.some(
-          ({ id, incarnation, promotes }) => id === wiped && incarnation === `${wiped}, store ${store}` && !promotes,
+          ({ id, incarnation, promotes }) =>
+            id === wiped && incarnation === `${wiped}, store ${store}` && !promotes,
         );
     cluster.wipe(wiped);
     cluster.run(400);
@@ -165,7 +172,9 @@ describe("P55 a wiped voter", () => {
     );
     expect(cluster.raft(leader).explain()).toContain(`${wiped} restarted with another store`);
     const change = { type: "readmit", id: wiped, incarnation: `${wiped}, store 2` } as const;
-    expect(cluster.proposeConfiguration(leader, { changes: [change] })).toMatchObject({ accepted: true });
+    expect(cluster.proposeConfiguration(leader, { changes: [change] })).toMatchObject({
+      accepted: true,
+    });
     cluster.runUntil(() => cluster.status(leader).configuration.voters.includes(wiped));
   });
 
@@ -186,7 +195,9 @@ describe("P55 a wiped voter", () => {
     cluster.wipe(wiped);
     cluster.run(500);
     const readmit = { type: "readmit", id: wiped, incarnation: `${wiped}, store 2` } as const;
-    const both = cluster.proposeConfiguration(leader, { changes: [readmit, { type: "demote", id: another }] });
+    const both = cluster.proposeConfiguration(leader, {
+      changes: [readmit, { type: "demote", id: another }],
+    });
     expect(both).toMatchObject({ accepted: false, reason: "readmitAlone", id: wiped });
   });
 
@@ -210,7 +221,9 @@ describe("P55 a wiped voter", () => {
       }
     }
     expect(server.raft.status().configurationIndex).toBe(1);
-    expect(server.raft.status().peers.find(({ id }) => id === "n3")).toMatchObject({ mismatchedIncarnation: "n3 b" });
+    expect(server.raft.status().peers.find(({ id }) => id === "n3")).toMatchObject({
+      mismatchedIncarnation: "n3 b",
+    });
   });
 });
 
@@ -233,14 +246,19 @@ describe("P55 a late message from a store that is gone", () => {
     server.elect(stores);
     heardUntil(server, server.now + 200);
     const { term } = server.raft.status();
-    server.tell({ type: "appendResponse", from: "n2", term, accepted: true, matchIndex: 1 }, "n2 a");
+    server.tell(
+      { type: "appendResponse", from: "n2", term, accepted: true, matchIndex: 1 },
+      "n2 a",
+    );
     expect(server.raft.status().peers.find(({ id }) => id === "n2")).toMatchObject({
       matchIndex: 1,
       mode: "replicate",
     });
     server.raft.propose(Uint8Array.of(1));
     const said = server.messages();
-    expect(said).toContainEqual(expect.objectContaining({ type: "appendRequest", to: "n2", prevLogIndex: 1 }));
+    expect(said).toContainEqual(
+      expect.objectContaining({ type: "appendRequest", to: "n2", prevLogIndex: 1 }),
+    );
   });
 
   test("P55 does not make the present store less alive: others can be readmitted with its help", () => {
@@ -263,10 +281,16 @@ describe("P55 a late message from a store that is gone", () => {
     server.elect(stores);
     heardUntil(server, server.now + 200);
     const { term } = server.raft.status();
-    server.tell({ type: "appendResponse", from: "n2", term, accepted: true, matchIndex: 1 }, "n2 a");
+    server.tell(
+      { type: "appendResponse", from: "n2", term, accepted: true, matchIndex: 1 },
+      "n2 a",
+    );
     for (let heartbeat = 1; heartbeat < 20; heartbeat++) {
       server.wait(50);
-      server.tell({ type: "appendResponse", from: "n3", term, accepted: true, matchIndex: 1 }, "n3 a");
+      server.tell(
+        { type: "appendResponse", from: "n3", term, accepted: true, matchIndex: 1 },
+        "n3 a",
+      );
     }
     expect(server.raft.status()).toMatchObject({ role: "leader", configurationIndex: 1 });
   });
@@ -277,9 +301,17 @@ describe("P12 a server whose storage lost acknowledged entries", () => {
     const { cluster, others, leader } = formed();
     const [victim = ""] = others;
     const { term, commitIndex } = cluster.status(leader);
-    const heartbeat = { type: "heartbeatRequest", from: leader, to: victim, term, round: 999 } as const;
+    const heartbeat = {
+      type: "heartbeatRequest",
+      from: leader,
+      to: victim,
+      term,
+      round: 999,
+    } as const;
     const ahead = { ...heartbeat, commitIndex: commitIndex + 5 };
-    expect(cluster.raft(victim).step({ ...ahead, incarnation: `${leader}, store 1` }, cluster.now)).toEqual({
+    expect(
+      cluster.raft(victim).step({ ...ahead, incarnation: `${leader}, store 1` }, cluster.now),
+    ).toEqual({
       handled: false,
       reason: "lostEntries",
     });

@@ -36,7 +36,9 @@ test("a target that lags is first brought up to date", () => {
   const server = leader();
   expect(server.raft.transferLeadership("n3")).toEqual({ accepted: true, to: "n3" });
   expect(toldToCampaign(server.messages())).toEqual([]);
-  expect(toldToCampaign(server.tell({ ...accepted, from: "n3", term: 1, matchIndex: 2 }))).toEqual(["n3"]);
+  expect(toldToCampaign(server.tell({ ...accepted, from: "n3", term: 1, matchIndex: 2 }))).toEqual([
+    "n3",
+  ]);
   expect(toldToCampaign(server.wait(20)), "once").toEqual([]);
 });
 
@@ -79,8 +81,16 @@ describe("P71 the target", () => {
     ]);
     const voter = new LoneServer({ id: "n3" });
     voter.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
-    const request = { type: "voteRequest", from: "n1", term: 2, lastLogIndex: 0, lastLogTerm: 0 } as const;
-    expect(voter.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: false, reason: "hearsLeader" }]);
+    const request = {
+      type: "voteRequest",
+      from: "n1",
+      term: 2,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+    } as const;
+    expect(voter.tell({ ...request, isTransfer: false })).toMatchObject([
+      { granted: false, reason: "hearsLeader" },
+    ]);
     expect(voter.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
@@ -112,7 +122,10 @@ describe("P72 a transfer that cannot be", () => {
   test("P72 to a learner is refused, and proposals go on", () => {
     const server = new LoneServer({ configuration: { voters: ["n1", "n2"], learners: ["n3"] } });
     server.elect();
-    expect(server.raft.transferLeadership("n3")).toMatchObject({ accepted: false, reason: "notAVoter" });
+    expect(server.raft.transferLeadership("n3")).toMatchObject({
+      accepted: false,
+      reason: "notAVoter",
+    });
     expect(server.raft.propose(bytes("y"))).toMatchObject({ accepted: true });
   });
 

@@ -19,11 +19,18 @@ const configurations: fc.Arbitrary<Configuration> = fc
   });
 const change: fc.Arbitrary<MembershipChange> = fc.oneof(
   fc.record({ type: fc.constantFrom("addLearner", "promote", "demote", "remove"), id } as const),
-  fc.record({ type: fc.constant("readmit"), id, incarnation: fc.string({ minLength: 1 }) } as const),
+  fc.record({
+    type: fc.constant("readmit"),
+    id,
+    incarnation: fc.string({ minLength: 1 }),
+  } as const),
   fc.record({ type: fc.constant("move"), id, address: fc.string() } as const),
   fc.record({ type: fc.constant("prioritize"), id, priority: fc.nat(100) } as const),
 );
-const changes: fc.Arbitrary<readonly MembershipChange[]> = fc.array(change, { minLength: 1, maxLength: 4 });
+const changes: fc.Arbitrary<readonly MembershipChange[]> = fc.array(change, {
+  minLength: 1,
+  maxLength: 4,
+});
 
 const order = ["addLearner", "readmit", "promote", "demote", "move", "prioritize", "remove"];
 
@@ -40,7 +47,10 @@ function areContradictory(steps: readonly MembershipChange[]): boolean {
 }
 
 /** The role of every server after the changes; undefined if one of them makes no sense. */
-function naive(from: Configuration, listed: readonly MembershipChange[]): Map<string, "voter" | "learner"> | undefined {
+function naive(
+  from: Configuration,
+  listed: readonly MembershipChange[],
+): Map<string, "voter" | "learner"> | undefined {
   if (areContradictory(listed)) return undefined;
   const steps = listed.toSorted((a, b) => order.indexOf(a.type) - order.indexOf(b.type));
   const roles = new Map<string, "voter" | "learner">();
@@ -73,7 +83,10 @@ test("changes give the roles that sets give, and are refused when sets make no s
       const roles = naive(from, steps);
       const withRole = (wanted: string) =>
         [...(roles ?? [])].filter(([, role]) => role === wanted).map(([name]) => name);
-      const expected = roles && { voters: withRole("voter").toSorted(), learners: withRole("learner").toSorted() };
+      const expected = roles && {
+        voters: withRole("voter").toSorted(),
+        learners: withRole("learner").toSorted(),
+      };
       const sorted = "invalid" in result ? undefined : sortedMembers(result);
       expect(sorted).toEqual(expected);
     }),
@@ -97,7 +110,9 @@ test("P84 the order in which changes are listed makes no difference", () => {
 test("M1 every majority before a step meets every majority after it", () => {
   const majorities = ({ voters, outgoing = voters }: Configuration) =>
     subsets(["a", "b", "c", "d", "e"]).filter((some) =>
-      [voters, outgoing].every((side) => 2 * side.filter((member) => some.includes(member)).length > side.length),
+      [voters, outgoing].every(
+        (side) => 2 * side.filter((member) => some.includes(member)).length > side.length,
+      ),
     );
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
@@ -108,7 +123,8 @@ test("M1 every majority before a step meets every majority after it", () => {
       for (const [position, next] of path.slice(1).entries()) {
         const before = path[position] ?? from;
         for (const one of majorities(before)) {
-          for (const other of majorities(next)) expect(one.some((member) => other.includes(member))).toBe(true);
+          for (const other of majorities(next))
+            expect(one.some((member) => other.includes(member))).toBe(true);
         }
       }
     }),
@@ -121,7 +137,9 @@ test("a configuration survives its way through an entry, whatever the names", ()
   const some = fc.record({ voters: fc.array(name, { minLength: 1 }), learners: fc.array(name) });
   fc.assert(
     fc.property(some, (configuration) => {
-      expect(decodeConfiguration({ data: encodeConfiguration(configuration) })).toEqual(configuration);
+      expect(decodeConfiguration({ data: encodeConfiguration(configuration) })).toEqual(
+        configuration,
+      );
     }),
   );
 });

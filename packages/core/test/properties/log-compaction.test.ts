@@ -9,7 +9,9 @@ import { entryOf, restoredFrom } from "../support/lone-server.ts";
 /** Terms of a log, never falling. */
 const logs = fc
   .array(fc.nat(2), { minLength: 1, maxLength: 30 })
-  .map((steps) => steps.map((_, place) => 1 + steps.slice(0, place + 1).reduce((sum, step) => sum + step, 0)));
+  .map((steps) =>
+    steps.map((_, place) => 1 + steps.slice(0, place + 1).reduce((sum, step) => sum + step, 0)),
+  );
 
 test("a log without its beginning has the terms of the rest, and answers for nothing before", () => {
   fc.assert(
@@ -19,13 +21,19 @@ test("a log without its beginning has the terms of the rest, and answers for not
       const log = new RaftLog(restoredFrom(isCached ? [] : entries, 0).log);
       if (isCached) log.append(entries);
       log.rebase({ index: base, term: terms[base - 1] ?? 0 });
-      expect([log.firstIndex, log.lastIndex, log.lastTerm]).toEqual([base + 1, terms.length, terms.at(-1)]);
+      expect([log.firstIndex, log.lastIndex, log.lastTerm]).toEqual([
+        base + 1,
+        terms.length,
+        terms.at(-1),
+      ]);
       for (let index = 0; index <= terms.length + 1; index++) {
         const term = index === 0 ? 0 : terms[index - 1];
         expect(log.termAt(index)).toBe(index < base ? undefined : term);
       }
       fc.pre(isCached && base < terms.length);
-      expect(log.slice(base + 1, terms.length, Number.POSITIVE_INFINITY)).toEqual(entries.slice(base));
+      expect(log.slice(base + 1, terms.length, Number.POSITIVE_INFINITY)).toEqual(
+        entries.slice(base),
+      );
     }),
     { numRuns: 500 },
   );
@@ -42,7 +50,11 @@ test("a log that begins after an entry it does not have is empty", () => {
         const log = new RaftLog(restoredFrom([], 0).log);
         log.append(entries);
         log.rebase(base);
-        expect([log.firstIndex, log.lastIndex, log.lastTerm]).toEqual([base.index + 1, base.index, 99]);
+        expect([log.firstIndex, log.lastIndex, log.lastTerm]).toEqual([
+          base.index + 1,
+          base.index,
+          99,
+        ]);
       }
     }),
   );
@@ -64,21 +76,36 @@ const actions = fc.array(
 );
 
 /** Does the same to a history and to an array of placed configurations. */
-function play(steps: readonly Action[]): { readonly history: ConfigurationHistory; readonly model: readonly Placed[] } {
+function play(steps: readonly Action[]): {
+  readonly history: ConfigurationHistory;
+  readonly model: readonly Placed[];
+} {
   let model: readonly Placed[] = [{ index: 0, voters: ["n0"] }];
-  const history = new ConfigurationHistory({ index: 0, configuration: { voters: ["n0"], learners: [] } }, []);
+  const history = new ConfigurationHistory(
+    { index: 0, configuration: { voters: ["n0"], learners: [] } },
+    [],
+  );
   for (const step of steps) model = perform(step, history, model);
   return { history, model };
 }
 
-function perform(step: Action, history: ConfigurationHistory, model: readonly Placed[]): readonly Placed[] {
+function perform(
+  step: Action,
+  history: ConfigurationHistory,
+  model: readonly Placed[],
+): readonly Placed[] {
   const [first = { index: 0, voters: [] }] = model;
   const last = model.at(-1)?.index ?? 0;
   switch (step.type) {
     case "append": {
       const index = last + step.gap;
       const voters = [`n${index}`];
-      history.append({ index, term: 1, kind: "configuration", data: encodeConfiguration({ voters, learners: [] }) });
+      history.append({
+        index,
+        term: 1,
+        kind: "configuration",
+        data: encodeConfiguration({ voters, learners: [] }),
+      });
       return [...model, { index, voters }];
     }
     case "truncate": {
@@ -91,7 +118,10 @@ function perform(step: Action, history: ConfigurationHistory, model: readonly Pl
       const at = first.index + Math.min(step.at, last - first.index);
       const { configuration } = history.asOf(at);
       history.rebase({ index: at, configuration }, { keepsTail: true });
-      return [{ index: at, voters: configuration.voters }, ...model.filter(({ index }) => index > at)];
+      return [
+        { index: at, voters: configuration.voters },
+        ...model.filter(({ index }) => index > at),
+      ];
     }
   }
 }
@@ -105,7 +135,9 @@ test("the configuration in use is the last one of the log, whatever was appended
       const known = model.findLast((placed) => placed.index <= asked);
       fc.pre(known !== undefined);
       expect(history.asOf(asked).configuration.voters).toEqual(known?.voters);
-      const since = model.filter((placed) => placed.index >= (known?.index ?? 0)).map(({ voters }) => voters);
+      const since = model
+        .filter((placed) => placed.index >= (known?.index ?? 0))
+        .map(({ voters }) => voters);
       expect(history.since(asked).map((placed) => placed.configuration.voters)).toEqual(since);
     }),
     { numRuns: 500 },

@@ -12,7 +12,11 @@ type Action =
 
 const actions = fc.array(
   fc.oneof(
-    fc.record({ type: fc.constant("append"), count: fc.integer({ min: 1, max: 5 }), termStep: fc.nat(2) } as const),
+    fc.record({
+      type: fc.constant("append"),
+      count: fc.integer({ min: 1, max: 5 }),
+      termStep: fc.nat(2),
+    } as const),
     fc.record({ type: fc.constant("truncate"), back: fc.integer({ min: 1, max: 6 }) } as const),
     fc.record({ type: fc.constant("evict"), keepBytes: fc.nat(400) } as const),
   ),
@@ -20,8 +24,13 @@ const actions = fc.array(
 );
 
 /** Does the same to a log and to an array, beginning with some entries that are only in storage. */
-function play(steps: readonly Action[], stored: number): { readonly log: RaftLog; readonly model: Entry[] } {
-  const model = Array.from({ length: stored }, (_, position) => entryOf(position + 1, 1 + Math.floor(position / 3)));
+function play(
+  steps: readonly Action[],
+  stored: number,
+): { readonly log: RaftLog; readonly model: Entry[] } {
+  const model = Array.from({ length: stored }, (_, position) =>
+    entryOf(position + 1, 1 + Math.floor(position / 3)),
+  );
   const log = new RaftLog(restoredFrom(model, 0).log);
   for (const step of steps) perform(step, log, model);
   return { log, model };
@@ -32,7 +41,9 @@ function perform(step: Action, log: RaftLog, model: Entry[]): void {
   switch (step.type) {
     case "append": {
       const term = Math.max(1, (model.at(-1)?.term ?? 0) + step.termStep);
-      const entries = Array.from({ length: step.count }, (_, position) => entryOf(last + 1 + position, term));
+      const entries = Array.from({ length: step.count }, (_, position) =>
+        entryOf(last + 1 + position, term),
+      );
       log.append(entries);
       model.push(...entries);
       return;

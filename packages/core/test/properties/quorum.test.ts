@@ -8,7 +8,11 @@ const ids = ["a", "b", "c", "d", "e", "f", "g"];
 const voters = fc.subarray(ids, { minLength: 1 });
 const configurations: fc.Arbitrary<Configuration> = fc
   .record({ voters, outgoing: fc.option(voters, { nil: undefined }) })
-  .map(({ voters: incoming, outgoing }) => ({ voters: incoming, learners: [], ...(outgoing && { outgoing }) }));
+  .map(({ voters: incoming, outgoing }) => ({
+    voters: incoming,
+    learners: [],
+    ...(outgoing && { outgoing }),
+  }));
 const values = fc.dictionary(fc.constantFrom(...ids), fc.nat(20), { noNullPrototype: true });
 const votes = fc.dictionary(fc.constantFrom(...ids), fc.boolean(), { noNullPrototype: true });
 
@@ -20,8 +24,12 @@ function subsets(list: readonly string[]): readonly (readonly string[])[] {
   );
 }
 
-function isMajority(some: readonly string[], { voters: incoming, outgoing = incoming }: Configuration): boolean {
-  const holds = (all: readonly string[]) => 2 * all.filter((id) => some.includes(id)).length > all.length;
+function isMajority(
+  some: readonly string[],
+  { voters: incoming, outgoing = incoming }: Configuration,
+): boolean {
+  const holds = (all: readonly string[]) =>
+    2 * all.filter((id) => some.includes(id)).length > all.length;
   return holds(incoming) && holds(outgoing);
 }
 
@@ -61,5 +69,6 @@ test("a vote is won, open or lost exactly when a majority has granted, may still
 });
 
 test("any two majorities of a configuration share a server", () => {
-  for (const size of [1, 2, 3, 4, 5, 6, 7]) expect(2 * majorityOf(ids.slice(0, size))).toBeGreaterThan(size);
+  for (const size of [1, 2, 3, 4, 5, 6, 7])
+    expect(2 * majorityOf(ids.slice(0, size))).toBeGreaterThan(size);
 });

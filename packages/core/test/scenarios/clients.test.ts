@@ -9,15 +9,31 @@ describe("S25 a client talks to a follower", () => {
     const leader = cluster.elect();
     cluster.run(60);
     for (const id of cluster.ids.filter((other) => other !== leader)) {
-      expect(cluster.propose(id, "x")).toEqual({ accepted: false, reason: "notLeader", leaderId: leader });
-      expect(cluster.readIndex(id)).toEqual({ accepted: false, reason: "notLeader", leaderId: leader });
+      expect(cluster.propose(id, "x")).toEqual({
+        accepted: false,
+        reason: "notLeader",
+        leaderId: leader,
+      });
+      expect(cluster.readIndex(id)).toEqual({
+        accepted: false,
+        reason: "notLeader",
+        leaderId: leader,
+      });
     }
   });
 
   test("S25 or at once that no leader is known", () => {
     const server = new LoneServer();
-    expect(server.raft.propose(bytes("x"))).toEqual({ accepted: false, reason: "notLeader", leaderId: undefined });
-    expect(server.raft.readIndex()).toEqual({ accepted: false, reason: "notLeader", leaderId: undefined });
+    expect(server.raft.propose(bytes("x"))).toEqual({
+      accepted: false,
+      reason: "notLeader",
+      leaderId: undefined,
+    });
+    expect(server.raft.readIndex()).toEqual({
+      accepted: false,
+      reason: "notLeader",
+      leaderId: undefined,
+    });
   });
 });
 
@@ -36,13 +52,23 @@ describe("S26 a read at the leader", () => {
     server.raft.readIndex();
     const { messages, confirmedReads } = server.ready();
     expect(confirmedReads).toEqual([]);
-    const rounds = messages.filter((message) => message.type === "heartbeatRequest").map(({ round }) => round);
+    const rounds = messages
+      .filter((message) => message.type === "heartbeatRequest")
+      .map(({ round }) => round);
     expect(rounds.length).toBe(2);
     const round = rounds[0] ?? 0;
 
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round: round - 1 }, server.now);
-    expect(server.ready().confirmedReads, "an answer to an earlier round proves nothing").toEqual([]);
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round: round - 1 },
+      server.now,
+    );
+    expect(server.ready().confirmedReads, "an answer to an earlier round proves nothing").toEqual(
+      [],
+    );
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 1 }]);
   });
 
@@ -52,7 +78,10 @@ describe("S26 a read at the leader", () => {
     const heartbeats = server.messages().filter((message) => message.type === "heartbeatRequest");
     expect(heartbeats.length).toBe(2);
     const round = heartbeats[0]?.round ?? 0;
-    server.raft.step({ type: "heartbeatResponse", from: "n3", to: "n1", term: 1, round }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n3", to: "n1", term: 1, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads.length).toBe(100);
   });
 
@@ -61,12 +90,24 @@ describe("S26 a read at the leader", () => {
     server.elect();
     server.raft.readIndex();
     const round = 1;
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toEqual([]);
-    const said = server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
+    const said = server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: 1,
+    });
     const next = said.find((message) => message.type === "heartbeatRequest");
     expect(next, "the waiting read starts a round of its own").toBeDefined();
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round: next?.round ?? 0 }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round: next?.round ?? 0 },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 1 }]);
   });
 
@@ -102,11 +143,15 @@ test("S27 a command that is retried after its leader crashed takes effect once",
 });
 
 /** A state machine with sessions as in thesis 6.3: it remembers the last number and answer of each client. */
-function applyOnce(commands: readonly string[]): { readonly sum: number; readonly answers: readonly number[] } {
+function applyOnce(commands: readonly string[]): {
+  readonly sum: number;
+  readonly answers: readonly number[];
+} {
   const sessions = new Map<string, { readonly number: string; readonly answer: number }>();
   let sum = 0;
   const answers = commands.map((command) => {
-    const [, client = "", number = "", amount] = /client (\d+), number (\d+): add (\d+)/.exec(command) ?? [];
+    const [, client = "", number = "", amount] =
+      /client (\d+), number (\d+): add (\d+)/.exec(command) ?? [];
     const known = sessions.get(client);
     if (known?.number === number) return known.answer;
     sum += Number(amount);

@@ -8,7 +8,12 @@ const noPreVote = { protection: { preVote: false } };
 test("S03 every node starts as a follower in term 0 that knows no leader", () => {
   const cluster = new Cluster({ size: 3 });
   for (const id of cluster.ids) {
-    expect(cluster.status(id)).toMatchObject({ role: "follower", term: 0, leaderId: undefined, votedFor: undefined });
+    expect(cluster.status(id)).toMatchObject({
+      role: "follower",
+      term: 0,
+      leaderId: undefined,
+      votedFor: undefined,
+    });
   }
 });
 
@@ -17,9 +22,16 @@ describe("a follower that hears no leader for its election timeout", () => {
     const server = new LoneServer();
     expect(server.wait(224)).toEqual([]);
     const asked = server.wait(1);
-    expect(asked.map(({ type, to }) => `${type} ${to}`)).toEqual(["preVoteRequest n2", "preVoteRequest n3"]);
+    expect(asked.map(({ type, to }) => `${type} ${to}`)).toEqual([
+      "preVoteRequest n2",
+      "preVoteRequest n3",
+    ]);
     expect(asked[0]).toMatchObject({ term: 0, campaignTerm: 1 });
-    expect(server.raft.status()).toMatchObject({ role: "preCandidate", term: 0, votedFor: undefined });
+    expect(server.raft.status()).toMatchObject({
+      role: "preCandidate",
+      term: 0,
+      votedFor: undefined,
+    });
   });
 
   test("S04 becomes candidate, increments its term, votes for itself and asks all others", () => {
@@ -35,8 +47,17 @@ describe("a follower that hears no leader for its election timeout", () => {
   test("S04 campaigns once a majority says in advance that it would win", () => {
     const server = new LoneServer();
     server.wait(225);
-    const asked = server.tell({ type: "preVoteResponse", from: "n3", term: 0, campaignTerm: 1, granted: true });
-    expect(asked.map(({ type, to }) => `${type} ${to}`)).toEqual(["voteRequest n2", "voteRequest n3"]);
+    const asked = server.tell({
+      type: "preVoteResponse",
+      from: "n3",
+      term: 0,
+      campaignTerm: 1,
+      granted: true,
+    });
+    expect(asked.map(({ type, to }) => `${type} ${to}`)).toEqual([
+      "voteRequest n2",
+      "voteRequest n3",
+    ]);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
   });
 
@@ -113,25 +134,31 @@ describe("S08 clusters of every size elect and commit with a majority", () => {
 });
 
 describe("S09 split votes", () => {
-  test.each([2, 3, 4, 5])("S09 %i nodes that time out together elect one leader in a later term", (size) => {
-    const cluster = new Cluster({ size, ...noPreVote, seed: size });
-    for (const id of cluster.ids) cluster.campaign(id);
-    cluster.run(20);
-    expect(cluster.leaders(), "everybody voted for itself").toEqual([]);
-    for (const id of cluster.ids)
-      expect(cluster.status(id)).toMatchObject({ role: "candidate", term: 1, votedFor: id });
+  test.each([2, 3, 4, 5])(
+    "S09 %i nodes that time out together elect one leader in a later term",
+    (size) => {
+      const cluster = new Cluster({ size, ...noPreVote, seed: size });
+      for (const id of cluster.ids) cluster.campaign(id);
+      cluster.run(20);
+      expect(cluster.leaders(), "everybody voted for itself").toEqual([]);
+      for (const id of cluster.ids)
+        expect(cluster.status(id)).toMatchObject({ role: "candidate", term: 1, votedFor: id });
 
-    const leader = cluster.elect();
-    expect(cluster.status(leader).term).toBeGreaterThan(1);
-    expect(cluster.leaders()).toEqual([leader]);
-  });
+      const leader = cluster.elect();
+      expect(cluster.status(leader).term).toBeGreaterThan(1);
+      expect(cluster.leaders()).toEqual([leader]);
+    },
+  );
 });
 
 describe("a server that cannot campaign names no leader after an election timeout without contact", () => {
   test.each(["a learner", "a voter whose disk is stalled"])("%s", (kind) => {
     const isLearner = kind === "a learner";
     const configuration = isLearner ? { voters: ["n2", "n3"], learners: ["n1"] } : undefined;
-    const server = new LoneServer({ ...(configuration && { configuration }), timing: { diskStallMs: 1 } });
+    const server = new LoneServer({
+      ...(configuration && { configuration }),
+      timing: { diskStallMs: 1 },
+    });
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     // A write that never completes.
     if (!isLearner)
@@ -144,9 +171,18 @@ describe("a server that cannot campaign names no leader after an election timeou
     const read = server.raft.readIndex({ forward: true });
     server.now += 300;
     server.raft.tick(server.now);
-    expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: undefined, stateAgeMs: undefined });
+    expect(server.raft.status()).toMatchObject({
+      role: "follower",
+      leaderId: undefined,
+      stateAgeMs: undefined,
+    });
     expect(server.raft.explain()).not.toContain("follows");
-    expect(server.raft.propose(bytes("x"))).toMatchObject({ reason: "notLeader", leaderId: undefined });
-    expect(server.raft.ready().rejectedReads).toMatchObject([{ readId: "readId" in read && read.readId }]);
+    expect(server.raft.propose(bytes("x"))).toMatchObject({
+      reason: "notLeader",
+      leaderId: undefined,
+    });
+    expect(server.raft.ready().rejectedReads).toMatchObject([
+      { readId: "readId" in read && read.readId },
+    ]);
   });
 });

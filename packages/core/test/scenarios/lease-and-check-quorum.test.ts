@@ -17,9 +17,12 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     const { cluster, term } = cutOneLink(false);
     cluster.run(5_000);
     expect(cluster.status("s3").term).toBeGreaterThan(term + 1);
-    const depositions = ["s1", "s2"].flatMap((id) => cluster.events(id).filter(({ type }) => type === "steppedDown"));
+    const depositions = ["s1", "s2"].flatMap((id) =>
+      cluster.events(id).filter(({ type }) => type === "steppedDown"),
+    );
     expect(depositions.length).toBeGreaterThan(1);
-    for (const deposition of depositions) expect(deposition).toMatchObject({ reason: "higherTerm" });
+    for (const deposition of depositions)
+      expect(deposition).toMatchObject({ reason: "higherTerm" });
   });
 
   test("S28 lease on: s3, which hears s1, refuses s2; s1 stays leader and its term does not change", () => {
@@ -29,7 +32,12 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     expect(cluster.status("s1")).toMatchObject({ role: "leader", term });
     expect(cluster.status("s3")).toMatchObject({ leaderId: "s1", term });
     expect(cluster.events("s3")).toContainEqual(
-      expect.objectContaining({ type: "voteRefused", to: "s2", reason: "hearsLeader", leaderId: "s1" }),
+      expect.objectContaining({
+        type: "voteRefused",
+        to: "s2",
+        reason: "hearsLeader",
+        leaderId: "s1",
+      }),
     );
     cluster.propose("s1", "x");
     cluster.run(100);
@@ -54,15 +62,19 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
     cluster.run(5_000);
     expect(cluster.leaders()).toEqual(["s1"]);
     expect(cluster.applied("s1")).toEqual([]);
-    expect(cluster.events("s2").some((event) => event.type === "voteRefused" && event.reason === "hearsLeader")).toBe(
-      true,
-    );
+    expect(
+      cluster
+        .events("s2")
+        .some((event) => event.type === "voteRefused" && event.reason === "hearsLeader"),
+    ).toBe(true);
   });
 
   test("S29 both on: s1 steps down; s2, s3, s4 elect a leader and commit", () => {
     const cluster = partition(true);
     cluster.runUntil(() => cluster.status("s1").role !== "leader", 400);
-    expect(cluster.events("s1")).toContainEqual(expect.objectContaining({ type: "steppedDown", reason: "quorumLost" }));
+    expect(cluster.events("s1")).toContainEqual(
+      expect.objectContaining({ type: "steppedDown", reason: "quorumLost" }),
+    );
     cluster.runUntil(() => cluster.leaders().some((id) => ["s2", "s3", "s4"].includes(id)), 3_000);
     const leader = cluster.elect();
     cluster.propose(leader, "x");
@@ -74,36 +86,50 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
 describe("S30 every combination of the protections", () => {
   const flags = [false, true];
   const combinations = flags.flatMap((preVote) =>
-    flags.flatMap((leaderLease) => flags.map((checkQuorum) => ({ preVote, leaderLease, checkQuorum }))),
+    flags.flatMap((leaderLease) =>
+      flags.map((checkQuorum) => ({ preVote, leaderLease, checkQuorum })),
+    ),
   );
 
-  test.each(combinations)("S30 a node that returns with a higher term rejoins: %o", (protection) => {
-    for (const seed of [1, 2, 3]) {
-      const cluster = new Cluster({ size: 3, protection, seed });
-      const leader = cluster.elect();
-      const returning = cluster.ids.find((id) => id !== leader) ?? "";
-      cluster.isolate(returning);
-      for (let attempt = 0; attempt < 10; attempt++) {
-        cluster.campaign(returning);
-        cluster.run(300);
+  test.each(combinations)(
+    "S30 a node that returns with a higher term rejoins: %o",
+    (protection) => {
+      for (const seed of [1, 2, 3]) {
+        const cluster = new Cluster({ size: 3, protection, seed });
+        const leader = cluster.elect();
+        const returning = cluster.ids.find((id) => id !== leader) ?? "";
+        cluster.isolate(returning);
+        for (let attempt = 0; attempt < 10; attempt++) {
+          cluster.campaign(returning);
+          cluster.run(300);
+        }
+        cluster.heal();
+        cluster.run(2_000);
+        const current = cluster.elect();
+        cluster.propose(current, "x");
+        cluster.runUntil(() => cluster.ids.every((id) => cluster.applied(id).includes("x")), 3_000);
+        const terms = new Set(cluster.ids.map((id) => cluster.status(id).term));
+        expect(terms.size, "all are in one term again").toBe(1);
       }
-      cluster.heal();
-      cluster.run(2_000);
-      const current = cluster.elect();
-      cluster.propose(current, "x");
-      cluster.runUntil(() => cluster.ids.every((id) => cluster.applied(id).includes("x")), 3_000);
-      const terms = new Set(cluster.ids.map((id) => cluster.status(id).term));
-      expect(terms.size, "all are in one term again").toBe(1);
-    }
-  });
+    },
+  );
 
   test("S30 timeouts that cannot work are refused, with values that can", () => {
-    const options = { id: "n1", configuration: { voters: ["n1"], learners: [] }, random: Math.random };
-    const make = (timing: { electionTimeoutMs?: readonly [number, number]; heartbeatMs?: number }) => () =>
-      new Raft({ ...options, timing });
+    const options = {
+      id: "n1",
+      configuration: { voters: ["n1"], learners: [] },
+      random: Math.random,
+    };
+    const make =
+      (timing: { electionTimeoutMs?: readonly [number, number]; heartbeatMs?: number }) => () =>
+        new Raft({ ...options, timing });
     expect(make({ heartbeatMs: 100 })).toThrow(/150 ms is less than 3 heartbeats of 100 ms/);
-    expect(make({ heartbeatMs: 100 })).toThrow(expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }));
+    expect(make({ heartbeatMs: 100 })).toThrow(
+      expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }),
+    );
     expect(make({ electionTimeoutMs: [300, 300] })).toThrow(/electionTimeoutMs is \[300, 300\]/);
-    expect(make({ heartbeatMs: 0 })).toThrow(expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }));
+    expect(make({ heartbeatMs: 0 })).toThrow(
+      expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
+    );
   });
 });

@@ -11,7 +11,9 @@ type Link = readonly [from: string, to: string];
 
 /** Every choice of the given links. */
 function subsetsOf(links: readonly Link[]): readonly (readonly Link[])[] {
-  return Array.from({ length: 2 ** links.length }, (_, choice) => links.filter((_link, bit) => choice & (1 << bit)));
+  return Array.from({ length: 2 ** links.length }, (_, choice) =>
+    links.filter((_link, bit) => choice & (1 << bit)),
+  );
 }
 
 function bothWays(links: readonly Link[]): readonly Link[] {
@@ -23,12 +25,19 @@ function bothWays(links: readonly Link[]): readonly Link[] {
 
 /** The servers that a majority hears, and that hear it. */
 function centres(ids: readonly string[], cut: readonly Link[]): readonly string[] {
-  const isCut = (from: string, to: string): boolean => cut.some((link) => link[0] === from && link[1] === to);
-  return ids.filter((id) => ids.filter((other) => !isCut(id, other) && !isCut(other, id)).length * 2 > ids.length);
+  const isCut = (from: string, to: string): boolean =>
+    cut.some((link) => link[0] === from && link[1] === to);
+  return ids.filter(
+    (id) => ids.filter((other) => !isCut(id, other) && !isCut(other, id)).length * 2 > ids.length,
+  );
 }
 
 /** What is wrong with a cluster in which these links are cut while all logs are equal; undefined if nothing. */
-function complaintAbout(ids: readonly string[], cut: readonly Link[], protection = {}): string | undefined {
+function complaintAbout(
+  ids: readonly string[],
+  cut: readonly Link[],
+  protection = {},
+): string | undefined {
   const cluster = new Cluster({ size: ids.length, timing, protection });
   cluster.electThis("s1");
   cluster.run(50);
@@ -39,7 +48,8 @@ function complaintAbout(ids: readonly string[], cut: readonly Link[], protection
   if (leader === undefined) return "nobody leads";
   const { term } = cluster.status(leader);
   cluster.run(TEN_TIMEOUTS_MS);
-  if (cluster.leader() !== leader || cluster.status(leader).term !== term) return `${leader} does not stay`;
+  if (cluster.leader() !== leader || cluster.status(leader).term !== term)
+    return `${leader} does not stay`;
   cluster.propose(leader, "x");
   cluster.run(50);
   return cluster.applied(leader).includes("x") ? undefined : `${leader} commits nothing`;
@@ -52,7 +62,9 @@ function complaintsAbout(
 ): readonly string[] {
   return networks.flatMap((cut) => {
     const complaint = complaintAbout(ids, cut, protection);
-    return complaint === undefined ? [] : [`${cut.map((link) => link.join(">")).join(" ")}: ${complaint}`];
+    return complaint === undefined
+      ? []
+      : [`${cut.map((link) => link.join(">")).join(" ")}: ${complaint}`];
   });
 }
 
@@ -79,7 +91,9 @@ describe("partial networks", () => {
     const ids = ["s1", "s2", "s3", "s4", "s5"];
     const pairs = ids.flatMap((a) => ids.filter((b) => a < b).map((b): Link => [a, b]));
     // Outside CI, a sample: most of the 1,024 networks differ only in the names of their servers.
-    const networks = subsetsOf(pairs).filter((_, number) => process.env["CI"] === "true" || number % 7 === 0);
+    const networks = subsetsOf(pairs).filter(
+      (_, number) => process.env["CI"] === "true" || number % 7 === 0,
+    );
     expect(complaintsAbout(ids, networks.map(bothWays))).toEqual([]);
   });
 

@@ -29,7 +29,9 @@ test("S01 a read at a cluster of one is confirmed without waiting for anybody", 
   server.raft.propose(bytes("x = 1"));
   server.messages();
   const read = server.raft.readIndex();
-  expect(server.ready().confirmedReads).toEqual([{ readId: read.accepted ? read.readId : 0, index: 2 }]);
+  expect(server.ready().confirmedReads).toEqual([
+    { readId: read.accepted ? read.readId : 0, index: 2 },
+  ]);
 });
 
 test("S02 a stale replica answers old until quiet time; a linearizable read never does, on any node", () => {
@@ -42,16 +44,21 @@ test("S02 a stale replica answers old until quiet time; a linearizable read neve
 
   expect(cluster.applied(leader)).toEqual(["x = 1"]);
   expect(cluster.applied(follower), "a stale read here would see the old value").toEqual([]);
-  expect(cluster.readIndex(follower), "a linearizable read here is refused").toMatchObject({ reason: "notLeader" });
+  expect(cluster.readIndex(follower), "a linearizable read here is refused").toMatchObject({
+    reason: "notLeader",
+  });
   expect(cluster.readIndex(other)).toMatchObject({ accepted: false, leaderId: leader });
   const read = cluster.readIndex(leader);
   cluster.run(5);
   const { index } = cluster.confirmedReads(leader)[0] ?? { index: 0 };
   expect(read.accepted).toBe(true);
-  expect(cluster.status(leader).lastApplied, "the read waits for the write").toBeGreaterThanOrEqual(index);
+  expect(cluster.status(leader).lastApplied, "the read waits for the write").toBeGreaterThanOrEqual(
+    index,
+  );
   expect(index).toBe(cluster.status(leader).commitIndex);
 
   cluster.heal();
   cluster.run(1_000);
-  for (const id of cluster.ids) expect(cluster.applied(id), `${id} after quiet time`).toEqual(["x = 1"]);
+  for (const id of cluster.ids)
+    expect(cluster.applied(id), `${id} after quiet time`).toEqual(["x = 1"]);
 });

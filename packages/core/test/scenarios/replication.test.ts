@@ -5,8 +5,22 @@ import { Cluster } from "../support/cluster.ts";
 import { bytes, electByHand, entryOf, LoneServer, logOf, text } from "../support/lone-server.ts";
 
 /** An append of the leader n2. */
-function offer(term: number, prevLogIndex: number, prevLogTerm: number, entries = logOf(), leaderCommit = 0) {
-  return { type: "appendRequest", from: "n2", term, prevLogIndex, prevLogTerm, entries, leaderCommit } as const;
+function offer(
+  term: number,
+  prevLogIndex: number,
+  prevLogTerm: number,
+  entries = logOf(),
+  leaderCommit = 0,
+) {
+  return {
+    type: "appendRequest",
+    from: "n2",
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit,
+  } as const;
 }
 
 describe("S16 a write at the leader", () => {
@@ -26,7 +40,10 @@ describe("S16 a write at the leader", () => {
       expect.objectContaining({ type: "appendRequest", to: "n2", prevLogIndex: 1 }),
     );
     server.completeWrites();
-    expect(server.raft.status(), "one of three is no majority").toMatchObject({ commitIndex: 1, lastApplied: 1 });
+    expect(server.raft.status(), "one of three is no majority").toMatchObject({
+      commitIndex: 1,
+      lastApplied: 1,
+    });
 
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 });
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, lastApplied: 2 });
@@ -40,7 +57,8 @@ describe("S16 a write at the leader", () => {
     const followers = cluster.ids.filter((id) => id !== leader);
     cluster.propose(leader, "x = 1");
     cluster.run(1);
-    for (const id of followers) expect([cluster.stored(id), cluster.applied(id)]).toEqual([["x = 1"], []]);
+    for (const id of followers)
+      expect([cluster.stored(id), cluster.applied(id)]).toEqual([["x = 1"], []]);
     cluster.run(60);
     for (const id of followers) expect(cluster.applied(id)).toEqual(["x = 1"]);
   });
@@ -65,7 +83,10 @@ describe("S17 the commit index travels", () => {
   test("S17 but never past what the follower has verified to match", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell(offer(2, 1, 1, [], 3));
-    expect(server.raft.status(), "indexes 2 and 3 were not compared").toMatchObject({ commitIndex: 1, lastIndex: 3 });
+    expect(server.raft.status(), "indexes 2 and 3 were not compared").toMatchObject({
+      commitIndex: 1,
+      lastIndex: 3,
+    });
   });
 
   test("S17 and a leader sends in a heartbeat at most what it knows to match", () => {
@@ -73,9 +94,17 @@ describe("S17 the commit index travels", () => {
     server.elect();
     server.raft.propose(bytes("x"));
     server.messages();
-    const said = server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 });
+    const said = server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: 2,
+    });
     const heartbeats = (messages: readonly Message[]) =>
-      messages.flatMap((each) => (each.type === "heartbeatRequest" ? [[each.to, each.commitIndex, each.round]] : []));
+      messages.flatMap((each) =>
+        each.type === "heartbeatRequest" ? [[each.to, each.commitIndex, each.round]] : [],
+      );
     expect(heartbeats(said)).toEqual([["n2", 2, 0]]);
     expect(heartbeats(server.wait(50))).toEqual([
       ["n2", 2, 2],
@@ -92,7 +121,9 @@ describe("S17 the commit index travels", () => {
     cluster.run(3);
     for (const id of cluster.ids) expect(cluster.applied(id)).toEqual(["x"]);
     const follower = new LoneServer();
-    expect(follower.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 0 })).toEqual([]);
+    expect(
+      follower.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 0 }),
+    ).toEqual([]);
     expect(follower.raft.status().leaderId).toBe("n2");
   });
 
@@ -104,7 +135,13 @@ describe("S17 the commit index travels", () => {
     server.raft.propose(bytes("x"));
     server.messages();
     server.raft.propose(bytes("y"));
-    const said = server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 });
+    const said = server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: 2,
+    });
     expect(said.map(({ type }) => type)).toEqual(["appendRequest", "appendRequest"]);
   });
 });
@@ -116,7 +153,9 @@ describe("S18 leader [a,b,c] offers c", () => {
 
   test("S18 to a follower with [a]: refused", () => {
     const server = new LoneServer({ term: 1, log: [a] });
-    expect(server.tell(offer(1, 2, 1, [c]))).toMatchObject([{ accepted: false, prevLogIndex: 2, hintIndex: 1 }]);
+    expect(server.tell(offer(1, 2, 1, [c]))).toMatchObject([
+      { accepted: false, prevLogIndex: 2, hintIndex: 1 },
+    ]);
     expect(server.disk.map(text)).toEqual(["a"]);
   });
 
@@ -179,7 +218,11 @@ test("S21 an uncommitted entry is replaced by the new leader's, and its proposer
   expect(cluster.stored("s1")).toEqual(["c"]);
   expect(cluster.raft("s1").outcomeOf(proposal)).toBe("lost");
   expect(cluster.events("s1")).toContainEqual(
-    expect.objectContaining({ type: "entriesTruncated", fromIndex: proposal.index, leaderId: next }),
+    expect.objectContaining({
+      type: "entriesTruncated",
+      fromIndex: proposal.index,
+      leaderId: next,
+    }),
   );
 });
 
@@ -195,17 +238,29 @@ describe("S22 a follower that is far behind or diverges", () => {
   /** Plays a leader and a follower against each other and returns the appends until the logs are equal. */
   function bringInLine(leaderTerms: readonly number[], followerTerms: readonly number[]) {
     const term = Math.max(...leaderTerms, ...followerTerms) + 1;
-    const leader = new LoneServer({ members: ["n1", "n2"], log: logOf(...leaderTerms), term: term - 1 });
-    const follower = new LoneServer({ id: "n2", members: ["n1", "n2"], log: logOf(...followerTerms), term: term - 1 });
+    const leader = new LoneServer({
+      members: ["n1", "n2"],
+      log: logOf(...leaderTerms),
+      term: term - 1,
+    });
+    const follower = new LoneServer({
+      id: "n2",
+      members: ["n1", "n2"],
+      log: logOf(...followerTerms),
+      term: term - 1,
+    });
     leader.elect();
     let rounds = 0;
     let refusals = 0;
-    const isDone = () => follower.disk.length === leader.disk.length && follower.disk.at(-1)?.term === term;
+    const isDone = () =>
+      follower.disk.length === leader.disk.length && follower.disk.at(-1)?.term === term;
     let requests: readonly Message[] = [];
     for (; rounds < 1_000 && !isDone(); rounds++) {
       if (requests.length === 0) requests = leader.wait(50);
       const answers = requests.flatMap((request) => follower.tell(request));
-      refusals += answers.filter((answer) => answer.type === "appendResponse" && !answer.accepted).length;
+      refusals += answers.filter(
+        (answer) => answer.type === "appendResponse" && !answer.accepted,
+      ).length;
       requests = answers.flatMap((answer) => leader.tell(answer));
     }
     return { refusals, follower: follower.disk.map((entry) => entry.term) };
@@ -227,20 +282,39 @@ describe("S22 a follower that is far behind or diverges", () => {
   });
 
   test("S22 then entries stream in batches, several messages ahead of the answers", () => {
-    const server = new LoneServer({ members: ["n1", "n2"], limits: { maxAppendBytes: 1_000, maxInflightMessages: 4 } });
+    const server = new LoneServer({
+      members: ["n1", "n2"],
+      limits: { maxAppendBytes: 1_000, maxInflightMessages: 4 },
+    });
     server.elect();
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
     for (let count = 0; count < 100; count++) server.raft.propose(bytes("x".repeat(36)));
     const appends = server.messages().filter((message) => message.type === "appendRequest");
     expect(appends.map(({ entries }) => entries.length)).toEqual([10, 10, 10, 10]);
     expect(appends.map(({ prevLogIndex }) => prevLogIndex)).toEqual([1, 11, 21, 31]);
-    const next = server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 21 });
-    expect(next.map((message) => message.type === "appendRequest" && message.prevLogIndex)).toEqual([41, 51]);
+    const next = server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: 21,
+    });
+    expect(next.map((message) => message.type === "appendRequest" && message.prevLogIndex)).toEqual(
+      [41, 51],
+    );
   });
 
   test("S22 behind a compacted log the leader stops offering entries and says that a snapshot is needed", () => {
-    const compacted = { base: { index: 50, term: 1 }, lastIndex: 60, termRuns: [{ firstIndex: 51, term: 1 }] };
-    const options = { id: "n1", configuration: { voters: ["n1", "n2", "n3"], learners: [] }, random: () => 0.5 };
+    const compacted = {
+      base: { index: 50, term: 1 },
+      lastIndex: 60,
+      termRuns: [{ firstIndex: 51, term: 1 }],
+    };
+    const options = {
+      id: "n1",
+      configuration: { voters: ["n1", "n2", "n3"], learners: [] },
+      random: () => 0.5,
+    };
     const raft = new Raft(options, {
       hardState: { term: 1, votedFor: undefined },
       log: compacted,
@@ -250,7 +324,14 @@ describe("S22 a follower that is far behind or diverges", () => {
     raft.tick(0);
     electByHand(raft, 300);
     const refuse = (from: string, prevLogIndex: number, hintIndex: number) => {
-      const refusal = { type: "appendResponse", from, to: "n1", term: 2, accepted: false, prevLogIndex } as const;
+      const refusal = {
+        type: "appendResponse",
+        from,
+        to: "n1",
+        term: 2,
+        accepted: false,
+        prevLogIndex,
+      } as const;
       raft.step({ ...refusal, hintIndex, hintTerm: 1 }, 300);
       const ready = raft.ready();
       for (const { logReadId } of ready.logReads) raft.logRead(logReadId, []);
@@ -261,7 +342,9 @@ describe("S22 a follower that is far behind or diverges", () => {
     ]);
     const { events, snapshotNeeded } = refuse("n2", 60, 3);
     expect(snapshotNeeded).toEqual(["n2"]);
-    expect(events).toContainEqual(expect.objectContaining({ type: "peerBehindLog", peer: "n2", firstIndex: 51 }));
+    expect(events).toContainEqual(
+      expect.objectContaining({ type: "peerBehindLog", peer: "n2", firstIndex: 51 }),
+    );
     expect(raft.status().peers.find(({ id }) => id === "n2")).toMatchObject({ mode: "snapshot" });
   });
 });
@@ -281,18 +364,32 @@ test("S23 an append of a deposed leader is refused with the newer term, and the 
 
 describe("S24 figure 8: entries of old terms", () => {
   test("S24 are not committed by counting replicas, but by committing an entry of the own term after them", () => {
-    const s1 = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"], term: 3, log: logOf(1, 2) });
+    const s1 = new LoneServer({
+      members: ["n1", "n2", "n3", "n4", "n5"],
+      term: 3,
+      log: logOf(1, 2),
+    });
     s1.elect();
     expect(s1.raft.status()).toMatchObject({ role: "leader", term: 4, lastIndex: 3 });
-    for (const from of ["n2", "n3"]) s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 2 });
-    expect(s1.raft.status().commitIndex, "term 2 is on three of five, and may still be overwritten").toBe(0);
+    for (const from of ["n2", "n3"])
+      s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 2 });
+    expect(
+      s1.raft.status().commitIndex,
+      "term 2 is on three of five, and may still be overwritten",
+    ).toBe(0);
 
-    for (const from of ["n2", "n3"]) s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 3 });
+    for (const from of ["n2", "n3"])
+      s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 3 });
     expect(s1.raft.status().commitIndex).toBe(3);
   });
 
   test("S24 may change if somebody else wins before that", () => {
-    const s2 = new LoneServer({ id: "n2", members: ["n1", "n2", "n3", "n4", "n5"], term: 4, log: logOf(1, 2) });
+    const s2 = new LoneServer({
+      id: "n2",
+      members: ["n1", "n2", "n3", "n4", "n5"],
+      term: 4,
+      log: logOf(1, 2),
+    });
     s2.tell({ ...offer(5, 1, 1, [entryOf(2, 3)]), from: "n5" });
     expect(s2.disk.map(({ term }) => term)).toEqual([1, 3]);
   });

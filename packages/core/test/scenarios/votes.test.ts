@@ -22,21 +22,33 @@ describe("S11 a vote request with a higher term", () => {
     ["an equal log", 3, 2],
     ["a longer log", 4, 2],
     ["a shorter log of a later last term", 1, 3],
-  ])("S11 moves the receiver to that term and gets its vote with %s", (_, lastLogIndex, lastLogTerm) => {
-    const server = new LoneServer({ term: 2, log });
-    expect(server.tell(ask(5, lastLogIndex, lastLogTerm))).toMatchObject([{ term: 5, granted: true }]);
-    expect(server.raft.status()).toMatchObject({ role: "follower", term: 5, votedFor: "n2" });
-  });
+  ])(
+    "S11 moves the receiver to that term and gets its vote with %s",
+    (_, lastLogIndex, lastLogTerm) => {
+      const server = new LoneServer({ term: 2, log });
+      expect(server.tell(ask(5, lastLogIndex, lastLogTerm))).toMatchObject([
+        { term: 5, granted: true },
+      ]);
+      expect(server.raft.status()).toMatchObject({ role: "follower", term: 5, votedFor: "n2" });
+    },
+  );
 
   test.each([
     ["a shorter log", 2, 2],
     ["a longer log of an earlier last term", 9, 1],
-  ])("S11 moves the receiver to that term without its vote with %s", (_, lastLogIndex, lastLogTerm) => {
-    const server = new LoneServer({ term: 2, log });
-    const answer = server.tell(ask(5, lastLogIndex, lastLogTerm));
-    expect(answer).toMatchObject([{ term: 5, granted: false, reason: "logBehind" }]);
-    expect(server.raft.status()).toMatchObject({ role: "follower", term: 5, votedFor: undefined });
-  });
+  ])(
+    "S11 moves the receiver to that term without its vote with %s",
+    (_, lastLogIndex, lastLogTerm) => {
+      const server = new LoneServer({ term: 2, log });
+      const answer = server.tell(ask(5, lastLogIndex, lastLogTerm));
+      expect(answer).toMatchObject([{ term: 5, granted: false, reason: "logBehind" }]);
+      expect(server.raft.status()).toMatchObject({
+        role: "follower",
+        term: 5,
+        votedFor: undefined,
+      });
+    },
+  );
 
   test("S11 restarts the election timer only when the vote is given", () => {
     const server = new LoneServer({ term: 2, log });
@@ -54,7 +66,9 @@ describe("S12 two vote requests in one term", () => {
     const server = new LoneServer();
     expect(server.tell(ask(1, 0, 0, "n2"))).toMatchObject([{ granted: true }]);
     expect(server.tell(ask(1, 0, 0, "n2"))).toMatchObject([{ granted: true }]);
-    expect(server.tell(ask(1, 0, 0, "n3"))).toMatchObject([{ granted: false, reason: "alreadyVoted" }]);
+    expect(server.tell(ask(1, 0, 0, "n3"))).toMatchObject([
+      { granted: false, reason: "alreadyVoted" },
+    ]);
   });
 
   test("S12 the vote and its term are durable before the answer leaves", () => {
@@ -68,7 +82,9 @@ describe("S12 two vote requests in one term", () => {
 
   test("S12 a node that crashes and restarts does not vote twice", () => {
     const server = new LoneServer({ term: 1, votedFor: "n2" });
-    expect(server.tell(ask(1, 9, 1, "n3"))).toMatchObject([{ granted: false, reason: "alreadyVoted" }]);
+    expect(server.tell(ask(1, 9, 1, "n3"))).toMatchObject([
+      { granted: false, reason: "alreadyVoted" },
+    ]);
     expect(server.tell(ask(1, 9, 1, "n2"))).toMatchObject([{ granted: true }]);
   });
 });
@@ -104,7 +120,13 @@ describe("S13 a candidate hears a leader", () => {
 
   test("S13 of an older term: it ignores it and answers with its term", () => {
     const server = candidate();
-    const answer = server.tell({ type: "heartbeatRequest", from: "n3", term: 4, commitIndex: 0, round: 1 });
+    const answer = server.tell({
+      type: "heartbeatRequest",
+      from: "n3",
+      term: 4,
+      commitIndex: 0,
+      round: 1,
+    });
     expect(answer).toMatchObject([{ type: "heartbeatResponse", term: 5 }]);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 5 });
   });
@@ -116,7 +138,14 @@ describe("S14 a message with a higher term makes anybody a follower of that term
     { type: "heartbeatResponse", from: "n2", term: 9, round: 1 },
     { type: "appendResponse", from: "n2", term: 9, accepted: true, matchIndex: 0 },
     { type: "voteResponse", from: "n2", term: 9, granted: false, reason: "olderTerm" },
-    { type: "preVoteResponse", from: "n2", term: 9, campaignTerm: 1, granted: false, reason: "olderTerm" },
+    {
+      type: "preVoteResponse",
+      from: "n2",
+      term: 9,
+      campaignTerm: 1,
+      granted: false,
+      reason: "olderTerm",
+    },
     ask(9, 100, 8),
   ] as const;
 
@@ -130,7 +159,9 @@ describe("S14 a message with a higher term makes anybody a follower of that term
   test("S14 but a vote request that the leader lease refuses does not", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
-    expect(server.tell(ask(9, 100, 8))).toMatchObject([{ term: 1, granted: false, reason: "hearsLeader" }]);
+    expect(server.tell(ask(9, 100, 8))).toMatchObject([
+      { term: 1, granted: false, reason: "hearsLeader" },
+    ]);
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 1, leaderId: "n3" });
   });
 
@@ -151,12 +182,24 @@ test("S15 a leader that learns of a higher term steps down, ends its reads and f
   const read = server.raft.readIndex();
   server.messages();
 
-  server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 7, round: 1 }, server.now);
+  server.raft.step(
+    { type: "heartbeatResponse", from: "n2", to: "n1", term: 7, round: 1 },
+    server.now,
+  );
   const ready = server.ready();
-  expect(ready.rejectedReads).toMatchObject([{ readId: read.accepted ? read.readId : 0, reason: "leadershipLost" }]);
-  expect(ready.events).toContainEqual(expect.objectContaining({ type: "steppedDown", reason: "higherTerm" }));
-  expect(server.raft.outcomeOf({ index: proposal.accepted ? proposal.index : 0, term: 1 })).toBe("pending");
-  expect(server.raft.propose(new Uint8Array(1))).toMatchObject({ accepted: false, reason: "notLeader" });
+  expect(ready.rejectedReads).toMatchObject([
+    { readId: read.accepted ? read.readId : 0, reason: "leadershipLost" },
+  ]);
+  expect(ready.events).toContainEqual(
+    expect.objectContaining({ type: "steppedDown", reason: "higherTerm" }),
+  );
+  expect(server.raft.outcomeOf({ index: proposal.accepted ? proposal.index : 0, term: 1 })).toBe(
+    "pending",
+  );
+  expect(server.raft.propose(new Uint8Array(1))).toMatchObject({
+    accepted: false,
+    reason: "notLeader",
+  });
 
   server.tell({ type: "heartbeatRequest", from: "n3", term: 7, commitIndex: 0, round: 1 });
   expect(server.raft.status()).toMatchObject({ role: "follower", term: 7, leaderId: "n3" });

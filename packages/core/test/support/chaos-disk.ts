@@ -44,7 +44,8 @@ export class ChaosDisk {
 
   /** Keeps the first `share` of the steps that are under way, loses the others. */
   crash(share: number): void {
-    for (const step of this.#steps.slice(0, Math.floor(share * (this.#steps.length + 1)))) perform(step, this.#content);
+    for (const step of this.#steps.slice(0, Math.floor(share * (this.#steps.length + 1))))
+      perform(step, this.#content);
     this.#steps = [];
   }
 
@@ -64,7 +65,8 @@ export class ChaosDisk {
   /** What a server finds when it starts. A snapshot that the log does not reach replaces the log. */
   restore(): RestoredState {
     const { snapshot } = this;
-    if (snapshot !== undefined) perform({ type: "compact", base: snapshot.position, doneAt: 0 }, this.#content);
+    if (snapshot !== undefined)
+      perform({ type: "compact", base: snapshot.position, doneAt: 0 }, this.#content);
     const { term, votedFor, base, entries } = this.#content;
     return {
       hardState: { term, votedFor },

@@ -57,8 +57,11 @@ export class Chaos {
   readonly #machines: Machine[];
   readonly #oracle = new Oracle();
   readonly #protection: { preVote: boolean; leaderLease: boolean; checkQuorum: boolean };
-  #travelling: { readonly message: Message; readonly incarnation: string | undefined; readonly arrivesAt: number }[] =
-    [];
+  #travelling: {
+    readonly message: Message;
+    readonly incarnation: string | undefined;
+    readonly arrivesAt: number;
+  }[] = [];
   #cut = new Set<string>();
   #now = 0;
   #proposed = 0;
@@ -81,7 +84,11 @@ export class Chaos {
   constructor(seed: number, size: number) {
     this.#random = seededRandom(seed);
     this.#hasStores = this.#chance(0.7);
-    this.#protection = { preVote: this.#chance(0.7), leaderLease: this.#chance(0.7), checkQuorum: true };
+    this.#protection = {
+      preVote: this.#chance(0.7),
+      leaderLease: this.#chance(0.7),
+      checkQuorum: true,
+    };
     const ids = Array.from({ length: size + SPARE_SERVERS }, (_, position) => `n${position + 1}`);
     this.#founders = ids.slice(0, size);
     this.#machines = ids.map((id) => {
@@ -97,7 +104,8 @@ export class Chaos {
     this.#cut.clear();
     for (const machine of this.#machines) if (!machine.isUp) this.#restart(machine);
     const target = `final ${this.#proposed}`;
-    const hasConverged = () => this.#members().every(({ applied }) => applied.some((entry) => text(entry) === target));
+    const hasConverged = () =>
+      this.#members().every(({ applied }) => applied.some((entry) => text(entry) === target));
     for (const end = this.#now + 5_000; this.#now < end && !hasConverged(); ) {
       if (this.#now % 100 === 0) this.#leader()?.raft.propose(bytes(target));
       this.#millisecond(false);
@@ -150,7 +158,10 @@ export class Chaos {
 
   #confirm({ id, raft, reads }: Machine, { readId, index }: ConfirmedRead): void {
     const floor = reads.get(readId) ?? 0;
-    if (index < floor) throw new Error(`${id} may read at ${index}, but ${floor} was committed before the read began`);
+    if (index < floor)
+      throw new Error(
+        `${id} may read at ${index}, but ${floor} was committed before the read began`,
+      );
     if (!raft.isLeader) this.#forwarded += 1;
   }
 
@@ -175,7 +186,9 @@ export class Chaos {
     const isNeeded = this.#configurationsInUse().some(
       (configuration) =>
         [...votersOf(configuration), ...configuration.learners].includes(machine.id) &&
-        (configuration.outgoing !== undefined || configuration.voters.length < 3 || !this.#isWhole(configuration)),
+        (configuration.outgoing !== undefined ||
+          configuration.voters.length < 3 ||
+          !this.#isWhole(configuration)),
     );
     if (!this.#hasStores || isNeeded) return;
     this.#crash(machine);
@@ -187,20 +200,30 @@ export class Chaos {
   }
 
   #configurationsInUse(): readonly Configuration[] {
-    return this.#machines.flatMap(({ raft }) => raft.configurationsInUse.map(({ configuration }) => configuration));
+    return this.#machines.flatMap(({ raft }) =>
+      raft.configurationsInUse.map(({ configuration }) => configuration),
+    );
   }
 
   /** True if every voter still has the store that counts for it. */
   #isWhole(configuration: Configuration): boolean {
-    const knownIncarnation = new Map(this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]));
-    return votersOf(configuration).every((id) => knownIncarnation.get(id) === incarnationIn(configuration, id));
+    const knownIncarnation = new Map(
+      this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]),
+    );
+    return votersOf(configuration).every(
+      (id) => knownIncarnation.get(id) === incarnationIn(configuration, id),
+    );
   }
 
   /** The log forgets most of what the snapshot contains; a short tail stays for peers that lag a little. */
   #takeSnapshot({ raft, disk, applied, isUp }: Machine): void {
     const last = applied.at(-1);
     if (!isUp || last === undefined || last.index <= (disk.snapshot?.position.index ?? 0)) return;
-    const position = { index: last.index, term: last.term, configuration: raft.configurationAt(last.index) };
+    const position = {
+      index: last.index,
+      term: last.term,
+      configuration: raft.configurationAt(last.index),
+    };
     disk.snapshot = { position, applied: [...applied] };
     this.#snapshots.set(`${last.index}:${last.term}`, disk.snapshot);
     raft.compact(last.index - Math.floor(this.#random() * 5));
@@ -217,7 +240,14 @@ export class Chaos {
       const configuration = encodeConfiguration(position.configuration);
       const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
       const place = { lastIncludedIndex, lastIncludedTerm, configuration };
-      const message = { type: "snapshotRequest", from: id, to, term, ...place, ...content } as const;
+      const message = {
+        type: "snapshotRequest",
+        from: id,
+        to,
+        term,
+        ...place,
+        ...content,
+      } as const;
       this.#send({ message, incarnation: incarnationOf(id, store) }, isFaulty);
     }
   }
@@ -232,12 +262,15 @@ export class Chaos {
 
   /** One to three changes as one step; those that do not fit are refused by the core. */
   #changeMembership(): void {
-    const changes = Array.from({ length: 1 + Math.floor(this.#random() * 3) }, () => this.#someChange());
+    const changes = Array.from({ length: 1 + Math.floor(this.#random() * 3) }, () =>
+      this.#someChange(),
+    );
     // For a moment after a loss, a leader takes the server for alive that will never come back as what it was; and late
     // messages speak for it. Whoever makes a change then may well lose the cluster.
     if (this.#now < this.#lastWipeAt + 2_000) return;
     const force =
-      this.#chance(0.5) && this.#configurationsInUse().every((each) => !this.#hasStores || this.#isWhole(each));
+      this.#chance(0.5) &&
+      this.#configurationsInUse().every((each) => !this.#hasStores || this.#isWhole(each));
     this.#leader()?.raft.proposeConfiguration({ changes, force });
   }
 
@@ -262,7 +295,8 @@ export class Chaos {
 
   #deliver(message: Message, incarnation: string | undefined): void {
     const machine = this.#machines.find(({ id }) => id === message.to);
-    if (machine === undefined || !machine.isUp || this.#cut.has(`${message.from}>${message.to}`)) return;
+    if (machine === undefined || !machine.isUp || this.#cut.has(`${message.from}>${message.to}`))
+      return;
     machine.raft.step({ ...message, incarnation }, this.#now);
   }
 
@@ -275,7 +309,8 @@ export class Chaos {
     for (const message of ready.messages) this.#send({ message, incarnation }, isFaulty);
     for (const { logReadId, firstIndex, lastIndex } of ready.logReads) {
       const { base, entries } = machine.disk.view();
-      const wanted = firstIndex <= base ? [] : entries.slice(firstIndex - base - 1, lastIndex - base);
+      const wanted =
+        firstIndex <= base ? [] : entries.slice(firstIndex - base - 1, lastIndex - base);
       machine.raft.logRead(logReadId, wanted);
     }
     machine.applied.push(...ready.committed);
@@ -288,18 +323,26 @@ export class Chaos {
     this.#truncations += ready.events.filter(({ type }) => type === "entriesTruncated").length;
     const changes = ready.events.filter((event) => event.type === "configurationChanged");
     this.#configurations += changes.length;
-    this.#joint += changes.filter(({ configuration }) => configuration.outgoing !== undefined).length;
+    this.#joint += changes.filter(
+      ({ configuration }) => configuration.outgoing !== undefined,
+    ).length;
     const status = machine.raft.status();
     if (status.role === "leader") this.#terms.add(status.term);
     this.#oracle.look(machine.id, status, machine.applied, machine.disk.view());
   }
 
-  #send(sent: { readonly message: Message; readonly incarnation: string | undefined }, isFaulty: boolean): void {
+  #send(
+    sent: { readonly message: Message; readonly incarnation: string | undefined },
+    isFaulty: boolean,
+  ): void {
     if (isFaulty && this.#chance(0.05)) return;
     const copies = isFaulty && this.#chance(0.05) ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
       const late = isFaulty && this.#chance(0.01) ? 1_500 : 8;
-      this.#travelling.push({ ...sent, arrivesAt: this.#now + 1 + Math.floor(this.#random() * late) });
+      this.#travelling.push({
+        ...sent,
+        arrivesAt: this.#now + 1 + Math.floor(this.#random() * late),
+      });
     }
   }
 
@@ -335,7 +378,12 @@ export class Chaos {
         checkInvariants: true,
         protection: this.#protection,
         // Small, so that windows fill up and old entries are read back from the disk.
-        limits: { maxAppendBytes: 300, maxInflightMessages: 4, maxCachedBytes: 500, maxApplyBytes: 300 },
+        limits: {
+          maxAppendBytes: 300,
+          maxInflightMessages: 4,
+          maxCachedBytes: 500,
+          maxApplyBytes: 300,
+        },
       },
       disk.restore(),
     );
@@ -353,7 +401,9 @@ export class Chaos {
   }
 
   #describe(): string {
-    return this.#machines.map(({ raft }) => `${raft.explain()} ${JSON.stringify(raft.status())}`).join("\n");
+    return this.#machines
+      .map(({ raft }) => `${raft.explain()} ${JSON.stringify(raft.status())}`)
+      .join("\n");
   }
 }
 

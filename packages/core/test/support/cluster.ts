@@ -66,7 +66,8 @@ export class Cluster {
   constructor(options: ClusterOptions) {
     this.#options = options;
     this.#random = seededRandom(options.seed ?? 1);
-    this.ids = options.names ?? Array.from({ length: options.size }, (_, position) => `s${position + 1}`);
+    this.ids =
+      options.names ?? Array.from({ length: options.size }, (_, position) => `s${position + 1}`);
     this.#machines = new Map(this.ids.map((id) => [id, this.#newMachine(id, emptyDisk(), 1)]));
   }
 
@@ -131,7 +132,10 @@ export class Cluster {
     return result;
   }
 
-  proposeConfiguration(id: string, request: ChangeRequest): ReturnType<Raft["proposeConfiguration"]> {
+  proposeConfiguration(
+    id: string,
+    request: ChangeRequest,
+  ): ReturnType<Raft["proposeConfiguration"]> {
     const result = this.#machine(id).raft.proposeConfiguration(request);
     this.#settle(id);
     return result;
@@ -208,7 +212,9 @@ export class Cluster {
     let leader: string | undefined;
     const isReady = () => {
       leader = this.leader();
-      return leader !== undefined && this.status(leader).commitIndex === this.status(leader).lastIndex;
+      return (
+        leader !== undefined && this.status(leader).commitIndex === this.status(leader).lastIndex
+      );
     };
     this.runUntil(isReady, 10_000, "a leader that has committed an entry of its term");
     return leader ?? "";
@@ -220,12 +226,17 @@ export class Cluster {
       // Others must stop hearing the old leader before they vote for somebody else.
       const old = this.leader();
       if (old !== undefined && old !== id) this.isolate(old);
-      this.runUntil(() => this.#up().every((server) => server === old || this.#heardNobody(server)), 1_000);
+      this.runUntil(
+        () => this.#up().every((server) => server === old || this.#heardNobody(server)),
+        1_000,
+      );
       this.heal();
       this.campaign(id);
       this.run(20);
     }
-    this.runUntil(() => this.leader() === id && this.status(id).commitIndex === this.status(id).lastIndex);
+    this.runUntil(
+      () => this.leader() === id && this.status(id).commitIndex === this.status(id).lastIndex,
+    );
   }
 
   describe(): string {
@@ -271,7 +282,11 @@ export class Cluster {
       const ready = machine.raft.ready();
       for (const message of ready.messages) {
         const incarnation = this.#incarnation(id, machine.store);
-        this.#travelling.push({ message, incarnation, arrivesAt: this.now + (this.#options.delayMs ?? 1) });
+        this.#travelling.push({
+          message,
+          incarnation,
+          arrivesAt: this.now + (this.#options.delayMs ?? 1),
+        });
       }
       for (const { logReadId, firstIndex, lastIndex } of ready.logReads) {
         machine.raft.logRead(logReadId, machine.disk.entries.slice(firstIndex - 1, lastIndex));
@@ -288,7 +303,10 @@ export class Cluster {
       machine.events.push(...ready.events);
       isBusy = ready.write !== undefined || ready.committed.length > 0 || ready.logReads.length > 0;
     }
-    this.#oracle.look(id, machine.raft.status(), machine.applied, { base: 0, entries: machine.disk.entries });
+    this.#oracle.look(id, machine.raft.status(), machine.applied, {
+      base: 0,
+      entries: machine.disk.entries,
+    });
   }
 
   #incarnation(id: string, number: number): string | undefined {

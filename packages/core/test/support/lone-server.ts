@@ -31,8 +31,16 @@ export function entryOf(index: number, term: number, command = `${index}:${term}
 }
 
 /** What a server finds on its disk: these entries, this term and vote. */
-export function restoredFrom(entries: readonly Entry[], term: number, votedFor?: string): RestoredState {
-  const log = { base: { index: 0, term: 0 }, lastIndex: entries.length, termRuns: termRunsOf(entries) };
+export function restoredFrom(
+  entries: readonly Entry[],
+  term: number,
+  votedFor?: string,
+): RestoredState {
+  const log = {
+    base: { index: 0, term: 0 },
+    lastIndex: entries.length,
+    termRuns: termRunsOf(entries),
+  };
   const configurations = entries.filter(({ kind }) => kind === "configuration");
   return { hardState: { term, votedFor }, log, configurations, applied: 0 };
 }
@@ -61,7 +69,13 @@ export class LoneServer {
   /** Writes that were handed out and not completed. */
   readonly pendingWrites: NonNullable<Ready["write"]>[] = [];
 
-  constructor({ members = ["n1", "n2", "n3"], log = [], term = 0, votedFor, ...options }: LoneOptions = {}) {
+  constructor({
+    members = ["n1", "n2", "n3"],
+    log = [],
+    term = 0,
+    votedFor,
+    ...options
+  }: LoneOptions = {}) {
     this.id = options.id ?? "n1";
     this.disk = [...log];
     this.raft = new Raft(
@@ -137,10 +151,16 @@ export class LoneServer {
     const others = configuration.voters.filter((voter) => voter !== this.id);
     for (const from of others) {
       const { term } = this.raft.status();
-      this.tell({ type: "preVoteResponse", from, term, campaignTerm: term + 1, granted: true }, stores.get(from));
+      this.tell(
+        { type: "preVoteResponse", from, term, campaignTerm: term + 1, granted: true },
+        stores.get(from),
+      );
     }
     for (const from of others) {
-      this.tell({ type: "voteResponse", from, term: this.raft.status().term, granted: true }, stores.get(from));
+      this.tell(
+        { type: "voteResponse", from, term: this.raft.status().term, granted: true },
+        stores.get(from),
+      );
     }
   }
 }
@@ -155,10 +175,14 @@ export function electByHand(raft: Raft, now: number): void {
   };
   raft.tick(now);
   for (const from of others) {
-    raft.step({ type: "preVoteResponse", from, to: id, term, campaignTerm: term + 1, granted: true }, now);
+    raft.step(
+      { type: "preVoteResponse", from, to: id, term, campaignTerm: term + 1, granted: true },
+      now,
+    );
   }
   persist();
-  for (const from of others) raft.step({ type: "voteResponse", from, to: id, term: term + 1, granted: true }, now);
+  for (const from of others)
+    raft.step({ type: "voteResponse", from, to: id, term: term + 1, granted: true }, now);
   persist();
 }
 

@@ -48,7 +48,8 @@ export class LongRun {
       for (let each = 0; each < BATCH; each++) {
         this.#proposed += 1;
         const data = new Uint8Array(new BigUint64Array([BigInt(this.#proposed)]).buffer);
-        if (!this.#raft("n1").propose(data).accepted) throw new Error(`proposal ${this.#proposed} was refused`);
+        if (!this.#raft("n1").propose(data).accepted)
+          throw new Error(`proposal ${this.#proposed} was refused`);
       }
       this.#settle();
     }
@@ -98,7 +99,8 @@ export class LongRun {
   }
 
   #watch(entries: readonly Entry[]): void {
-    for (const entry of entries) if (entry.index % WATCHED === 0) this.#entries.add(new WeakRef(entry));
+    for (const entry of entries)
+      if (entry.index % WATCHED === 0) this.#entries.add(new WeakRef(entry));
   }
 
   /** A round of heartbeats, which tells the followers what is committed. */

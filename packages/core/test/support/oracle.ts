@@ -32,11 +32,14 @@ export class Oracle {
     for (let position = checked; position < applied.length; position++) {
       const entry = applied[position];
       if (entry === undefined) continue;
-      if (entry.index !== position + 1) throw new Error(`${id} applied index ${entry.index} as number ${position + 1}`);
+      if (entry.index !== position + 1)
+        throw new Error(`${id} applied index ${entry.index} as number ${position + 1}`);
       const known = this.#appliedAt.get(entry.index)?.entry;
       if (known === undefined) this.#appliedAt.set(entry.index, { entry, inTerm });
       else if (known.term !== entry.term || known.data.join() !== entry.data.join()) {
-        throw new Error(`State Machine Safety: ${id} applied another entry at index ${entry.index}`);
+        throw new Error(
+          `State Machine Safety: ${id} applied another entry at index ${entry.index}`,
+        );
       }
     }
     this.#checkedApplied.set(applied, applied.length);
@@ -48,7 +51,9 @@ export class Oracle {
     for (const { entry, inTerm } of this.#appliedAt.values()) {
       if (entry.index <= base) continue;
       if (inTerm < term && entries[entry.index - base - 1]?.term !== entry.term) {
-        throw new Error(`Leader Completeness: ${id} leads term ${term} without entry ${entry.index}:${entry.term}`);
+        throw new Error(
+          `Leader Completeness: ${id} leads term ${term} without entry ${entry.index}:${entry.term}`,
+        );
       }
     }
   }

@@ -19,7 +19,11 @@ type Machine = {
 };
 
 /** What a run has seen. */
-export type SoupReport = { readonly delivered: number; readonly committed: number; readonly terms: number };
+export type SoupReport = {
+  readonly delivered: number;
+  readonly committed: number;
+  readonly terms: number;
+};
 
 /** One cluster with one seed. */
 export class Soup {
@@ -46,12 +50,16 @@ export class Soup {
     for (let step = 0; step < steps; step++) this.#step(true);
     for (const machine of this.#machines) if (!machine.isUp) this.#restart(machine);
     const last = `last ${this.#proposed}`;
-    const hasServed = () => this.#machines.every(({ applied }) => applied.some((entry) => text(entry) === last));
+    const hasServed = () =>
+      this.#machines.every(({ applied }) => applied.some((entry) => text(entry) === last));
     for (let step = 0; step < 5_000 && !hasServed(); step++) {
       if (step % 100 === 0) this.#leader()?.raft.propose(bytes(last));
       this.#step(false);
     }
-    if (!hasServed()) throw new Error(`no convergence: ${this.#machines.map(({ raft }) => raft.explain()).join("\n")}`);
+    if (!hasServed())
+      throw new Error(
+        `no convergence: ${this.#machines.map(({ raft }) => raft.explain()).join("\n")}`,
+      );
     for (let step = 0; step < 500; step++) this.#step(false);
     this.#scan();
     const { term } = this.#leader()?.raft.status() ?? { term: 0 };
@@ -99,7 +107,10 @@ export class Soup {
     for (const message of ready.messages) this.#send(message, isFaulty);
     for (const { logReadId, firstIndex, lastIndex } of ready.logReads) {
       const { base, entries } = disk.view();
-      raft.logRead(logReadId, firstIndex <= base ? [] : entries.slice(firstIndex - base - 1, lastIndex - base));
+      raft.logRead(
+        logReadId,
+        firstIndex <= base ? [] : entries.slice(firstIndex - base - 1, lastIndex - base),
+      );
     }
     this.#apply(machine, ready.committed);
     for (const { lastIncludedIndex, lastIncludedTerm } of ready.snapshotChunks) {
@@ -117,7 +128,8 @@ export class Soup {
     if (last.index <= this.#lastCommitted) return;
     this.#lastCommitted = last.index;
     const holders = this.#machines.filter(({ disk }) => disk.holds(last.index, last.term));
-    if (holders.length < 3) throw new Error(`entry ${last.index} was applied, but is on ${holders.length} disks of 5`);
+    if (holders.length < 3)
+      throw new Error(`entry ${last.index} was applied, but is on ${holders.length} disks of 5`);
   }
 
   #send(message: Message, isFaulty: boolean): void {
@@ -150,7 +162,11 @@ export class Soup {
   #takeSnapshot({ raft, disk, applied, isUp }: Machine): void {
     const last = applied.at(-1);
     if (!isUp || last === undefined || last.index <= (disk.snapshot?.position.index ?? 0)) return;
-    const position = { index: last.index, term: last.term, configuration: raft.configurationAt(last.index) };
+    const position = {
+      index: last.index,
+      term: last.term,
+      configuration: raft.configurationAt(last.index),
+    };
     disk.snapshot = { position, applied: [...applied] };
     this.#snapshots.set(`${last.index}:${last.term}`, disk.snapshot);
     raft.compact(last.index - 5);
@@ -158,10 +174,21 @@ export class Soup {
 
   #sendSnapshot({ id, raft, disk }: Machine, to: string): void {
     if (disk.snapshot === undefined) return;
-    const { index: lastIncludedIndex, term: lastIncludedTerm, configuration } = disk.snapshot.position;
+    const {
+      index: lastIncludedIndex,
+      term: lastIncludedTerm,
+      configuration,
+    } = disk.snapshot.position;
     const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
-    const place = { lastIncludedIndex, lastIncludedTerm, configuration: encodeConfiguration(configuration) };
-    this.#send({ type: "snapshotRequest", from: id, to, term: raft.status().term, ...place, ...content }, true);
+    const place = {
+      lastIncludedIndex,
+      lastIncludedTerm,
+      configuration: encodeConfiguration(configuration),
+    };
+    this.#send(
+      { type: "snapshotRequest", from: id, to, term: raft.status().term, ...place, ...content },
+      true,
+    );
   }
 
   #install(machine: Machine, snapshot: Snapshot | undefined): void {
@@ -172,8 +199,16 @@ export class Soup {
 
   #boot(id: string, disk: ChaosDisk): Raft {
     const configuration = { voters: ["n1", "n2", "n3", "n4", "n5"], learners: [] };
-    const limits = { maxAppendBytes: 300, maxInflightMessages: 4, maxCachedBytes: 500, maxApplyBytes: 300 };
-    const raft = new Raft({ id, configuration, random: this.#random, checkInvariants: true, limits }, disk.restore());
+    const limits = {
+      maxAppendBytes: 300,
+      maxInflightMessages: 4,
+      maxCachedBytes: 500,
+      maxApplyBytes: 300,
+    };
+    const raft = new Raft(
+      { id, configuration, random: this.#random, checkInvariants: true, limits },
+      disk.restore(),
+    );
     raft.tick(this.#now);
     return raft;
   }

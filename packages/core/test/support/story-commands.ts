@@ -15,14 +15,19 @@ const OPENING = /^cluster (n\d[n\d ]*?)(?:, learners (n\d[n\d ]*))?(?:; (.+))?$/
 /** Begins a story: `cluster n1 n2 n3, learners n4; pre-vote off`. */
 export function open(command: string): StoryWorld {
   const [, voters = "", learners = "", settings = ""] = OPENING.exec(command) ?? [];
-  if (voters === "") throw new Error(`a story begins with "cluster n1 n2 n3", not with "${command}"`);
+  if (voters === "")
+    throw new Error(`a story begins with "cluster n1 n2 n3", not with "${command}"`);
   return new StoryWorld(list(voters), list(learners), optionsOf(settings));
 }
 
 function optionsOf(settings: string): Partial<RaftOptions> {
   const has = (words: string) => settings.split(", ").includes(words);
   return {
-    protection: { preVote: has("pre-vote"), leaderLease: has("leader lease"), checkQuorum: has("check-quorum") },
+    protection: {
+      preVote: has("pre-vote"),
+      leaderLease: has("leader lease"),
+      checkQuorum: has("check-quorum"),
+    },
     reads: { lease: has("lease reads") },
     limits: has("one entry per message") ? { maxAppendBytes: 1 } : {},
   };
@@ -40,24 +45,33 @@ export function perform(world: StoryWorld, line: string): void {
 }
 
 const commands: readonly Command[] = [
-  { pattern: /^(n\d) times out$/, act: (world, id = "") => world.act(id, (raft) => raft.campaign(world.now)) },
+  {
+    pattern: /^(n\d) times out$/,
+    act: (world, id = "") => world.act(id, (raft) => raft.campaign(world.now)),
+  },
   { pattern: /^(\d+) ms pass$/, act: (world, ms) => world.pass(Number(ms)) },
   { pattern: /^(\d+) ms pass, and everything arrives, quietly$/, act: passInPeace },
   { pattern: /^(n\d) leads$/, act: elect },
   { pattern: /^everything arrives$/, act: (world) => deliverAll(world) },
-  { pattern: /^everything arrives, quietly$/, act: (world) => quietly(world, () => deliverAll(world)) },
+  {
+    pattern: /^everything arrives, quietly$/,
+    act: (world) => quietly(world, () => deliverAll(world)),
+  },
   { pattern: /^one round arrives$/, act: (world) => void world.deliver(() => true) },
   {
     pattern: /^(n\d) -> (n\d) arrives$/,
-    act: (world, from, to) => void world.deliver((message) => message.from === from && message.to === to),
+    act: (world, from, to) =>
+      void world.deliver((message) => message.from === from && message.to === to),
   },
   {
     pattern: /^the first message (n\d) -> (n\d) arrives$/,
-    act: (world, from, to) => world.deliverOne(world.inFlight.find((each) => each.from === from && each.to === to)),
+    act: (world, from, to) =>
+      world.deliverOne(world.inFlight.find((each) => each.from === from && each.to === to)),
   },
   {
     pattern: /^the last message (n\d) -> (n\d) arrives$/,
-    act: (world, from, to) => world.deliverOne(world.inFlight.findLast((each) => each.from === from && each.to === to)),
+    act: (world, from, to) =>
+      world.deliverOne(world.inFlight.findLast((each) => each.from === from && each.to === to)),
   },
   { pattern: /^(n\d) -> (n\d) is repeated$/, act: repeat },
   { pattern: /^everything is lost$/, act: (world) => lose(world, () => true) },
@@ -67,26 +81,39 @@ const commands: readonly Command[] = [
   },
   { pattern: /^in flight$/, act: (world) => tellInFlight(world) },
   { pattern: /^(n\d) is cut off$/, act: cutOff },
-  { pattern: /^(n\d) receives nothing from (n\d)$/, act: (world, to = "", from = "") => world.cut(from, to) },
+  {
+    pattern: /^(n\d) receives nothing from (n\d)$/,
+    act: (world, to = "", from = "") => world.cut(from, to),
+  },
   { pattern: /^the network heals$/, act: (world) => world.heal() },
   { pattern: /^(n\d) crashes$/, act: (world, id = "") => world.crash(id) },
   { pattern: /^(n\d) restarts$/, act: (world, id = "") => world.restart(id) },
-  { pattern: /^the disk of (n\d) stalls$/, act: (world, id = "") => void (world.server(id).isStalled = true) },
+  {
+    pattern: /^the disk of (n\d) stalls$/,
+    act: (world, id = "") => void (world.server(id).isStalled = true),
+  },
   { pattern: /^the disk of (n\d) works again$/, act: resumeDisk },
   { pattern: /^(n\d) joins the network$/, act: (world, id = "") => world.addServer(id) },
   { pattern: /^(n\d) proposes (\S+)$/, act: propose },
-  { pattern: /^(n\d) reads$/, act: (world, id = "") => world.act(id, (raft) => raft.readIndex(), report(world, id)) },
+  {
+    pattern: /^(n\d) reads$/,
+    act: (world, id = "") => world.act(id, (raft) => raft.readIndex(), report(world, id)),
+  },
   { pattern: /^(n\d) has a read lease\?$/, act: askLease },
   {
     pattern: /^(n\d) transfers leadership to (n\d)$/,
-    act: (world, id = "", to = "") => world.act(id, (raft) => raft.transferLeadership(to), report(world, id)),
+    act: (world, id = "", to = "") =>
+      world.act(id, (raft) => raft.transferLeadership(to), report(world, id)),
   },
   { pattern: /^(n\d) changes the membership: (.+?)(, by force)?$/, act: change },
   {
     pattern: /^(n\d) takes a snapshot$/,
     act: (world, id = "") => world.tell(id, `has a snapshot up to ${world.takeSnapshot(id)}`),
   },
-  { pattern: /^(n\d) sends its snapshot to (n\d)$/, act: (world, from = "", to = "") => world.sendSnapshot(from, to) },
+  {
+    pattern: /^(n\d) sends its snapshot to (n\d)$/,
+    act: (world, from = "", to = "") => world.sendSnapshot(from, to),
+  },
   {
     pattern: /^why (n\d)\?$/,
     act: (world, id = "") =>
@@ -138,7 +165,10 @@ function repeat(world: StoryWorld, from = "", to = ""): void {
   world.inFlight.push(...twice.map((message) => ({ ...message })));
 }
 
-function lose(world: StoryWorld, isMeant: (message: StoryWorld["inFlight"][number]) => boolean): void {
+function lose(
+  world: StoryWorld,
+  isMeant: (message: StoryWorld["inFlight"][number]) => boolean,
+): void {
   for (const message of world.inFlight.filter(isMeant)) {
     world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)} (lost)`);
   }
@@ -146,7 +176,8 @@ function lose(world: StoryWorld, isMeant: (message: StoryWorld["inFlight"][numbe
 }
 
 function tellInFlight(world: StoryWorld): void {
-  for (const message of world.inFlight) world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)}`);
+  for (const message of world.inFlight)
+    world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)}`);
 }
 
 function cutOff(world: StoryWorld, id = ""): void {
@@ -172,14 +203,24 @@ function askLease(world: StoryWorld, id = ""): void {
 
 function change(world: StoryWorld, id = "", what = "", force = ""): void {
   const changes = what.split(", ").map(changeOf);
-  world.act(id, (raft) => raft.proposeConfiguration({ changes, force: force !== "" }), report(world, id));
+  world.act(
+    id,
+    (raft) => raft.proposeConfiguration({ changes, force: force !== "" }),
+    report(world, id),
+  );
 }
 
 function changeOf(words: string): MembershipChange {
   const [verb = "", id = ""] = words.split(" ");
-  const types = { add: "addLearner", promote: "promote", demote: "demote", remove: "remove" } as const;
+  const types = {
+    add: "addLearner",
+    promote: "promote",
+    demote: "demote",
+    remove: "remove",
+  } as const;
   const type = Object.entries(types).find(([known]) => known === verb)?.[1];
-  if (type === undefined) throw new Error(`"${words}" is no change; say add, promote, demote or remove`);
+  if (type === undefined)
+    throw new Error(`"${words}" is no change; say add, promote, demote or remove`);
   return { type, id };
 }
 
@@ -195,7 +236,11 @@ type Result = {
 
 function report(world: StoryWorld, id: string): (result: Result) => void {
   return ({ accepted, index, term, readId, to, reason, leaderId }) => {
-    if (!accepted) world.tell(id, `refuses: ${reason ?? "?"}${leaderId === undefined ? "" : `, ask ${leaderId}`}`);
+    if (!accepted)
+      world.tell(
+        id,
+        `refuses: ${reason ?? "?"}${leaderId === undefined ? "" : `, ask ${leaderId}`}`,
+      );
     else if (index !== undefined) world.tell(id, `accepts it as ${index}:${term ?? 0}`);
     else if (readId !== undefined) world.tell(id, `accepts it as read ${readId}`);
     else world.tell(id, `accepts the transfer to ${to ?? "?"}`);

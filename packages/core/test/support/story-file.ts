@@ -7,7 +7,8 @@ import type { StoryWorld } from "./story-world.ts";
 /** The sentence that a story begins with. */
 export function openingOf(story: string): string {
   const [sentence = ""] = story.split("\n\n");
-  if (!/^[A-Z].*\.$/s.test(sentence)) throw new Error(`a story begins with a sentence, not with "${sentence}"`);
+  if (!/^[A-Z].*\.$/s.test(sentence))
+    throw new Error(`a story begins with a sentence, not with "${sentence}"`);
   return sentence.replaceAll("\n", " ");
 }
 

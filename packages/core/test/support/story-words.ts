@@ -1,6 +1,12 @@
 // The text of messages, events and entries in the stories.
 
-import { decodeConfiguration, type Configuration, type Entry, type Message, type RaftEvent } from "../../src/index.ts";
+import {
+  decodeConfiguration,
+  type Configuration,
+  type Entry,
+  type Message,
+  type RaftEvent,
+} from "../../src/index.ts";
 import { text } from "./lone-server.ts";
 
 /** Describes a message. */
@@ -43,7 +49,13 @@ export function sayMessage(message: Message): string {
   }
 }
 
-function log({ lastLogIndex, lastLogTerm }: { readonly lastLogIndex: number; readonly lastLogTerm: number }): string {
+function log({
+  lastLogIndex,
+  lastLogTerm,
+}: {
+  readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
+}): string {
   return `${lastLogIndex}:${lastLogTerm}`;
 }
 
@@ -59,7 +71,9 @@ export function sayEvent(event: RaftEvent): string {
         ? "knows no leader"
         : `knows ${event.leaderId} as leader of term ${event.term}`;
     case "electionStarted":
-      return event.preVote ? `requests pre-votes for term ${event.term}` : `starts an election for term ${event.term}`;
+      return event.preVote
+        ? `requests pre-votes for term ${event.term}`
+        : `starts an election for term ${event.term}`;
     case "voteGranted":
       return `${event.preVote ? "would vote" : "votes"} for ${event.to} in term ${event.term}`;
     case "voteRefused":
@@ -104,7 +118,8 @@ function sayOther({ type, ...fields }: { readonly type: string }): string {
 /** An entry by its place and content. */
 export function sayEntry(entry: Entry): string {
   const configuration = entry.kind === "configuration" ? decodeConfiguration(entry) : undefined;
-  const content = configuration === undefined ? text(entry) : `{${sayConfiguration(configuration)}}`;
+  const content =
+    configuration === undefined ? text(entry) : `{${sayConfiguration(configuration)}}`;
   return `${entry.index}:${entry.term} ${content}`;
 }
 

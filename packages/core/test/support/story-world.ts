@@ -22,7 +22,9 @@ type Server = {
   pendingWrites: LogWrite[];
   applied: Entry[];
   /** The latest snapshot: it replaces everything up to its position. */
-  snapshot: { readonly position: Parameters<Raft["snapshotInstalled"]>[0]; readonly applied: Entry[] } | undefined;
+  snapshot:
+    | { readonly position: Parameters<Raft["snapshotInstalled"]>[0]; readonly applied: Entry[] }
+    | undefined;
 };
 
 /** Each server waits another time, so that they do not time out together: 150 ms and 30 more for each. */
@@ -38,14 +40,24 @@ export class StoryWorld {
   readonly #oracle = new Oracle();
   readonly #options: Partial<RaftOptions>;
 
-  constructor(voters: readonly string[], learners: readonly string[], options: Partial<RaftOptions>) {
+  constructor(
+    voters: readonly string[],
+    learners: readonly string[],
+    options: Partial<RaftOptions>,
+  ) {
     this.#options = { ...options, configuration: { voters, learners } };
     for (const id of [...voters, ...learners]) this.addServer(id);
   }
 
   addServer(id: string): void {
     const disk = { term: 0, votedFor: undefined, entries: [] };
-    const rest = { isUp: true, isStalled: false, pendingWrites: [], applied: [], snapshot: undefined };
+    const rest = {
+      isUp: true,
+      isStalled: false,
+      pendingWrites: [],
+      applied: [],
+      snapshot: undefined,
+    };
     const server: Server = { id, disk, raft: this.#boot(id, disk), ...rest };
     this.#servers.set(id, server);
     server.raft.ready();
@@ -57,7 +69,8 @@ export class StoryWorld {
 
   server(id: string): Server {
     const server = this.#servers.get(id);
-    if (server === undefined) throw new Error(`there is no server ${id}; there are ${this.ids.join(", ")}`);
+    if (server === undefined)
+      throw new Error(`there is no server ${id}; there are ${this.ids.join(", ")}`);
     return server;
   }
 
@@ -128,8 +141,13 @@ export class StoryWorld {
   takeSnapshot(id: string): number {
     const { raft, applied } = this.server(id);
     const last = applied.at(-1);
-    if (last === undefined) throw new Error(`${id} has applied nothing that a snapshot could contain`);
-    const position = { index: last.index, term: last.term, configuration: raft.configurationAt(last.index) };
+    if (last === undefined)
+      throw new Error(`${id} has applied nothing that a snapshot could contain`);
+    const position = {
+      index: last.index,
+      term: last.term,
+      configuration: raft.configurationAt(last.index),
+    };
     this.server(id).snapshot = { position, applied: [...applied] };
     this.act(id, () => raft.compact(last.index));
     return last.index;
@@ -140,8 +158,19 @@ export class StoryWorld {
     if (snapshot === undefined) throw new Error(`${from} has no snapshot`);
     const { index: lastIncludedIndex, term: lastIncludedTerm, configuration } = snapshot.position;
     const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
-    const place = { lastIncludedIndex, lastIncludedTerm, configuration: encodeConfiguration(configuration) };
-    this.inFlight.push({ type: "snapshotRequest", from, to, term: raft.status().term, ...place, ...content });
+    const place = {
+      lastIncludedIndex,
+      lastIncludedTerm,
+      configuration: encodeConfiguration(configuration),
+    };
+    this.inFlight.push({
+      type: "snapshotRequest",
+      from,
+      to,
+      term: raft.status().term,
+      ...place,
+      ...content,
+    });
   }
 
   tell(id: string, what: string): void {
@@ -169,9 +198,12 @@ export class StoryWorld {
       }
       this.#write(server, ready.write);
       this.#apply(server, ready.committed);
-      for (const { readId, index } of ready.confirmedReads) this.tell(id, `may answer read ${readId} as of ${index}`);
-      for (const { readId, reason } of ready.rejectedReads) this.tell(id, `cannot answer read ${readId}: ${reason}`);
-      for (const chunk of ready.snapshotChunks) this.#install(server, this.server(chunk.from).snapshot);
+      for (const { readId, index } of ready.confirmedReads)
+        this.tell(id, `may answer read ${readId} as of ${index}`);
+      for (const { readId, reason } of ready.rejectedReads)
+        this.tell(id, `cannot answer read ${readId}: ${reason}`);
+      for (const chunk of ready.snapshotChunks)
+        this.#install(server, this.server(chunk.from).snapshot);
       isBusy =
         [ready.logReads, ready.committed, ready.snapshotChunks].some((work) => work.length > 0) ||
         (ready.write !== undefined && !server.isStalled);
@@ -203,8 +235,12 @@ export class StoryWorld {
     server.snapshot = snapshot;
     server.applied = [...snapshot.applied];
     const { index, term } = snapshot.position;
-    const keepsTail = server.disk.entries.some((entry) => entry.index === index && entry.term === term);
-    server.disk.entries = keepsTail ? server.disk.entries.filter((entry) => entry.index > index) : [];
+    const keepsTail = server.disk.entries.some(
+      (entry) => entry.index === index && entry.term === term,
+    );
+    server.disk.entries = keepsTail
+      ? server.disk.entries.filter((entry) => entry.index > index)
+      : [];
   }
 
   #boot(id: string, disk: Server["disk"], snapshot?: Server["snapshot"]): Raft {
@@ -217,7 +253,11 @@ export class StoryWorld {
       { configuration, ...this.#options, id, random, checkInvariants: true },
       {
         ...restored,
-        log: { ...restored.log, base: { index: base.index, term: base.term }, lastIndex: base.index + kept.length },
+        log: {
+          ...restored.log,
+          base: { index: base.index, term: base.term },
+          lastIndex: base.index + kept.length,
+        },
         ...(snapshot && { configuration: snapshot.position.configuration }),
         applied: base.index,
       },
@@ -233,8 +273,14 @@ function logOf({ disk, pendingWrites, raft }: Server): readonly Entry[] {
   return all.filter(({ index }) => index >= raft.status().firstIndex);
 }
 
-function afterWrite(entries: readonly Entry[], { truncateFrom, entries: added }: LogWrite): readonly Entry[] {
-  return [...entries.filter(({ index }) => truncateFrom === undefined || index < truncateFrom), ...added];
+function afterWrite(
+  entries: readonly Entry[],
+  { truncateFrom, entries: added }: LogWrite,
+): readonly Entry[] {
+  return [
+    ...entries.filter(({ index }) => truncateFrom === undefined || index < truncateFrom),
+    ...added,
+  ];
 }
 
 function store(server: Server, write: LogWrite): void {

@@ -21,7 +21,8 @@ function candidate(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer 
 describe("3.3 terms", () => {
   test("3.3 each term begins with an election, and a term may end without a leader", () => {
     const server = candidate();
-    for (const from of ["n2", "n3"]) server.tell({ type: "voteResponse", from, term: 1, granted: false });
+    for (const from of ["n2", "n3"])
+      server.tell({ type: "voteResponse", from, term: 1, granted: false });
     server.wait(225);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
@@ -138,7 +139,8 @@ describe("3.4 leader election", () => {
   test("3.4 when votes are split, each candidate times out and begins a new election in a later term", () => {
     const server = candidate(["n1", "n2", "n3", "n4"]);
     server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
-    for (const from of ["n3", "n4"]) server.tell({ type: "voteResponse", from, term: 1, granted: false });
+    for (const from of ["n3", "n4"])
+      server.tell({ type: "voteResponse", from, term: 1, granted: false });
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
     server.wait(225);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
@@ -178,12 +180,16 @@ describe("3.6.1 election restriction", () => {
 
   test("3.6.1 of logs with different last terms, the later term is more up to date, however short", () => {
     expect(voter().tell(ask("n2", 4, 1, 3))).toMatchObject([{ granted: true }]);
-    expect(voter().tell(ask("n2", 4, 99, 1))).toMatchObject([{ granted: false, reason: "logBehind" }]);
+    expect(voter().tell(ask("n2", 4, 99, 1))).toMatchObject([
+      { granted: false, reason: "logBehind" },
+    ]);
   });
 
   test("3.6.1 of logs with the same last term, the longer one is more up to date", () => {
     expect(voter().tell(ask("n2", 4, 3, 2))).toMatchObject([{ granted: true }]);
-    expect(voter().tell(ask("n2", 4, 2, 2))).toMatchObject([{ granted: false, reason: "logBehind" }]);
+    expect(voter().tell(ask("n2", 4, 2, 2))).toMatchObject([
+      { granted: false, reason: "logBehind" },
+    ]);
   });
 
   test("3.6.1 so every leader holds all committed entries from the moment of its election", () => {
@@ -200,7 +206,8 @@ describe("3.6.1 election restriction", () => {
 
 describe("3.9 timing and availability", () => {
   test("3.9 an election timeout that is no order of magnitude above the heartbeats is refused", () => {
-    const tooShort = () => new LoneServer({ timing: { electionTimeoutMs: [100, 200], heartbeatMs: 50 } });
+    const tooShort = () =>
+      new LoneServer({ timing: { electionTimeoutMs: [100, 200], heartbeatMs: 50 } });
     expect(tooShort).toThrow(expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }));
   });
 
@@ -223,7 +230,10 @@ describe("3.10 leadership transfer", () => {
   test("3.10 step 1: the prior leader stops accepting requests", () => {
     const server = leader();
     server.raft.transferLeadership("n2");
-    expect(server.raft.propose(new Uint8Array(1))).toMatchObject({ accepted: false, reason: "transferring" });
+    expect(server.raft.propose(new Uint8Array(1))).toMatchObject({
+      accepted: false,
+      reason: "transferring",
+    });
   });
 
   test("3.10 step 2: it first brings the target's log in line with its own", () => {
@@ -231,7 +241,13 @@ describe("3.10 leadership transfer", () => {
     server.raft.propose(new Uint8Array(1));
     server.raft.transferLeadership("n2");
     expect(server.messages().map(({ type }) => type)).not.toContain("timeoutNow");
-    const said = server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 2 });
+    const said = server.tell({
+      type: "appendResponse",
+      from: "n2",
+      term: 1,
+      accepted: true,
+      matchIndex: 2,
+    });
     expect(said).toContainEqual({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
   });
 
@@ -239,14 +255,21 @@ describe("3.10 leadership transfer", () => {
     const server = new LoneServer();
     server.tell({ ...heartbeat, term: 1 });
     const said = server.tell({ type: "timeoutNow", from: "n2", term: 1 });
-    expect(said.map(({ type, term }) => `${type} ${term}`)).toEqual(["voteRequest 2", "voteRequest 2"]);
+    expect(said.map(({ type, term }) => `${type} ${term}`)).toEqual([
+      "voteRequest 2",
+      "voteRequest 2",
+    ]);
   });
 
   test("3.10 once the target leads, the prior leader steps down because of the higher term", () => {
     const server = leader();
     server.raft.transferLeadership("n2");
     server.tell({ ...heartbeat, term: 2 });
-    expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n2", transferringTo: undefined });
+    expect(server.raft.status()).toMatchObject({
+      role: "follower",
+      leaderId: "n2",
+      transferringTo: undefined,
+    });
   });
 
   test("3.10 if the target fails, the prior leader goes on after about an election timeout", () => {

@@ -7,8 +7,22 @@ import { bytes, entryOf, LoneServer, logOf, restoredFrom } from "../support/lone
 const accepted = { type: "appendResponse", accepted: true } as const;
 
 /** An append of the leader n2. */
-function offer(term: number, prevLogIndex: number, prevLogTerm: number, entries = logOf(), leaderCommit = 0) {
-  return { type: "appendRequest", from: "n2", term, prevLogIndex, prevLogTerm, entries, leaderCommit } as const;
+function offer(
+  term: number,
+  prevLogIndex: number,
+  prevLogTerm: number,
+  entries = logOf(),
+  leaderCommit = 0,
+) {
+  return {
+    type: "appendRequest",
+    from: "n2",
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit,
+  } as const;
 }
 
 /** A leader of term 1 whose first entry is everywhere. */
@@ -25,7 +39,10 @@ describe("3.5 log replication", () => {
     server.raft.propose(bytes("x"));
     const { write, messages } = server.ready();
     expect(write?.entries).toMatchObject([{ index: 2, term: 1 }]);
-    expect(messages.map(({ type, to }) => `${type} ${to}`)).toEqual(["appendRequest n2", "appendRequest n3"]);
+    expect(messages.map(({ type, to }) => `${type} ${to}`)).toEqual([
+      "appendRequest n2",
+      "appendRequest n3",
+    ]);
   });
 
   test("3.5 every entry has the term of the leader that created it and its place in the log", () => {
@@ -87,8 +104,12 @@ describe("3.5 log replication", () => {
 
   test("3.5 an append names the entry before the new ones; a follower without it refuses", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
-    expect(server.tell(offer(1, 2, 1, [entryOf(3, 1)]))).toMatchObject([{ accepted: false, prevLogIndex: 2 }]);
-    expect(server.tell(offer(1, 1, 1, [entryOf(2, 1)]))).toMatchObject([{ accepted: true, matchIndex: 2 }]);
+    expect(server.tell(offer(1, 2, 1, [entryOf(3, 1)]))).toMatchObject([
+      { accepted: false, prevLogIndex: 2 },
+    ]);
+    expect(server.tell(offer(1, 1, 1, [entryOf(2, 1)]))).toMatchObject([
+      { accepted: true, matchIndex: 2 },
+    ]);
   });
 
   test("3.5 an accepted append tells the leader that the logs are equal up to the new entries", () => {
@@ -118,7 +139,11 @@ describe("3.5 log replication", () => {
     const refusal = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
     const said = server.tell({ ...refusal, prevLogIndex: 3, hintIndex: 1, hintTerm: 1 });
     expect(said).toMatchObject([
-      { type: "appendRequest", prevLogIndex: 1, entries: [{ index: 2 }, { index: 3 }, { index: 4 }] },
+      {
+        type: "appendRequest",
+        prevLogIndex: 1,
+        entries: [{ index: 2 }, { index: 3 }, { index: 4 }],
+      },
     ]);
   });
 
@@ -137,7 +162,11 @@ describe("3.5 log replication", () => {
     cluster.isolate(slow);
     cluster.propose(leading, "x");
     cluster.run(3);
-    expect([cluster.applied(leading), cluster.stored(other), cluster.stored(slow)]).toEqual([["x"], ["x"], []]);
+    expect([cluster.applied(leading), cluster.stored(other), cluster.stored(slow)]).toEqual([
+      ["x"],
+      ["x"],
+      [],
+    ]);
   });
 });
 
@@ -230,7 +259,11 @@ describe("3.8 persisted state and server restarts", () => {
   });
 
   test("3.8 a state machine that is kept says how far it has come, and gets only the rest", () => {
-    const options = { id: "n1", configuration: { voters: ["n1", "n2", "n3"], learners: [] }, random: () => 0.5 };
+    const options = {
+      id: "n1",
+      configuration: { voters: ["n1", "n2", "n3"], learners: [] },
+      random: () => 0.5,
+    };
     const raft = new Raft(options, { ...restoredFrom(logOf(1, 1, 1), 1), applied: 2 });
     raft.step({ ...offer(1, 3, 1, [], 3), to: "n1" }, 0);
     const [logRead] = raft.ready().logReads;

@@ -10,7 +10,11 @@ const add = (id: string): MembershipChange => ({ type: "addLearner", id });
 const promote = (id: string): MembershipChange => ({ type: "promote", id });
 const remove = (id: string): MembershipChange => ({ type: "remove", id });
 const swap = [add("n4"), promote("n4"), add("n5"), promote("n5"), remove("n2"), remove("n3")];
-const joint: Configuration = { voters: ["n1", "n4", "n5"], learners: [], outgoing: ["n1", "n2", "n3"] };
+const joint: Configuration = {
+  voters: ["n1", "n4", "n5"],
+  learners: [],
+  outgoing: ["n1", "n2", "n3"],
+};
 
 function configurationEntry(index: number, term: number, configuration: Configuration) {
   return { index, term, kind: "configuration", data: encodeConfiguration(configuration) } as const;
@@ -64,19 +68,28 @@ describe("4.1 safety", () => {
   test("4.1 another change may begin only when the last one is committed", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [add("n4")] });
-    expect(server.raft.proposeConfiguration({ changes: [add("n5")] })).toMatchObject({ reason: "changeInProgress" });
+    expect(server.raft.proposeConfiguration({ changes: [add("n5")] })).toMatchObject({
+      reason: "changeInProgress",
+    });
     acknowledge(server, "n2");
-    expect(server.raft.proposeConfiguration({ changes: [add("n5")] })).toMatchObject({ accepted: true });
+    expect(server.raft.proposeConfiguration({ changes: [add("n5")] })).toMatchObject({
+      accepted: true,
+    });
   });
 
   test("4.1 and only when the leader has committed an entry of its own term", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     server.elect();
-    expect(server.raft.proposeConfiguration({ changes: [add("n4")] })).toMatchObject({ reason: "notYetCommitted" });
+    expect(server.raft.proposeConfiguration({ changes: [add("n4")] })).toMatchObject({
+      reason: "notYetCommitted",
+    });
   });
 
   test("4.1 a server whose newest configuration is cut from its log falls back to the one before", () => {
-    const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] })];
+    const log = [
+      ...logOf(1),
+      configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] }),
+    ];
     const server = new LoneServer({ term: 1, log });
     const entries = [entryOf(2, 2)];
     server.tell({
@@ -107,8 +120,16 @@ describe("4.1 safety", () => {
 
   test("4.1 a server votes for a candidate that is not in its configuration", () => {
     const server = new LoneServer(withoutPreVote);
-    const request = { type: "voteRequest", from: "n9", term: 1, lastLogIndex: 5, lastLogTerm: 1 } as const;
-    expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true, to: "n9" }]);
+    const request = {
+      type: "voteRequest",
+      from: "n9",
+      term: 1,
+      lastLogIndex: 5,
+      lastLogTerm: 1,
+    } as const;
+    expect(server.tell({ ...request, isTransfer: false })).toMatchObject([
+      { granted: true, to: "n9" },
+    ]);
   });
 
   test("4.1 changes of one server need no joint configuration", () => {
@@ -135,9 +156,13 @@ describe("4.2 availability", () => {
     server.raft.proposeConfiguration({ changes: [add("n4")] });
     for (let count = 0; count < 5; count++) server.raft.propose(bytes("x"));
     acknowledge(server, "n2", "n3");
-    expect(server.raft.proposeConfiguration({ changes: [promote("n4")] })).toMatchObject({ reason: "notCaughtUp" });
+    expect(server.raft.proposeConfiguration({ changes: [promote("n4")] })).toMatchObject({
+      reason: "notCaughtUp",
+    });
     acknowledge(server, "n4");
-    expect(server.raft.proposeConfiguration({ changes: [promote("n4")] })).toMatchObject({ accepted: true });
+    expect(server.raft.proposeConfiguration({ changes: [promote("n4")] })).toMatchObject({
+      accepted: true,
+    });
   });
 
   test("4.2.2 a leader that is being removed goes on until the new configuration is committed", () => {
@@ -160,7 +185,10 @@ describe("4.2 availability", () => {
   test("4.2.2 a server that is not in its newest configuration may still campaign, until that is committed", () => {
     const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n2", "n3"], learners: [] })];
     const server = new LoneServer({ ...withoutPreVote, term: 1, log });
-    expect(server.wait(225).map(({ type, to }) => `${type} ${to}`)).toEqual(["voteRequest n2", "voteRequest n3"]);
+    expect(server.wait(225).map(({ type, to }) => `${type} ${to}`)).toEqual([
+      "voteRequest n2",
+      "voteRequest n3",
+    ]);
     server.tell({ type: "voteResponse", from: "n2", term: 2, granted: true });
     expect(server.raft.isLeader, "its own vote does not count").toBe(false);
     server.tell({ type: "voteResponse", from: "n3", term: 2, granted: true });
@@ -170,7 +198,13 @@ describe("4.2 availability", () => {
   test("4.2.3 a server that hears a leader neither votes nor takes the term of who asks", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
-    const request = { type: "voteRequest", from: "n9", term: 40, lastLogIndex: 9, lastLogTerm: 9 } as const;
+    const request = {
+      type: "voteRequest",
+      from: "n9",
+      term: 40,
+      lastLogIndex: 9,
+      lastLogTerm: 9,
+    } as const;
     server.tell({ ...request, isTransfer: false });
     expect(server.raft.status()).toMatchObject({ term: 1, leaderId: "n2" });
   });
@@ -179,14 +213,26 @@ describe("4.2 availability", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     server.wait(150);
-    const request = { type: "voteRequest", from: "n3", term: 2, lastLogIndex: 9, lastLogTerm: 1 } as const;
+    const request = {
+      type: "voteRequest",
+      from: "n3",
+      term: 2,
+      lastLogIndex: 9,
+      lastLogTerm: 1,
+    } as const;
     expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
   });
 
   test("4.2.3 a campaign that the leader asked for is let through", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
-    const request = { type: "voteRequest", from: "n3", term: 2, lastLogIndex: 9, lastLogTerm: 1 } as const;
+    const request = {
+      type: "voteRequest",
+      from: "n3",
+      term: 2,
+      lastLogIndex: 9,
+      lastLogTerm: 1,
+    } as const;
     expect(server.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
@@ -219,30 +265,41 @@ describe("4.3 arbitrary changes with joint consensus", () => {
   });
 
   test("4.3 and for elections", () => {
-    const server = new LoneServer({ ...withoutPreVote, term: 1, log: [...logOf(1), configurationEntry(2, 1, joint)] });
+    const server = new LoneServer({
+      ...withoutPreVote,
+      term: 1,
+      log: [...logOf(1), configurationEntry(2, 1, joint)],
+    });
     server.wait(225);
-    for (const from of ["n2", "n3"]) server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    for (const from of ["n2", "n3"])
+      server.tell({ type: "voteResponse", from, term: 2, granted: true });
     expect(server.raft.isLeader).toBe(false);
     server.tell({ type: "voteResponse", from: "n5", term: 2, granted: true });
     expect(server.raft.isLeader).toBe(true);
   });
 
-  test.each(["n2", "n4"])("4.3 any server of either configuration may lead, for example %s", (id) => {
-    const log = [...logOf(1), configurationEntry(2, 1, joint)];
-    const server = new LoneServer({ id, ...withoutPreVote, term: 1, log });
-    server.wait(225);
-    for (const from of ["n1", "n2", "n4", "n5"]) {
-      if (from !== id) server.tell({ type: "voteResponse", from, term: 2, granted: true });
-    }
-    expect(server.raft.isLeader).toBe(true);
-  });
+  test.each(["n2", "n4"])(
+    "4.3 any server of either configuration may lead, for example %s",
+    (id) => {
+      const log = [...logOf(1), configurationEntry(2, 1, joint)];
+      const server = new LoneServer({ id, ...withoutPreVote, term: 1, log });
+      server.wait(225);
+      for (const from of ["n1", "n2", "n4", "n5"]) {
+        if (from !== id) server.tell({ type: "voteResponse", from, term: 2, granted: true });
+      }
+      expect(server.raft.isLeader).toBe(true);
+    },
+  );
 
   test("4.3 once the joint configuration is committed, the leader appends the new one by itself", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     server.messages();
     acknowledge(server, "n2", "n4");
-    expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n4", "n5"], learners: [] });
+    expect(server.raft.status().configuration).toEqual({
+      voters: ["n1", "n4", "n5"],
+      learners: [],
+    });
   });
 
   test("4.3 with the new one committed, the old servers are irrelevant", () => {

@@ -8,7 +8,11 @@ const accepted = { type: "appendResponse", accepted: true } as const;
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
 function piece(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): SnapshotRequest {
-  const place = { lastIncludedIndex, lastIncludedTerm, configuration: encodeConfiguration(configuration) };
+  const place = {
+    lastIncludedIndex,
+    lastIncludedTerm,
+    configuration: encodeConfiguration(configuration),
+  };
   const content = { sizeBytes: 3, checksum: 1, offsetBytes: 0, data: new Uint8Array(3) };
   return { type: "snapshotRequest", from: "n2", to: "n1", term, ...place, ...content };
 }
@@ -58,7 +62,12 @@ describe("5.1 snapshotting", () => {
       { id: "n1", configuration, random: () => 0.5 },
       { hardState: { term: 2, votedFor: undefined }, log, configurations: [], applied: 7 },
     );
-    expect(raft.status()).toMatchObject({ commitIndex: 7, lastApplied: 7, lastIndex: 7, lastTerm: 2 });
+    expect(raft.status()).toMatchObject({
+      commitIndex: 7,
+      lastApplied: 7,
+      lastIndex: 7,
+      lastTerm: 2,
+    });
   });
 });
 
@@ -120,7 +129,11 @@ describe("6.1 and 6.2 finding the leader", () => {
   test("6.2 a server that does not lead refuses and tells who does", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
-    expect(server.raft.propose(bytes("x"))).toEqual({ accepted: false, reason: "notLeader", leaderId: "n3" });
+    expect(server.raft.propose(bytes("x"))).toEqual({
+      accepted: false,
+      reason: "notLeader",
+      leaderId: "n3",
+    });
   });
 
   test("6.2 a leader that cannot reach a majority within an election timeout steps down, so clients go elsewhere", () => {
@@ -157,31 +170,49 @@ describe("6.4 read-only queries", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     server.elect();
     server.raft.readIndex();
-    const round = server.wait(50).find((message) => message.type === "heartbeatRequest")?.round ?? 0;
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 2, round }, server.now);
+    const round =
+      server.wait(50).find((message) => message.type === "heartbeatRequest")?.round ?? 0;
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 2, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toEqual([]);
     server.raft.step({ ...accepted, from: "n2", to: "n1", term: 2, matchIndex: 2 }, server.now);
-    const next = server.ready().messages.find((message) => message.type === "heartbeatRequest")?.round ?? 0;
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 2, round: next }, server.now);
-    expect(server.ready().confirmedReads, "the empty entry is committed").toEqual([{ readId: 1, index: 2 }]);
+    const next =
+      server.ready().messages.find((message) => message.type === "heartbeatRequest")?.round ?? 0;
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 2, round: next },
+      server.now,
+    );
+    expect(server.ready().confirmedReads, "the empty entry is committed").toEqual([
+      { readId: 1, index: 2 },
+    ]);
   });
 
   test("6.4 step 2: the read is of the commit index of its arrival", () => {
     const server = leader();
     server.raft.readIndex();
     server.raft.propose(bytes("later"));
-    const round = server.messages().find((message) => message.type === "heartbeatRequest")?.round ?? 0;
+    const round =
+      server.messages().find((message) => message.type === "heartbeatRequest")?.round ?? 0;
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 6 });
-    server.raft.step({ type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n2", to: "n1", term: 1, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 5 }]);
   });
 
   test("6.4 step 3: it waits for a round of heartbeats that a majority answers", () => {
     const server = leader();
     server.raft.readIndex();
-    const round = server.ready().messages.find((message) => message.type === "heartbeatRequest")?.round ?? 0;
+    const round =
+      server.ready().messages.find((message) => message.type === "heartbeatRequest")?.round ?? 0;
     expect(server.ready().confirmedReads).toEqual([]);
-    server.raft.step({ type: "heartbeatResponse", from: "n3", to: "n1", term: 1, round }, server.now);
+    server.raft.step(
+      { type: "heartbeatResponse", from: "n3", to: "n1", term: 1, round },
+      server.now,
+    );
     expect(server.ready().confirmedReads).toHaveLength(1);
   });
 
@@ -228,5 +259,7 @@ test("the entries behind a snapshot go on being replicated", () => {
     prevLogTerm: 4,
     leaderCommit: 6,
   } as const;
-  expect(server.tell({ ...append, entries: [entryOf(6, 5)] })).toMatchObject([{ accepted: true, matchIndex: 6 }]);
+  expect(server.tell({ ...append, entries: [entryOf(6, 5)] })).toMatchObject([
+    { accepted: true, matchIndex: 6 },
+  ]);
 });

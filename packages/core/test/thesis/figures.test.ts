@@ -6,30 +6,61 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 
 const accepted = { type: "appendResponse", accepted: true } as const;
 
-function offer(term: number, prevLogIndex: number, prevLogTerm: number, entries = logOf(), leaderCommit = 0) {
-  return { type: "appendRequest", from: "n2", term, prevLogIndex, prevLogTerm, entries, leaderCommit } as const;
+function offer(
+  term: number,
+  prevLogIndex: number,
+  prevLogTerm: number,
+  entries = logOf(),
+  leaderCommit = 0,
+) {
+  return {
+    type: "appendRequest",
+    from: "n2",
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit,
+  } as const;
 }
 
 function ask(term: number, lastLogIndex: number, lastLogTerm: number) {
-  return { type: "voteRequest", from: "n2", term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
+  return {
+    type: "voteRequest",
+    from: "n2",
+    term,
+    lastLogIndex,
+    lastLogTerm,
+    isTransfer: false,
+  } as const;
 }
 
 describe("figure 2, RequestVote", () => {
   test("figure 2, RequestVote 1: false if the term is older", () => {
-    expect(new LoneServer({ term: 3 }).tell(ask(2, 9, 2))).toMatchObject([{ granted: false, term: 3 }]);
+    expect(new LoneServer({ term: 3 }).tell(ask(2, 9, 2))).toMatchObject([
+      { granted: false, term: 3 },
+    ]);
   });
 
   test("figure 2, RequestVote 2: true if it has not voted or voted for this candidate, and the log is up to date", () => {
     expect(new LoneServer({ term: 3 }).tell(ask(3, 0, 0))).toMatchObject([{ granted: true }]);
-    expect(new LoneServer({ term: 3, votedFor: "n2" }).tell(ask(3, 0, 0))).toMatchObject([{ granted: true }]);
-    expect(new LoneServer({ term: 3, votedFor: "n3" }).tell(ask(3, 0, 0))).toMatchObject([{ granted: false }]);
-    expect(new LoneServer({ term: 3, log: logOf(1) }).tell(ask(3, 0, 0))).toMatchObject([{ granted: false }]);
+    expect(new LoneServer({ term: 3, votedFor: "n2" }).tell(ask(3, 0, 0))).toMatchObject([
+      { granted: true },
+    ]);
+    expect(new LoneServer({ term: 3, votedFor: "n3" }).tell(ask(3, 0, 0))).toMatchObject([
+      { granted: false },
+    ]);
+    expect(new LoneServer({ term: 3, log: logOf(1) }).tell(ask(3, 0, 0))).toMatchObject([
+      { granted: false },
+    ]);
   });
 });
 
 describe("figure 2, AppendEntries", () => {
   test("figure 2, AppendEntries 1: false if the term is older", () => {
-    expect(new LoneServer({ term: 3 }).tell(offer(2, 0, 0, logOf(2)))).toMatchObject([{ accepted: false, term: 3 }]);
+    expect(new LoneServer({ term: 3 }).tell(offer(2, 0, 0, logOf(2)))).toMatchObject([
+      { accepted: false, term: 3 },
+    ]);
   });
 
   test("figure 2, AppendEntries 2: false if the log has no entry at prevLogIndex with prevLogTerm", () => {
@@ -48,7 +79,10 @@ describe("figure 2, AppendEntries", () => {
   test("figure 2, AppendEntries 4: entries that are missing are appended, those that are there stay", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1) });
     server.raft.step({ ...offer(1, 0, 0, logOf(1, 1, 1)), to: "n1" }, 0);
-    expect(server.ready().write).toMatchObject({ truncateFrom: undefined, entries: [{ index: 3 }] });
+    expect(server.ready().write).toMatchObject({
+      truncateFrom: undefined,
+      entries: [{ index: 3 }],
+    });
   });
 
   test("figure 2, AppendEntries 5: the commit index rises to the leader's or to the last new entry, whichever is smaller", () => {
@@ -99,7 +133,9 @@ describe("figure 2, rules for servers", () => {
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
     server.raft.propose(bytes("x"));
-    expect(server.messages()).toMatchObject([{ type: "appendRequest", prevLogIndex: 1, entries: [{ index: 2 }] }]);
+    expect(server.messages()).toMatchObject([
+      { type: "appendRequest", prevLogIndex: 1, entries: [{ index: 2 }] },
+    ]);
   });
 
   test("figure 2, leaders: commitIndex is the largest index of the own term that a majority has", () => {
@@ -137,7 +173,9 @@ describe("figure 7: whatever a follower's log looks like, it becomes the leader'
     leader.elect();
     let requests = leader.wait(50);
     for (let round = 0; round < 20 && requests.length > 0; round++) {
-      requests = requests.flatMap((request) => follower.tell(request)).flatMap((answer) => leader.tell(answer));
+      requests = requests
+        .flatMap((request) => follower.tell(request))
+        .flatMap((answer) => leader.tell(answer));
     }
     expect(follower.disk.map(({ term }) => term)).toEqual([...leaderTerms, 8]);
     expect(follower.disk).toEqual(leader.disk);
@@ -155,7 +193,13 @@ describe("figure 8", () => {
   });
 
   test("figure 8 (d) because it may still be overwritten: a server with a later entry can win and replace it", () => {
-    const voter = new LoneServer({ id: "n3", members, term: 4, log: logOf(1, 2), protection: { leaderLease: false } });
+    const voter = new LoneServer({
+      id: "n3",
+      members,
+      term: 4,
+      log: logOf(1, 2),
+      protection: { leaderLease: false },
+    });
     const request = {
       type: "voteRequest",
       from: "n5",

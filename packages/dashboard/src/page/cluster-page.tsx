@@ -29,13 +29,19 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
     actions.filter(isShown).map((action) => {
       const { id, isRepair, key, label } = action;
       return (
-        <button key={id} class={isRepair ? "good" : ""} aria-keyshortcuts={key} onClick={() => run(action)}>
+        <button
+          key={id}
+          class={isRepair ? "good" : ""}
+          aria-keyshortcuts={key}
+          onClick={() => run(action)}
+        >
           {label} {key && <kbd aria-hidden="true">{key}</kbd>}
         </button>
       );
     });
   const onSelect = actions.length > 0 ? select : undefined;
-  const state = failure === undefined ? (picture.demo?.verdict === undefined ? "Live" : "Ended") : "Outdated";
+  const state =
+    failure === undefined ? (picture.demo?.verdict === undefined ? "Live" : "Ended") : "Outdated";
   return (
     <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
       <header class="row">
@@ -49,7 +55,12 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
       <Summary picture={picture} failure={failure} />
       <section class="cluster" aria-label="Nodes">
         <small class="soft">The arc around a follower is its election timer.</small>
-        <Ring nodes={nodesOf(picture)} links={linksOf(picture)} selected={selected} onSelect={onSelect} />
+        <Ring
+          nodes={nodesOf(picture)}
+          links={linksOf(picture)}
+          selected={selected}
+          onSelect={onSelect}
+        />
         <div class="row">
           {actions.length === 0 ? (
             <OtherViews picture={picture} />
@@ -80,7 +91,8 @@ function useKeys(actions: readonly Action[], run: (action: Action) => void): voi
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const action = actions.find(({ key }) => key === event.key);
-      if (action !== undefined && !(event.ctrlKey || event.metaKey || event.altKey || event.repeat)) run(action);
+      if (action !== undefined && !(event.ctrlKey || event.metaKey || event.altKey || event.repeat))
+        run(action);
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
@@ -91,7 +103,9 @@ function Summary({ picture, failure }: Props) {
   const { total, demo, viewer = "the demo", timeMs } = picture;
   const outdated = `${failure} This picture is from ${timeOfDay(timeMs)}. Trying again …`;
   const { title, rest, detail, tone }: Headline =
-    failure === undefined ? headlineOf(picture) : { title: `No contact with ${viewer}`, detail: outdated, tone: "bad" };
+    failure === undefined
+      ? headlineOf(picture)
+      : { title: `No contact with ${viewer}`, detail: outdated, tone: "bad" };
   useLayoutEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);

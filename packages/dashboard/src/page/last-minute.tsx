@@ -15,7 +15,9 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
   const latest = bars.at(-1);
   const highest = Math.max(1, ...bars.map(({ count }) => count));
   const gaps = gapsOf(picture).filter(({ untilMs }) => untilMs > fromMs);
-  const shares = gaps.map((gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS);
+  const shares = gaps.map(
+    (gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS,
+  );
   return (
     <section class="minute" aria-label="The last minute">
       <h2>The last minute</h2>
@@ -26,7 +28,10 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
               {bars.map(({ atMs, count }) => (
                 <span
                   key={atMs}
-                  style={{ ...place({ fromMs: atMs, untilMs: atMs + 850 }), height: `${(100 * count) / highest}%` }}
+                  style={{
+                    ...place({ fromMs: atMs, untilMs: atMs + 850 }),
+                    height: `${(100 * count) / highest}%`,
+                  }}
                 />
               ))}
             </div>
@@ -69,12 +74,16 @@ function gapsOf(picture: Picture): readonly Gap[] {
     const pause = pauseOf(election);
     return pause === undefined ? [] : [{ ...pause, cause: election.incidents?.[0]?.text }];
   });
-  const isWaiting = demo !== undefined && demo.actions.length > 0 && timeMs - (demo.lastWriteAtMs ?? timeMs) > 500;
+  const isWaiting =
+    demo !== undefined && demo.actions.length > 0 && timeMs - (demo.lastWriteAtMs ?? timeMs) > 500;
   if (leaderOf(picture) !== undefined && !isWaiting) return gaps;
-  const leadershipEnds = lanes.flatMap(({ changes }) => changes.filter((_, at) => changes[at - 1]?.role === "leader"));
+  const leadershipEnds = lanes.flatMap(({ changes }) =>
+    changes.filter((_, at) => changes[at - 1]?.role === "leader"),
+  );
   // The page may have been opened after the leader was lost. A cluster in term 0 has not had one.
   const { timer, term = 0 } = members.find(({ id }) => id === viewer) ?? {};
   const contactMs = timer === undefined || term === 0 ? -Infinity : timeMs - timer.elapsedMs;
-  const fromMs = demo?.lastWriteAtMs ?? Math.max(contactMs, ...leadershipEnds.map(({ atMs }) => atMs));
+  const fromMs =
+    demo?.lastWriteAtMs ?? Math.max(contactMs, ...leadershipEnds.map(({ atMs }) => atMs));
   return Number.isFinite(fromMs) ? [...gaps, { fromMs, untilMs: timeMs }] : gaps;
 }

@@ -16,12 +16,15 @@ async function poll(): Promise<void> {
   try {
     picture = await (isDemo ? readDemo() : readNode());
   } catch (error) {
-    if (error instanceof Refusal && error.status === 401) return render(<TokenForm />, document.body);
+    if (error instanceof Refusal && error.status === 401)
+      return render(<TokenForm />, document.body);
     failure = error instanceof Refusal ? error.message : "The server does not respond.";
   }
-  if (picture === undefined) render(<main class="entrance">{failure} Trying again …</main>, document.body);
+  if (picture === undefined)
+    render(<main class="entrance">{failure} Trying again …</main>, document.body);
   else render(<ClusterPage picture={picture} failure={failure} />, document.body);
-  if (picture?.demo?.verdict === undefined) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
+  if (picture?.demo?.verdict === undefined)
+    setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
 }
 
 function TokenForm() {
@@ -42,7 +45,13 @@ function TokenForm() {
             : "This cluster requires one. The role read is enough."}{" "}
           The token is stored until you close this tab.
         </p>
-        <input type="password" aria-label="Token" pattern="[ -~]+" required ref={(input) => input?.focus()} />
+        <input
+          type="password"
+          aria-label="Token"
+          pattern="[ -~]+"
+          required
+          ref={(input) => input?.focus()}
+        />
         {token.get() !== null && (
           <p role="alert" class="bad">
             The token was not accepted. It may be incomplete or revoked.

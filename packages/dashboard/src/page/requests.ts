@@ -22,13 +22,17 @@ async function request(path: string, method = "GET"): Promise<Response> {
   const response = await fetch(path, { method, headers, signal: AbortSignal.timeout(TIMEOUT_MS) });
   if (response.ok) return response;
   const { status } = response;
-  const { detail = `The server responded with status ${status}.` } = await response.json().catch(() => ({}));
+  const { detail = `The server responded with status ${status}.` } = await response
+    .json()
+    .catch(() => ({}));
   throw Object.assign(new Refusal(detail), { status });
 }
 
 export async function readNode(): Promise<Picture> {
   const status: NodeStatus = await (await request("v1/status")).json();
-  const isNew = status.lastElection !== undefined && status.lastElection.term > (history.elections.at(-1)?.term ?? 0);
+  const isNew =
+    status.lastElection !== undefined &&
+    status.lastElection.term > (history.elections.at(-1)?.term ?? 0);
   // The status has the latest election, so the page is still useful if the earlier ones cannot be read.
   if (isNew) await readElections().catch(() => {});
   return pictureOf(status, history);

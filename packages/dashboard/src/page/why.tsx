@@ -2,7 +2,14 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { causeOf, leaderOf, outcomeOf, type Step, stepsOf, stepsWithoutLeader } from "../explain.ts";
+import {
+  causeOf,
+  leaderOf,
+  outcomeOf,
+  type Step,
+  stepsOf,
+  stepsWithoutLeader,
+} from "../explain.ts";
 import type { Picture } from "../picture.ts";
 import { durationOf } from "../words.ts";
 
@@ -16,7 +23,9 @@ export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
   const term = choice !== undefined && choice.during === leader?.term ? choice.term : leader?.term;
   const election = elections.find((each) => each.term === term);
   const unexplained =
-    leader === undefined ? stepsWithoutLeader(picture) : [{ text: `${leader.id} won the election of term ${term}` }];
+    leader === undefined
+      ? stepsWithoutLeader(picture)
+      : [{ text: `${leader.id} won the election of term ${term}` }];
   const steps: readonly Step[] = election === undefined ? unexplained : stepsOf(election);
   const outcome = election && outcomeOf(election);
   const present = leader === undefined ? "Why there is no leader" : `Why ${leader.id} leads`;
@@ -24,7 +33,11 @@ export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
     election === undefined ? "" : durationOf(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
   return (
     <section class="why" aria-label="Why" tabIndex={0}>
-      <h2>{election === undefined || term === leader?.term ? present : `Why ${election.leaderId} led term ${term}`}</h2>
+      <h2>
+        {election === undefined || term === leader?.term
+          ? present
+          : `Why ${election.leaderId} led term ${term}`}
+      </h2>
       <ol class="chain">
         {steps.map(({ atMs, text, note, kind }, at) => (
           <li key={at} class={kind}>
@@ -47,7 +60,9 @@ export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
             <button
               title={causeOf(each)}
               aria-pressed={each === election}
-              onClick={() => choose(each === election ? undefined : { term: each.term, during: leader?.term })}
+              onClick={() =>
+                choose(each === election ? undefined : { term: each.term, during: leader?.term })
+              }
             >
               <time>{timeOfDay(each.wonAtMs)}</time> {each.leaderId} won term {each.term} ·{" "}
               {each.incidents?.[0]?.text ?? reasons[each.reason]}

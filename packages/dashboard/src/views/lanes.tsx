@@ -6,12 +6,15 @@ import type { Lane, Period } from "../picture.ts";
 type Props = Period & {
   readonly lanes: readonly Lane[];
   /** Draws more on the same time axis; `place` returns the style of a period. */
-  readonly children: (place: (period: Period) => { left: string; width: string }) => ComponentChildren;
+  readonly children: (
+    place: (period: Period) => { left: string; width: string },
+  ) => ComponentChildren;
 };
 
 /** Draws the roles of nodes over time. */
 export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element {
-  const percent = (atMs: number) => Math.min(100, Math.max(0, (100 * (atMs - fromMs)) / (untilMs - fromMs || 1)));
+  const percent = (atMs: number) =>
+    Math.min(100, Math.max(0, (100 * (atMs - fromMs)) / (untilMs - fromMs || 1)));
   const place = (period: Period) => ({
     left: `${percent(period.fromMs)}%`,
     width: `${percent(period.untilMs) - percent(period.fromMs)}%`,
@@ -27,7 +30,11 @@ export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element 
         {lanes.map(({ id, changes }) => (
           <div key={id} class="lane" aria-hidden="true">
             {changes.map(({ atMs, role, term }, at) => (
-              <span key={at} class={role} style={place({ fromMs: atMs, untilMs: changes[at + 1]?.atMs ?? untilMs })}>
+              <span
+                key={at}
+                class={role}
+                style={place({ fromMs: atMs, untilMs: changes[at + 1]?.atMs ?? untilMs })}
+              >
                 {role === "leader" && <small>leads term {term}</small>}
               </span>
             ))}

@@ -25,10 +25,21 @@ export type RingLink = {
   readonly id?: string;
 };
 
-type Selection = { readonly selected?: string | undefined; readonly onSelect?: ((id: string) => void) | undefined };
-type Props = Selection & { readonly nodes: readonly RingNode[]; readonly links: readonly RingLink[] };
+type Selection = {
+  readonly selected?: string | undefined;
+  readonly onSelect?: ((id: string) => void) | undefined;
+};
+type Props = Selection & {
+  readonly nodes: readonly RingNode[];
+  readonly links: readonly RingLink[];
+};
 type Side = "left" | "right" | "above" | "below";
-type Place = { readonly x: number; readonly y: number; readonly radius: number; readonly side: Side };
+type Place = {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  readonly side: Side;
+};
 
 const LINE_HEIGHT = 19;
 
@@ -44,12 +55,21 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
   const places = placesOf(nodes.length, size);
   const placeOf = (id: string) => places[nodes.findIndex((node) => node.id === id)];
   const centreX = nodes.length > 3 ? undefined : size.width / 2;
-  const label = nodes.map(({ id, title, notes }) => [`${id} ${title}`, ...notes].join(", ")).join("; ");
+  const label = nodes
+    .map(({ id, title, notes }) => [`${id} ${title}`, ...notes].join(", "))
+    .join("; ");
   return (
     <div class={nodes.length > 4 ? "ring crowded" : "ring"} ref={box}>
       <svg role={selection.onSelect === undefined ? "img" : "group"} aria-label={label}>
         {links.map((link, at) => (
-          <Line key={at} link={link} from={placeOf(link.from)} to={placeOf(link.to)} centreX={centreX} {...selection} />
+          <Line
+            key={at}
+            link={link}
+            from={placeOf(link.from)}
+            to={placeOf(link.to)}
+            centreX={centreX}
+            {...selection}
+          />
         ))}
         {nodes.map((node) => (
           <Mark key={node.id} node={node} place={placeOf(node.id)} {...selection} />
@@ -60,7 +80,10 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
 }
 
 /** The first node is at the top, the others follow clockwise. Words stand outside the ring. */
-function placesOf(count: number, { width, height }: { width: number; height: number }): readonly Place[] {
+function placesOf(
+  count: number,
+  { width, height }: { width: number; height: number },
+): readonly Place[] {
   const isWide = width > 740;
   const radius = Math.min(52, Math.min(width, height) / (count + 7));
   const points = cornersOf(count, 1);
@@ -89,10 +112,21 @@ function buttonFor(id: string | undefined, { selected, onSelect }: Selection): o
     onSelect(id);
   };
   const onClick = (): void => onSelect(id);
-  return { role: "button", tabindex: 0, "aria-label": id, "aria-pressed": id === selected, onClick, onKeyDown };
+  return {
+    role: "button",
+    tabindex: 0,
+    "aria-label": id,
+    "aria-pressed": id === selected,
+    onClick,
+    onKeyDown,
+  };
 }
 
-function Mark({ node, place, ...selection }: Selection & { node: RingNode; place: Place | undefined }) {
+function Mark({
+  node,
+  place,
+  ...selection
+}: Selection & { node: RingNode; place: Place | undefined }) {
   if (place === undefined) return null;
   const { id, role, title, notes, timer } = node;
   const { radius, side } = place;
@@ -113,7 +147,9 @@ function Mark({ node, place, ...selection }: Selection & { node: RingNode; place
         ) : (
           <polygon class="shape" points={cornersOf(corners, radius + 6).join(" ")} />
         )}
-        {timer !== undefined && <circle class="timer" r={radius + 6} pathLength={1} stroke-dasharray={`${timer} 1`} />}
+        {timer !== undefined && (
+          <circle class="timer" r={radius + 6} pathLength={1} stroke-dasharray={`${timer} 1`} />
+        )}
         <text class="id" font-size={radius * Math.min(0.52, 2.7 / name.length)}>
           {name}
         </text>

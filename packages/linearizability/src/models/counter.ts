@@ -21,7 +21,8 @@ export function counter(initial = 0): Model<number> {
       return state === valueBefore(action) ? state + delta(action) : undefined;
     },
     ignores: (action) => {
-      const isUnseen = action.outcome.kind === "unknown" && (action.f === "read" || delta(action) === 0);
+      const isUnseen =
+        action.outcome.kind === "unknown" && (action.f === "read" || delta(action) === 0);
       return action.outcome.kind === "fail" || isUnseen;
     },
     isReadOnly: (action) => delta(action) === 0,
@@ -39,7 +40,9 @@ function hints(operations: readonly Operation[]): Hints<number> {
   return {
     requires: (action) => (action.outcome.kind === "ok" ? valueBefore(action) : undefined),
     // An unknown add may produce any value: with one among them, the hint would exclude nothing.
-    ...(isKnown ? { mayProduce: (action, state) => delta(action) !== 0 && valueAfter(action) === state } : {}),
+    ...(isKnown
+      ? { mayProduce: (action, state) => delta(action) !== 0 && valueAfter(action) === state }
+      : {}),
     isReachable: (from, to) => !onlyGrows || to >= from,
     bridge: (from, to, pending) => subsetsWithSum(to - from, pending, delta),
   };
@@ -63,12 +66,20 @@ function valueBefore(action: Action): number {
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "read") return problemWithReadInput(f, input);
   if (f !== "add") return `unknown f "${f}": a counter has add and read`;
-  return Number.isSafeInteger(input) ? undefined : "the value of add must be its delta, a whole number";
+  return Number.isSafeInteger(input)
+    ? undefined
+    : "the value of add must be its delta, a whole number";
 }
 
-function problemWithResult(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
+function problemWithResult(
+  f: string,
+  input: Json | undefined,
+  result: Json | undefined,
+): string | undefined {
   if (f === "read") {
-    return result === null || Number.isSafeInteger(result) ? undefined : "ok of read must carry a whole number or null";
+    return result === null || Number.isSafeInteger(result)
+      ? undefined
+      : "ok of read must carry a whole number or null";
   }
   const isPair = isList(result) && result.length === 2 && result.every(Number.isSafeInteger);
   if (!isPair) return "ok of add must carry [delta, valueAfter], two whole numbers";

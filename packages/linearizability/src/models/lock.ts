@@ -24,7 +24,9 @@ export function lock(options: { readonly expires?: boolean } = {}): Model<LockSt
     if (outcome.kind === "fail") return state.holder === null ? undefined : state;
     if ((state.holder !== null && !expires) || typeof input !== "string") return undefined;
     if (outcome.kind === "unknown") return { ...state, holder: input };
-    return Number(outcome.value) > state.token ? { holder: input, token: Number(outcome.value) } : undefined;
+    return Number(outcome.value) > state.token
+      ? { holder: input, token: Number(outcome.value) }
+      : undefined;
   };
   return {
     name: expires ? "expiring-lock" : "lock",
@@ -44,6 +46,9 @@ export function lock(options: { readonly expires?: boolean } = {}): Model<LockSt
 }
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
-  if (!["acquire", "check", "release"].includes(f)) return `unknown f "${f}": a lock has acquire, check and release`;
-  return typeof input === "string" ? undefined : `the value of ${f} must be a string that names the holder`;
+  if (!["acquire", "check", "release"].includes(f))
+    return `unknown f "${f}": a lock has acquire, check and release`;
+  return typeof input === "string"
+    ? undefined
+    : `the value of ${f} must be a string that names the holder`;
 }

@@ -13,7 +13,8 @@ export function register(initial: Json = null): Model<Json> {
     name: "register",
     initial,
     step,
-    ignores: ({ f, outcome }) => (f === "read" && outcome.kind !== "ok") || (f === "write" && outcome.kind === "fail"),
+    ignores: ({ f, outcome }) =>
+      (f === "read" && outcome.kind !== "ok") || (f === "write" && outcome.kind === "fail"),
     isReadOnly,
     problemWithCall,
     problemWithResult,
@@ -63,18 +64,28 @@ function standInFor(operations: readonly Action[]): (state: Json) => Json {
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "read") return problemWithReadInput(f, input);
-  if (f === "write") return input === undefined ? "write has no value: give the value that is written" : undefined;
+  if (f === "write")
+    return input === undefined ? "write has no value: give the value that is written" : undefined;
   if (f !== "cas") return `unknown f "${f}": a register has read, write and cas`;
-  return isList(input) && input.length === 2 ? undefined : "the value of cas must be [expected, new]";
+  return isList(input) && input.length === 2
+    ? undefined
+    : "the value of cas must be [expected, new]";
 }
 
-function problemWithResult(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
+function problemWithResult(
+  f: string,
+  input: Json | undefined,
+  result: Json | undefined,
+): string | undefined {
   if (f !== "read") return problemWithEcho(f, input, result);
-  return result === undefined ? "ok of read has no value: give what was read, null for absent" : undefined;
+  return result === undefined
+    ? "ok of read has no value: give what was read, null for absent"
+    : undefined;
 }
 
 function describeAction({ f, input, outcome }: Action): string {
-  if (f === "read") return outcome.kind === "ok" ? `read -> ${canonicalText(outcome.value)}` : "read";
+  if (f === "read")
+    return outcome.kind === "ok" ? `read -> ${canonicalText(outcome.value)}` : "read";
   const values = f === "cas" && isList(input) ? input : [input];
   const what = `${f} ${values.map(canonicalText).join(" to ")}`;
   if (outcome.kind === "unknown") return `${what} -> unknown`;

@@ -63,11 +63,16 @@ function text(value: Json | undefined): string {
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "get") return problemWithReadInput(f, input);
-  if (f !== "put" && f !== "append") return `unknown f "${f}": a string map has get, put and append`;
+  if (f !== "put" && f !== "append")
+    return `unknown f "${f}": a string map has get, put and append`;
   return typeof input === "string" ? undefined : `the value of ${f} must be a string`;
 }
 
-function problemWithResult(f: string, input: Json | undefined, result: Json | undefined): string | undefined {
+function problemWithResult(
+  f: string,
+  input: Json | undefined,
+  result: Json | undefined,
+): string | undefined {
   if (f !== "get") return problemWithEcho(f, input, result);
   return typeof result === "string" ? undefined : 'ok of get must carry a string, "" for absent';
 }

@@ -38,7 +38,12 @@ export function* subsetsWithSum(
 }
 
 /** Completes `chosen` with the groups from one on, whose deltas must sum to `rest`. Returns whether that is possible. */
-function* choose(group: Group | undefined, rest: number, chosen: Operation[], pace: Pace): Generator<Way, boolean> {
+function* choose(
+  group: Group | undefined,
+  rest: number,
+  chosen: Operation[],
+  pace: Pace,
+): Generator<Way, boolean> {
   if (group === undefined) {
     if (rest === 0) yield chosen;
     return rest === 0;
@@ -53,7 +58,8 @@ function* choose(group: Group | undefined, rest: number, chosen: Operation[], pa
     if (left < least || left > greatest) break;
     pace.steps += 1;
     if (pace.steps % stepsBetweenPauses === 0) yield undefined;
-    if (yield* choose(group.next, left, [...chosen, ...group.members.slice(0, count)], pace)) isFound = true;
+    if (yield* choose(group.next, left, [...chosen, ...group.members.slice(0, count)], pace))
+      isFound = true;
   }
   if (!isFound) group.unreachable.add(rest);
   return isFound;

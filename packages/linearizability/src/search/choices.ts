@@ -55,7 +55,11 @@ function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
   const { state, firstPending, lastCalled } = from;
   const limit = itemAt(operations, firstPending).returned;
   const choices: Choices = { singles: [], targets: [], unknown: [] };
-  for (let operation = from.calledAfter(); operation !== none; operation = from.calledAfter(operation)) {
+  for (
+    let operation = from.calledAfter();
+    operation !== none;
+    operation = from.calledAfter(operation)
+  ) {
     const { called, until, before, required, isReadOnly, step } = itemAt(operations, operation);
     const isKnown = operation < knownCount;
     if (called >= limit) break;
@@ -70,13 +74,15 @@ function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
   }
   // Look past the operations called so far, to the next of all that requires a state.
   let next = firstPending;
-  while (next < knownCount && (itemAt(operations, next).required === none || from.has(next))) next += 1;
+  while (next < knownCount && (itemAt(operations, next).required === none || from.has(next)))
+    next += 1;
   return next === knownCount || from.canServe(next) ? choices : undefined;
 }
 
 /** Faster than sorting afterwards, because the numbers arrive almost in order. */
 function insertInOrder(numbers: number[], number: number): void {
   let place = numbers.length;
-  for (; place > 0 && at(numbers, place - 1) > number; place -= 1) numbers[place] = at(numbers, place - 1);
+  for (; place > 0 && at(numbers, place - 1) > number; place -= 1)
+    numbers[place] = at(numbers, place - 1);
   numbers[place] = number;
 }

@@ -41,7 +41,8 @@ export class Configuration {
     this.#next = new Int32Array(operations.length + 1);
     this.#previous = new Int32Array(operations.length + 1);
     const ring = [operations.length, ...byCall, operations.length];
-    for (let place = 1; place < ring.length; place += 1) this.#link(at(ring, place - 1), at(ring, place));
+    for (let place = 1; place < ring.length; place += 1)
+      this.#link(at(ring, place - 1), at(ring, place));
   }
 
   /** The pending operation that was called next after a pending one, or `none`. By default, the first of all. */
@@ -53,7 +54,9 @@ export class Configuration {
   /** Whether an operation has taken effect. */
   has(operation: number): boolean {
     const { knownCount } = this.#problem;
-    return operation < knownCount ? hasBit(this.known, operation) : hasBit(this.unknown, operation - knownCount);
+    return operation < knownCount
+      ? hasBit(this.known, operation)
+      : hasBit(this.unknown, operation - knownCount);
   }
 
   /** Whether one of some operations, given in the order of their numbers, is pending and was called before a position. */
@@ -76,13 +79,15 @@ export class Configuration {
     const { operations, isReachable, producersOf, settersFor } = this.#problem;
     const { required, returned } = itemAt(operations, operation);
     if (required === none || required === this.state) return true;
-    if (producersOf !== undefined && !this.hasPending(producersOf(required), returned)) return false;
+    if (producersOf !== undefined && !this.hasPending(producersOf(required), returned))
+      return false;
     return isReachable(this.state, required) || this.hasPending(settersFor(required), returned);
   }
 
   /** Whether a pending operation requires a state that was left, and no pending one can bring that state back. */
   isStranded(left: number): boolean {
-    const producers = (this.#requiring[left] ?? 0) > 0 ? this.#problem.producersOf?.(left) : undefined;
+    const producers =
+      (this.#requiring[left] ?? 0) > 0 ? this.#problem.producersOf?.(left) : undefined;
     return producers !== undefined && !this.hasPending(producers);
   }
 
@@ -101,7 +106,8 @@ export class Configuration {
     const { isReadOnly, called } = itemAt(operations, operation);
     this.lastKnown = Math.max(this.lastKnown, operation);
     if (!isReadOnly) this.lastCalled = Math.max(this.lastCalled, called);
-    while (this.firstPending < knownCount && hasBit(this.known, this.firstPending)) this.firstPending += 1;
+    while (this.firstPending < knownCount && hasBit(this.known, this.firstPending))
+      this.firstPending += 1;
   }
 
   /** Takes back the operation that was added last. The caller then restores the mark that it took before. */

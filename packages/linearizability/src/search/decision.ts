@@ -26,7 +26,8 @@ export class Decision {
   /** Goes on for at most that many steps, and as many of the smaller search. */
   run(maxSteps: number): SearchVerdict {
     const verdict = this.#exact.run(maxSteps);
-    if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps) return verdict;
+    if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps)
+      return verdict;
     this.#smaller ??= new Search(this.#problem, { reusesUnknown: true });
     const smaller = this.#smaller.run(maxSteps);
     this.#smallerSteps = this.#smaller.steps;
@@ -48,7 +49,11 @@ export class Decision {
 }
 
 /** Decides in one go; "running" if the steps did not suffice. Operations that the model ignores must be gone. */
-export function decide<State>(model: Model<State>, operations: readonly Searched[], maxSteps: number): SearchVerdict {
+export function decide<State>(
+  model: Model<State>,
+  operations: readonly Searched[],
+  maxSteps: number,
+): SearchVerdict {
   const decision = new Decision(buildProblem(model, operations));
   let verdict = decision.run(Math.min(maxSteps, headStartSteps));
   while (verdict === "running" && decision.steps < maxSteps) verdict = decision.run(headStartSteps);

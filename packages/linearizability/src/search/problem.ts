@@ -61,7 +61,9 @@ export type Problem = {
   /** Whether operations that set no state may lead from one state to another. */
   readonly isReachable: (from: number, to: number) => boolean;
   /** See `Hints.bridge`; `undefined` if operations of unknown outcome are tried one by one. */
-  readonly bridge: ((from: number, to: number, pending: number[]) => Iterable<number[] | undefined>) | undefined;
+  readonly bridge:
+    | ((from: number, to: number, pending: number[]) => Iterable<number[] | undefined>)
+    | undefined;
   /** Memory of the states and the steps between them, in bytes; an estimate. */
   readonly sizeBytes: () => number;
 };
@@ -73,12 +75,18 @@ export type Problem = {
 export type HintUse = "all" | "only-unseen";
 
 /** Prepares operations of one part. Ignored ones must be gone. */
-export function buildProblem<State>(model: Model<State>, part: readonly Searched[], use: HintUse = "all"): Problem {
+export function buildProblem<State>(
+  model: Model<State>,
+  part: readonly Searched[],
+  use: HintUse = "all",
+): Problem {
   const all: Hints<State> = model.hints?.(part) ?? {};
   const hints: Hints<State> = use === "all" ? all : {};
   const { numberOf, stateOf, stepOf, sizeBytes } = internStates(model, hints);
   const initial = numberOf(model.initial);
-  const sorted = part.toSorted((one, other) => returnOf(one) - returnOf(other) || one.called - other.called);
+  const sorted = part.toSorted(
+    (one, other) => returnOf(one) - returnOf(other) || one.called - other.called,
+  );
   const operations = sorted.map((given): Prepared => {
     const required = given.returned === undefined ? undefined : hints.requires?.(given);
     return {
@@ -93,7 +101,9 @@ export function buildProblem<State>(model: Model<State>, part: readonly Searched
     };
   });
   const indexes = [...sorted.keys()];
-  const byCall = indexes.toSorted((one, other) => itemAt(sorted, one).called - itemAt(sorted, other).called);
+  const byCall = indexes.toSorted(
+    (one, other) => itemAt(sorted, one).called - itemAt(sorted, other).called,
+  );
   chainEqual(operations, byCall);
 
   const select = (relates: (action: Action, state: State) => boolean): Selection =>
@@ -101,7 +111,9 @@ export function buildProblem<State>(model: Model<State>, part: readonly Searched
       const state = stateOf(number);
       return indexes.filter((index) => relates(itemAt(sorted, index), state));
     });
-  const numbers = new Map<Operation, number>(sorted.map((operation, number) => [operation, number]));
+  const numbers = new Map<Operation, number>(
+    sorted.map((operation, number) => [operation, number]),
+  );
   function* bridge(from: number, to: number, pending: readonly number[]) {
     const candidates = pending.map((number) => itemAt(sorted, number));
     for (const way of hints.bridge?.(stateOf(from), stateOf(to), candidates) ?? []) {
@@ -180,7 +192,11 @@ function memoized<Result>(compute: (state: number) => Result): (state: number) =
 }
 
 /** Returns the value of a key. Computes and stores it if it is missing. */
-function remembered<Key, Value>(known: Map<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
+function remembered<Key, Value>(
+  known: Map<Key, Value>,
+  key: Key,
+  compute: (key: Key) => Value,
+): Value {
   let value = known.get(key);
   if (value === undefined) {
     value = compute(key);

@@ -34,7 +34,10 @@ export class Search {
    * With `reusesUnknown`, an operation of unknown outcome may take effect any number of times: a much smaller search
    * whose "not-linearizable" also holds for the exact search, while its "linearizable" proves nothing.
    */
-  constructor(problem: Problem, { reusesUnknown = false }: { readonly reusesUnknown?: boolean } = {}) {
+  constructor(
+    problem: Problem,
+    { reusesUnknown = false }: { readonly reusesUnknown?: boolean } = {},
+  ) {
     this.#problem = problem;
     this.#reusesUnknown = reusesUnknown;
     this.#configuration = new Configuration(problem);
@@ -47,7 +50,8 @@ export class Search {
   /** Goes on for at most that many steps; a step tries one move. */
   run(maxSteps: number): SearchVerdict {
     const end = this.steps + maxSteps;
-    for (; this.steps < end && this.#verdict === "running"; this.steps += 1) this.#verdict = this.#step();
+    for (; this.steps < end && this.#verdict === "running"; this.steps += 1)
+      this.#verdict = this.#step();
     return this.#verdict;
   }
 
@@ -80,25 +84,34 @@ export class Search {
     const { knownCount, bridge } = this.#problem;
     const configuration = this.#configuration;
     const mark = configuration.mark();
-    const taken = this.#reusesUnknown ? operations.filter((operation) => operation < knownCount) : operations;
+    const taken = this.#reusesUnknown
+      ? operations.filter((operation) => operation < knownCount)
+      : operations;
     for (const operation of taken) configuration.add(operation);
     configuration.state = state;
     const isSingleUnknown = bridge === undefined && at(operations, 0) >= knownCount;
     const isHopeless =
-      (state !== mark.state && configuration.isStranded(mark.state)) || (isSingleUnknown && configuration.isUnseen());
+      (state !== mark.state && configuration.isStranded(mark.state)) ||
+      (isSingleUnknown && configuration.isUnseen());
     if (isHopeless || !this.#descend(taken, mark)) this.#undo(taken, mark);
   }
 
   /** Adds a level for the present configuration. Returns false instead if that configuration need not be tried. */
   #descend(taken: readonly number[], mark: Mark): boolean {
-    const comparesUnknown = !this.#reusesUnknown && this.#problem.operations.length > this.#problem.knownCount;
+    const comparesUnknown =
+      !this.#reusesUnknown && this.#problem.operations.length > this.#problem.knownCount;
     if (!this.#visited.add(this.#configuration, comparesUnknown)) return false;
-    this.#levels.push({ taken, mark, moves: movesOf(this.#problem, this.#configuration, this.#reusesUnknown) });
+    this.#levels.push({
+      taken,
+      mark,
+      moves: movesOf(this.#problem, this.#configuration, this.#reusesUnknown),
+    });
     return true;
   }
 
   #undo(taken: readonly number[], mark: Mark): void {
-    for (let place = taken.length - 1; place >= 0; place -= 1) this.#configuration.remove(at(taken, place));
+    for (let place = taken.length - 1; place >= 0; place -= 1)
+      this.#configuration.remove(at(taken, place));
     this.#configuration.restore(mark);
   }
 

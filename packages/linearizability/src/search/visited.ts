@@ -49,12 +49,14 @@ export class Visited {
 
   #equals(entry: number, configuration: Configuration): boolean {
     const { state, firstPending, known } = configuration;
-    if (at(this.#pool, entry + 1) !== state || at(this.#pool, entry + 2) !== firstPending) return false;
+    if (at(this.#pool, entry + 1) !== state || at(this.#pool, entry + 2) !== firstPending)
+      return false;
     const length = windowLength(configuration);
     if (at(this.#pool, entry + 3) !== length) return false;
     const first = firstPending >>> 5;
     for (let word = 0; word < length; word += 1) {
-      if (at(this.#pool, entry + headerWords + word) !== (at(known, first + word) | 0)) return false;
+      if (at(this.#pool, entry + headerWords + word) !== (at(known, first + word) | 0))
+        return false;
     }
     return true;
   }
@@ -70,7 +72,8 @@ export class Visited {
     this.#pool[entry + 3] = length;
     this.#pool[entry + 4] = 0;
     const first = firstPending >>> 5;
-    for (let word = 0; word < length; word += 1) this.#pool[entry + headerWords + word] = at(known, first + word);
+    for (let word = 0; word < length; word += 1)
+      this.#pool[entry + headerWords + word] = at(known, first + word);
     return entry;
   }
 
@@ -78,13 +81,15 @@ export class Visited {
     const place = this.#reserve(1 + unknown.length);
     this.#pool[place] = at(this.#pool, entry + 4);
     this.#pool[entry + 4] = place;
-    for (let word = 0; word < unknown.length; word += 1) this.#pool[place + 1 + word] = at(unknown, word);
+    for (let word = 0; word < unknown.length; word += 1)
+      this.#pool[place + 1 + word] = at(unknown, word);
   }
 
   #hasSpentLess(entry: number, unknown: Uint32Array): boolean {
     for (let place = at(this.#pool, entry + 4); place !== 0; place = at(this.#pool, place)) {
       let word = 0;
-      while (word < unknown.length && (at(this.#pool, place + 1 + word) & ~at(unknown, word)) === 0) word += 1;
+      while (word < unknown.length && (at(this.#pool, place + 1 + word) & ~at(unknown, word)) === 0)
+        word += 1;
       if (word === unknown.length) return true;
     }
     return false;

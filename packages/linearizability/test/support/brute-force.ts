@@ -15,7 +15,11 @@ type Done = {
 /** The states an operation may leave behind; none if it cannot have ended like that. */
 export type Rule = (state: Json, operation: Done) => readonly Json[];
 
-export function isLinearizable(history: readonly HistoryEvent[], initial: Json, rule: Rule): boolean {
+export function isLinearizable(
+  history: readonly HistoryEvent[],
+  initial: Json,
+  rule: Rule,
+): boolean {
   return canFinish(readOperations(history), initial, rule);
 }
 
@@ -31,7 +35,9 @@ function canFinish(left: readonly Done[], state: Json, rule: Rule): boolean {
 function readOperations(history: readonly HistoryEvent[]): readonly Done[] {
   return history.flatMap((call, from): readonly Done[] => {
     if (call.type !== "invoke") return [];
-    const to = history.findIndex((event, at) => at > from && event.process === call.process && event.type !== "invoke");
+    const to = history.findIndex(
+      (event, at) => at > from && event.process === call.process && event.type !== "invoke",
+    );
     const end = history[to];
     const known = end !== undefined && end.type !== "info";
     const result = end?.value ?? null;

@@ -27,11 +27,13 @@ export function simulatedRegister(value: (random: Random) => Json, casShare = 0.
       if (call.f === "read") return { state, answer: { type: "ok", value: state } };
       if (call.f === "write") return { state: call.value ?? null, answer: { type: "ok" } };
       const [expected, next] = call.value as readonly [Json, Json];
-      if (JSON.stringify(state) !== JSON.stringify(expected)) return { state, answer: { type: "fail" } };
+      if (JSON.stringify(state) !== JSON.stringify(expected))
+        return { state, answer: { type: "fail" } };
       return { state: next, answer: { type: "ok", value: call.value ?? null } };
     },
     invent: (call, random) => {
-      if (call.f === "read") return { type: "ok", value: random.chance(0.15) ? null : value(random) };
+      if (call.f === "read")
+        return { type: "ok", value: random.chance(0.15) ? null : value(random) };
       return { type: call.f === "cas" && random.chance(0.5) ? "fail" : "ok" };
     },
   };
@@ -40,7 +42,8 @@ export function simulatedRegister(value: (random: Random) => Json, casShare = 0.
 export function simulatedCounter(delta: (random: Random) => number, readShare = 0.3): Simulated {
   return {
     initial: 0,
-    call: (random) => (random.chance(readShare) ? { f: "read" } : { f: "add", value: delta(random) }),
+    call: (random) =>
+      random.chance(readShare) ? { f: "read" } : { f: "add", value: delta(random) },
     apply: (state, call) => {
       if (call.f === "read") return { state, answer: { type: "ok", value: state } };
       const after = Number(state) + Number(call.value);
@@ -67,7 +70,9 @@ export function simulatedString(piece: (random: Random) => string, longest = Inf
     },
     invent: (call, random) => {
       if (call.f !== "get") return { type: "ok" };
-      const pieces = Array.from({ length: random.below(Math.min(longest, 4)) }, () => piece(random));
+      const pieces = Array.from({ length: random.below(Math.min(longest, 4)) }, () =>
+        piece(random),
+      );
       return { type: "ok", value: pieces.join("") };
     },
   };

@@ -20,7 +20,12 @@ export type Plan = {
   readonly inventedShare?: number;
 };
 
-type Open = { readonly process: number; readonly key: string | undefined; readonly call: Call; answer?: Answer };
+type Open = {
+  readonly process: number;
+  readonly key: string | undefined;
+  readonly call: Call;
+  answer?: Answer;
+};
 
 export function simulate(plan: Plan): readonly HistoryEvent[] {
   const random = seeded(plan.seed);
@@ -33,9 +38,14 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
   const processOf = Array.from({ length: plan.clients }, (_, client) => client);
 
   const takeEffect = (open: Open): void => {
-    const { state, answer } = plan.object.apply(states.get(open.key) ?? plan.object.initial, open.call);
+    const { state, answer } = plan.object.apply(
+      states.get(open.key) ?? plan.object.initial,
+      open.call,
+    );
     states.set(open.key, state);
-    open.answer = random.chance(plan.inventedShare ?? 0) ? plan.object.invent(open.call, random) : answer;
+    open.answer = random.chance(plan.inventedShare ?? 0)
+      ? plan.object.invent(open.call, random)
+      : answer;
   };
   const record = (open: Open, type: HistoryEvent["type"], value: Json | undefined): void => {
     const { process, key, call } = open;
@@ -59,7 +69,11 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
       if (invoked === plan.operations) continue;
       invoked += 1;
       const key = plan.keys === undefined ? undefined : `k${random.below(plan.keys)}`;
-      const started: Open = { process: processOf[client] ?? 0, key, call: plan.object.call(random) };
+      const started: Open = {
+        process: processOf[client] ?? 0,
+        key,
+        call: plan.object.call(random),
+      };
       clients[client] = started;
       record(started, "invoke", started.call.value);
     } else if (random.chance(plan.unknownShare ?? 0)) {
@@ -68,7 +82,11 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
       clients[client] = undefined;
       processOf[client] = nextProcess;
       nextProcess += 1;
-    } else if (open.answer === undefined && open.call.f !== "cas" && random.chance(plan.failShare ?? 0)) {
+    } else if (
+      open.answer === undefined &&
+      open.call.f !== "cas" &&
+      random.chance(plan.failShare ?? 0)
+    ) {
       record(open, "fail", open.call.value);
       clients[client] = undefined;
     } else if (open.answer === undefined) {

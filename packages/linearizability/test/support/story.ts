@@ -7,7 +7,9 @@ export function story(...lines: readonly string[]): readonly HistoryEvent[] {
   const open = new Map<number, { readonly f: string; readonly value?: Json }>();
   return lines.map((line) => {
     const [, process = "", type = "", rest = ""] = /^(\d+) (\w+) ?(.*)$/.exec(line) ?? [];
-    const words = /^(\w+)? ?(.*)$/.exec(type === "invoke" ? rest : `${open.get(Number(process))?.f ?? "?"} ${rest}`);
+    const words = /^(\w+)? ?(.*)$/.exec(
+      type === "invoke" ? rest : `${open.get(Number(process))?.f ?? "?"} ${rest}`,
+    );
     const f = words?.[1] ?? "?";
     const text = words?.[2] ?? "";
     const call = { f, ...(text === "" ? {} : { value: JSON.parse(text) as Json }) };

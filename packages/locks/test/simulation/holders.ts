@@ -8,7 +8,10 @@ import { type Lock, locks, type LocksCaller } from "../../src/index.ts";
 export type Member = Instance<{ readonly locks: typeof locks.state }>;
 
 /** Replaces parts of the package, to plant a mistake. */
-export type Variant = { readonly state?: typeof locks.state; readonly callerOf?: (member: Member) => LocksCaller };
+export type Variant = {
+  readonly state?: typeof locks.state;
+  readonly callerOf?: (member: Member) => LocksCaller;
+};
 
 const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
 // Two clocks differ by up to 1.05², just within the default of `maxClockDrift`.
@@ -27,7 +30,10 @@ const faults = {
 };
 
 /** Simulates one minute times `stretch`, by which all timeouts and faults are longer too. Rejects if a property is violated. */
-export async function simulateHolders({ seed, stretch }: { seed: number; stretch: number }, variant: Variant = {}) {
+export async function simulateHolders(
+  { seed, stretch }: { seed: number; stretch: number },
+  variant: Variant = {},
+) {
   const { state = locks.state, callerOf = ({ node }) => node } = variant;
   const resource = new Resource((seed % 2 === 0 ? 600 : 1500) * stretch);
   const result = await simulateApplication({
@@ -43,7 +49,8 @@ export async function simulateHolders({ seed, stretch }: { seed: number; stretch
     main: (member) => compete(member, callerOf(member), resource),
   });
   const { verdict } = checkHistory(resource.history, lockModel({ expires: true }));
-  if (verdict !== "linearizable") throw new Error(`seed ${seed}, stretch ${stretch}: the history is ${verdict}`);
+  if (verdict !== "linearizable")
+    throw new Error(`seed ${seed}, stretch ${stretch}: the history is ${verdict}`);
   return { ...result, counts: resource.counts };
 }
 
@@ -91,7 +98,12 @@ class Resource {
     this.ttlMs = ttlMs;
   }
 
-  async use(member: Member, lock: Lock, steps: number, beforeRelease?: () => Promise<void>): Promise<void> {
+  async use(
+    member: Member,
+    lock: Lock,
+    steps: number,
+    beforeRelease?: () => Promise<void>,
+  ): Promise<void> {
     this.counts.grants += 1;
     for (let step = 0; step < steps && !lock.signal.aborted; step += 1) {
       if (member.isRunning()) this.#act(member, lock);
@@ -107,7 +119,12 @@ class Resource {
     const process = this.history.length;
     this.history.push({ process, f, type: "invoke", value: holder });
     return (token) =>
-      void this.history.push({ process, f, type: token === undefined ? "fail" : "ok", value: token ?? null });
+      void this.history.push({
+        process,
+        f,
+        type: token === undefined ? "fail" : "ok",
+        value: token ?? null,
+      });
   }
 
   #act(member: Member, lock: Lock): void {

@@ -1,7 +1,12 @@
 // The workload for jobs: three instances schedule a job every minute, and one fault strikes every ten minutes. The faults come from a
 // script, so the check can tell whether a fault explains an incomplete run.
 
-import { type Action, type LinkName, simulateApplication, type TimedAction } from "@quorate/simulator";
+import {
+  type Action,
+  type LinkName,
+  simulateApplication,
+  type TimedAction,
+} from "@quorate/simulator";
 import { type IncompleteRun, locks } from "../../src/index.ts";
 import { oncePer } from "../../src/interval.ts";
 import type { Member } from "./holders.ts";
@@ -11,7 +16,11 @@ const OUTAGE_MS = 3 * MINUTE_MS;
 const ids = ["n1", "n2", "n3"];
 
 /** `victims` die or have no majority for `forMs`. */
-type Episode = { readonly action: TimedAction; readonly victims: readonly string[]; readonly forMs: number };
+type Episode = {
+  readonly action: TimedAction;
+  readonly victims: readonly string[];
+  readonly forMs: number;
+};
 type Run = { readonly owner: string; isComplete: boolean };
 
 /** Rejects if a due time starts twice, or if an incomplete one is not reported or has no cause. */
@@ -57,13 +66,16 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
   const firstDueAt = Math.ceil(epoch / MINUTE_MS) * MINUTE_MS;
   for (let dueAt = firstDueAt; dueAt < firstDueAt + 60 * hours * MINUTE_MS; dueAt += MINUTE_MS) {
     const report = reports.find(
-      (run) => run.dueAt === dueAt || (run.reason === "missed" && run.after < dueAt && dueAt < run.dueAt),
+      (run) =>
+        run.dueAt === dueAt || (run.reason === "missed" && run.after < dueAt && dueAt < run.dueAt),
     );
     const episode = episodes.find(
-      ({ action, forMs }) => action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs,
+      ({ action, forMs }) =>
+        action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs,
     );
     const facts = { run: runs.get(dueAt), report, episode };
-    if (!isExplained(facts)) throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(facts)}`);
+    if (!isExplained(facts))
+      throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(facts)}`);
     counts[report?.reason ?? "complete"] += 1;
   }
   return counts;
@@ -87,14 +99,20 @@ function isExplained({
 
 function episodeAt(position: number, seed: number): Episode {
   const node = `n${1 + ((position + seed) % 3)}`;
-  const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to): LinkName => `${from}>${to}`));
+  const links = ids.flatMap((from) =>
+    ids.filter((to) => to !== from).map((to): LinkName => `${from}>${to}`),
+  );
   const kinds: readonly (readonly [Action, readonly string[], number])[] = [
     [{ fault: "crash", node, downMs: 20_000 }, [node], 1000],
     [{ fault: "wipe", node, downMs: 20_000 }, [node], 1000],
     [{ fault: "transfer", node }, [], 0],
     [{ fault: "pause", node, forMs: 10_000 }, [], 0],
     [{ fault: "suspend", node, forMs: OUTAGE_MS }, [node], OUTAGE_MS],
-    [{ fault: "isolate", links: links.filter((link) => link.includes(node)), forMs: OUTAGE_MS }, [node], OUTAGE_MS],
+    [
+      { fault: "isolate", links: links.filter((link) => link.includes(node)), forMs: OUTAGE_MS },
+      [node],
+      OUTAGE_MS,
+    ],
     [{ fault: "partition", links, forMs: OUTAGE_MS }, ids, OUTAGE_MS],
     [{ fault: "crashAll", downMs: { n1: 20_000, n2: 20_000, n3: 20_000 } }, ids, 21_000],
   ];

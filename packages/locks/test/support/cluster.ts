@@ -31,9 +31,25 @@ export async function startCluster(seed = 1) {
   const startMember = async (id: string) => {
     const ahead = { monotonicMs: 0, wallMs: 0 };
     const wallClock = () => Date.now() + ahead.wallMs;
-    const clock: Clock = { ...systemClock, now: () => performance.now() + ahead.monotonicMs, wallTime: wallClock };
-    const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id), onEvent: () => {} };
-    const node = await startNode({ cluster: "test", state: { locks: locks.state }, ...place, random, wallClock });
+    const clock: Clock = {
+      ...systemClock,
+      now: () => performance.now() + ahead.monotonicMs,
+      wallTime: wallClock,
+    };
+    const place = {
+      id,
+      members,
+      storage: memoryLogStorage(),
+      transport: network.transport(id),
+      onEvent: () => {},
+    };
+    const node = await startNode({
+      cluster: "test",
+      state: { locks: locks.state },
+      ...place,
+      random,
+      wallClock,
+    });
     const isolate = () => {
       for (const other of Object.keys(members)) {
         network.cut({ from: id, to: other });

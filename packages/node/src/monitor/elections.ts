@@ -5,7 +5,13 @@ import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 
 /** Why a node started an election: it had no leader since its start, lost it, gave up leading, or received a transfer. */
-export const electionReasons = ["start", "leaderSilent", "leaderDisconnected", "steppedDown", "transfer"] as const;
+export const electionReasons = [
+  "start",
+  "leaderSilent",
+  "leaderDisconnected",
+  "steppedDown",
+  "transfer",
+] as const;
 
 /** One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on the winner's clock. */
 export type ElectionCompleted = {
@@ -77,7 +83,8 @@ export class Elections {
 
   onEvent(event: NodeEvent, nowMs: number): void {
     if (event.type === "electionStarted") {
-      if (event.isDisconnected === true && this.#reason === "leaderSilent") this.#reason = "leaderDisconnected";
+      if (event.isDisconnected === true && this.#reason === "leaderSilent")
+        this.#reason = "leaderDisconnected";
       this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
       if (event.preVote || !this.#campaign.isPreVote) {
         this.#campaign.rounds += 1;
@@ -88,7 +95,11 @@ export class Elections {
       this.#campaign?.refusals.set(event.from, event.reason);
     } else if (event.type === "electionWon" && this.#campaign !== undefined) {
       this.#campaign.victory = { term: event.term, votes: event.votes.toSorted(), atMs: nowMs };
-    } else if (event.type === "leaderChanged" && event.leaderId !== undefined && event.leaderId !== this.#id) {
+    } else if (
+      event.type === "leaderChanged" &&
+      event.leaderId !== undefined &&
+      event.leaderId !== this.#id
+    ) {
       this.#follow(event.leaderId, nowMs);
     } else if (event.type === "steppedDown") {
       this.#follow(this.#id, this.contactMs);

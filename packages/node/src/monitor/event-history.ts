@@ -22,9 +22,26 @@ const MAX_VARIANTS = 64;
 /** Without PreVote each failed election has a new term. After so many terms, they count as repetitions. */
 const MAX_FAILED_TERMS = 5;
 /** The fields in which two events of one type must differ to be recorded both. */
-const identifying = ["peer", "broker", "to", "leaderId", "role", "code", "reason", "lane", "preVote", "incarnation"];
+const identifying = [
+  "peer",
+  "broker",
+  "to",
+  "leaderId",
+  "role",
+  "code",
+  "reason",
+  "lane",
+  "preVote",
+  "incarnation",
+];
 /** After these events, and after a new leader, everything is news again. */
-const changes = new Set(["started", "peerConnected", "brokerConnected", "configurationChanged", "spaceChanged"]);
+const changes = new Set([
+  "started",
+  "peerConnected",
+  "brokerConnected",
+  "configurationChanged",
+  "spaceChanged",
+]);
 
 /** The latest 500 events. */
 export class EventHistory {
@@ -52,7 +69,8 @@ export class EventHistory {
     if (isNewLeader || event.type === "started") this.#leaderTerm = event.term;
     if (isNewLeader || changes.has(event.type)) this.#seen.clear();
     const [level, sampling, describe] = kindOf(event);
-    const repeats = sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
+    const repeats =
+      sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
     if (repeats === undefined) return;
     const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
     const text = describe(event).replaceAll(/\p{Cc}+/gu, " ");
@@ -63,7 +81,8 @@ export class EventHistory {
 
   /** Returns how many similar events were skipped before this one; undefined if it is skipped too. */
   #sample(event: MonitoredEvent, timeMs: number, mayRepeat: boolean): number | undefined {
-    const variants = this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
+    const variants =
+      this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
     this.#seen.set(event.type, variants);
     const term = "term" in event ? Math.min(event.term, this.#leaderTerm + MAX_FAILED_TERMS) : "";
     // The `from` of a transport is an address with a random port.

@@ -5,7 +5,13 @@ import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node. `detail` is its sentence. */
 export type Notice = {
-  readonly type: "joining" | "joined" | "addressDiffers" | "noLeader" | "removed" | "membersDiscovered";
+  readonly type:
+    | "joining"
+    | "joined"
+    | "addressDiffers"
+    | "noLeader"
+    | "removed"
+    | "membersDiscovered";
   readonly detail: string;
 };
 
@@ -18,7 +24,11 @@ export type EventLevel = "debug" | "info" | "warn" | "error";
 /** `always`: every event. `once`: not again until the cluster changes. `minutely`: like `once`, but again after a minute. */
 type Sampling = "always" | "once" | "minutely";
 
-type Kind<Event> = readonly [level: EventLevel, sampling: Sampling, describe: (event: Event) => string];
+type Kind<Event> = readonly [
+  level: EventLevel,
+  sampling: Sampling,
+  describe: (event: Event) => string,
+];
 
 const refusals = {
   olderTerm: "the candidate's term is older",
@@ -27,13 +37,20 @@ const refusals = {
   hearsLeader: "the leader still responds",
 };
 
-const vote = ({ preVote, term }: { preVote: boolean; term: number }) => `${preVote ? "pre-" : ""}vote for term ${term}`;
+const vote = ({ preVote, term }: { preVote: boolean; term: number }) =>
+  `${preVote ? "pre-" : ""}vote for term ${term}`;
 const detail = (event: { detail: string }) => event.detail;
 const coded = (event: { code: string; detail: string }) => `${event.detail} (${event.code})`;
 const list = (ids: readonly string[]) => ids.join(", ") || "none";
 
-const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & { readonly type: Type }> } = {
-  started: ["info", "always", (e) => `started in term ${e.term}; the log ends at index ${e.lastIndex}`],
+const kinds: {
+  readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & { readonly type: Type }>;
+} = {
+  started: [
+    "info",
+    "always",
+    (e) => `started in term ${e.term}; the log ends at index ${e.lastIndex}`,
+  ],
   roleChanged: ["debug", "once", (e) => `became ${e.role} in term ${e.term}`],
   termChanged: ["debug", "once", (e) => `entered term ${e.term}`],
   leaderChanged: [
@@ -47,7 +64,8 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
   voteReceived: [
     "debug",
     "once",
-    (e) => `${e.from} ${e.granted ? "granted" : "refused"} its ${vote(e)}${e.reason ? `: ${refusals[e.reason]}` : ""}`,
+    (e) =>
+      `${e.from} ${e.granted ? "granted" : "refused"} its ${vote(e)}${e.reason ? `: ${refusals[e.reason]}` : ""}`,
   ],
   electionWon: ["debug", "always", (e) => `won term ${e.term} with the votes of ${list(e.votes)}`],
   electionCompleted: ["info", "always", describeElection],
@@ -61,27 +79,75 @@ const kinds: { readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & 
     ({ index, configuration: { voters, learners } }) =>
       `members at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
   ],
-  removed: ["error", "always", (e) => ("detail" in e ? e.detail : `was removed from the cluster at index ${e.index}`)],
-  incarnationChanged: ["warn", "once", (e) => `${e.peer} has another disk and does not count until it is readmitted`],
-  entriesTruncated: ["info", "always", (e) => `${e.leaderId} replaced the entries ${e.fromIndex} to ${e.lastIndex}`],
-  appendRefused: ["debug", "minutely", (e) => `the log differs from that of ${e.leaderId} at index ${e.prevLogIndex}`],
-  messageIgnored: ["debug", "minutely", (e) => `ignored a ${e.messageType} from ${e.from}: ${e.reason}`],
-  peerBehindLog: ["warn", "once", (e) => `${e.peer} needs a snapshot: the log no longer has entry ${e.nextIndex}`],
-  snapshotInstalled: ["info", "always", (e) => `installed a snapshot that ends at index ${e.index}`],
-  snapshotOutrun: ["warn", "minutely", (e) => `the log was shortened before snapshot ${e.sendingIndex} was sent`],
+  removed: [
+    "error",
+    "always",
+    (e) => ("detail" in e ? e.detail : `was removed from the cluster at index ${e.index}`),
+  ],
+  incarnationChanged: [
+    "warn",
+    "once",
+    (e) => `${e.peer} has another disk and does not count until it is readmitted`,
+  ],
+  entriesTruncated: [
+    "info",
+    "always",
+    (e) => `${e.leaderId} replaced the entries ${e.fromIndex} to ${e.lastIndex}`,
+  ],
+  appendRefused: [
+    "debug",
+    "minutely",
+    (e) => `the log differs from that of ${e.leaderId} at index ${e.prevLogIndex}`,
+  ],
+  messageIgnored: [
+    "debug",
+    "minutely",
+    (e) => `ignored a ${e.messageType} from ${e.from}: ${e.reason}`,
+  ],
+  peerBehindLog: [
+    "warn",
+    "once",
+    (e) => `${e.peer} needs a snapshot: the log no longer has entry ${e.nextIndex}`,
+  ],
+  snapshotInstalled: [
+    "info",
+    "always",
+    (e) => `installed a snapshot that ends at index ${e.index}`,
+  ],
+  snapshotOutrun: [
+    "warn",
+    "minutely",
+    (e) => `the log was shortened before snapshot ${e.sendingIndex} was sent`,
+  ],
   snapshotPostponed: ["warn", "once", (e) => `postponed a snapshot: ${e.detail}`],
-  spaceChanged: ["warn", "always", (e) => (e.isShort ? "the disk is full" : "the disk has space again")],
+  spaceChanged: [
+    "warn",
+    "always",
+    (e) => (e.isShort ? "the disk is full" : "the disk has space again"),
+  ],
   loopStalled: ["warn", "minutely", (e) => `the process did not run for ${e.stalledMs} ms`],
   peerConnected: ["info", "always", (e) => `connected to ${e.peer}`],
   peerDisconnected: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
   peerUnreachable: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
   peerRefused: ["warn", "once", (e) => `refused ${e.peer} from ${e.from}: ${coded(e)}`],
   brokerConnected: ["info", "always", (e) => `connected to the broker ${e.broker}`],
-  brokerDisconnected: ["warn", "once", (e) => `lost the connection to the broker ${e.broker}: ${coded(e)}`],
+  brokerDisconnected: [
+    "warn",
+    "once",
+    (e) => `lost the connection to the broker ${e.broker}: ${coded(e)}`,
+  ],
   brokerUnreachable: ["warn", "once", (e) => `cannot reach the broker ${e.broker}: ${coded(e)}`],
   garbageReceived: ["warn", "minutely", (e) => `discarded data from ${e.from}: ${coded(e)}`],
-  messagesDropped: ["warn", "minutely", (e) => `dropped ${e.count} ${e.lane} messages to ${e.peer}: ${e.reason}`],
-  certificateLoaded: ["info", "always", (e) => `the peer certificate expires ${new Date(e.validUntilMs).toJSON()}`],
+  messagesDropped: [
+    "warn",
+    "minutely",
+    (e) => `dropped ${e.count} ${e.lane} messages to ${e.peer}: ${e.reason}`,
+  ],
+  certificateLoaded: [
+    "info",
+    "always",
+    (e) => `the peer certificate expires ${new Date(e.validUntilMs).toJSON()}`,
+  ],
   transportWarning: ["warn", "always", coded],
   nodeWarning: ["warn", "always", coded],
   failed: ["error", "always", (e) => `the node has stopped: ${coded(e)}`],
@@ -104,7 +170,8 @@ export function aboutPeer(peer: string, error: string): string {
 
 /** Explains an election in one line. */
 function describeElection(election: ElectionCompleted): string {
-  const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } = election;
+  const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } =
+    election;
   const cause = {
     start: `it found no leader for ${silentMs} ms after its start`,
     leaderDisconnected: `its connection to ${previousLeaderId} closed`,
@@ -113,6 +180,9 @@ function describeElection(election: ElectionCompleted): string {
     transfer: `${previousLeaderId} transferred the leadership`,
   }[reason];
   const voting = `it asked ${list(asked)}; ${list(votes)} voted for it${rounds > 1 ? ` in round ${rounds}` : ""}`;
-  const pause = reason === "start" ? `the first commit came after ${pauseMs} ms` : `writes paused for ${pauseMs} ms`;
+  const pause =
+    reason === "start"
+      ? `the first commit came after ${pauseMs} ms`
+      : `writes paused for ${pauseMs} ms`;
   return `${leaderId} won term ${term}: ${cause}; ${voting}; ${pause}`;
 }

@@ -64,11 +64,13 @@ export function healthOf(node: MonitoredNode): Health {
     memberHealth(id, status, node.monitor),
   );
   const spare = (ids: readonly NodeId[]): number =>
-    members.filter(({ id, state }) => state === "ok" && ids.includes(id)).length - (Math.floor(ids.length / 2) + 1);
+    members.filter(({ id, state }) => state === "ok" && ids.includes(id)).length -
+    (Math.floor(ids.length / 2) + 1);
   return {
     members,
     problems: [...ownProblems(node, status), ...members.flatMap(memberProblems)],
-    tolerates: status.role === "leader" ? Math.max(0, Math.min(spare(voters), spare(outgoing))) : undefined,
+    tolerates:
+      status.role === "leader" ? Math.max(0, Math.min(spare(voters), spare(outgoing))) : undefined,
   };
 }
 
@@ -76,12 +78,20 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   const { lastError } = monitor.peers.get(id) ?? {};
   const member = { id, voter: !status.configuration.learners.includes(id), lastError };
   if (id === status.id) {
-    const progress = status.role === "leader" && { matchIndex: status.durableIndex, lastContactMs: 0 };
-    return { ...member, ...progress, state: status.incomingSnapshot === undefined ? "ok" : "behind" };
+    const progress = status.role === "leader" && {
+      matchIndex: status.durableIndex,
+      lastContactMs: 0,
+    };
+    return {
+      ...member,
+      ...progress,
+      state: status.incomingSnapshot === undefined ? "ok" : "behind",
+    };
   }
   const isBroken = lastError?.current === true;
   const peer = status.peers.find((each) => each.id === id);
-  if (peer === undefined) return { ...member, state: isBroken ? "silent" : id === status.leaderId ? "ok" : "unknown" };
+  if (peer === undefined)
+    return { ...member, state: isBroken ? "silent" : id === status.leaderId ? "ok" : "unknown" };
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
   const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
   const known = { ...member, roundTripMs, matchIndex, lastContactMs: Math.round(lastContactMs) };
@@ -90,34 +100,58 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
     return { ...known, state: "replaced" };
   if (isBroken || lastContactMs > status.contactTimeoutMs) return { ...known, state: "silent" };
   // A new leader counts the contact from its election, so a peer is not `ok` before it has acknowledged an entry.
-  return { ...known, state: matchIndex === 0 || matchIndex < monitor.settledIndex ? "behind" : "ok" };
+  return {
+    ...known,
+    state: matchIndex === 0 || matchIndex < monitor.settledIndex ? "behind" : "ok",
+  };
 }
 
-function memberProblems({ id: peer, state, lastError, lastContactMs, matchIndex }: MemberHealth): readonly Problem[] {
-  if (lastError?.current === true) return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
+function memberProblems({
+  id: peer,
+  state,
+  lastError,
+  lastContactMs,
+  matchIndex,
+}: MemberHealth): readonly Problem[] {
+  if (lastError?.current === true)
+    return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
   if (state === "ok" || state === "unknown") return [];
-  const progress = matchIndex === undefined ? "it installs a snapshot" : `it has acknowledged index ${matchIndex}`;
+  const progress =
+    matchIndex === undefined ? "it installs a snapshot" : `it has acknowledged index ${matchIndex}`;
   const problems = {
-    silent: { code: "QUORATE_PEER_UNREACHABLE", detail: `${peer} has not responded for ${lastContactMs} ms` },
+    silent: {
+      code: "QUORATE_PEER_UNREACHABLE",
+      detail: `${peer} has not responded for ${lastContactMs} ms`,
+    },
     behind: { code: "QUORATE_MEMBER_BEHIND", detail: `${peer} is behind: ${progress}` },
-    replaced: { code: "QUORATE_MEMBER_REPLACED", detail: `${peer} has another disk and waits for its readmission` },
+    replaced: {
+      code: "QUORATE_MEMBER_REPLACED",
+      detail: `${peer} has another disk and waits for its readmission`,
+    },
   };
   return [{ ...problems[state], peer }];
 }
 
 function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): Generator<Problem> {
   const { id } = status;
-  if (status.state !== "running") yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
+  if (status.state !== "running")
+    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
   else if (status.leaderId === undefined)
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   if (status.isShortOfSpace) yield refusing("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
-    yield refusing("QUORATE_COMMIT_STALLED", `no entry was committed for ${monitor.commitWaitMs} ms`);
+    yield refusing(
+      "QUORATE_COMMIT_STALLED",
+      `no entry was committed for ${monitor.commitWaitMs} ms`,
+    );
   }
   const limit = machine?.reachedLimit(monitor.wallClock());
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
-    yield refusing(code, `the state has reached its limit ${limit} of ${machine?.limits[limit]} bytes`);
+    yield refusing(
+      code,
+      `the state has reached its limit ${limit} of ${machine?.limits[limit]} bytes`,
+    );
   }
   const { name, lastError } = monitor.broker ?? {};
   if (lastError?.current === true)
@@ -126,7 +160,10 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
     const days = (validUntilMs - monitor.wallClock()) / DAY_MS;
     if (days >= EXPIRY_WARNING_DAYS) continue;
     const code = days < 0 ? "QUORATE_CERTIFICATE_EXPIRED" : "QUORATE_CERTIFICATE_EXPIRING";
-    yield { code, detail: `the ${use} certificate of ${id} is valid until ${new Date(validUntilMs).toJSON()}` };
+    yield {
+      code,
+      detail: `the ${use} certificate of ${id} is valid until ${new Date(validUntilMs).toJSON()}`,
+    };
   }
 }
 

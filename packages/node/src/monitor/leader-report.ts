@@ -7,7 +7,10 @@ import type { Member } from "../state-node.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
 import { healthOf } from "./health.ts";
 
-type Report = { readonly election: ElectionCompleted | undefined; readonly refusals: readonly string[] };
+type Report = {
+  readonly election: ElectionCompleted | undefined;
+  readonly refusals: readonly string[];
+};
 
 const TIMEOUT_MS = 800;
 /** The summary exists after the leader's first commit. The delay doubles with each attempt. */
@@ -68,8 +71,13 @@ export class LeaderReports {
   }
 
   #ownReport(): Report {
-    const refusals = healthOf(this.#parts).problems.filter(({ refusesWrites }) => refusesWrites === true);
-    return { election: this.#parts.monitor.lastElection, refusals: refusals.map(({ detail }) => detail) };
+    const refusals = healthOf(this.#parts).problems.filter(
+      ({ refusesWrites }) => refusesWrites === true,
+    );
+    return {
+      election: this.#parts.monitor.lastElection,
+      refusals: refusals.map(({ detail }) => detail),
+    };
   }
 
   #requestElection(delayMs: number): void {

@@ -54,7 +54,10 @@ export class Operation {
 }
 
 /** Runs a call, and records how it ends if there is an operation. Adds no step between the call and its caller. */
-export function measure<T>(operation: Operation | undefined, call: () => T | Promise<T>): Promise<T> {
+export function measure<T>(
+  operation: Operation | undefined,
+  call: () => T | Promise<T>,
+): Promise<T> {
   const startMs = operation?.clock.now() ?? 0;
   let result: Promise<T>;
   try {
@@ -72,11 +75,18 @@ export function measure<T>(operation: Operation | undefined, call: () => T | Pro
 }
 
 /** The round trips to one peer. One heartbeat is timed at a time. */
-type RoundTrips = { readonly durationsMs: Histogram; lastMs?: number; round: number | undefined; sentMs: number };
+type RoundTrips = {
+  readonly durationsMs: Histogram;
+  lastMs?: number;
+  round: number | undefined;
+  sentMs: number;
+};
 
 /** Everything that a node has counted since its start. */
 export class Measurements {
-  readonly operations: Readonly<Record<"write" | Consistency | "membership" | "transfer", Operation>>;
+  readonly operations: Readonly<
+    Record<"write" | Consistency | "membership" | "transfer", Operation>
+  >;
   readonly roundTrips: Map<NodeId, RoundTrips> = new Map();
   readonly syncsMs: Histogram = new Histogram();
   readonly batchEntries: Histogram = new Histogram(ENTRY_COUNTS);
@@ -108,7 +118,8 @@ export class Measurements {
     if (event.type === "loopStalled") this.stalledMs += event.stalledMs;
     if (event.type === "leaderChanged" && event.leaderId !== undefined) this.leaderChanges += 1;
     // Each term numbers its heartbeats anew.
-    if (event.type === "steppedDown") for (const trips of this.roundTrips.values()) trips.round = undefined;
+    if (event.type === "steppedDown")
+      for (const trips of this.roundTrips.values()) trips.round = undefined;
   }
 
   onWrite({ sequence, entries }: NonNullable<Ready["write"]>, nowMs: number): void {
@@ -125,7 +136,11 @@ export class Measurements {
 
   onSent(message: Message, nowMs: number): void {
     if (message.type !== "heartbeatRequest" || message.round === 0) return;
-    const trips = this.roundTrips.get(message.to) ?? { durationsMs: new Histogram(), round: undefined, sentMs: 0 };
+    const trips = this.roundTrips.get(message.to) ?? {
+      durationsMs: new Histogram(),
+      round: undefined,
+      sentMs: 0,
+    };
     if (trips.round !== undefined && nowMs - trips.sentMs < MAX_ROUND_TRIP_MS) return;
     trips.round = message.round;
     trips.sentMs = nowMs;

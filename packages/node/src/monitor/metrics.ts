@@ -20,7 +20,11 @@ export type MetricValues = {
   readonly name: string;
   readonly help: string;
   readonly type: "counter" | "gauge" | "histogram";
-  readonly values: readonly { readonly metricName?: string; readonly labels: Labels; readonly value: number }[];
+  readonly values: readonly {
+    readonly metricName?: string;
+    readonly labels: Labels;
+    readonly value: number;
+  }[];
 };
 
 /** Returns all metrics of this moment as plain data, for any monitoring system. */
@@ -46,7 +50,12 @@ export function registerMetrics(
 
 function collectors(node: MonitoredNode, more: MetricTable) {
   const { clusterId, id } = node.raft.currentStatus();
-  const own = { ...raftMetrics(node), ...healthMetrics(node), ...measuredMetrics(node), ...stateMetrics(node) };
+  const own = {
+    ...raftMetrics(node),
+    ...healthMetrics(node),
+    ...measuredMetrics(node),
+    ...stateMetrics(node),
+  };
   return Object.entries({ ...own, ...more }).map(([name, [help, read, declared]]) => ({
     name,
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
@@ -65,7 +74,8 @@ function collectors(node: MonitoredNode, more: MetricTable) {
 }
 
 function samples(name: string, labels: Labels, value: Value): MetricValues["values"] {
-  if (!(value instanceof Histogram)) return value === undefined ? [] : [{ labels, value: Number(value) }];
+  if (!(value instanceof Histogram))
+    return value === undefined ? [] : [{ labels, value: Number(value) }];
   const unit = name.endsWith("_seconds") ? 1000 : 1;
   let count = 0;
   const buckets = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"].map((le, i) => {
@@ -80,7 +90,11 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
 }
 
 /** Returns one series for each key, which is the value of `label`. */
-function by<T>(label: string, items: Iterable<readonly [string, T]>, read: (item: T) => Value): readonly Series[] {
+function by<T>(
+  label: string,
+  items: Iterable<readonly [string, T]>,
+  read: (item: T) => Value,
+): readonly Series[] {
   return Array.from(items, ([key, item]) => [{ [label]: key }, read(item)]);
 }
 
@@ -89,9 +103,13 @@ function raftMetrics({ raft }: MonitoredNode): MetricTable {
   const byPeer = (read: (peer: NodeStatus["peers"][number]) => Value) => () =>
     now().peers.map((peer): Series => [{ peer: peer.id }, read(peer)]);
   const roles = ["leader", "follower", "learner", "preCandidate", "candidate"];
-  const roleOf = ({ id, configuration, role }: NodeStatus) => (configuration.learners.includes(id) ? "learner" : role);
+  const roleOf = ({ id, configuration, role }: NodeStatus) =>
+    configuration.learners.includes(id) ? "learner" : role;
   return {
-    quorate_role: ["1 for the role of this node", () => roles.map((name) => [{ role: name }, name === roleOf(now())])],
+    quorate_role: [
+      "1 for the role of this node",
+      () => roles.map((name) => [{ role: name }, name === roleOf(now())]),
+    ],
     quorate_has_leader: ["1 while this node has a leader", () => now().leaderId !== undefined],
     quorate_term: ["The current term", () => now().term],
     quorate_voters: ["Members with a vote", () => now().configuration.voters.length],
@@ -99,9 +117,18 @@ function raftMetrics({ raft }: MonitoredNode): MetricTable {
     quorate_applied_index: ["The last applied entry", () => now().lastApplied],
     quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
     quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
-    quorate_peer_lag_entries: ["Leader: entries that a peer lacks", byPeer((p) => now().lastIndex - p.matchIndex)],
-    quorate_peer_silence_seconds: ["Leader: time since a peer responded", byPeer((p) => p.lastContactMs / 1000)],
-    quorate_peer_inflight_bytes: ["Leader: sent bytes without acknowledgement", byPeer((p) => p.inflightBytes)],
+    quorate_peer_lag_entries: [
+      "Leader: entries that a peer lacks",
+      byPeer((p) => now().lastIndex - p.matchIndex),
+    ],
+    quorate_peer_silence_seconds: [
+      "Leader: time since a peer responded",
+      byPeer((p) => p.lastContactMs / 1000),
+    ],
+    quorate_peer_inflight_bytes: [
+      "Leader: sent bytes without acknowledgement",
+      byPeer((p) => p.inflightBytes),
+    ],
   };
 }
 
@@ -112,7 +139,8 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     return peers.map(({ id, state }) => [{ peer: id, state }, 1]);
   };
   const daysUntil = (timeMs: number) => (timeMs - monitor.wallClock()) / DAY_MS;
-  const expiries = () => by("use", monitor.certificates, ({ validUntilMs }) => daysUntil(validUntilMs));
+  const expiries = () =>
+    by("use", monitor.certificates, ({ validUntilMs }) => daysUntil(validUntilMs));
   const queues = (): readonly Series[] => {
     const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
     const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
@@ -121,7 +149,10 @@ function healthMetrics(node: MonitoredNode): MetricTable {
   };
   const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
   return {
-    quorate_tolerated_failures: ["Leader: voters that may still fail", () => healthOf(node).tolerates],
+    quorate_tolerated_failures: [
+      "Leader: voters that may still fail",
+      () => healthOf(node).tolerates,
+    ],
     quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
     quorate_broker_connected: ["1 while the broker is connected", () => monitor.broker?.connected],
@@ -130,7 +161,9 @@ function healthMetrics(node: MonitoredNode): MetricTable {
   };
 }
 
-function measuredMetrics({ monitor: { measurements: all, elections, history } }: MonitoredNode): MetricTable {
+function measuredMetrics({
+  monitor: { measurements: all, elections, history },
+}: MonitoredNode): MetricTable {
   const operations = Object.entries(all.operations);
   const durations = () => by("operation", operations, (each) => each.durationsMs);
   const errors = () =>
@@ -138,19 +171,38 @@ function measuredMetrics({ monitor: { measurements: all, elections, history } }:
       Array.from(each.errors, ([code, count]): Series => [{ operation, code }, count]),
     );
   const trips = () => by("peer", all.roundTrips, (each) => each.durationsMs);
-  const byReason = (counts: Readonly<Record<string, number>>) => () => by("reason", Object.entries(counts), Number);
+  const byReason = (counts: Readonly<Record<string, number>>) => () =>
+    by("reason", Object.entries(counts), Number);
   return {
-    quorate_operation_duration_seconds: ["Duration of successful operations", durations, "histogram"],
+    quorate_operation_duration_seconds: [
+      "Duration of successful operations",
+      durations,
+      "histogram",
+    ],
     quorate_operation_errors_total: ["Operations that ended with an error", errors],
     quorate_peer_round_trip_seconds: ["Time from a heartbeat to its response", trips, "histogram"],
-    quorate_fsync_duration_seconds: ["Time until a write to the log is durable", () => all.syncsMs, "histogram"],
+    quorate_fsync_duration_seconds: [
+      "Time until a write to the log is durable",
+      () => all.syncsMs,
+      "histogram",
+    ],
     quorate_batch_entries: ["Entries in one write to the log", () => all.batchEntries, "histogram"],
-    quorate_batch_bytes: ["Bytes of entries in one write to the log", () => all.batchBytes, "histogram"],
+    quorate_batch_bytes: [
+      "Bytes of entries in one write to the log",
+      () => all.batchBytes,
+      "histogram",
+    ],
     quorate_elections_total: ["Election rounds that this node started", byReason(elections.rounds)],
     quorate_step_downs_total: ["Leaderships that this node gave up", byReason(all.stepDowns)],
     quorate_leader_changes_total: ["Times that this node found a leader", () => all.leaderChanges],
-    quorate_stalled_seconds_total: ["Time in which the process did not run", () => all.stalledMs / 1000],
-    quorate_messages_dropped_total: ["Messages that the transport dropped", byReason(all.droppedMessages)],
+    quorate_stalled_seconds_total: [
+      "Time in which the process did not run",
+      () => all.stalledMs / 1000,
+    ],
+    quorate_messages_dropped_total: [
+      "Messages that the transport dropped",
+      byReason(all.droppedMessages),
+    ],
     quorate_events_skipped_total: ["Repeated events that were not recorded", () => history.skipped],
   };
 }
@@ -160,10 +212,19 @@ function stateMetrics({ machine }: MonitoredNode): MetricTable {
   return {
     quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
     quorate_state_bytes: ["Size of all keys and values", () => machine.size().bytes],
-    quorate_state_limit_bytes: ["The quota of the state", () => machine.limitsInForce.maxStateBytes],
+    quorate_state_limit_bytes: [
+      "The quota of the state",
+      () => machine.limitsInForce.maxStateBytes,
+    ],
     quorate_sessions: ["Open sessions", () => machine.size().sessions],
     quorate_sessions_limit: ["The quota of sessions", () => machine.limitsInForce.maxSessions],
-    quorate_answers_bytes: ["Size of the answers that are kept for repeated calls", () => machine.size().answerBytes],
-    quorate_answers_limit_bytes: ["The quota of those answers", () => machine.limitsInForce.maxAnswerBytes],
+    quorate_answers_bytes: [
+      "Size of the answers that are kept for repeated calls",
+      () => machine.size().answerBytes,
+    ],
+    quorate_answers_limit_bytes: [
+      "The quota of those answers",
+      () => machine.limitsInForce.maxAnswerBytes,
+    ],
   };
 }

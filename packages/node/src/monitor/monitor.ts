@@ -26,7 +26,11 @@ export type BrokerStatus = {
 };
 
 /** The node's id and clocks. Defaults: the system's monotonic clock and `Date.now`. */
-export type MonitorOptions = { readonly id: NodeId; readonly clock?: Clock; readonly wallClock?: () => number };
+export type MonitorOptions = {
+  readonly id: NodeId;
+  readonly clock?: Clock;
+  readonly wallClock?: () => number;
+};
 
 type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
@@ -51,7 +55,10 @@ export class NodeMonitor {
   timing: Timing = { electionTimeoutMs: [150, 300], heartbeatMs: 50 };
   #calls: Calls | undefined;
   /** The last written entry, and since when the commit index has stayed below it. */
-  readonly #written: { index: number; waitsSinceMs: number | undefined } = { index: 0, waitsSinceMs: undefined };
+  readonly #written: { index: number; waitsSinceMs: number | undefined } = {
+    index: 0,
+    waitsSinceMs: undefined,
+  };
   readonly #clock: Clock;
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
@@ -60,7 +67,11 @@ export class NodeMonitor {
   #checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
 
   constructor(options: MonitorOptions) {
-    checkArgument(shape.object({ id: shape.text, wallClock: shape.optional(shape.callback) }), "options", options);
+    checkArgument(
+      shape.object({ id: shape.text, wallClock: shape.optional(shape.callback) }),
+      "options",
+      options,
+    );
     const { id, clock = systemClock, wallClock = Date.now } = options;
     this.#clock = clock;
     this.wallClock = wallClock;
@@ -71,7 +82,9 @@ export class NodeMonitor {
 
   /** The time since this node last had a leader; 0 while it has one. */
   get leaderlessMs(): number {
-    return this.#leaderlessSinceMs === undefined ? 0 : Math.round(this.#clock.now() - this.#leaderlessSinceMs);
+    return this.#leaderlessSinceMs === undefined
+      ? 0
+      : Math.round(this.#clock.now() - this.#leaderlessSinceMs);
   }
 
   /** The time since the last message of a leader, or since the start. */
@@ -83,7 +96,9 @@ export class NodeMonitor {
   get settledIndex(): number {
     const beforeMs = this.#clock.now() - SETTLE_MS;
     if (this.#commit.atMs <= beforeMs) return this.#commit.index;
-    return this.#checkpoint.atMs <= beforeMs ? this.#checkpoint.index : this.#checkpoint.previousIndex;
+    return this.#checkpoint.atMs <= beforeMs
+      ? this.#checkpoint.index
+      : this.#checkpoint.previousIndex;
   }
 
   /** How long entries have waited without any commit. */
@@ -146,7 +161,8 @@ export class NodeMonitor {
 
   /** Called by the node. */
   onInput(input: Input): void {
-    if (input.type === "persisted") this.measurements.onPersisted(input.sequence, this.#clock.now());
+    if (input.type === "persisted")
+      this.measurements.onPersisted(input.sequence, this.#clock.now());
     if (input.type !== "message") return;
     const { message, now } = input;
     this.elections.onReceived(message, now);
@@ -173,17 +189,23 @@ export class NodeMonitor {
     else if (event.type === "peerDisconnected" || event.type === "peerUnreachable") {
       this.peers.set(event.peer, { lastError: this.#linkError(event) });
     } else if (event.type === "peerRefused") {
-      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true) return;
+      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true)
+        return;
       // Any host can claim this id, so the refusal does not mark the connection as broken.
       this.peers.set(event.peer, { lastError: { ...this.#linkError(event), current: false } });
     } else if (event.type === "brokerConnected") {
       const last = this.broker?.lastError;
-      this.broker = { name: event.broker, connected: true, lastError: last && { ...last, current: false } };
+      this.broker = {
+        name: event.broker,
+        connected: true,
+        lastError: last && { ...last, current: false },
+      };
     } else if (event.type === "brokerDisconnected" || event.type === "brokerUnreachable") {
       this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
     } else if (event.type === "leaderChanged") {
       // Followers exchange no messages, so over a broker nothing else would resolve their errors.
-      if (this.broker !== undefined && event.leaderId !== undefined) this.peers.forEach(resolveError);
+      if (this.broker !== undefined && event.leaderId !== undefined)
+        this.peers.forEach(resolveError);
     } else if (event.type === "configurationChanged") {
       const { voters, learners, outgoing = [] } = event.configuration;
       const members = new Set([...voters, ...learners, ...outgoing]);

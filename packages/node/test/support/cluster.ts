@@ -86,7 +86,11 @@ export class TestCluster {
     for (let ms = 0; ms < 5_000; ms += 5) {
       const leaders = this.ids.filter((id) => {
         const status = this.nodes.get(id)?.currentStatus();
-        return status?.role === "leader" && status.state === "running" && status.commitIndex === status.lastIndex;
+        return (
+          status?.role === "leader" &&
+          status.state === "running" &&
+          status.commitIndex === status.lastIndex
+        );
       });
       const [leader] = leaders;
       if (leaders.length === 1 && leader !== undefined) return leader;

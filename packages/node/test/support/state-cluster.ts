@@ -30,7 +30,11 @@ export type Node = StateNode<{ readonly counters: typeof counters }>;
 export const members = ["a", "b", "c"];
 export const hit = { name: "hits", by: 1 };
 
-type Problem = { readonly id: string; readonly event: NodeFailed | NodeWarning; readonly leader: string };
+type Problem = {
+  readonly id: string;
+  readonly event: NodeFailed | NodeWarning;
+  readonly leader: string;
+};
 
 export class Cluster {
   readonly clock = new VirtualClock();
@@ -111,6 +115,8 @@ export class Cluster {
   }
 
   get leader(): string {
-    return [...this.nodes].find(([, { raft }]) => raft.currentStatus().role === "leader")?.[0] ?? "none";
+    return (
+      [...this.nodes].find(([, { raft }]) => raft.currentStatus().role === "leader")?.[0] ?? "none"
+    );
   }
 }

@@ -38,7 +38,9 @@ export type Audit = (result: string) => void;
 export type Remote = {
   readonly address?: string;
   /** Checks the client's certificate now. Absent if the port does not request certificates. */
-  readonly certificate?: () => { readonly refusal: string } | { readonly name: string; readonly isMember: boolean };
+  readonly certificate?: () =>
+    | { readonly refusal: string }
+    | { readonly name: string; readonly isMember: boolean };
 };
 
 /** Why a client is not served: a code, and the reason without a full stop. */
@@ -73,7 +75,9 @@ const maxProofs = 20;
  */
 export function memberToken(access: Access | undefined): string | undefined {
   const tokens = access === "open" ? [] : (access?.tokens ?? []);
-  return tokens.length === 0 ? undefined : memberPrefix + tokens.slice(0, maxProofs).map(proofOf).join(".");
+  return tokens.length === 0
+    ? undefined
+    : memberPrefix + tokens.slice(0, maxProofs).map(proofOf).join(".");
 }
 
 /**
@@ -85,10 +89,18 @@ export function memberFetch(node: {
   readonly tls: CertificateSet | undefined;
   readonly fetch?: FetchFunction | undefined;
 }): FetchFunction {
-  const options = shape.object({ tls: shape.optional(shape.anyObject), fetch: shape.optional(shape.callback) });
+  const options = shape.object({
+    tls: shape.optional(shape.anyObject),
+    fetch: shape.optional(shape.callback),
+  });
   checkArgument(options, "node", node);
   const { access, tls, fetch } = node;
-  return fetchWith({ token: memberToken(access), insecure: access !== "open" && access?.insecure, tls, fetch });
+  return fetchWith({
+    token: memberToken(access),
+    insecure: access !== "open" && access?.insecure,
+    tls,
+    fetch,
+  });
 }
 
 /** The rules of one node, and the usage of its clients. */
@@ -112,7 +124,9 @@ export class AccessControl {
     this.clock = clock;
     this.onAudit = onAudit;
     this.adminCommands = new Set(
-      Object.entries(state).flatMap(([part, { adminCommands }]) => adminCommands.map((name) => `${part}.${name}`)),
+      Object.entries(state).flatMap(([part, { adminCommands }]) =>
+        adminCommands.map((name) => `${part}.${name}`),
+      ),
     );
     this.#ports = ports;
     this.replace(access);
@@ -126,7 +140,10 @@ export class AccessControl {
   replace(access: Access | undefined): void {
     checkAccess(access, this.#ports);
     if (this.isOpen === (typeof access === "object")) {
-      throw invalidAccess("a running node cannot switch between open and restricted access", "restart the node");
+      throw invalidAccess(
+        "a running node cannot switch between open and restricted access",
+        "restart the node",
+      );
     }
     this.#access = access;
     if (typeof access !== "object") return;
@@ -150,7 +167,9 @@ export class AccessControl {
   /** Returns the client with this token or, without a token, with the certificate of its connection. */
   identify(token: string | undefined, remote: Remote = {}): Caller | ClientRefusal {
     const parts =
-      token?.startsWith(memberPrefix) === true ? token.slice(memberPrefix.length).split(".", maxProofs) : undefined;
+      token?.startsWith(memberPrefix) === true
+        ? token.slice(memberPrefix.length).split(".", maxProofs)
+        : undefined;
     const hashes = token === undefined ? undefined : (parts ?? [token]).map(hashToken);
     const credentials = { hashes, remote };
     const account = this.lookUp(credentials);
@@ -161,14 +180,20 @@ export class AccessControl {
   lookUp({ hashes, remote }: Credentials): Account | ClientRefusal {
     if (this.isOpen) return this.#anonymous;
     if (hashes !== undefined) {
-      const account = hashes.map((hash) => this.#tokens.get(hash)).find((found) => found !== undefined);
+      const account = hashes
+        .map((hash) => this.#tokens.get(hash))
+        .find((found) => found !== undefined);
       return account ?? unauthenticated("the token is unknown, or was revoked");
     }
     const certificate = remote.certificate?.();
     if (certificate === undefined) return unauthenticated("the client sent no token");
-    if ("refusal" in certificate) return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
-    const account = this.#certificates.get(certificate.name) ?? (certificate.isMember ? this.#member : undefined);
-    return account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`);
+    if ("refusal" in certificate)
+      return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
+    const account =
+      this.#certificates.get(certificate.name) ?? (certificate.isMember ? this.#member : undefined);
+    return (
+      account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`)
+    );
   }
 }
 
@@ -228,7 +253,8 @@ export class Caller {
     const { requestsPerSecond = Infinity, bytesPerSecond = Infinity } = this.#account.limits;
     if (requestsPerSecond === Infinity && bytesPerSecond === Infinity) return;
     const usage = this.#currentUsage();
-    if (usage.requests + 1 > requestsPerSecond) throw this.#limited(`${requestsPerSecond} requests per second`);
+    if (usage.requests + 1 > requestsPerSecond)
+      throw this.#limited(`${requestsPerSecond} requests per second`);
     if (usage.bytes >= bytesPerSecond) throw this.#limited(`${bytesPerSecond} bytes per second`);
     usage.requests += 1;
   }
@@ -240,7 +266,8 @@ export class Caller {
   /** Counts a watch until the returned function is called, which is idempotent. Throws `QUORATE_RATE_LIMITED`. */
   countWatch(): () => void {
     const { usage, limits } = this.#account;
-    if (usage.watches >= (limits.maxWatches ?? Infinity)) throw this.#limited(`${limits.maxWatches} watches`);
+    if (usage.watches >= (limits.maxWatches ?? Infinity))
+      throw this.#limited(`${limits.maxWatches} watches`);
     usage.watches += 1;
     let isCounted = true;
     return () => {

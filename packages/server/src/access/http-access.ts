@@ -25,25 +25,37 @@ export async function answerUnidentified(
   { code, detail }: ClientRefusal,
   respond: (request: Request) => Response | Promise<Response>,
 ): Promise<Response> {
-  const [path = ""] = request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
+  const [path = ""] =
+    request.method === "GET" || request.method === "HEAD" ? pathOf(request.url).split("?", 1) : [];
   const check = healthCheckAt(path);
   if (check !== undefined) {
     const response = await respond(request);
     if (check === "livez" && response.ok) return response;
-    return new Response(null, { status: response.status, headers: { "cache-control": "no-store" } });
+    return new Response(null, {
+      status: response.status,
+      headers: { "cache-control": "no-store" },
+    });
   }
   // For a browser, the body of the 401 is the cluster page: the same bytes on every node, which ask for a token.
   const page =
-    path === "/" && request.headers.get("accept")?.includes("text/html") === true ? await respond(request) : undefined;
-  const { body, headers } = page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
-  return new Response(body, { status: 401, headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']] });
+    path === "/" && request.headers.get("accept")?.includes("text/html") === true
+      ? await respond(request)
+      : undefined;
+  const { body, headers } =
+    page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
+  return new Response(body, {
+    status: 401,
+    headers: [...headers, ["www-authenticate", 'Bearer realm="quorate"']],
+  });
 }
 
 /** Answers the request of an identified client. */
 export function answerCaller(route: ServedRoute, arrival: Arrival): Promise<Response> {
   const { caller } = arrival;
   const isAudited = route.role === "admin" && caller.control.onAudit !== undefined;
-  return isAudited || caller.hasByteLimit ? answerObserved(route, arrival, isAudited) : answer(route, arrival);
+  return isAudited || caller.hasByteLimit
+    ? answerObserved(route, arrival, isAudited)
+    : answer(route, arrival);
 }
 
 async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
@@ -56,7 +68,8 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
     if (typeof response?.json !== "function")
       throw new Error(`the route ${route.method} ${route.path} has returned no Response`);
     const isWatch =
-      !caller.control.isOpen && response.headers.get("content-type")?.startsWith("text/event-stream") === true;
+      !caller.control.isOpen &&
+      response.headers.get("content-type")?.startsWith("text/event-stream") === true;
     return isWatch && arrival.request.method !== "HEAD" ? asWatch(caller, response) : response;
   } catch (error) {
     return failureResponse(route.service, arrival.request, error, exchange.headers);
@@ -64,15 +77,24 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
 }
 
 /** Counts the bytes of both bodies, and records an administrative request. */
-async function answerObserved(route: ServedRoute, { caller, request }: Arrival, isAudited: boolean): Promise<Response> {
+async function answerObserved(
+  route: ServedRoute,
+  { caller, request }: Arrival,
+  isAudited: boolean,
+): Promise<Response> {
   let input = "";
   const onBytes = (bytes: Uint8Array): void => {
     caller.countBytes(bytes.length);
-    if (isAudited && input.length < auditedBytes) input += Buffer.from(bytes.subarray(0, auditedBytes)).toString();
+    if (isAudited && input.length < auditedBytes)
+      input += Buffer.from(bytes.subarray(0, auditedBytes)).toString();
   };
   const response = await answer(route, { caller, request: observedRequest(request, onBytes) });
   if (isAudited)
-    caller.audit({ action: `${request.method} ${pathOf(request.url)}`, input, result: await resultOf(response) });
+    caller.audit({
+      action: `${request.method} ${pathOf(request.url)}`,
+      input,
+      result: await resultOf(response),
+    });
   if (!caller.hasByteLimit) return response;
   return observedResponse(response, { onBytes: ({ length }) => caller.countBytes(length) });
 }
@@ -80,7 +102,10 @@ async function answerObserved(route: ServedRoute, { caller, request }: Arrival, 
 /** Counts a stream as a watch of the client, and ends it when the client has lost its access. Throws `QUORATE_RATE_LIMITED`. */
 export function asWatch(caller: Caller, response: Response): Response {
   try {
-    return observedResponse(response, { onEnd: caller.countWatch(), mustEnd: () => caller.refresh() !== undefined });
+    return observedResponse(response, {
+      onEnd: caller.countWatch(),
+      mustEnd: () => caller.refresh() !== undefined,
+    });
   } catch (error) {
     void response.body?.cancel();
     throw error;
@@ -103,7 +128,13 @@ type Observer = {
 function observedRequest(request: Request, onBytes: (bytes: Uint8Array) => void): Request {
   const { url, method, headers, signal } = request;
   if (method === "GET" || method === "HEAD") return request;
-  return new Request(url, { method, headers, signal, body: observed(request, { onBytes }), duplex: "half" });
+  return new Request(url, {
+    method,
+    headers,
+    signal,
+    body: observed(request, { onBytes }),
+    duplex: "half",
+  });
 }
 
 function observedResponse(response: Response, observer: Observer): Response {
@@ -113,7 +144,10 @@ function observedResponse(response: Response, observer: Observer): Response {
 }
 
 /** Returns the same body. It is read only on demand, so that slow clients need no additional memory. */
-function observed(message: Request | Response, { onBytes, mustEnd, onEnd }: Observer): ReadableStream<Uint8Array> {
+function observed(
+  message: Request | Response,
+  { onBytes, mustEnd, onEnd }: Observer,
+): ReadableStream<Uint8Array> {
   let reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
   const cancel = async (): Promise<void> => {
     onEnd?.();

@@ -3,7 +3,12 @@
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
-import { certificateIdentity, identitiesOf, makeCredentials, PeerTrust } from "@quorate/connection/certificates";
+import {
+  certificateIdentity,
+  identitiesOf,
+  makeCredentials,
+  PeerTrust,
+} from "@quorate/connection/certificates";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "./access-control.ts";
@@ -11,7 +16,9 @@ import type { Remote } from "./access-control.ts";
 const { object, optional, text } = shape;
 
 /** Accepts the option `tls` of a port. */
-export const tlsShape: shape.Shape = optional(object<CertificateSet>({ ca: optional(text), cert: text, key: text }));
+export const tlsShape: shape.Shape = optional(
+  object<CertificateSet>({ ca: optional(text), cert: text, key: text }),
+);
 
 type PortTlsParts<S> = {
   readonly createServer: (options: TlsOptions) => S;
@@ -34,16 +41,29 @@ export class PortTls<S extends Server> {
 
   /** Throws `QUORATE_TLS_UNUSABLE`. */
   constructor(tls: CertificateSet, parts: PortTlsParts<S>) {
-    const { createServer, maxHandshakes, handshakeMs: handshakeTimeout, clusterId, wallClock = Date.now } = parts;
+    const {
+      createServer,
+      maxHandshakes,
+      handshakeMs: handshakeTimeout,
+      clusterId,
+      wallClock = Date.now,
+    } = parts;
     const { tlsOptions, authorities } = credentialsOf(tls);
     const requestCert = tls.ca !== undefined;
     this.#clusterId = clusterId;
     this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
     this.#trust?.setAuthorities(authorities);
-    this.server = createServer({ ...tlsOptions, requestCert, rejectUnauthorized: false, handshakeTimeout });
+    this.server = createServer({
+      ...tlsOptions,
+      requestCert,
+      rejectUnauthorized: false,
+      handshakeTimeout,
+    });
     // Node reports a handshake that has timed out, but leaves its socket open.
     this.server.prependListener("tlsClientError", (_error, socket) => socket.destroy());
-    this.server.prependListener("secureConnection", (socket) => this.#handshakes.delete(addressOf(socket)));
+    this.server.prependListener("secureConnection", (socket) =>
+      this.#handshakes.delete(addressOf(socket)),
+    );
     this.server.on("connection", (socket: Socket) => {
       const address = addressOf(socket);
       this.closeHandshakes(maxHandshakes - 1);
@@ -77,8 +97,12 @@ export class PortTls<S extends Server> {
       if (refusal !== undefined || presented === undefined) return { refusal: refusal ?? "" };
       // Node escapes line breaks within the values of a subject. The subject may be missing, contrary to its type.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
-      const nodes = clusterId === undefined ? undefined : certificateIdentity({ clusterId, nodeId: "-" }).slice(0, -1);
-      const isMember = nodes !== undefined && identitiesOf(presented).some((uri) => uri.startsWith(nodes));
+      const nodes =
+        clusterId === undefined
+          ? undefined
+          : certificateIdentity({ clusterId, nodeId: "-" }).slice(0, -1);
+      const isMember =
+        nodes !== undefined && identitiesOf(presented).some((uri) => uri.startsWith(nodes));
       return { name: names.length === 1 ? names.join("").slice("CN=".length) : "", isMember };
     };
     return { address, certificate };
@@ -91,5 +115,8 @@ export function addressOf(socket: Socket): string {
 }
 
 export function credentialsOf(tls: CertificateSet): Credentials {
-  return makeCredentials(tls, { sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" }, uses: ["serverAuth"] });
+  return makeCredentials(tls, {
+    sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" },
+    uses: ["serverAuth"],
+  });
 }

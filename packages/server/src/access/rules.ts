@@ -53,7 +53,9 @@ export function hashToken(token: string): string {
 
 const { flag, listOf, object, oneOf, optional, text, wholeNumber } = shape;
 const count = optional(wholeNumber({ from: 1 }));
-const limits = optional(only<AccessLimits>({ requestsPerSecond: count, bytesPerSecond: count, maxWatches: count }));
+const limits = optional(
+  only<AccessLimits>({ requestsPerSecond: count, bytesPerSecond: count, maxWatches: count }),
+);
 const grant = { name: text, role: oneOf(...roles), limits };
 const tokenHash = shape.is(
   "sha256: and 64 hexadecimal digits",
@@ -67,17 +69,21 @@ const rules = only<AccessRules>({
 });
 
 /** Returns the first mistake in a value for `access`. It does not quote the value, which may be a token in the wrong place. */
-export function accessMistake(value: unknown): { readonly path: string; readonly message: string } | undefined {
+export function accessMistake(
+  value: unknown,
+): { readonly path: string; readonly message: string } | undefined {
   if (value === "open") return undefined;
   const mismatch =
     typeof value === "object" && !Array.isArray(value)
       ? rules(value, "access")
       : { path: "access", expected: '"open" or an object' };
-  if (mismatch !== undefined) return { path: mismatch.path, message: `must be ${mismatch.expected}` };
+  if (mismatch !== undefined)
+    return { path: mismatch.path, message: `must be ${mismatch.expected}` };
   const { tokens = [], certificates = [] } = value as AccessRules; // checked above
   const keys = [...tokens.map((token) => token.hash), ...certificates.map(({ name }) => name)];
   if (keys.length === 0) return { path: "access", message: "must list a token or a certificate" };
-  if (new Set(keys).size < keys.length) return { path: "access", message: "lists a token or a certificate twice" };
+  if (new Set(keys).size < keys.length)
+    return { path: "access", message: "lists a token or a certificate twice" };
   return undefined;
 }
 
@@ -87,7 +93,8 @@ export type ExposedPort = { readonly host: string; readonly tls?: object | undef
 /** Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed, or does not protect a port that other machines can reach. */
 export function checkAccess(access: Access | undefined, ports: readonly ExposedPort[]): void {
   const mistake = access === undefined ? undefined : accessMistake(access);
-  if (mistake !== undefined) throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
+  if (mistake !== undefined)
+    throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
   for (const { host, tls } of ports.filter((port) => !isLoopback(port.host))) {
     if (access === undefined) {
       const hint = 'list tokens, or set access to "open" in a trusted network';
@@ -108,7 +115,9 @@ export function invalidAccess(message: string, hint: string): QuorateError {
 function only<T>(properties: Parameters<typeof object<T>>[0]): shape.Shape {
   const known = Object.keys(properties);
   return (value, path) => {
-    const key = Object.keys(typeof value === "object" ? (value ?? {}) : {}).find((name) => !known.includes(name));
+    const key = Object.keys(typeof value === "object" ? (value ?? {}) : {}).find(
+      (name) => !known.includes(name),
+    );
     if (key === undefined) return object<T>(properties)(value, path);
     return { path: `${path}.${key}`, expected: `one of the keys ${known.join(", ")}`, value: key };
   };

@@ -49,9 +49,15 @@ export function headersOf({ position, consistency, ageMs }: AnswerFacts): Record
 }
 
 /** Returns the way to the leader if the call has to be repeated there, else the problem. */
-export function failureResponse(service: Service, request: Request, error: unknown, headers: HeaderValues): Response {
+export function failureResponse(
+  service: Service,
+  request: Request,
+  error: unknown,
+  headers: HeaderValues,
+): Response {
   const { url } = request;
-  if (codeOf(error) !== "QUORATE_NOT_LEADER") return problemResponse(service, url, error, { headers });
+  if (codeOf(error) !== "QUORATE_NOT_LEADER")
+    return problemResponse(service, url, error, { headers });
   const { id: nodeId, raft } = service.node;
   const { role, term, leaderId: knownId } = raft.currentStatus();
   const namedId = detailOf(error, "leaderId");
@@ -59,19 +65,35 @@ export function failureResponse(service: Service, request: Request, error: unkno
   const leader = leaderOf(service, leaderId);
   if (leader === null && leaderId !== undefined) {
     const message = `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`;
-    const hint = "Add the address http of every member to the members, or send the request to the leader.";
-    return problemResponse(service, url, new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
+    const hint =
+      "Add the address http of every member to the members, or send the request to the leader.";
+    return problemResponse(
+      service,
+      url,
+      new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }),
+    );
   }
   // This node may have become the leader in the meantime: a redirect to itself would be a loop.
   if (leader === null || leader.id === nodeId) {
     const message = `${nodeId} knows no leader in term ${term}.`;
-    const hint = "Retry after a moment. If the error persists, check that a majority of the nodes is running.";
-    const noLeader = new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
+    const hint =
+      "Retry after a moment. If the error persists, check that a majority of the nodes is running.";
+    const noLeader = new QuorateError({
+      code: "QUORATE_NO_LEADER",
+      message,
+      hint,
+      retryable: true,
+    });
     return problemResponse(service, url, noLeader);
   }
   const message = `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`;
   const hint = "Follow the Location header.";
-  const notLeader = new QuorateError({ code: "QUORATE_NOT_LEADER", message, hint, retryable: true });
+  const notLeader = new QuorateError({
+    code: "QUORATE_NOT_LEADER",
+    message,
+    hint,
+    retryable: true,
+  });
   return problemResponse(service, url, notLeader, {
     status: refusesRedirect(request) ? 421 : 307,
     headers: { location: leader.http + pathOf(url), "raft-leader": leader.id },

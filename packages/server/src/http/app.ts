@@ -4,11 +4,23 @@ import { pageResponse } from "@quorate/dashboard";
 import * as v from "valibot";
 import { AccessControl, anonymousCaller } from "../access/access-control.ts";
 import type { Remote, RequiredRole } from "../access/access-control.ts";
-import { answerCaller, answerUnidentified, type ServedRoute, tokenOf } from "../access/http-access.ts";
+import {
+  answerCaller,
+  answerUnidentified,
+  type ServedRoute,
+  tokenOf,
+} from "../access/http-access.ts";
 import type { Service } from "../service-node.ts";
 import type { Arrival } from "./exchange.ts";
 import { transferLeadership } from "./leadership.ts";
-import { addMember, changeMember, changeMembers, getMembers, readmitMember, removeMember } from "./members.ts";
+import {
+  addMember,
+  changeMember,
+  changeMembers,
+  getMembers,
+  readmitMember,
+  removeMember,
+} from "./members.ts";
 import { corsHeaders, type HostRules, refuseOtherSites } from "./guard.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
@@ -22,7 +34,11 @@ import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
 import { statusResponse } from "./status.ts";
 
 /** Answers one request. Never rejects. `body` saves reading the request's body, if all of it has arrived. */
-export type HttpHandler = (request: Request, remote?: Remote, body?: Uint8Array) => Response | Promise<Response>;
+export type HttpHandler = (
+  request: Request,
+  remote?: Remote,
+  body?: Uint8Array,
+) => Response | Promise<Response>;
 
 /** A route of the application or of every service. The role `member` admits other nodes and all clients. */
 export type ListedRoute = Omit<Route, "role"> & { readonly role: RequiredRole };
@@ -43,30 +59,40 @@ export type HttpOptions = {
 
 /** The HTTP interface of a node, as a function from requests to answers. */
 export function createHttpHandler(service: Service, options: HttpOptions = {}): HttpInterface {
-  const { hostRules = { hosts: [], refusesOtherHosts: false }, access = new AccessControl() } = options;
+  const { hostRules = { hosts: [], refusesOtherHosts: false }, access = new AccessControl() } =
+    options;
   const routes = routeTable(service, options);
-  const served = routes.map((route) => ({ ...route, service, parameters: parametersOf(route.path) }));
+  const served = routes.map((route) => ({
+    ...route,
+    service,
+    parameters: parametersOf(route.path),
+  }));
   const router = new Router(served);
   // Routes of the application never receive a request without credentials, whatever their paths are.
   const [common, anonymous] = [new Router(served.slice(options.routes?.length)), anonymousCaller()];
   const corsRules = { rules: hostRules, isOpen: access.isOpen };
   const dispatch = (among: Router<ServedRoute>, arrival: Arrival): Response | Promise<Response> => {
     const route = among.find(arrival.request);
-    return route === undefined ? among.refuse(service, arrival.request) : answerCaller(route, arrival);
+    return route === undefined
+      ? among.refuse(service, arrival.request)
+      : answerCaller(route, arrival);
   };
-  const answerAnonymous: HttpHandler = (request) => dispatch(common, { request, caller: anonymous });
+  const answerAnonymous: HttpHandler = (request) =>
+    dispatch(common, { request, caller: anonymous });
   const answer: HttpHandler = (request, remote, body) => {
     const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
     if ("code" in caller) return answerUnidentified(request, caller, answerAnonymous);
     caller.countRequest();
     // Load balancers choose any host for their health checks.
-    if (healthCheckAt(pathOf(request.url)) === undefined) refuseOtherSites(service, request, hostRules);
+    if (healthCheckAt(pathOf(request.url)) === undefined)
+      refuseOtherSites(service, request, hostRules);
     return dispatch(router, { request, caller, body });
   };
   const handle: HttpHandler = async (request, remote, body) => {
     const cors = corsHeaders(service, request, corsRules);
     // A browser sends its preflight without credentials.
-    if (cors !== undefined && request.method === "OPTIONS") return new Response(null, { status: 204, headers: cors });
+    if (cors !== undefined && request.method === "OPTIONS")
+      return new Response(null, { status: 204, headers: cors });
     let response: Response;
     try {
       response = await answer(request, remote, body);
@@ -76,20 +102,34 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     if (request.method === "HEAD") response = withoutBody(response);
     // A connection that is kept alive would hold up the shutdown until it is cut.
     if (service.isDraining()) response = asLastOfConnection(response);
-    if (cors !== undefined) for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
+    if (cors !== undefined)
+      for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
     return response;
   };
   return Object.assign(handle, { routes });
 }
 
 const described = {
-  backup: { summary: "Download the whole state", kind: "read", responses: { 200: "application/octet-stream" } },
-  snapshot: { summary: "Take a snapshot and shorten the log", body: {}, responses: { 200: responses.takenSnapshot } },
+  backup: {
+    summary: "Download the whole state",
+    kind: "read",
+    responses: { 200: "application/octet-stream" },
+  },
+  snapshot: {
+    summary: "Take a snapshot and shorten the log",
+    body: {},
+    responses: { 200: responses.takenSnapshot },
+  },
   status: { summary: "This node's view of the cluster", responses: { 200: responses.status } },
   live: { summary: "Fails only if a restart would help", responses: { 200: responses.probe } },
   ready: {
     summary: "Fails while this node cannot serve requests",
-    query: { writes: optional(v.picklist(["required", "optional"]), "With optional, refused writes are no failure.") },
+    query: {
+      writes: optional(
+        v.picklist(["required", "optional"]),
+        "With optional, refused writes are no failure.",
+      ),
+    },
     responses: { 200: responses.probe },
   },
   page: { summary: "The cluster page", responses: { 200: "text/html" } },
@@ -97,7 +137,10 @@ const described = {
 } as const;
 
 /** Returns the routes of the application, followed by those that every service has. */
-function routeTable(service: Service, { routes = [], limits }: HttpOptions): readonly ListedRoute[] {
+function routeTable(
+  service: Service,
+  { routes = [], limits }: HttpOptions,
+): readonly ListedRoute[] {
   const snapshots = new SnapshotRoute(limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots);
   const readiness = new ReadinessRoute();
   const page = (): Promise<Response> => pageResponse();
@@ -106,7 +149,12 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
     document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
     return Response.json(await document);
   };
-  const builtIns: readonly (readonly [method: string, path: string, RequiredRole, BuiltInAnswer])[] = [
+  const builtIns: readonly (readonly [
+    method: string,
+    path: string,
+    RequiredRole,
+    BuiltInAnswer,
+  ])[] = [
     ["POST", "/v1/cluster/leader-transfer", "admin", transferLeadership],
     ["GET", "/v1/cluster/members", "member", getMembers],
     ["POST", "/v1/cluster/members", "admin", addMember],
@@ -114,7 +162,12 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
     ["PATCH", "/v1/cluster/members/:id", "admin", changeMember],
     ["DELETE", "/v1/cluster/members/:id", "admin", removeMember],
     ["POST", "/v1/cluster/members/:id/readmission", "admin", readmitMember],
-    ["GET", "/v1/cluster/snapshot", "admin", builtIn(described.backup, snapshots.get.bind(snapshots))],
+    [
+      "GET",
+      "/v1/cluster/snapshot",
+      "admin",
+      builtIn(described.backup, snapshots.get.bind(snapshots)),
+    ],
     ["POST", "/v1/cluster/snapshot", "admin", builtIn(described.snapshot, takeSnapshot)],
     ["GET", "/v1/status", "member", builtIn(described.status, statusResponse)],
     ["GET", "/livez", "member", builtIn(described.live, livenessResponse)],
@@ -123,8 +176,17 @@ function routeTable(service: Service, { routes = [], limits }: HttpOptions): rea
     ["GET", "/openapi.json", "read", builtIn(described.openApi, describe)],
   ];
   const table: readonly ListedRoute[] = [
-    ...routes.map((route) => ({ ...route, path: route.path.replace(/^\/?/, "/"), role: roleOf(route) })),
-    ...builtIns.map(([method, path, role, answerOf]) => ({ method, path, role, answer: answerOf(service) })),
+    ...routes.map((route) => ({
+      ...route,
+      path: route.path.replace(/^\/?/, "/"),
+      role: roleOf(route),
+    })),
+    ...builtIns.map(([method, path, role, answerOf]) => ({
+      method,
+      path,
+      role,
+      answer: answerOf(service),
+    })),
   ];
   return table;
 }

@@ -32,25 +32,38 @@ export async function readValue(
   const length = headers.get("content-length");
   if (length !== null && Number(length) > maxBodyBytes) throw tooLarge(`${length} bytes`);
   if (contentType !== null && !jsonType.test(contentType)) {
-    throw requestError("QUORATE_CONTENT_TYPE", `The content type is "${contentType}", expected application/json.`);
+    throw requestError(
+      "QUORATE_CONTENT_TYPE",
+      `The content type is "${contentType}", expected application/json.`,
+    );
   }
   const encoding = headers.get("content-encoding") ?? "identity";
   if (encoding.toLowerCase() !== "identity") {
-    throw requestError("QUORATE_CONTENT_TYPE", `The content encoding "${encoding.slice(0, 64)}" is not supported.`);
+    throw requestError(
+      "QUORATE_CONTENT_TYPE",
+      `The content encoding "${encoding.slice(0, 64)}" is not supported.`,
+    );
   }
   let bytes: Uint8Array | ArrayBuffer | undefined;
   try {
-    bytes = body ?? (await (length === null ? readStream(request, maxBodyBytes) : request.arrayBuffer()));
+    bytes =
+      body ?? (await (length === null ? readStream(request, maxBodyBytes) : request.arrayBuffer()));
   } catch {
     // The client is slow or gone: no defect of this node.
-    throw requestError("QUORATE_REQUEST_INVALID", "The connection was closed before the end of the body.");
+    throw requestError(
+      "QUORATE_REQUEST_INVALID",
+      "The connection was closed before the end of the body.",
+    );
   }
   if (bytes === undefined) throw tooLarge(`more than ${maxBodyBytes} bytes`);
   // The HTTP server may not enforce the announced length.
   if (bytes.byteLength > maxBodyBytes) throw tooLarge(`${bytes.byteLength} bytes`);
   if (bytes.byteLength === 0 && emptyAllowed) return undefined;
   if (contentType === null) {
-    throw requestError("QUORATE_CONTENT_TYPE", "The request has no content type, expected application/json.");
+    throw requestError(
+      "QUORATE_CONTENT_TYPE",
+      "The request has no content type, expected application/json.",
+    );
   }
   if (bytes.byteLength > largeBytes) await ownTurn();
   return parseJson(textOf(bytes), "The body");
@@ -64,7 +77,10 @@ export function checkMembers(body: JsonValue | undefined, allowed: readonly stri
   }
   const unknown = Object.keys(body).find((name) => !allowed.includes(name));
   if (unknown === undefined) return body as JsonObject; // checked above: an object, and not an array
-  throw invalidField(unknown.slice(0, 64), `is unknown; known: ${allowed.map((name) => `"${name}"`).join(" and ")}`);
+  throw invalidField(
+    unknown.slice(0, 64),
+    `is unknown; known: ${allowed.map((name) => `"${name}"`).join(" and ")}`,
+  );
 }
 
 /** The schema of a member that may be any JSON value that the state can store. */
@@ -95,7 +111,10 @@ export function ownTurn(): Promise<void> {
 }
 
 /** Buffers a body of unannounced length. Returns undefined as soon as it is too large. */
-export async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Array | undefined> {
+export async function readStream(
+  { body }: Request,
+  maxBytes: number,
+): Promise<Uint8Array | undefined> {
   const parts: Uint8Array[] = [];
   let sizeBytes = 0;
   for await (const part of body ?? []) {
@@ -126,7 +145,8 @@ export function parseJson(text: string, subject: string): JsonValue {
     value = JSON.parse(text) as JsonValue; // JSON.parse makes nothing else
   } catch {
     const position = jsonErrorPosition(text);
-    const found = position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
+    const found =
+      position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
     const message = `${subject} is not JSON: ${found} at position ${position}.`;
     throw requestError("QUORATE_JSON_INVALID", message, { position });
   }

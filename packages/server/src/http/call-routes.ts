@@ -11,7 +11,12 @@ const result = { answer: v.optional(v.unknown()) };
 const responses = { 200: answerSchema(result) };
 const query = { input: optional(v.string(), "The input of the query, as JSON.") };
 const body = "application/json";
-const call: Operation = { summary: "Call any command; the body is its input", kind: "write", body, responses };
+const call: Operation = {
+  summary: "Call any command; the body is its input",
+  kind: "write",
+  body,
+  responses,
+};
 const read: Operation = { summary: "Answer any query", role: "read", kind: "read", responses };
 const events = { 200: v.object({ ...result, index: v.number() }) };
 const watch: Operation = { summary: "Watch any query", kind: "watch", query, responses: events };
@@ -19,10 +24,16 @@ const watch: Operation = { summary: "Watch any query", kind: "watch", query, res
 /** The routes of commands, queries and watches, by the names of the state. */
 export const callRoutes: readonly Route[] = [
   checkedRoute(["POST", "/v1/call/:definition/:command"], call, async (exchange) =>
-    answered(exchange, await exchange.call({ path: pathOf(exchange, "command"), input: await exchange.value() })),
+    answered(
+      exchange,
+      await exchange.call({ path: pathOf(exchange, "command"), input: await exchange.value() }),
+    ),
   ),
   checkedRoute(["POST", "/v1/read/:definition/:query"], { ...read, body }, async (exchange) =>
-    answered(exchange, await exchange.read({ path: pathOf(exchange, "query"), input: await exchange.value() })),
+    answered(
+      exchange,
+      await exchange.read({ path: pathOf(exchange, "query"), input: await exchange.value() }),
+    ),
   ),
   checkedRoute(["GET", "/v1/read/:definition/:query"], { ...read, query }, async (exchange) =>
     answered(exchange, await exchange.read(queryOf(exchange))),

@@ -49,7 +49,13 @@ export class Connections {
       this.#remove(oldest);
       oldest.socket.destroy();
     }
-    const connection = { socket, responses: [], sinceMs: performance.now(), bodyBytes: 0, isHandled: false };
+    const connection = {
+      socket,
+      responses: [],
+      sinceMs: performance.now(),
+      bodyBytes: 0,
+      isHandled: false,
+    };
     this.#open.set(socket, connection);
     socket.once("close", () => this.#remove(connection));
   }
@@ -75,7 +81,8 @@ export class Connections {
   /** Nothing was sent or received for a while: ends the connection, unless its client waits for this node. */
   onTimeout(socket: Socket): void {
     const connection = this.#open.get(socket);
-    if (connection === undefined || !isBusy(connection) || socket.writableLength > 0) socket.destroy();
+    if (connection === undefined || !isBusy(connection) || socket.writableLength > 0)
+      socket.destroy();
   }
 
   /** Ends a connection after invalid or late bytes. The client takes the problem for the response to its oldest request. */
@@ -92,7 +99,12 @@ export class Connections {
     this.#scheduleTurn();
     if (isProbe(outgoing.req.url ?? "")) this.#handle(connection);
     else if (this.#hasRoomFor(connection)) this.#arrived.push(connection);
-    else sendProblem(outgoing, "QUORATE_BUSY", `${this.#busyCount - 1} connections are already waiting for responses.`);
+    else
+      sendProblem(
+        outgoing,
+        "QUORATE_BUSY",
+        `${this.#busyCount - 1} connections are already waiting for responses.`,
+      );
   }
 
   #handle(connection: Connection): void {
@@ -101,7 +113,10 @@ export class Connections {
     if (outgoing === undefined || !connection.socket.writable) return;
     const incoming = outgoing.req;
     connection.isHandled = true;
-    if (incoming.complete && incoming.readableLength === Number(incoming.headers["content-length"])) {
+    if (
+      incoming.complete &&
+      incoming.readableLength === Number(incoming.headers["content-length"])
+    ) {
       connection.bodyBytes = incoming.readableLength;
       // The adapter takes a body that has arrived from this property, which saves the work of a stream. Its version is pinned.
       Object.assign(incoming, { rawBody: incoming.read(connection.bodyBytes) });
@@ -159,7 +174,9 @@ export class Connections {
     let bytes = 0;
     for (const connection of this.#open.values()) bytes += bytesOf(connection);
     while (bytes > this.#limits.maxBufferedBytes) {
-      const slowest = this.#oldest((connection) => bytesOf(connection) > 0 && waitsForClient(connection));
+      const slowest = this.#oldest(
+        (connection) => bytesOf(connection) > 0 && waitsForClient(connection),
+      );
       if (slowest === undefined) return;
       bytes -= bytesOf(slowest);
       this.#giveUp(slowest);
@@ -170,7 +187,8 @@ export class Connections {
   #oldest(matches: (connection: Connection) => boolean): Connection | undefined {
     let oldest: Connection | undefined;
     for (const connection of this.#open.values()) {
-      if (connection.sinceMs < (oldest?.sinceMs ?? Infinity) && matches(connection)) oldest = connection;
+      if (connection.sinceMs < (oldest?.sinceMs ?? Infinity) && matches(connection))
+        oldest = connection;
     }
     return oldest;
   }
@@ -179,7 +197,11 @@ export class Connections {
     const { socket, responses } = connection;
     this.#remove(connection);
     if (responses[0]?.req.complete === true || !canReject(connection)) return void socket.destroy();
-    endWithProblem(socket, "QUORATE_BUSY", "Too many requests are waiting, and this one has not arrived completely.");
+    endWithProblem(
+      socket,
+      "QUORATE_BUSY",
+      "Too many requests are waiting, and this one has not arrived completely.",
+    );
   }
 
   #remove(connection: Connection): void {
@@ -188,9 +210,13 @@ export class Connections {
 }
 
 /** Returns the body of a request, if all of it had arrived when the request was passed on. A `Request` of GET or HEAD has none. */
-export function arrivedBody(incoming: { readonly method?: string | undefined }): Uint8Array | undefined {
+export function arrivedBody(incoming: {
+  readonly method?: string | undefined;
+}): Uint8Array | undefined {
   if (incoming.method === "GET" || incoming.method === "HEAD") return undefined;
-  return "rawBody" in incoming && incoming.rawBody instanceof Uint8Array ? incoming.rawBody : undefined;
+  return "rawBody" in incoming && incoming.rawBody instanceof Uint8Array
+    ? incoming.rawBody
+    : undefined;
 }
 
 function isBusy({ responses }: Connection): boolean {

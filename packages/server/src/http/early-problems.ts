@@ -15,13 +15,20 @@ const clientErrorCodes: Readonly<Record<string, string>> = {
 
 /** The problem as an answer of a handler. */
 export function earlyProblem(code: string, detail: string): Response {
-  return new Response(problemText(code, detail), { status: describeProblem(code).status, headers: problemHeaders });
+  return new Response(problemText(code, detail), {
+    status: describeProblem(code).status,
+    headers: problemHeaders,
+  });
 }
 
 /** Sends the problem in the place of an answer of the handler. */
 export function sendProblem(outgoing: ServerResponse, code: string, detail: string): void {
   const text = problemText(code, detail);
-  const headers = { ...problemHeaders, "retry-after": "1", "content-length": Buffer.byteLength(text) };
+  const headers = {
+    ...problemHeaders,
+    "retry-after": "1",
+    "content-length": Buffer.byteLength(text),
+  };
   outgoing.writeHead(describeProblem(code).status, headers).end(text);
 }
 

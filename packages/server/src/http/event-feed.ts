@@ -16,7 +16,10 @@ type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text
 };
 
 /** One event of `GET /v1/events`. `id` is the value for `Last-Event-ID`. */
-export type ServiceEvent = (RecordedEvent | EventsDropped) & { readonly id: string; readonly node: string };
+export type ServiceEvent = (RecordedEvent | EventsDropped) & {
+  readonly id: string;
+  readonly node: string;
+};
 
 /** The last event that a reader has received. */
 type Position = { sequence: number | undefined };
@@ -35,8 +38,10 @@ const operation = {
 export class EventFeed {
   /** Events that readers missed because they were too slow or away for too long. */
   dropped = 0;
-  readonly route: Route = checkedRoute(["GET", "/v1/events"], operation, ({ request }, { follow }) =>
-    this.#get(request, follow),
+  readonly route: Route = checkedRoute(
+    ["GET", "/v1/events"],
+    operation,
+    ({ request }, { follow }) => this.#get(request, follow),
   );
   readonly #parts: Parts;
   /** Ids count from the time of the start, so that those of an earlier process are recognised. */
@@ -57,7 +62,9 @@ export class EventFeed {
     const isOwn = sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
     const position = { sequence: isOwn ? sequence : undefined };
     const body = follows ? this.#open(position) : this.#read(position);
-    return new Response(body, { headers: { "content-type": "text/event-stream", ...streamHeaders } });
+    return new Response(body, {
+      headers: { "content-type": "text/event-stream", ...streamHeaders },
+    });
   }
 
   /** Ends all streams. */
@@ -70,7 +77,11 @@ export class EventFeed {
     const { id, monitor, clock } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
       const message = `${id} already sends its events to ${MAX_READERS} readers.`;
-      throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "Close a reader, or use ?follow=false." });
+      throw new QuorateError({
+        code: "QUORATE_BUSY",
+        message,
+        hint: "Close a reader, or use ?follow=false.",
+      });
     }
     return liveStream(clock, comments, ({ isReady, send, close }) => {
       const resume = (): void => {
@@ -94,14 +105,23 @@ export class EventFeed {
 
   /** Returns the events after the position as text, and advances it. */
   #read(position: Position): string {
-    const events: (RecordedEvent | EventsDropped)[] = [...this.#parts.monitor.history.after(position.sequence)];
+    const events: (RecordedEvent | EventsDropped)[] = [
+      ...this.#parts.monitor.history.after(position.sequence),
+    ];
     const [first] = events;
     if (first === undefined) return "";
     const sequence = first.sequence - 1;
     const count = sequence - (position.sequence ?? sequence);
     const text = `this reader missed ${count} events`;
     if (count > 0)
-      events.unshift({ type: "eventsDropped", count, sequence, timeMs: first.timeMs, level: "warn", text });
+      events.unshift({
+        type: "eventsDropped",
+        count,
+        sequence,
+        timeMs: first.timeMs,
+        level: "warn",
+        text,
+      });
     this.dropped += count;
     position.sequence = events.at(-1)?.sequence;
     return events.map((event) => this.#format(event)).join("");
@@ -110,7 +130,13 @@ export class EventFeed {
   #format(event: RecordedEvent | EventsDropped): string {
     const id = String(this.#firstId + event.sequence);
     // The stack and the details of a failure may contain paths and data of the application. They stay in the log.
-    const data = JSON.stringify({ ...event, id, node: this.#parts.id, stack: undefined, details: undefined });
+    const data = JSON.stringify({
+      ...event,
+      id,
+      node: this.#parts.id,
+      stack: undefined,
+      details: undefined,
+    });
     return `id: ${id}\ndata: ${data}\n\n`;
   }
 }

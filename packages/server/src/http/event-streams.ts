@@ -14,7 +14,10 @@ type Outlet = {
 /** Bytes without a meaning, for a quiet stream. */
 type KeepAlive = { readonly bytes: Uint8Array; readonly everyMs: number };
 
-type EventStreamsParts = WatchParts & { readonly maxStreams: number; readonly onDefect: (error: unknown) => void };
+type EventStreamsParts = WatchParts & {
+  readonly maxStreams: number;
+  readonly onDefect: (error: unknown) => void;
+};
 type EventOptions = {
   /** The first event is not older than this index of the log. */
   readonly minIndex: number;
@@ -66,7 +69,9 @@ export function liveStream(
 export class EventStreams extends OpenWatches {
   readonly #parts: EventStreamsParts;
   /** All watches of one query at one route are sent the same bytes: a large value that many watch is in memory once. */
-  #latest: { readonly query: string; readonly index: number; readonly bytes: Uint8Array } | undefined;
+  #latest:
+    | { readonly query: string; readonly index: number; readonly bytes: Uint8Array }
+    | undefined;
 
   constructor(parts: EventStreamsParts) {
     super(parts);
@@ -81,7 +86,11 @@ export class EventStreams extends OpenWatches {
     const { node, machine, clock, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
-      throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "Use another node, or raise http.maxWatches." });
+      throw new QuorateError({
+        code: "QUORATE_BUSY",
+        message,
+        hint: "Use another node, or raise http.maxWatches.",
+      });
     }
     // A browser would ask again without end, and never learn of its mistake.
     if (minIndex === 0) machine.query(call);
@@ -92,7 +101,11 @@ export class EventStreams extends OpenWatches {
           // The state as of one index is always the same.
           if (this.#latest?.query !== query || this.#latest.index !== index) {
             const data = JSON.stringify({ ...membersOf(answer), index });
-            this.#latest = { query, index, bytes: encoder.encode(`id: ${index}\ndata: ${data}\n\n`) };
+            this.#latest = {
+              query,
+              index,
+              bytes: encoder.encode(`id: ${index}\ndata: ${data}\n\n`),
+            };
           }
           send(this.#latest.bytes);
         } catch (error) {

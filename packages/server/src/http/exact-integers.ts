@@ -4,7 +4,11 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { requestError } from "./problem.ts";
 
 /** An integer, where it begins (in UTF-16 code units, from 0), and the number that it would become. */
-export type InexactInteger = { readonly source: string; readonly position: number; readonly becomes: number };
+export type InexactInteger = {
+  readonly source: string;
+  readonly position: number;
+  readonly becomes: number;
+};
 
 /** Shorter integers are exact. */
 const longInteger = /\d{16}/;
@@ -29,7 +33,9 @@ export function findInexactInteger(json: string): InexactInteger | undefined {
 export function refuseInexactIntegers(json: string): void {
   const found = findInexactInteger(json);
   if (found === undefined) return;
-  throw requestError("QUORATE_REQUEST_INVALID", describeInexact(found), { position: found.position });
+  throw requestError("QUORATE_REQUEST_INVALID", describeInexact(found), {
+    position: found.position,
+  });
 }
 
 /** The integer, how it would change, and the remedy. */

@@ -19,7 +19,11 @@ export type RouteContext = {
 };
 
 /** The request of an identified client. `body` has the bytes of its body, if they have all arrived. */
-export type Arrival = { readonly request: Request; readonly caller: Caller; readonly body?: Uint8Array | undefined };
+export type Arrival = {
+  readonly request: Request;
+  readonly caller: Caller;
+  readonly body?: Uint8Array | undefined;
+};
 
 /** A request and the way to its answer. Everything here throws errors that become problems. */
 export class Exchange {
@@ -43,12 +47,16 @@ export class Exchange {
   /** Returns a parameter of the path, such as `name` of `/v1/counters/:name`, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
   parameter(name: string): string {
     const segment = this.#route.parameters.get(name);
-    if (segment === undefined) throw new Error(`the route ${this.#route.path} has no parameter ${name}`);
+    if (segment === undefined)
+      throw new Error(`the route ${this.#route.path} has no parameter ${name}`);
     return nameInPath(this.request.url, segment);
   }
 
   /** Reads the body: a JSON object with some of these members. Throws the errors of `readValue`. */
-  async body(members: readonly string[], options: { readonly mayBeEmpty?: boolean } = {}): Promise<JsonObject> {
+  async body(
+    members: readonly string[],
+    options: { readonly mayBeEmpty?: boolean } = {},
+  ): Promise<JsonObject> {
     return checkMembers(await readValue(this.#unread(), options.mayBeEmpty ?? false), members);
   }
 
@@ -70,8 +78,11 @@ export class Exchange {
     const key = idempotencyKeyOf(this.request.headers);
     // A route for the role admin has its own audit record.
     const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands([call]);
-    const proposal = this.#route.service.node.propose(encodeCall(call, key === undefined ? undefined : { key }));
-    if (audit !== undefined) proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
+    const proposal = this.#route.service.node.propose(
+      encodeCall(call, key === undefined ? undefined : { key }),
+    );
+    if (audit !== undefined)
+      proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
     const { result } = await proposal;
     audit?.(result.type === "refused" ? result.code : "ok");
     this.#facts = { position: result, consistency: "linearizable" };
@@ -100,7 +111,10 @@ export class Exchange {
 
   /** Returns the response without a body. */
   emptyAnswer(): Response {
-    return new Response(null, { status: 204, headers: Object.assign(headersOf(this.#latestFacts()), this.headers) });
+    return new Response(null, {
+      status: 204,
+      headers: Object.assign(headersOf(this.#latestFacts()), this.headers),
+    });
   }
 
   /**
@@ -109,8 +123,16 @@ export class Exchange {
    */
   events(call: Call, membersOf: (answer: unknown) => object): Response {
     const minIndex = lastEventIdOf(this.request.headers);
-    const stream = this.#route.service.events.open(call, { minIndex, membersOf, route: this.#route.path });
-    const headers = { "content-type": "text/event-stream", "raft-consistency": "stale", ...streamHeaders };
+    const stream = this.#route.service.events.open(call, {
+      minIndex,
+      membersOf,
+      route: this.#route.path,
+    });
+    const headers = {
+      "content-type": "text/event-stream",
+      "raft-consistency": "stale",
+      ...streamHeaders,
+    };
     return new Response(stream, { status: 200, headers });
   }
 
@@ -130,9 +152,11 @@ export class Exchange {
   /** The facts of a refusal become members of the problem. */
   #refusalOf(result: Extract<CallResult, { type: "refused" }>): QuorateError {
     const { code, facts } = result;
-    const details = typeof facts === "object" && facts !== null ? Object.fromEntries(Object.entries(facts)) : {};
+    const details =
+      typeof facts === "object" && facts !== null ? Object.fromEntries(Object.entries(facts)) : {};
     const described = this.#route.service.describeRefusal(code, facts);
-    if (described !== undefined) return new QuorateError({ code, message: described, hint: "", details });
+    if (described !== undefined)
+      return new QuorateError({ code, message: described, hint: "", details });
     try {
       answerOf(result);
     } catch (error) {

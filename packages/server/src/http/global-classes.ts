@@ -10,7 +10,10 @@ export function restoreInstanceOf(): void {
 }
 
 /** Returns a subclass, because the library relies on `instanceof` of its own class before it reads private fields. */
-function widened(replacement: new (...parameters: never[]) => object, name: string): PropertyDescriptor {
+function widened(
+  replacement: new (...parameters: never[]) => object,
+  name: string,
+): PropertyDescriptor {
   const original: unknown = Object.getPrototypeOf(replacement);
   class Widened extends replacement {
     static override [Symbol.hasInstance](value: unknown): boolean {
@@ -18,5 +21,9 @@ function widened(replacement: new (...parameters: never[]) => object, name: stri
       return Function.prototype[Symbol.hasInstance].call(this === Widened ? original : this, value);
     }
   }
-  return { value: Object.defineProperty(Widened, "name", { value: name }), writable: true, configurable: true };
+  return {
+    value: Object.defineProperty(Widened, "name", { value: name }),
+    writable: true,
+    configurable: true,
+  };
 }

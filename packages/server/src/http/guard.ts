@@ -24,14 +24,19 @@ const safeMethods = ["GET", "HEAD", "OPTIONS"];
  */
 export function refuseOtherSites(service: Service, request: Request, rules: HostRules): void {
   const { url } = request;
-  if (rules.refusesOtherHosts && !loopback.test(url) && !isOwnName(service, URL.parse(url), rules)) {
+  if (
+    rules.refusesOtherHosts &&
+    !loopback.test(url) &&
+    !isOwnName(service, URL.parse(url), rules)
+  ) {
     const message = `${service.node.id} does not accept the host name "${URL.parse(url)?.hostname.slice(0, 256)}".`;
     throw requestError("QUORATE_HOST_REFUSED", message);
   }
   if (safeMethods.includes(request.method)) return;
   const origin = request.headers.get("origin");
   // Browsers name the origin of every page that changes something; programs do not.
-  if (origin === null && !/^(?:cross|same)-site$/.test(request.headers.get("sec-fetch-site") ?? "")) return;
+  if (origin === null && !/^(?:cross|same)-site$/.test(request.headers.get("sec-fetch-site") ?? ""))
+    return;
   const page = URL.parse(origin ?? "");
   if (page !== null && isOwnPage(service, { page, target: URL.parse(url) }, rules)) return;
   const message = `Pages of ${(origin ?? "other sites").slice(0, 256)} cannot change data of this cluster.`;
@@ -54,7 +59,9 @@ export function corsHeaders(
   if (origin === null) return undefined;
   const [page, target] = [URL.parse(origin), URL.parse(request.url)];
   if (page === null || target?.pathname !== clientPath) return undefined;
-  const isAllowed = isOpen ? isOwnPage(service, { page, target }, rules) : rules.hosts.includes(page.hostname);
+  const isAllowed = isOpen
+    ? isOwnPage(service, { page, target }, rules)
+    : rules.hosts.includes(page.hostname);
   if (!isAllowed) return undefined;
   return {
     "access-control-allow-origin": origin,
@@ -69,13 +76,21 @@ function isOwnPage(
   rules: HostRules,
 ): boolean {
   if (page.host === target?.host && isOwnName(service, target, rules)) return true;
-  return rules.hosts.includes(page.hostname) || membersOf(service).some((member) => member?.host === page.host);
+  return (
+    rules.hosts.includes(page.hostname) ||
+    membersOf(service).some((member) => member?.host === page.host)
+  );
 }
 
 function isOwnName(service: Service, target: URL | null, { hosts }: HostRules): boolean {
   if (target === null) return false;
   const name = target.hostname;
-  if (name === "localhost" || name.endsWith(".localhost") || isIP(name.replaceAll(/[[\]]/g, "")) !== 0) return true;
+  if (
+    name === "localhost" ||
+    name.endsWith(".localhost") ||
+    isIP(name.replaceAll(/[[\]]/g, "")) !== 0
+  )
+    return true;
   return hosts.includes(name) || membersOf(service).some((member) => member?.hostname === name);
 }
 

@@ -30,5 +30,12 @@ export type { MemberStatus, NodeStatus } from "./status.ts";
 export type { ServiceEvent } from "./event-feed.ts";
 export type { TakenSnapshot } from "./snapshot.ts";
 
-export { formatHostPort, isLoopback, isWildcard, parseHostPort, parseHttpAddress, urlOf } from "../addresses.ts";
+export {
+  formatHostPort,
+  isLoopback,
+  isWildcard,
+  parseHostPort,
+  parseHttpAddress,
+  urlOf,
+} from "../addresses.ts";
 export type { HostPort, HttpAddress } from "../addresses.ts";

@@ -1,7 +1,13 @@
 // JSON values: how deep they may be, which of them cannot be stored, and how the plain data of a state becomes JSON.
 
 /** Any value that JSON can express. */
-export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
+export type JsonValue =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly JsonValue[]
+  | { readonly [key: string]: JsonValue };
 
 /** Levels of arrays and objects that a value may have. */
 export const maxNesting = 100;
@@ -29,14 +35,18 @@ export function plainJson(data: unknown): JsonValue | undefined {
   }
 }
 
-function plainMember([name, value]: readonly [string, unknown]): readonly (readonly [string, JsonValue])[] {
+function plainMember([name, value]: readonly [string, unknown]): readonly (readonly [
+  string,
+  JsonValue,
+])[] {
   const json = plainJson(value);
   return json === undefined ? [] : [[name, json]];
 }
 
 /** Returns why a value cannot be stored: a number is too large (`1e999`), or a text is not Unicode (`"\ud800"`). */
 export function whyUnstorable(value: JsonValue): string | undefined {
-  if (typeof value === "number" && !Number.isFinite(value)) return "a number is too large for a double-precision value";
+  if (typeof value === "number" && !Number.isFinite(value))
+    return "a number is too large for a double-precision value";
   if (typeof value === "string" && !value.isWellFormed()) return "a text has half a surrogate pair";
   if (typeof value !== "object" || value === null) return undefined;
   // An entry is an array of name and value, so names are checked too.

@@ -13,7 +13,8 @@ const maxIdBytes = 256;
 /** Refusals that hold until the configuration changes; the others are about this moment and end by themselves. */
 const impossible: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
-const sizeRule = ({ received }: { received: string }): string => `has ${received} bytes; ids have 1 to ${maxIdBytes}`;
+const sizeRule = ({ received }: { received: string }): string =>
+  `has ${received} bytes; ids have 1 to ${maxIdBytes}`;
 const id = v.pipe(
   v.string("must be the id of a node, as a string"),
   v.minBytes(1, sizeRule),
@@ -26,27 +27,33 @@ const transfer = {
 };
 
 /** `POST /v1/cluster/leader-transfer` */
-export const transferLeadership: BuiltInAnswer = builtIn(transfer, async (service, request, { to }) => {
-  // A transfer has no key: repeated, it would move leadership once more.
-  refuseHeaders(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
-  try {
-    const { leaderId, term } = await service.node.raft.transferLeadership(to);
-    const leader = leaderOf(service, leaderId);
-    if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
-    const position = { index: service.node.raft.currentStatus().lastApplied, term };
-    return jsonAnswer({ leader, term }, { position, consistency: "stale" });
-  } catch (error) {
-    if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-      const hint = "Check the current leader before you repeat the request.";
-      return problemResponse(service, request.url, error, { hint });
+export const transferLeadership: BuiltInAnswer = builtIn(
+  transfer,
+  async (service, request, { to }) => {
+    // A transfer has no key: repeated, it would move leadership once more.
+    refuseHeaders(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
+    try {
+      const { leaderId, term } = await service.node.raft.transferLeadership(to);
+      const leader = leaderOf(service, leaderId);
+      if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
+      const position = { index: service.node.raft.currentStatus().lastApplied, term };
+      return jsonAnswer({ leader, term }, { position, consistency: "stale" });
+    } catch (error) {
+      if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
+        const hint = "Check the current leader before you repeat the request.";
+        return problemResponse(service, request.url, error, { hint });
+      }
+      if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") throw error;
+      const reason = detailOf(error, "reason");
+      const { voters } = service.node.raft.currentStatus().configuration;
+      const hint =
+        reason === "inProgress"
+          ? "Wait until the other transfer has ended: it takes at most an election timeout."
+          : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
+      return problemResponse(service, request.url, error, {
+        status: impossible.has(reason) ? 422 : 409,
+        hint,
+      });
     }
-    if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") throw error;
-    const reason = detailOf(error, "reason");
-    const { voters } = service.node.raft.currentStatus().configuration;
-    const hint =
-      reason === "inProgress"
-        ? "Wait until the other transfer has ended: it takes at most an election timeout."
-        : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
-    return problemResponse(service, request.url, error, { status: impossible.has(reason) ? 422 : 409, hint });
-  }
-});
+  },
+);

@@ -70,9 +70,14 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);
   restoreInstanceOf();
-  const connections = new Connections(limits, (incoming, outgoing) => void onRequest(incoming, outgoing));
+  const connections = new Connections(
+    limits,
+    (incoming, outgoing) => void onRequest(incoming, outgoing),
+  );
   server.on("request", (incoming, outgoing) => connections.onRequest(incoming, outgoing));
-  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => connections.add(socket));
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) =>
+    connections.add(socket),
+  );
   server.setTimeout(limits.answerTimeoutMs, (socket) => connections.onTimeout(socket));
   server.on("clientError", (error, socket: Socket) => connections.onClientError(error, socket));
   server.on("connect", ({ socket }) => {
@@ -81,7 +86,11 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     connections.onClientError(new Error("this is no proxy"), socket);
   });
   server.on("checkExpectation", ({ headers }, outgoing) => {
-    sendProblem(outgoing, "QUORATE_REQUEST_INVALID", `The header "Expect: ${headers.expect}" is not supported.`);
+    sendProblem(
+      outgoing,
+      "QUORATE_REQUEST_INVALID",
+      `The header "Expect: ${headers.expect}" is not supported.`,
+    );
   });
   return {
     address: await listenAt(server, listen, "listen.http"),
@@ -102,7 +111,11 @@ function requestListener(
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
     }
-    return handler(request, tls?.remoteOf(socket) ?? { address: addressOf(socket) }, arrivedBody(incoming));
+    return handler(
+      request,
+      tls?.remoteOf(socket) ?? { address: addressOf(socket) },
+      arrivedBody(incoming),
+    );
   };
   return getRequestListener(answer, {
     // HTTP/1.0 has no Host header, and health checks of load balancers use it.
@@ -118,7 +131,11 @@ function requestListener(
 }
 
 /** Resolves with the address at which the server listens. `option` names the setting in errors. */
-export async function listenAt(server: SocketServer, { host, port }: HostPort, option: string): Promise<HostPort> {
+export async function listenAt(
+  server: SocketServer,
+  { host, port }: HostPort,
+  option: string,
+): Promise<HostPort> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (cause) => reject(listenError(cause, { host, port }, option)));
     // In a worker of node:cluster, the primary would otherwise share the port with the other workers.

@@ -74,5 +74,11 @@ function progressOf(service: Service, status: NodeStatus, id: string) {
   const lagEntries = Math.max(0, status.lastIndex - matchIndex);
   const lagMs = matchIndex >= status.commitIndex ? 0 : service.committedMsAgo(matchIndex + 1);
   const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
-  return { store, matchIndex, lagEntries, ...(lagMs !== undefined && { lagMs }), lastContactMs } as const;
+  return {
+    store,
+    matchIndex,
+    lagEntries,
+    ...(lagMs !== undefined && { lagMs }),
+    lastContactMs,
+  } as const;
 }

@@ -2,10 +2,22 @@
 // Thesis chapter 4.
 
 import { codeOf } from "@quorate/contracts";
-import { type Consistency, encodeAddress, type MemberAddress, type MembershipChange } from "@quorate/node";
+import {
+  type Consistency,
+  encodeAddress,
+  type MemberAddress,
+  type MembershipChange,
+} from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import * as v from "valibot";
-import { formatHostPort, type HostPort, isWildcard, parseHostPort, parseHttpAddress, urlOf } from "../addresses.ts";
+import {
+  formatHostPort,
+  type HostPort,
+  isWildcard,
+  parseHostPort,
+  parseHttpAddress,
+  urlOf,
+} from "../addresses.ts";
 import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
 import { invalidField } from "./body.ts";
@@ -21,11 +33,23 @@ const anId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$
 const ids = v.optional(v.array(anId, "must be a list of ids"), []);
 const aRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
 const range = "must be a whole number from 0 to 100";
-const aPriority = v.pipe(v.number(range), v.integer(range), v.minValue(0, range), v.maxValue(100, range));
+const aPriority = v.pipe(
+  v.number(range),
+  v.integer(range),
+  v.minValue(0, range),
+  v.maxValue(100, range),
+);
 const hostPort = addressSchema("HOST:PORT", (text) => parseHostPort(text, 1), formatHostPort);
 const baseUrl = addressSchema("HOST:PORT or https://HOST:PORT", parseHttpAddress, urlOf);
-const addresses = { peer: v.optional(hostPort), http: v.optional(baseUrl), client: v.optional(hostPort) };
-const indexTag = v.pipe(v.string(), v.regex(/^"(0|[1-9]\d{0,14})"$/, 'must be a configuration index, such as "17"'));
+const addresses = {
+  peer: v.optional(hostPort),
+  http: v.optional(baseUrl),
+  client: v.optional(hostPort),
+};
+const indexTag = v.pipe(
+  v.string(),
+  v.regex(/^"(0|[1-9]\d{0,14})"$/, 'must be a configuration index, such as "17"'),
+);
 
 const anyChange = {
   summary: "Change the members",
@@ -37,7 +61,11 @@ const anyChange = {
 type Addresses = { readonly [Purpose in keyof MemberAddress]?: string | undefined };
 
 /** Refusals that hold until the caller asks for something else; the others are about this moment. */
-const refusalStatuses: Record<string, number> = { unknownServer: 404, noVotersLeft: 422, addressTooLong: 422 };
+const refusalStatuses: Record<string, number> = {
+  unknownServer: 404,
+  noVotersLeft: 422,
+  addressTooLong: 422,
+};
 
 /** `GET /v1/cluster/members` */
 export const getMembers: BuiltInAnswer = builtIn(
@@ -58,7 +86,12 @@ export const addMember: BuiltInAnswer = builtIn(
   },
   (service, request, { id, role, ...input }) =>
     change(service, request, input, () => [
-      { type: "addLearner", id, address: addressOf(service, id, input), promotes: role === "voter" },
+      {
+        type: "addLearner",
+        id,
+        address: addressOf(service, id, input),
+        promotes: role === "voter",
+      },
     ]),
 );
 
@@ -78,7 +111,8 @@ export const changeMember: BuiltInAnswer = builtIn(
     return change(service, request, input, () => {
       const present = checkMember(service, id);
       const changes: MembershipChange[] = [];
-      if (role !== undefined && role !== present) changes.push({ type: role === "voter" ? "promote" : "demote", id });
+      if (role !== undefined && role !== present)
+        changes.push({ type: role === "voter" ? "promote" : "demote", id });
       if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
       const merged = { ...service.node.addresses.of(id), ...input };
       if (moves) changes.push({ type: "move", id, address: addressOf(service, id, merged) });
@@ -89,11 +123,16 @@ export const changeMember: BuiltInAnswer = builtIn(
 
 /** `PATCH /v1/cluster/members`: uses joint consensus if more than one vote comes or goes. */
 export const changeMembers: BuiltInAnswer = builtIn(
-  { ...anyChange, summary: "Change several members in one step", body: { promote: ids, demote: ids, remove: ids } },
+  {
+    ...anyChange,
+    summary: "Change several members in one step",
+    body: { promote: ids, demote: ids, remove: ids },
+  },
   (service, request, input) => {
     const types = ["promote", "demote", "remove"] as const;
     const changes = types.flatMap((type) => input[type].map((id) => ({ type, id })));
-    if (changes.length === 0) throw invalidField("promote", "or demote or remove is needed: nothing is to be changed");
+    if (changes.length === 0)
+      throw invalidField("promote", "or demote or remove is needed: nothing is to be changed");
     return change(service, request, input, () => changes);
   },
 );
@@ -113,7 +152,9 @@ export const readmitMember: BuiltInAnswer = builtIn(
   (service, request, input) => {
     const id = memberInPath(request);
     return change(service, request, input, () => {
-      const incarnation = service.node.raft.currentStatus().peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
+      const incarnation = service.node.raft
+        .currentStatus()
+        .peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
       if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
       checkMember(service, id);
       const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
@@ -131,7 +172,8 @@ async function change(
 ): Promise<Response> {
   refuseHeaders(request.headers, ["if-none-match"]);
   if (request.headers.has("idempotency-key")) {
-    const message = 'The header Idempotency-Key is not supported here; use If-Match: "<configurationIndex>" instead.';
+    const message =
+      'The header Idempotency-Key is not supported here; use If-Match: "<configurationIndex>" instead.';
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
   const conditions = {
@@ -152,9 +194,15 @@ async function change(
 }
 
 /** Returns status and hint of the errors that are particular to changes. */
-function problemOf(service: Service, error: unknown): (ProblemOptions & { readonly error: unknown }) | undefined {
+function problemOf(
+  service: Service,
+  error: unknown,
+): (ProblemOptions & { readonly error: unknown }) | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    return { error, hint: "List the members before you repeat the request: the change may have taken effect." };
+    return {
+      error,
+      hint: "List the members before you repeat the request: the change may have taken effect.",
+    };
   }
   if (codeOf(error) !== "QUORATE_CHANGE_REFUSED") return undefined;
   const reason = String(detailOf(error, "reason"));
@@ -176,7 +224,10 @@ function checkMember(service: Service, id: string): "voter" | "learner" {
   const { voters, learners } = service.node.raft.currentStatus().configuration;
   if (voters.includes(id)) return "voter";
   if (learners.includes(id)) return "learner";
-  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, { reason: "unknownServer", id });
+  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, {
+    reason: "unknownServer",
+    id,
+  });
 }
 
 function memberInPath({ url }: Request): string {
@@ -197,7 +248,9 @@ function addressSchema<Address extends HostPort>(
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
       const address = parse(dataset.value);
       if (address !== undefined && !isWildcard(address.host)) return format(address);
-      addIssue({ message: address === undefined ? `must be ${form}` : "cannot be dialled by the other nodes" });
+      addIssue({
+        message: address === undefined ? `must be ${form}` : "cannot be dialled by the other nodes",
+      });
       return NEVER;
     }),
   );
@@ -212,9 +265,14 @@ function addressOf(service: Service, id: string, given: Addresses): string {
   const { voters, learners } = service.node.raft.currentStatus().configuration;
   for (const other of [...voters, ...learners].filter((member) => member !== id)) {
     for (const field of ["peer", "http", "client"] as const) {
-      if (given[field] === undefined || given[field] !== service.node.addresses.of(other)?.[field]) continue;
+      if (given[field] === undefined || given[field] !== service.node.addresses.of(other)?.[field])
+        continue;
       throw invalidField(field, `is the address of ${other}`);
     }
   }
-  return encodeAddress({ ...(peer !== undefined && { peer }), http, ...(client !== undefined && { client }) });
+  return encodeAddress({
+    ...(peer !== undefined && { peer }),
+    http,
+    ...(client !== undefined && { client }),
+  });
 }

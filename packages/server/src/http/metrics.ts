@@ -11,8 +11,14 @@ const processMetrics: MetricTable = {
     () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   ],
   process_resident_memory_bytes: ["Resident memory", () => process.memoryUsage.rss()],
-  process_start_time_seconds: ["Start of the process since 1970", () => performance.timeOrigin / 1000],
-  nodejs_heap_size_used_bytes: ["Memory of JavaScript objects", () => process.memoryUsage().heapUsed],
+  process_start_time_seconds: [
+    "Start of the process since 1970",
+    () => performance.timeOrigin / 1000,
+  ],
+  nodejs_heap_size_used_bytes: [
+    "Memory of JavaScript objects",
+    () => process.memoryUsage().heapUsed,
+  ],
 };
 
 /** Returns the route. The library is loaded by the first request. */
@@ -21,7 +27,9 @@ export function metricsRoute(node: MonitoredNode, more: MetricTable): Route {
   const load = async (): Promise<Registry> => {
     // Only the registry: loading the whole library would block a busy node for as long as an election timeout.
     // @ts-expect-error The file has no declarations of its own. The version of the library is pinned.
-    const loaded = (await import("@prometheus-io/client/lib/registry.js")) as { default: typeof Registry };
+    const loaded = (await import("@prometheus-io/client/lib/registry.js")) as {
+      default: typeof Registry;
+    };
     const registry = new loaded.default();
     registerMetrics(node, registry, { ...processMetrics, ...more });
     return registry;

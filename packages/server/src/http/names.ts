@@ -7,7 +7,11 @@ export const maxNameBytes = 256;
 
 /** Returns the segments of the parameters of a route: `name` is 3 in `/v1/counters/:name`. */
 export function parametersOf(path: string): ReadonlyMap<string, number> {
-  return new Map(path.split("/").flatMap((segment, at) => (segment.startsWith(":") ? [[segment.slice(1), at]] : [])));
+  return new Map(
+    path
+      .split("/")
+      .flatMap((segment, at) => (segment.startsWith(":") ? [[segment.slice(1), at]] : [])),
+  );
 }
 
 /** Returns the name in a segment of the path, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
@@ -22,10 +26,14 @@ export function nameInPath(url: string, position: number): string {
 export function checkName(name: string): string {
   checkArgument(shape.string, "name", name);
   // URLs drop such segments on the way, percent-encoded or not, so most clients could never name them.
-  if (name === "." || name === "..") throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);
+  if (name === "." || name === "..")
+    throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);
   const sizeBytes = Buffer.byteLength(name);
   if (sizeBytes < 1 || sizeBytes > maxNameBytes) {
-    throw requestError("QUORATE_NAME_INVALID", `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`);
+    throw requestError(
+      "QUORATE_NAME_INVALID",
+      `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`,
+    );
   }
   return name;
 }
@@ -43,6 +51,9 @@ function decode(segment: string): string {
   try {
     return decodeURIComponent(segment);
   } catch {
-    throw requestError("QUORATE_NAME_INVALID", "The name in the path is not valid percent-encoded UTF-8.");
+    throw requestError(
+      "QUORATE_NAME_INVALID",
+      "The name in the path is not valid percent-encoded UTF-8.",
+    );
   }
 }

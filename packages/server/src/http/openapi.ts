@@ -24,7 +24,8 @@ export function openApiOf(routes: readonly Route[], version = "unknown"): object
     const path = route.path.replaceAll(/:(\w+)/g, "{$1}");
     paths[path] = { ...paths[path], [route.method.toLowerCase()]: describeRoute(route) };
   }
-  const description = "Problem details (RFC 9457). With 307 or 421, the header Location points to the leader.";
+  const description =
+    "Problem details (RFC 9457). With 307 or 421, the header Location points to the leader.";
   const content = { "application/problem+json": { schema: convert(problem, "output") } };
   return {
     openapi: "3.1.0",
@@ -32,20 +33,31 @@ export function openApiOf(routes: readonly Route[], version = "unknown"): object
     paths,
     components: {
       responses: { Problem: { description, content } },
-      securitySchemes: { token: { type: "http", scheme: "bearer" }, certificate: { type: "mutualTLS" } },
+      securitySchemes: {
+        token: { type: "http", scheme: "bearer" },
+        certificate: { type: "mutualTLS" },
+      },
     },
   };
 }
 
 function describeRoute({ method, path, role, answer }: Route): object {
-  const { summary, kind, query, headers, body, responses = { 200: "*/*" } } = answer.operation ?? {};
+  const {
+    summary,
+    kind,
+    query,
+    headers,
+    body,
+    responses = { 200: "*/*" },
+  } = answer.operation ?? {};
   const shared = kind && sharedFields[kind];
   const schema = { type: "string", minLength: 1, maxLength: maxNameBytes };
   const roles = [role === "member" ? "read" : role];
   const type = kind === "watch" ? "text/event-stream" : "application/json";
   const successes = Object.entries(responses).map(([status, sent]) => {
     if (sent === null) return [status, { description: "Success" }];
-    const content = typeof sent === "string" ? { [sent]: {} } : { [type]: { schema: convert(sent, "output") } };
+    const content =
+      typeof sent === "string" ? { [sent]: {} } : { [type]: { schema: convert(sent, "output") } };
     return [status, { description: "Success", content }];
   });
   return {
@@ -53,12 +65,20 @@ function describeRoute({ method, path, role, answer }: Route): object {
     summary,
     security: /^\/(live|ready)z$/.test(path) ? [] : [{ token: roles }, { certificate: roles }],
     parameters: [
-      ...[...parametersOf(path).keys()].map((name) => ({ name, in: "path", required: true, schema })),
+      ...[...parametersOf(path).keys()].map((name) => ({
+        name,
+        in: "path",
+        required: true,
+        schema,
+      })),
       ...describeFields({ ...query, ...shared?.query }, "query"),
       ...describeFields({ ...headers, ...shared?.headers }, "header"),
     ],
     requestBody: body && describeBody(body),
-    responses: Object.fromEntries([...successes, ["default", { $ref: "#/components/responses/Problem" }]]) as unknown,
+    responses: Object.fromEntries([
+      ...successes,
+      ["default", { $ref: "#/components/responses/Problem" }],
+    ]) as unknown,
   };
 }
 
@@ -74,7 +94,9 @@ function describeBody(body: Fields | string): object {
   if (typeof body === "string") return { content: { [body]: { schema: {} } } };
   const members = Object.entries(body);
   const required = members.filter(([, field]) => !isOptional(field)).map(([name]) => name);
-  const properties = Object.fromEntries(members.map(([name, field]) => [name, convert(field, "input")]));
+  const properties = Object.fromEntries(
+    members.map(([name, field]) => [name, convert(field, "input")]),
+  );
   const schema = { type: "object", properties, required, additionalProperties: false };
   return { required: required.length > 0, content: { "application/json": { schema } } };
 }
@@ -82,7 +104,8 @@ function describeBody(body: Fields | string): object {
 /** Libraries besides valibot convert their own schemas (Standard JSON Schema). Checks that are functions are left out. */
 function convert(schema: StandardSchema, typeMode: Side): JsonSchema {
   const target = "draft-2020-12";
-  const standard: { vendor: string; jsonSchema?: Record<Side, (options: object) => JsonSchema> } = schema["~standard"];
+  const standard: { vendor: string; jsonSchema?: Record<Side, (options: object) => JsonSchema> } =
+    schema["~standard"];
   const { $schema: _dialect, ...converted }: JsonSchema =
     standard.vendor === "valibot"
       ? toJsonSchema(schema as GenericSchema, { target, typeMode, errorMode: "ignore" }) // identified by its vendor

@@ -31,21 +31,29 @@ type ValuesOf<F> = F extends Fields
   : unknown;
 
 /** The checked query parameters, headers and body members of a request, in one object. */
-export type InputOf<O extends Operation> = ValuesOf<O["query"]> & ValuesOf<O["headers"]> & ValuesOf<O["body"]>;
+export type InputOf<O extends Operation> = ValuesOf<O["query"]> &
+  ValuesOf<O["headers"]> &
+  ValuesOf<O["body"]>;
 
 /** Returns the function that checks the query and the headers of a request. It throws `QUORATE_REQUEST_INVALID`. */
 export function headReader({ kind, query, headers }: Operation): (request: Request) => object {
   const conditions = kind === "write" ? ["If-Match", "If-None-Match"] : [];
-  const refused = conditions.filter((name) => headers?.[name] === undefined).map((name) => name.toLowerCase());
+  const refused = conditions
+    .filter((name) => headers?.[name] === undefined)
+    .map((name) => name.toLowerCase());
   return (request) => {
     refuseHeaders(request.headers, refused);
     const input = query === undefined ? {} : checkQuery(query, request.url);
-    return headers === undefined ? input : Object.assign(input, checkHeaders(headers, request.headers));
+    return headers === undefined
+      ? input
+      : Object.assign(input, checkHeaders(headers, request.headers));
   };
 }
 
 export function checkBody<F extends Fields>(fields: F, members: JsonObject): ValuesOf<F> {
-  return checkFields(fields, "member", (name) => (Object.hasOwn(members, name) ? members[name] : undefined));
+  return checkFields(fields, "member", (name) =>
+    Object.hasOwn(members, name) ? members[name] : undefined,
+  );
 }
 
 export function checkQuery<F extends Fields>(fields: F, url: string): ValuesOf<F> {
@@ -53,7 +61,9 @@ export function checkQuery<F extends Fields>(fields: F, url: string): ValuesOf<F
   return checkFields(fields, "parameter", (field) => {
     const values = parameters.getAll(field);
     if (values.length <= 1) return values[0];
-    throw requestError("QUORATE_REQUEST_INVALID", `${field} is given ${values.length} times.`, { field });
+    throw requestError("QUORATE_REQUEST_INVALID", `${field} is given ${values.length} times.`, {
+      field,
+    });
   });
 }
 
@@ -65,7 +75,9 @@ export function checkHeaders<F extends Fields>(fields: F, headers: Headers): Val
 export function refuseHeaders(headers: Headers, names: readonly string[]): void {
   const field = names.find((name) => headers.has(name));
   if (field === undefined) return;
-  throw requestError("QUORATE_REQUEST_INVALID", `The header ${field} is not supported here.`, { field });
+  throw requestError("QUORATE_REQUEST_INVALID", `The header ${field} is not supported here.`, {
+    field,
+  });
 }
 
 export function isOptional(schema: StandardSchema): boolean {
@@ -83,7 +95,10 @@ export function optional<Input, Output>(
 }
 
 /** Returns the schema of a whole number in a query parameter or header. Both bounds are inclusive. */
-export function decimal(from: number, to: number = Number.MAX_SAFE_INTEGER): v.GenericSchema<string, number> {
+export function decimal(
+  from: number,
+  to: number = Number.MAX_SAFE_INTEGER,
+): v.GenericSchema<string, number> {
   checkArgument(shape.number, "from", from);
   checkArgument(shape.number, "to", to);
   const rule = `must be a whole number from ${from} to ${to}`;
@@ -98,17 +113,24 @@ export const flag: v.GenericSchema<string, boolean> = v.pipe(
   v.boolean(),
 );
 
-function checkFields<F extends Fields>(fields: F, place: string, valueOf: (name: string) => unknown): ValuesOf<F> {
+function checkFields<F extends Fields>(
+  fields: F,
+  place: string,
+  valueOf: (name: string) => unknown,
+): ValuesOf<F> {
   const values: Record<string, unknown> = {};
   for (const field of Object.keys(fields)) {
     const schema = fields[field] as StandardSchema; // one of its keys
     const value = valueOf(field);
     const result = validate(schema, value);
     if (result.issues !== undefined) {
-      const message = value === undefined ? "is missing" : (result.issues[0]?.message ?? "").slice(0, 200);
+      const message =
+        value === undefined ? "is missing" : (result.issues[0]?.message ?? "").slice(0, 200);
       // The default messages of libraries are whole sentences.
       const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
-      throw requestError("QUORATE_REQUEST_INVALID", `The ${place} "${field}" ${problem}.`, { field });
+      throw requestError("QUORATE_REQUEST_INVALID", `The ${place} "${field}" ${problem}.`, {
+        field,
+      });
     }
     if (result.value !== undefined) values[field] = result.value;
   }

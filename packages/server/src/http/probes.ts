@@ -24,7 +24,9 @@ export function isProbe(path: string): boolean {
 
 /** `GET /livez`: false only if a restart would help. Does not depend on other nodes. */
 export function livenessResponse(service: Service, { url }: Request): Response {
-  return service.node.raft.currentStatus().state === "failed" ? notReady(service, url, [hasFailed]) : ok();
+  return service.node.raft.currentStatus().state === "failed"
+    ? notReady(service, url, [hasFailed])
+    : ok();
 }
 
 /**
@@ -34,19 +36,32 @@ export function livenessResponse(service: Service, { url }: Request): Response {
 export class ReadinessRoute {
   #check: Promise<[reads: readonly string[], writes: readonly string[] | undefined]> | undefined;
 
-  async get(service: Service, { url }: Request, query: { writes: string | undefined }): Promise<Response> {
+  async get(
+    service: Service,
+    { url }: Request,
+    query: { writes: string | undefined },
+  ): Promise<Response> {
     this.#check ??= Promise.all([reasonsOf(service), service.node.writeRefusals()]).finally(() => {
       this.#check = undefined;
     });
-    const [reads, writes = reads.length > 0 ? [] : ["the leader does not respond"]] = await this.#check;
-    const reasons = [...reads, ...(query.writes === "optional" ? [] : writeReasons(service, writes))];
+    const [reads, writes = reads.length > 0 ? [] : ["the leader does not respond"]] =
+      await this.#check;
+    const reasons = [
+      ...reads,
+      ...(query.writes === "optional" ? [] : writeReasons(service, writes)),
+    ];
     return reasons.length === 0 ? ok() : notReady(service, url, reasons);
   }
 }
 
-function writeReasons({ node: { raft } }: Service, leaderRefusals: readonly string[]): readonly string[] {
+function writeReasons(
+  { node: { raft } }: Service,
+  leaderRefusals: readonly string[],
+): readonly string[] {
   const own = "the disk has hardly any space left, so the node takes no writes; free some";
-  return raft.currentStatus().isShortOfSpace ? [own] : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
+  return raft.currentStatus().isShortOfSpace
+    ? [own]
+    : leaderRefusals.map((cause) => `writes are refused: ${cause}`);
 }
 
 /** Returns why the node cannot answer reads. */

@@ -19,14 +19,22 @@ function entry(status: number, title: string, hint: string): ProblemDescription 
 }
 
 /** An error that `errorCatalogue` describes; a hint here names parts of requests. Those without an entry have the status 500. */
-function known(status: number, hint?: string): Pick<ProblemDescription, "status"> & Partial<ProblemDescription> {
+function known(
+  status: number,
+  hint?: string,
+): Pick<ProblemDescription, "status"> & Partial<ProblemDescription> {
   return { status, ...(hint !== undefined && { hint }) };
 }
 
-const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Partial<ProblemDescription>>> = {
+const entries: Readonly<
+  Record<string, Pick<ProblemDescription, "status"> & Partial<ProblemDescription>>
+> = {
   QUORATE_NOT_LEADER: known(307),
   QUORATE_NO_LEADER: known(503),
-  QUORATE_PROPOSAL_TIMEOUT: known(504, "Retry with the same Idempotency-Key, or read back before assuming failure."),
+  QUORATE_PROPOSAL_TIMEOUT: known(
+    504,
+    "Retry with the same Idempotency-Key, or read back before assuming failure.",
+  ),
   QUORATE_PROPOSAL_DROPPED: known(503),
   QUORATE_READ_TIMEOUT: known(504, "Retry, or ask for consistency=stale."),
   QUORATE_ABORTED: known(504),
@@ -73,16 +81,32 @@ const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Part
   QUORATE_INPUT_INVALID: known(400),
   QUORATE_BYTES_MALFORMED: known(400),
   QUORATE_DATA_INVALID: known(400),
-  QUORATE_REQUEST_INVALID: entry(400, "The request is not valid", "Correct the request; it had no effect."),
+  QUORATE_REQUEST_INVALID: entry(
+    400,
+    "The request is not valid",
+    "Correct the request; it had no effect.",
+  ),
   QUORATE_JSON_INVALID: entry(400, "The body is not JSON", "Send one JSON object in UTF-8."),
-  QUORATE_NAME_INVALID: entry(400, "The name is not valid", "Names are 1 to 256 bytes of UTF-8, percent-encoded."),
-  QUORATE_KEY_INVALID: entry(400, "The idempotency key is not valid", "Use 1 to 128 visible ASCII characters."),
+  QUORATE_NAME_INVALID: entry(
+    400,
+    "The name is not valid",
+    "Names are 1 to 256 bytes of UTF-8, percent-encoded.",
+  ),
+  QUORATE_KEY_INVALID: entry(
+    400,
+    "The idempotency key is not valid",
+    "Use 1 to 128 visible ASCII characters.",
+  ),
   QUORATE_CONTENT_TYPE: entry(
     415,
     "The content type is not supported",
     "Send the header content-type: application/json, and the body without compression.",
   ),
-  QUORATE_ROUTE_NOT_FOUND: entry(404, "There is no such route", "The routes are listed in the package's README."),
+  QUORATE_ROUTE_NOT_FOUND: entry(
+    404,
+    "There is no such route",
+    "The routes are listed in the package's README.",
+  ),
   QUORATE_METHOD_NOT_ALLOWED: entry(
     405,
     "The method is not allowed here",
@@ -108,7 +132,11 @@ const entries: Readonly<Record<string, Pick<ProblemDescription, "status"> & Part
     "The request did not arrive in time",
     "Send the request without pauses, or raise http.headersTimeoutMs and http.requestTimeoutMs.",
   ),
-  QUORATE_INTERNAL: entry(500, "Internal error", "This is a defect in Quorate. See the node's log for details."),
+  QUORATE_INTERNAL: entry(
+    500,
+    "Internal error",
+    "This is a defect in Quorate. See the node's log for details.",
+  ),
 };
 
 /** Codes of the application, such as those of refusals by its commands. */

@@ -13,10 +13,18 @@ export type ProblemOptions = {
   readonly headers?: Readonly<Record<string, string>>;
 };
 
-export const problemHeaders = { "content-type": "application/problem+json", "cache-control": "no-store" } as const;
+export const problemHeaders = {
+  "content-type": "application/problem+json",
+  "cache-control": "no-store",
+} as const;
 
 /** The answer for `error`, whatever it is. A defect of the service is reported to it and answered with 500. */
-export function problemResponse(service: Service, url: string, error: unknown, options: ProblemOptions = {}): Response {
+export function problemResponse(
+  service: Service,
+  url: string,
+  error: unknown,
+  options: ProblemOptions = {},
+): Response {
   const known = asQuorateError(error);
   if (known === undefined) service.onDefect(error);
   const facts = known ?? defect();
@@ -41,11 +49,18 @@ export function problemResponse(service: Service, url: string, error: unknown, o
     node: service.node.id,
   });
   const retry = (status === 503 || status === 429) && { "retry-after": "1" };
-  return new Response(body, { status, headers: { ...problemHeaders, ...retry, ...options.headers } });
+  return new Response(body, {
+    status,
+    headers: { ...problemHeaders, ...retry, ...options.headers },
+  });
 }
 
 /** An error of the HTTP layer. `details` become members of the problem. */
-export function requestError(code: string, message: string, details: QuorateError["details"] = {}): QuorateError {
+export function requestError(
+  code: string,
+  message: string,
+  details: QuorateError["details"] = {},
+): QuorateError {
   return new QuorateError({ code, message, hint: describeProblem(code).hint, details });
 }
 
@@ -55,7 +70,10 @@ export function detailOf(error: unknown, name: string): unknown {
 }
 
 /** The leader as `{ id, http }`, or null while none is known. */
-export function leaderOf(service: Service, leaderId: string | undefined): { id: string; http: string } | null {
+export function leaderOf(
+  service: Service,
+  leaderId: string | undefined,
+): { id: string; http: string } | null {
   const http = leaderId === undefined ? undefined : service.node.addresses.of(leaderId)?.http;
   return leaderId === undefined || http === undefined ? null : { id: leaderId, http };
 }
@@ -68,7 +86,11 @@ export function pathOf(url: string): string {
 /** Recognised by its shape: another copy of the contracts package may have made it. */
 function asQuorateError(error: unknown): QuorateError | undefined {
   if (error instanceof QuorateError) return error;
-  const isCopy = error instanceof Error && error.name === "QuorateError" && "code" in error && "outcome" in error;
+  const isCopy =
+    error instanceof Error &&
+    error.name === "QuorateError" &&
+    "code" in error &&
+    "outcome" in error;
   return isCopy ? (error as QuorateError) : undefined; // same name and members
 }
 

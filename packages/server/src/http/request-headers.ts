@@ -3,27 +3,49 @@
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import * as v from "valibot";
-import { checkHeaders, checkQuery, decimal, type Fields, flag, type Operation, optional } from "./operation.ts";
+import {
+  checkHeaders,
+  checkQuery,
+  decimal,
+  type Fields,
+  flag,
+  type Operation,
+  optional,
+} from "./operation.ts";
 import { requestError } from "./problem.ts";
 
 type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 
-const levels = v.picklist(["linearizable", "lease", "stale"], "must be linearizable, lease or stale");
+const levels = v.picklist(
+  ["linearizable", "lease", "stale"],
+  "must be linearizable, lease or stale",
+);
 const readQuery = {
   consistency: optional(levels, "Default: linearizable."),
   forward: optional(flag, "A follower answers instead of redirecting. Not for stale reads."),
-  max_age_ms: optional(decimal(0), "The longest time since the node had contact to a leader. Only for stale reads."),
+  max_age_ms: optional(
+    decimal(0),
+    "The longest time since the node had contact to a leader. Only for stale reads.",
+  ),
   max_wait_ms: optional(decimal(1, 60_000), "How long the node may wait until it can answer."),
 };
 const readHeaders = {
   "Raft-Min-Index": optional(decimal(0), "Waits for this index, such as that of your last write."),
 };
-const watchHeaders = { "Last-Event-ID": optional(decimal(0), "The id of the last event that the client received.") };
-const idempotencyKey = optional(v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)), "A write takes effect once per key.");
+const watchHeaders = {
+  "Last-Event-ID": optional(decimal(0), "The id of the last event that the client received."),
+};
+const idempotencyKey = optional(
+  v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
+  "A write takes effect once per key.",
+);
 const redirect = optional(v.string(), "With `never`, a follower responds with 421 instead of 307.");
 
 /** The fields that the functions below check, by the kind of route. */
-export const sharedFields: Record<NonNullable<Operation["kind"]>, { query?: Fields; headers: Fields }> = {
+export const sharedFields: Record<
+  NonNullable<Operation["kind"]>,
+  { query?: Fields; headers: Fields }
+> = {
   read: { query: { ...readQuery, redirect }, headers: readHeaders },
   write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey } },
   watch: { headers: watchHeaders },
@@ -40,27 +62,50 @@ const pageLimit = v.pipe(
 export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Field<number> } = {
   prefix: optional(v.string(), "Only keys that begin with this text."),
   after: optional(v.string(), "Only greater keys: the `next` of the previous page."),
-  limit: optional(pageLimit, "The largest number of keys, by default 100. A page also ends at 1 MiB."),
+  limit: optional(
+    pageLimit,
+    "The largest number of keys, by default 100. A page also ends at 1 MiB.",
+  ),
 };
 
 /** Returns the key that makes a write safe to repeat. Throws `QUORATE_KEY_INVALID`. */
 export function idempotencyKeyOf(headers: Headers): string | undefined {
   const key = headers.get("idempotency-key") ?? undefined;
   if (key === undefined || v.is(idempotencyKey, key)) return key;
-  throw requestError("QUORATE_KEY_INVALID", "The Idempotency-Key must be 1 to 128 visible ASCII characters.");
+  throw requestError(
+    "QUORATE_KEY_INVALID",
+    "The Idempotency-Key must be 1 to 128 visible ASCII characters.",
+  );
 }
 
 /** Returns the options of a read. Throws `QUORATE_REQUEST_INVALID`. */
 export function readRequestOf({ url, headers }: Request): QueryOptions {
   const minIndex = checkHeaders(readHeaders, headers)["Raft-Min-Index"];
   const query = url.includes("?") ? checkQuery(readQuery, url) : undefined;
-  const { consistency = "linearizable", forward, max_age_ms: maxAgeMs, max_wait_ms: timeoutMs } = query ?? {};
+  const {
+    consistency = "linearizable",
+    forward,
+    max_age_ms: maxAgeMs,
+    max_wait_ms: timeoutMs,
+  } = query ?? {};
   const field = consistency === "stale" ? "forward" : "max_age_ms";
   if (query?.[field] !== undefined) {
-    throw requestError("QUORATE_REQUEST_INVALID", `${field} is not for consistency=${consistency}.`, { field });
+    throw requestError(
+      "QUORATE_REQUEST_INVALID",
+      `${field} is not for consistency=${consistency}.`,
+      { field },
+    );
   }
-  const waiting = { ...(minIndex !== undefined && { minIndex }), ...(timeoutMs !== undefined && { timeoutMs }) };
-  return { consistency, forward: forward === true, ...waiting, ...(maxAgeMs !== undefined && { maxAgeMs }) };
+  const waiting = {
+    ...(minIndex !== undefined && { minIndex }),
+    ...(timeoutMs !== undefined && { timeoutMs }),
+  };
+  return {
+    consistency,
+    forward: forward === true,
+    ...waiting,
+    ...(maxAgeMs !== undefined && { maxAgeMs }),
+  };
 }
 
 /** Returns true if the client routes by itself and requests 421 instead of a redirect. */

@@ -20,7 +20,10 @@ export const problem: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["type", "title", "detail", "code", "hint"], text),
   status: whole,
   retryable: v.boolean(),
-  outcome: v.pipe(v.picklist(["none", "unknown"]), v.description("none: the write has not happened, and will not.")),
+  outcome: v.pipe(
+    v.picklist(["none", "unknown"]),
+    v.description("none: the write has not happened, and will not."),
+  ),
   ...v.entriesFromList(["instance", "node"], v.optional(text)),
   leader: v.nullish(leader),
   term: v.optional(whole),
@@ -30,7 +33,11 @@ export const probe: v.GenericSchema = v.object({ status: v.literal("ok") });
 
 export const newLeader: v.GenericSchema = v.object({ leader, term: whole });
 
-export const takenSnapshot: v.GenericSchema = answerSchema({ node: text, sizeBytes: whole, firstIndex: whole });
+export const takenSnapshot: v.GenericSchema = answerSchema({
+  node: text,
+  sizeBytes: whole,
+  firstIndex: whole,
+});
 
 export const members: v.GenericSchema = v.object({
   cluster: text,
@@ -52,12 +59,22 @@ export const members: v.GenericSchema = v.object({
   ),
 });
 
-const lastError = v.optional(v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }));
-const certificate = v.object({ fingerprint: text, validUntilMs: whole, issuer: text, authorities: v.array(text) });
+const lastError = v.optional(
+  v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }),
+);
+const certificate = v.object({
+  fingerprint: text,
+  validUntilMs: whole,
+  issuer: text,
+  authorities: v.array(text),
+});
 const election = v.object({
   ...v.entriesFromList(["type", "leaderId", "reason"], text),
   ...v.entriesFromList(["term", "rounds"], whole),
-  ...v.entriesFromList(["silentMs", "startedAtMs", "wonAtMs", "committedAtMs", "pauseMs"], v.number()),
+  ...v.entriesFromList(
+    ["silentMs", "startedAtMs", "wonAtMs", "committedAtMs", "pauseMs"],
+    v.number(),
+  ),
   ...v.entriesFromList(["asked", "votes"], v.array(text)),
   previousLeaderId: v.optional(text),
   refusals: v.array(v.object({ from: text, reason: text })),
@@ -84,7 +101,12 @@ export const status: v.GenericSchema = v.object({
     }),
   ),
   problems: v.array(
-    v.object({ code: text, detail: text, peer: v.optional(text), refusesWrites: v.optional(v.boolean()) }),
+    v.object({
+      code: text,
+      detail: text,
+      peer: v.optional(text),
+      refusesWrites: v.optional(v.boolean()),
+    }),
   ),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),

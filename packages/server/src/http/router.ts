@@ -27,10 +27,19 @@ export class Router<Route extends Routed> {
   /** Returns the problem for a request without a route. */
   refuse(service: Service, request: Request): Response {
     const { method, url } = request;
-    const allow = this.#methods.filter((other) => this.find(request, other) !== undefined).join(", ");
+    const allow = this.#methods
+      .filter((other) => this.find(request, other) !== undefined)
+      .join(", ");
     if (allow === "")
-      return problemResponse(service, url, requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route."));
-    const error = requestError("QUORATE_METHOD_NOT_ALLOWED", `${method} is not allowed here; allowed: ${allow}.`);
+      return problemResponse(
+        service,
+        url,
+        requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route."),
+      );
+    const error = requestError(
+      "QUORATE_METHOD_NOT_ALLOWED",
+      `${method} is not allowed here; allowed: ${allow}.`,
+    );
     return problemResponse(service, url, error, { headers: { allow } });
   }
 }

@@ -9,12 +9,17 @@ import type { Exchange } from "./exchange.ts";
 import { checkBody, headReader, type InputOf, isOptional, type Operation } from "./operation.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
-export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & { readonly operation?: Operation };
+export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & {
+  readonly operation?: Operation;
+};
 
 /** Returns the answer of a route that every service has. */
 export type BuiltInAnswer = (service: Service) => Answer;
 
-type CheckedAnswer<O extends Operation> = (exchange: Exchange, input: InputOf<O>) => Response | Promise<Response>;
+type CheckedAnswer<O extends Operation> = (
+  exchange: Exchange,
+  input: InputOf<O>,
+) => Response | Promise<Response>;
 
 /** Options of a route. */
 export type RouteOptions = {
@@ -23,7 +28,11 @@ export type RouteOptions = {
 };
 
 /** One route, such as `POST` and `/v1/counters/:name/increments`. */
-export type Route = RouteOptions & { readonly method: string; readonly path: string; readonly answer: Answer };
+export type Route = RouteOptions & {
+  readonly method: string;
+  readonly path: string;
+  readonly answer: Answer;
+};
 
 const methods = ["get", "post", "put", "patch", "delete"] as const;
 
@@ -52,7 +61,11 @@ export function routesOf<S extends State>(state: S, declare: DeclareRoutes<S>): 
   const routes: Route[] = [];
   const takers = methods.map((name) => {
     const method = name.toUpperCase();
-    const take = (path: string, first: Answer | Operation, second?: RouteOptions | CheckedAnswer<Operation>): void => {
+    const take = (
+      path: string,
+      first: Answer | Operation,
+      second?: RouteOptions | CheckedAnswer<Operation>,
+    ): void => {
       if (typeof first === "function" && typeof second !== "function") {
         routes.push({ ...second, method, path, answer: first });
       } else if (typeof first === "object" && typeof second === "function") {
@@ -108,6 +121,7 @@ function checked<O extends Operation>(operation: O, answer: CheckedAnswer<O>): A
 }
 
 function exchangeOf(exchange: Exchange | undefined): Exchange {
-  if (exchange === undefined) throw new Error("give the exchange of the request as the last argument");
+  if (exchange === undefined)
+    throw new Error("give the exchange of the request as the last argument");
   return exchange;
 }

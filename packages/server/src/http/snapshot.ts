@@ -29,7 +29,11 @@ export class SnapshotRoute {
     this.#count += 1;
     try {
       const { snapshot, chunks } = (await service.node.openSnapshot()) ?? throwNone(service);
-      const header = encodeHeader({ ...snapshot, cluster: service.node.cluster, node: service.node.id });
+      const header = encodeHeader({
+        ...snapshot,
+        cluster: service.node.cluster,
+        node: service.node.id,
+      });
       const headers = {
         "content-type": "application/octet-stream",
         "content-length": String(header.byteLength + snapshot.sizeBytes),
@@ -43,7 +47,10 @@ export class SnapshotRoute {
     }
   }
 
-  async *#bytesOf(header: Uint8Array, chunks: () => AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+  async *#bytesOf(
+    header: Uint8Array,
+    chunks: () => AsyncIterable<Uint8Array>,
+  ): AsyncGenerator<Uint8Array, void> {
     try {
       // The header waits for the first chunk: the stored snapshot is closed only by an iteration that has begun.
       const unsent = [header];
@@ -87,6 +94,11 @@ function streamOf(parts: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8
 }
 
 function throwNone({ node }: Service): never {
-  const hint = "A node has no snapshot until it has applied an entry, or if it was started without a snapshot store.";
-  throw new QuorateError({ code: "QUORATE_NOT_FOUND", message: `${node.id} has no snapshot.`, hint });
+  const hint =
+    "A node has no snapshot until it has applied an entry, or if it was started without a snapshot store.";
+  throw new QuorateError({
+    code: "QUORATE_NOT_FOUND",
+    message: `${node.id} has no snapshot.`,
+    hint,
+  });
 }

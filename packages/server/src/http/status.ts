@@ -2,7 +2,13 @@
 
 import type { ServerStatus } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
-import { type BrokerStatus, type ElectionCompleted, type Health, healthOf, type MemberHealth } from "@quorate/node";
+import {
+  type BrokerStatus,
+  type ElectionCompleted,
+  type Health,
+  healthOf,
+  type MemberHealth,
+} from "@quorate/node";
 import type { Service } from "../service-node.ts";
 import { serverStatus } from "../status.ts";
 import { jsonAnswer } from "./answers.ts";
@@ -42,14 +48,24 @@ export function statusResponse(service: Service): Response {
     ...serverStatus(service.node),
     votedFor: status.votedFor ?? null,
     leader: leaderOf(service, status.leaderId),
-    leaderContactMs: role === "leader" ? undefined : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
-    members: members.map((member) => ({ ...member, http: service.node.addresses.of(member.id)?.http ?? null })),
+    leaderContactMs:
+      role === "leader"
+        ? undefined
+        : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
+    members: members.map((member) => ({
+      ...member,
+      http: service.node.addresses.of(member.id)?.http ?? null,
+    })),
     ...health,
     broker: monitor.broker,
-    certificates: monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
+    certificates:
+      monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
     lastElection: monitor.lastElection,
     diagnosis: service.explain(),
-    electionTimeoutMs: [minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs, status.contactTimeoutMs],
+    electionTimeoutMs: [
+      minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs,
+      status.contactTimeoutMs,
+    ],
     heartbeatMs: monitor.timing.heartbeatMs,
     timeMs: monitor.wallClock(),
     version: service.version,

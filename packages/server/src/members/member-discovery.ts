@@ -83,10 +83,14 @@ export class MemberDiscovery {
     const others = [...addresses()].filter(([id]) => id !== nodeId).slice(0, maxAsked);
     const urls = others.flatMap(([, { http }]) => http ?? []);
     // Ignore nodes without a valid response.
-    const reports = await Promise.all(urls.map((url) => this.#askAt(url, ending.signal).catch(() => undefined)));
+    const reports = await Promise.all(
+      urls.map((url) => this.#askAt(url, ending.signal).catch(() => undefined)),
+    );
     cancelTimer();
     if (this.#isClosed) return;
-    const [newest] = reports.filter((report) => report !== undefined).toSorted((a, b) => b.index - a.index);
+    const [newest] = reports
+      .filter((report) => report !== undefined)
+      .toSorted((a, b) => b.index - a.index);
     const isDone = newest !== undefined && newest.index > ownIndex() && onReport(newest);
     if (isDone || round + 1 === maxRounds) this.#cancel = undefined;
     else this.#schedule(round + 1);
@@ -94,8 +98,16 @@ export class MemberDiscovery {
 
   async #askAt(from: string, signal: AbortSignal): Promise<MemberReport | undefined> {
     const { fetch, clusterId } = this.#parts;
-    const response = await fetch(`${from}/v1/cluster/members?consistency=stale`, { signal, redirect: "error" });
-    const { cluster, configurationIndex: index, committed, members } = v.parse(aList, await response.json());
+    const response = await fetch(`${from}/v1/cluster/members?consistency=stale`, {
+      signal,
+      redirect: "error",
+    });
+    const {
+      cluster,
+      configurationIndex: index,
+      committed,
+      members,
+    } = v.parse(aList, await response.json());
     if (cluster !== clusterId) return undefined;
     const valid = members.filter((member) => v.is(aMember, member));
     const addresses = valid.map(

@@ -2,7 +2,14 @@
 // and why. When the node and its peers do not accept each other, or without a leader for long, it requests the current
 // members from other nodes, because some transports do not report the cause.
 
-import type { AddressBook, MemberAddress, NodeEvent, NodeStatus, Notice, RaftNode } from "@quorate/node";
+import type {
+  AddressBook,
+  MemberAddress,
+  NodeEvent,
+  NodeStatus,
+  Notice,
+  RaftNode,
+} from "@quorate/node";
 import { CommitHistory } from "./commit-history.ts";
 import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
 
@@ -56,7 +63,9 @@ export class MembershipMonitor {
   explain(): string | undefined {
     if (this.#removed !== undefined) return this.#removed;
     if (this.#isWaiting) return this.#howToAdd();
-    return this.#parts.node.currentStatus().leaderId === undefined ? this.#parts.node.explain() : undefined;
+    return this.#parts.node.currentStatus().leaderId === undefined
+      ? this.#parts.node.explain()
+      : undefined;
   }
 
   /** Listens to the node as long as it runs. */
@@ -71,7 +80,8 @@ export class MembershipMonitor {
         this.commits.note(event.commitIndex, clock.now());
         return this.#checkRemoval();
       case "leaderChanged":
-        this.#leaderlessSinceMs = event.leaderId === undefined ? clock.now() : Number.POSITIVE_INFINITY;
+        this.#leaderlessSinceMs =
+          event.leaderId === undefined ? clock.now() : Number.POSITIVE_INFINITY;
         if (event.leaderId === undefined) return;
         this.#reportedReasons.clear();
         return this.commits.forget();
@@ -104,7 +114,10 @@ export class MembershipMonitor {
     this.#compareAddress();
     if (!this.#isWaiting) return;
     this.#isWaiting = false;
-    this.#parts.onNotice({ type: "joined", detail: `${this.#parts.nodeId} is now a member of the cluster` });
+    this.#parts.onNotice({
+      type: "joined",
+      detail: `${this.#parts.nodeId} is now a member of the cluster`,
+    });
   }
 
   /** Returns false for a removal that is not committed yet, so that the members are requested again. */
@@ -114,12 +127,17 @@ export class MembershipMonitor {
     if (report.members.has(nodeId)) {
       node.introduce(new Map([...report.members].map(([id, { peer }]) => [id, peer])));
       if (report.index > this.#reportedIndex)
-        onNotice({ type: "membersDiscovered", detail: `${report.from} reports that the members are now ${names}` });
+        onNotice({
+          type: "membersDiscovered",
+          detail: `${report.from} reports that the members are now ${names}`,
+        });
       this.#reportedIndex = Math.max(this.#reportedIndex, report.index);
       return true;
     }
     if (!report.committed) return false;
-    this.#onRemoved(`according to ${report.from}, its members are ${names} since index ${report.index}`);
+    this.#onRemoved(
+      `according to ${report.from}, its members are ${names} since index ${report.index}`,
+    );
     return true;
   }
 

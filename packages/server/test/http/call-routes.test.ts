@@ -15,10 +15,19 @@ beforeEach(async () => {
   return () => service.close();
 });
 
-async function send(method: string, path: string, body?: unknown, headers: Record<string, string> = {}) {
+async function send(
+  method: string,
+  path: string,
+  body?: unknown,
+  headers: Record<string, string> = {},
+) {
   const json = body === undefined ? {} : { body: JSON.stringify(body) };
   const type = { "content-type": "application/json" };
-  const request = new Request(`http://a.test${path}`, { method, headers: { ...type, ...headers }, ...json });
+  const request = new Request(`http://a.test${path}`, {
+    method,
+    headers: { ...type, ...headers },
+    ...json,
+  });
   const response = await service.handle(request);
   return { status: response.status, headers: response.headers, json: await response.json() };
 }
@@ -28,7 +37,10 @@ const hit = { name: "hits", by: 2 };
 test("a command takes its input from the body, once for each idempotency key", async () => {
   const key = { "idempotency-key": "k" };
   const first = await send("POST", "/v1/call/counters/add", hit, key);
-  expect(first).toMatchObject({ status: 200, json: { answer: 2, index: expect.any(Number), term: 1 } });
+  expect(first).toMatchObject({
+    status: 200,
+    json: { answer: 2, index: expect.any(Number), term: 1 },
+  });
   const second = await send("POST", "/v1/call/counters/add", hit, key);
   expect(second.json).toEqual(first.json);
   expect(second.headers.get("idempotency-replayed")).toBe("true");
@@ -37,15 +49,22 @@ test("a command takes its input from the body, once for each idempotency key", a
 test("a query takes its input from the body or the URL", async () => {
   await node.call.counters.add(hit);
   expect((await send("POST", "/v1/read/counters/get", "hits")).json).toMatchObject({ answer: 2 });
-  expect((await send("GET", '/v1/read/counters/get?input="hits"&consistency=stale')).json).toMatchObject({ answer: 2 });
+  expect(
+    (await send("GET", '/v1/read/counters/get?input="hits"&consistency=stale')).json,
+  ).toMatchObject({ answer: 2 });
   expect((await send("GET", "/v1/read/counters/all")).json).toMatchObject({ answer: { hits: 2 } });
-  expect((await send("GET", '/v1/read/counters/get?input="none"')).json).not.toHaveProperty("answer");
+  expect((await send("GET", '/v1/read/counters/get?input="none"')).json).not.toHaveProperty(
+    "answer",
+  );
 });
 
 test("a watch sends the answer, and each later one", async () => {
-  const response = await service.handle(new Request('http://a.test/v1/watch/counters/get?input="hits"'));
+  const response = await service.handle(
+    new Request('http://a.test/v1/watch/counters/get?input="hits"'),
+  );
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-  const next = async () => JSON.parse(/^data: (.*)$/m.exec((await reader?.read())?.value ?? "")?.[1] ?? "null");
+  const next = async () =>
+    JSON.parse(/^data: (.*)$/m.exec((await reader?.read())?.value ?? "")?.[1] ?? "null");
   expect(await next()).toBeNull(); // the headers' comment
   expect(await next()).toEqual({ index: expect.any(Number) });
   await node.call.counters.add(hit);
@@ -54,7 +73,10 @@ test("a watch sends the answer, and each later one", async () => {
 
 test("a refusal is a problem with the code and the facts of the command", async () => {
   const reply = await send("POST", "/v1/call/counters/add", { name: "hits", by: -1 });
-  expect(reply).toMatchObject({ status: 422, json: { code: "NEGATIVE", name: "hits", outcome: "none" } });
+  expect(reply).toMatchObject({
+    status: 422,
+    json: { code: "NEGATIVE", name: "hits", outcome: "none" },
+  });
 });
 
 test.each([

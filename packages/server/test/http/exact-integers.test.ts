@@ -31,12 +31,21 @@ test.each([
 });
 
 test("whatever JavaScript writes is accepted", () => {
-  fc.assert(fc.property(fc.jsonValue(), (value) => findInexactInteger(JSON.stringify(value)) === undefined));
-  fc.assert(fc.property(fc.double({ noNaN: true }), (value) => findInexactInteger(`${value}`) === undefined));
+  fc.assert(
+    fc.property(fc.jsonValue(), (value) => findInexactInteger(JSON.stringify(value)) === undefined),
+  );
+  fc.assert(
+    fc.property(
+      fc.double({ noNaN: true }),
+      (value) => findInexactInteger(`${value}`) === undefined,
+    ),
+  );
 });
 
 test("a long string full of escapes is scanned", () => {
   expect(
-    findInexactInteger(JSON.stringify(["\\".repeat(500_000), 1]).replace("1]", "9007199254740993]")),
+    findInexactInteger(
+      JSON.stringify(["\\".repeat(500_000), 1]).replace("1]", "9007199254740993]"),
+    ),
   ).toBeDefined();
 });

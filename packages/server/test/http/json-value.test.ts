@@ -5,7 +5,9 @@ import { expect, test } from "vitest";
 import { isDeeperThan, whyUnstorable } from "../../src/http/json-value.ts";
 
 test("the depth of a text is that of its value: brackets in strings do not count", () => {
-  const values = fc.jsonValue({ maxDepth: 5 }).map((value) => [value, '[{"\\', { '"[': "[[" }, '\\"]']);
+  const values = fc
+    .jsonValue({ maxDepth: 5 })
+    .map((value) => [value, '[{"\\', { '"[': "[[" }, '\\"]']);
   fc.assert(
     fc.property(values, (value) => {
       const text = JSON.stringify(value);
@@ -15,9 +17,12 @@ test("the depth of a text is that of its value: brackets in strings do not count
   );
 });
 
-test.each(["[1e999]", String.raw`{"a":"\ud800"}`, String.raw`{"\ud800":1}`])("%s cannot be stored", (text) => {
-  expect(whyUnstorable(JSON.parse(text))).toMatch(/too large|surrogate/);
-});
+test.each(["[1e999]", String.raw`{"a":"\ud800"}`, String.raw`{"\ud800":1}`])(
+  "%s cannot be stored",
+  (text) => {
+    expect(whyUnstorable(JSON.parse(text))).toMatch(/too large|surrogate/);
+  },
+);
 
 function depthOf(value: unknown): number {
   if (typeof value !== "object" || value === null) return 0;

@@ -10,6 +10,10 @@ test("bigints become digits, bytes base64, and numbers beyond JSON null", () => 
     list: [Number.NaN, "a", true, null],
     none: undefined,
   };
-  expect(plainJson(data)).toEqual({ big: "1152921504606846976", bytes: "AQID", list: [null, "a", true, null] });
+  expect(plainJson(data)).toEqual({
+    big: "1152921504606846976",
+    bytes: "AQID",
+    list: [null, "a", true, null],
+  });
   expect(plainJson(undefined)).toBeUndefined();
 });

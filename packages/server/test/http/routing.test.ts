@@ -16,7 +16,11 @@ const named = (name: string): Answer => {
 
 async function start(options: ServeOptions<Shop>) {
   const defects: unknown[] = [];
-  const service = await serve(await singleMember(), { http: 0, onDefect: (error) => defects.push(error), ...options });
+  const service = await serve(await singleMember(), {
+    http: 0,
+    onDefect: (error) => defects.push(error),
+    ...options,
+  });
   onTestFinished(() => service.close());
   const ask = (method: string, path: string) =>
     fetch(`${service.url}${path}`, { method, headers: { authorization: "Bearer secret" } });
@@ -24,7 +28,9 @@ async function start(options: ServeOptions<Shop>) {
 }
 
 function limitedTo(limits: AccessLimits): ServeOptions<Shop> {
-  return { access: { tokens: [{ name: "app", role: "write", hash: hashToken("secret"), limits }] } };
+  return {
+    access: { tokens: [{ name: "app", role: "write", hash: hashToken("secret"), limits }] },
+  };
 }
 
 test("HEAD of a watch neither keeps nor needs one of the client's watches", async () => {
@@ -39,7 +45,10 @@ test("HEAD of a watch neither keeps nor needs one of the client's watches", asyn
 
 test("HEAD does not count the bytes that it does not send", async () => {
   const large = named("x".repeat(1_000_000));
-  const { ask } = await start({ ...limitedTo({ bytesPerSecond: 1000 }), routes: (http) => http.get("/large", large) });
+  const { ask } = await start({
+    ...limitedTo({ bytesPerSecond: 1000 }),
+    routes: (http) => http.get("/large", large),
+  });
   await ask("HEAD", "/large");
   expect(await (await ask("GET", "/large")).text()).toHaveLength(1_000_000);
   expect((await ask("HEAD", "/large")).status).toBe(429);
@@ -51,7 +60,11 @@ test.each([
 ])("HEAD of $path is $status without a body", async ({ path, status, allow }) => {
   const { service } = await start({});
   const response = await service.handle(new Request(`http://localhost${path}`, { method: "HEAD" }));
-  expect([response.status, response.headers.get("allow"), response.body]).toEqual([status, allow, null]);
+  expect([response.status, response.headers.get("allow"), response.body]).toEqual([
+    status,
+    allow,
+    null,
+  ]);
 });
 
 describe("paths of an application", () => {
@@ -82,18 +95,23 @@ describe("paths of an application", () => {
     ["/files/special", 405, "GET, HEAD, PUT"],
     ["/files/a/b", 405, "GET, HEAD"],
     ["/items/a/", 404, null],
-  ])("DELETE %s is %i, and allows the methods of all matching routes: %s", async (path, status, allow) => {
-    const { ask } = await start({ routes });
-    const response = await ask("DELETE", path);
-    expect([response.status, response.headers.get("allow")]).toEqual([status, allow]);
-  });
+  ])(
+    "DELETE %s is %i, and allows the methods of all matching routes: %s",
+    async (path, status, allow) => {
+      const { ask } = await start({ routes });
+      const response = await ask("DELETE", path);
+      expect([response.status, response.headers.get("allow")]).toEqual([status, allow]);
+    },
+  );
 });
 
 describe.each(["GET", "HEAD"])("%s", (method) => {
   test.each([undefined, "text", { status: "ok" }, { status: 200 }])(
     "of a route that returns %j is a defect that names the route",
     async (returned) => {
-      const { ask, defects } = await start({ routes: (http) => http.get("/wrong", () => returned as never) });
+      const { ask, defects } = await start({
+        routes: (http) => http.get("/wrong", () => returned as never),
+      });
       expect((await ask(method, "/wrong")).status).toBe(500);
       expect(defects).toEqual([new Error("the route GET /wrong has returned no Response")]);
     },
@@ -101,7 +119,9 @@ describe.each(["GET", "HEAD"])("%s", (method) => {
 });
 
 test("a node that drains passes on a response whose headers cannot be changed", async () => {
-  const { service, ask } = await start({ routes: (http) => http.get("/passed", () => fetch("data:,passed")) });
+  const { service, ask } = await start({
+    routes: (http) => http.get("/passed", () => fetch("data:,passed")),
+  });
   await service.drain();
   const response = await ask("GET", "/passed");
   expect([await response.text(), response.headers.get("connection")]).toEqual(["passed", "close"]);
@@ -146,10 +166,16 @@ describe.each(["with", "after"])("a body that arrives %s its headers", (when) =>
   test.each<[string, (exchange: Exchange) => Promise<unknown>]>([
     ["the exchange", (exchange) => exchange.body(["a"])],
     ["the request", ({ request }) => request.text()],
-  ])("cannot be read again after %s has read it: that is a defect of the route", async (_way, first) => {
-    const reply = await send("post", (exchange) => first(exchange).then(() => exchange.value()));
-    expect(reply).toMatchObject({ status: 500, defects: [new Error("the route /body reads the body twice")] });
-  });
+  ])(
+    "cannot be read again after %s has read it: that is a defect of the route",
+    async (_way, first) => {
+      const reply = await send("post", (exchange) => first(exchange).then(() => exchange.value()));
+      expect(reply).toMatchObject({
+        status: 500,
+        defects: [new Error("the route /body reads the body twice")],
+      });
+    },
+  );
 
   test("is ignored for GET", async () => {
     expect((await send("get", (exchange) => exchange.value())).json).toEqual({});

@@ -35,7 +35,9 @@ function discovery(answers: Readonly<Record<string, unknown>>, ownIndex = 5): Me
       asked.push(host);
       const answer = answers[host];
       if (answer !== undefined) return Promise.resolve(new Response(JSON.stringify(answer)));
-      return new Promise((_resolve, reject) => signal?.addEventListener("abort", () => reject(new Error("aborted"))));
+      return new Promise((_resolve, reject) =>
+        signal?.addEventListener("abort", () => reject(new Error("aborted"))),
+      );
     },
   });
 }
@@ -50,13 +52,21 @@ test("it asks the other members and accepts the newest list", async () => {
   await clock.next();
   expect(asked).toEqual(["n2", "n3"]);
   expect(reports).toEqual([
-    { from: "http://n3", index: 9, committed: true, members: new Map([["n9", { peer: "h:1", http: "http://n9" }]]) },
+    {
+      from: "http://n3",
+      index: 9,
+      committed: true,
+      members: new Map([["n9", { peer: "h:1", http: "http://n9" }]]),
+    },
   ]);
   expect(clock.pending).toBe(0);
 });
 
 test("a member without an HTTP address is still a member", async () => {
-  discovery({ n2: { ...list(7), members: [{ id: "n1", peer: "h:1", http: null }] }, n3: list(5) }).start();
+  discovery({
+    n2: { ...list(7), members: [{ id: "n1", peer: "h:1", http: null }] },
+    n3: list(5),
+  }).start();
   await clock.next();
   expect(reports[0]?.members).toEqual(new Map([["n1", { peer: "h:1" }]]));
 });

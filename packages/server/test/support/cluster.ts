@@ -86,7 +86,11 @@ export class Cluster {
   }
 
   /** A client with these members as endpoints, in this order. */
-  connect(wire: Wire, ids: readonly string[] = this.#ids, options: Partial<ConnectOptions> = {}): StateClient<Shop> {
+  connect(
+    wire: Wire,
+    ids: readonly string[] = this.#ids,
+    options: Partial<ConnectOptions> = {},
+  ): StateClient<Shop> {
     const client = connect<Shop>({
       endpoints: ids.map((id) => `${wire}://${id}:1`),
       clock: this.clock,
@@ -102,7 +106,8 @@ export class Cluster {
   /** Ends a member with all its connections. */
   async kill(id: string): Promise<void> {
     this.#hanging.add(id);
-    for (const connection of this.connections) if (connection.member === id) connection.cut("the process has ended");
+    for (const connection of this.connections)
+      if (connection.member === id) connection.cut("the process has ended");
     await this.member(id).node.close();
   }
 
@@ -143,9 +148,16 @@ export class Cluster {
     });
     const addressOf = (member: string) => `${member}:1`;
     const access = new AccessControl();
-    const port = new ClientPort({ node, clock, limits: { ...defaultClientLimits, ...limits }, access, addressOf });
+    const port = new ClientPort({
+      node,
+      clock,
+      limits: { ...defaultClientLimits, ...limits },
+      access,
+      addressOf,
+    });
     const answers = new NodeAnswers(node, addressOf, clock);
-    const handle = (request: Request) => answerClient({ request, caller: anonymousCaller() }, answers, clock);
+    const handle = (request: Request) =>
+      answerClient({ request, caller: anonymousCaller() }, answers, clock);
     this.members.set(id, { node, port, handle });
   }
 
@@ -159,7 +171,12 @@ export class Cluster {
         onClose: (reason) => server?.onClose(reason),
       }),
     });
-    this.connections.push({ member: id, client: connected.near, server: connected.far, cut: connected.cut });
+    this.connections.push({
+      member: id,
+      client: connected.near,
+      server: connected.far,
+      cut: connected.cut,
+    });
     setImmediate(() => {
       server = this.member(id).port.accept(connected.far.channel);
       events.onOpen();

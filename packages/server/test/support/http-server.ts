@@ -11,7 +11,11 @@ export function httpServer(handle: Handler): Server {
   return createServer((incoming, outgoing) => void respond(handle, incoming, outgoing));
 }
 
-async function respond(handle: Handler, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+async function respond(
+  handle: Handler,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of incoming) chunks.push(chunk);
   const { method = "GET", url = "/", headers } = incoming;

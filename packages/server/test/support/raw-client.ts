@@ -15,7 +15,13 @@ import type { Cluster } from "./cluster.ts";
 import { type End, pipe } from "./pipe.ts";
 
 const call = encodeCall({ path: "counters.get", input: "hits" });
-const conditions = { consistency: "stale", forward: false, minIndex: 0, maxAgeMs: 1e9, timeoutMs: 1000 } as const;
+const conditions = {
+  consistency: "stale",
+  forward: false,
+  minIndex: 0,
+  maxAgeMs: 1e9,
+  timeoutMs: 1000,
+} as const;
 
 /** A query that any member answers at once. */
 export const query: ClientRequest = { type: "query", call, conditions };
@@ -31,10 +37,13 @@ export class RawClient {
   readonly near: End;
   /** The member's end. */
   readonly far: End;
-  readonly #reader = new FrameReader({ welcome: 1024, refusal: 1024, answers: 2 ** 24, alive: 0 }, (type, payload) => {
-    if (type === "refusal") this.codes.push(readRefusal(payload).code);
-    if (type === "answers") this.#readAnswers(new MessageReader(payload));
-  });
+  readonly #reader = new FrameReader(
+    { welcome: 1024, refusal: 1024, answers: 2 ** 24, alive: 0 },
+    (type, payload) => {
+      if (type === "refusal") this.codes.push(readRefusal(payload).code);
+      if (type === "answers") this.#readAnswers(new MessageReader(payload));
+    },
+  );
   #nextId = 1;
 
   private constructor(server: () => ByteChannelEvents) {

@@ -60,5 +60,6 @@ export class VirtualClock implements Clock {
 }
 
 async function quiet(): Promise<void> {
-  for (let turn = 0; turn < QUIET_TURNS; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+  for (let turn = 0; turn < QUIET_TURNS; turn += 1)
+    await new Promise((resolve) => setImmediate(resolve));
 }

@@ -47,10 +47,14 @@ export const presentBuild: Build = { name: "present", start: (options) => RaftNo
 
 /** Throws `QUORATE_OPTIONS_INVALID` if these cannot be the builds of one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
-  if (builds.length === 0) throw invalidOption("builds is empty: give at least one, or leave it out");
+  if (builds.length === 0)
+    throw invalidOption("builds is empty: give at least one, or leave it out");
   const names = builds.map(({ name }) => name);
-  if (new Set(names).size < names.length) throw invalidOption(`builds has a name twice: ${names.join(", ")}`);
+  if (new Set(names).size < names.length)
+    throw invalidOption(`builds has a name twice: ${names.join(", ")}`);
   const mute = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
   if (mute.length === 0 || mute.length === builds.length) return;
-  throw invalidOption(`builds has some with a codec and some without (${mute.join(", ")}): give one to all or to none`);
+  throw invalidOption(
+    `builds has some with a codec and some without (${mute.join(", ")}): give one to all or to none`,
+  );
 }

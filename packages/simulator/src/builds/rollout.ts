@@ -37,7 +37,9 @@ export class Rollout {
     const place = this.#builds.indexOf(this.buildOf(id));
     const later = this.#builds.slice(place + 1);
     // A node may have run any build up to its own.
-    const noReturn = this.#builds.findLastIndex(({ goesBack }, at) => at <= place && goesBack === false);
+    const noReturn = this.#builds.findLastIndex(
+      ({ goesBack }, at) => at <= place && goesBack === false,
+    );
     const earlier = this.#builds.slice(Math.max(0, noReturn), place);
     const goesForward = random.chance(FORWARD_SHARE);
     const wished = goesForward ? later : earlier;
@@ -55,7 +57,8 @@ export class Rollout {
   /** Counts the elections and commits for which too few voters run the build of the leader. */
   readonly onTurn = (node: ObservedNode, status: NodeStatus): void => {
     if (this.#builds.length === 1 || status.role !== "leader") return;
-    if (isQuorum(status.configuration, (voter) => this.buildOf(voter) === this.buildOf(node.id))) return;
+    if (isQuorum(status.configuration, (voter) => this.buildOf(voter) === this.buildOf(node.id)))
+      return;
     if (isElected(node, status)) this.#counters.mixedElections += 1;
     if (status.commitIndex > (node.status?.commitIndex ?? 0)) this.#counters.mixedCommits += 1;
   };

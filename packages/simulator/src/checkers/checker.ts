@@ -1,7 +1,15 @@
 // The interface of a checker for one property. Checkers observe every turn of every node from outside, and do not rely on the
 // node's own checks.
 
-import type { CommittedCommand, Configuration, Entry, EntryId, LogWrite, Message, NodeId } from "@quorate/contracts";
+import type {
+  CommittedCommand,
+  Configuration,
+  Entry,
+  EntryId,
+  LogWrite,
+  Message,
+  NodeId,
+} from "@quorate/contracts";
 import type { Consistency, NodeStatus } from "@quorate/node";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
 import type { Repeatable } from "../workload/operation.ts";
@@ -104,7 +112,9 @@ export type Hooks = {
   onRefused: (command: ClientCommand) => void;
 };
 
-export type Observer = { readonly [Name in keyof Hooks]?: (...facts: Parameters<Hooks[Name]>) => void };
+export type Observer = {
+  readonly [Name in keyof Hooks]?: (...facts: Parameters<Hooks[Name]>) => void;
+};
 
 /** By the name of a property: the function that makes its checker for one run. */
 export type Checkers = Readonly<Record<string, (surroundings: Surroundings) => Observer>>;
@@ -121,12 +131,18 @@ export function candidateOf(sender: NodeId, message: Message): NodeId | undefine
 }
 
 /** Returns the value of a key. Stores `value` first if the key has none. */
-export function getOrInsert<Key, Value>(map: Map<Key, Value>, key: Key, value: NoInfer<Value>): Value {
+export function getOrInsert<Key, Value>(
+  map: Map<Key, Value>,
+  key: Key,
+  value: NoInfer<Value>,
+): Value {
   const known = map.get(key);
   if (known === undefined) map.set(key, value);
   return known ?? value;
 }
 
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a === b || (a.byteLength === b.byteLength && a.every((byte, position) => byte === b[position]));
+  return (
+    a === b || (a.byteLength === b.byteLength && a.every((byte, position) => byte === b[position]))
+  );
 }

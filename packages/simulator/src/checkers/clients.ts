@@ -13,7 +13,8 @@ export const clientCheckers: Checkers = {
   "acknowledged writes": ({ committed, report }) => {
     const committedAt = new Map<Uint8Array, number>();
     const refused = new Map<Uint8Array, ClientCommand>();
-    const describe = ({ operation, client }: ClientCommand): string => `operation ${operation} of client ${client}`;
+    const describe = ({ operation, client }: ClientCommand): string =>
+      `operation ${operation} of client ${client}`;
     const expectNotBoth = (command: ClientCommand | undefined, index: number | undefined): void => {
       if (command === undefined || index === undefined) return;
       report(`${describe(command)} was refused for certain, and is committed at ${index}`);
@@ -22,13 +23,16 @@ export const clientCheckers: Checkers = {
       onCommit: (_node, { index, data, kind }) => {
         if (kind !== "command") return;
         const earlier = getOrInsert(committedAt, data, index);
-        if (earlier !== index) report(`one command is committed twice: at index ${earlier} and at index ${index}`);
+        if (earlier !== index)
+          report(`one command is committed twice: at index ${earlier} and at index ${index}`);
         expectNotBoth(refused.get(data), index);
       },
       onAcknowledged: (command, { index, term }) => {
         const entry = committed.get(index)?.entry;
         if (entry?.data === command.data && entry.term === term) return;
-        report(`${describe(command)} was acknowledged at ${index}:${term}, where something else is committed`);
+        report(
+          `${describe(command)} was acknowledged at ${index}:${term}, where something else is committed`,
+        );
       },
       onRefused: (command) => {
         refused.set(command.data, command);
@@ -64,11 +68,15 @@ export const clientCheckers: Checkers = {
           return;
         }
         if (expired < index) {
-          report(`${what} was refused at ${expired} because its client is unknown, and ${id} answers at ${index}`);
+          report(
+            `${what} was refused at ${expired} because its client is unknown, and ${id} answers at ${index}`,
+          );
         }
         const first = getOrInsert(answers, operation, answer);
         if (first === answer) return;
-        report(`${what} was answered with ${first} before, and with ${answer} at index ${index} at ${id}`);
+        report(
+          `${what} was answered with ${first} before, and with ${answer} at index ${index} at ${id}`,
+        );
       },
     };
   },
@@ -90,14 +98,19 @@ export const clientCheckers: Checkers = {
         isQuorum(configuration, (voter) => {
           if (voter === leader.id) return true;
           const latest = responses.get(leader.id)?.get(voter);
-          return latest !== undefined && latest.atMs >= sinceMs && isCurrent(configuration, voter, latest.incarnation);
+          return (
+            latest !== undefined &&
+            latest.atMs >= sinceMs &&
+            isCurrent(configuration, voter, latest.incarnation)
+          );
         }),
       );
     };
     return {
       onSend: ({ id, incarnation }, message) => {
         const { type, to, term } = message;
-        if (type === "heartbeatRequest") rounds.set(term, Math.max(message.round, rounds.get(term) ?? 0));
+        if (type === "heartbeatRequest")
+          rounds.set(term, Math.max(message.round, rounds.get(term) ?? 0));
         if (type === "heartbeatResponse" && message.round > (rounds.get(term) ?? message.round)) {
           report(`${id} confirmed round ${message.round} of term ${term} before it began`);
         }
@@ -109,16 +122,23 @@ export const clientCheckers: Checkers = {
         const last = history.at(-1);
         if (last?.configuration === configuration) return;
         if (last !== undefined) last.untilMs = nowMs();
-        used.set(id, [...history.slice(-REMEMBERED_CONFIGURATIONS), { configuration, untilMs: Infinity }]);
+        used.set(id, [
+          ...history.slice(-REMEMBERED_CONFIGURATIONS),
+          { configuration, untilMs: Infinity },
+        ]);
       },
       onRead: (node, { client, consistency, isForwarded, arrivedMs, index, seenBefore }) => {
         if (index < seenBefore) {
-          report(`client ${client} read the state of index ${index} after index ${seenBefore} was known`);
+          report(
+            `client ${client} read the state of index ${index} after index ${seenBefore} was known`,
+          );
         }
         // A lease read needs no messages; its freshness was checked above.
         if (consistency !== "linearizable") return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
-        report(`${node.id} answered a read of client ${client}, which no majority can have confirmed since it came`);
+        report(
+          `${node.id} answered a read of client ${client}, which no majority can have confirmed since it came`,
+        );
       },
     };
   },
@@ -131,7 +151,8 @@ export const clientCheckers: Checkers = {
       onApply: ({ id }, { index }, result) => {
         const text = JSON.stringify(result) ?? "undefined";
         const first = getOrInsert(results, index, { text, id });
-        if (first.text !== text) report(`index ${index} gave ${first.text} at ${first.id} and ${text} at ${id}`);
+        if (first.text !== text)
+          report(`index ${index} gave ${first.text} at ${first.id} and ${text} at ${id}`);
       },
     };
   },

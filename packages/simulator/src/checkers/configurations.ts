@@ -7,7 +7,8 @@ const decoded = new WeakMap<Uint8Array, Configuration>();
 
 /** The configuration in an entry of that kind. The core writes it as JSON. */
 export function configurationOf({ data }: Entry): Configuration {
-  const configuration = decoded.get(data) ?? (JSON.parse(new TextDecoder().decode(data)) as Configuration);
+  const configuration =
+    decoded.get(data) ?? (JSON.parse(new TextDecoder().decode(data)) as Configuration);
   decoded.set(data, configuration);
   return configuration;
 }
@@ -18,8 +19,12 @@ export function isMember({ voters, learners, outgoing = [] }: Configuration, id:
 }
 
 /** True if the servers that `agree` are a majority of the voters, in a joint configuration of both sides. Thesis 4.3. */
-export function isQuorum({ voters, outgoing }: Configuration, agree: (voter: NodeId) => boolean): boolean {
-  const isMajority = (side: readonly NodeId[]): boolean => side.filter(agree).length * 2 > side.length;
+export function isQuorum(
+  { voters, outgoing }: Configuration,
+  agree: (voter: NodeId) => boolean,
+): boolean {
+  const isMajority = (side: readonly NodeId[]): boolean =>
+    side.filter(agree).length * 2 > side.length;
   return isMajority(voters) && (outgoing === undefined || isMajority(outgoing));
 }
 
@@ -29,17 +34,24 @@ export function incarnationIn({ records }: Configuration, id: NodeId): string | 
 }
 
 /** True if responses from this incarnation count for the server. */
-export function isCurrent(configuration: Configuration, id: NodeId, incarnation: string | undefined): boolean {
+export function isCurrent(
+  configuration: Configuration,
+  id: NodeId,
+  incarnation: string | undefined,
+): boolean {
   return (incarnationIn(configuration, id) ?? incarnation) === incarnation;
 }
 
 /** Whether every group that can decide in one configuration shares a server with every one that can in the other. */
 export function quorumsOverlap(before: Configuration, after: Configuration): boolean {
   const [a, b] = [withStores(before, after), withStores(after, before)];
-  const voters = [...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])])];
+  const voters = [
+    ...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])]),
+  ];
   // Try every way to split the voters in two: if both halves can decide, the halves do not meet.
   for (let split = 0; split < 2 ** voters.length; split++) {
-    const isLeft = (voter: NodeId): boolean => Math.floor(split / 2 ** voters.indexOf(voter)) % 2 === 1;
+    const isLeft = (voter: NodeId): boolean =>
+      Math.floor(split / 2 ** voters.indexOf(voter)) % 2 === 1;
     if (isQuorum(a, isLeft) && isQuorum(b, (voter) => !isLeft(voter))) return false;
   }
   return true;
@@ -52,7 +64,11 @@ function withStores(configuration: Configuration, other: Configuration): Configu
     return own === undefined || isCurrent(other, id, own) ? id : `${id} of ${own}`;
   };
   const { voters, learners, outgoing } = configuration;
-  return { voters: voters.map(named), learners, ...(outgoing !== undefined && { outgoing: outgoing.map(named) }) };
+  return {
+    voters: voters.map(named),
+    learners,
+    ...(outgoing !== undefined && { outgoing: outgoing.map(named) }),
+  };
 }
 
 /** Whether two configurations name the same servers in the same roles, with the same stores. */

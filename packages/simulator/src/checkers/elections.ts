@@ -23,7 +23,9 @@ export const electionCheckers: Checkers = {
       onTurn: ({ id }, { role, term, leaderId }) => {
         if (role === "leader") claim(id, term);
         else if (leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
-          report(`${id} follows ${leaderId} in term ${term}, which ${leaderOfTerm.get(term) ?? "no server"} leads`);
+          report(
+            `${id} follows ${leaderId} in term ${term}, which ${leaderOfTerm.get(term) ?? "no server"} leads`,
+          );
         }
       },
     };
@@ -33,7 +35,10 @@ export const electionCheckers: Checkers = {
   // not count, and each voter counts once. Thesis 3.4.
   "elected by a majority": ({ report }) => {
     /** By candidate and term. */
-    const votesFor = new Map<string, { readonly id: NodeId; readonly incarnation: string | undefined }[]>();
+    const votesFor = new Map<
+      string,
+      { readonly id: NodeId; readonly incarnation: string | undefined }[]
+    >();
     /** The term in which each running process was last elected. After a pause, a leader may report its role again. */
     const electedIn = new Map<NodeId, number>();
     return {
@@ -70,7 +75,8 @@ export const electionCheckers: Checkers = {
         if (candidate === undefined) return;
         const voter = `${id} ${incarnation ?? ""}`;
         const earlier = getOrInsert(votes, `${voter} ${message.term}`, candidate);
-        if (earlier !== candidate) report(`${voter} voted for ${earlier} and for ${candidate} in term ${message.term}`);
+        if (earlier !== candidate)
+          report(`${voter} voted for ${earlier} and for ${candidate} in term ${message.term}`);
       },
     };
   },
@@ -79,7 +85,8 @@ export const electionCheckers: Checkers = {
   // Thesis 3.4, 9.6.
   "honest campaigns": ({ report }) => {
     const candidatesOf = new Map<number, Set<NodeId>>();
-    const campaigned = (term: number, id: NodeId) => getOrInsert(candidatesOf, term, new Set()).add(id);
+    const campaigned = (term: number, id: NodeId) =>
+      getOrInsert(candidatesOf, term, new Set()).add(id);
     return {
       // A campaign may be over within the turn that began it, and its requests leave nevertheless.
       onSend: ({ id }, { type, term }) => {
@@ -96,7 +103,8 @@ export const electionCheckers: Checkers = {
       onTurn: ({ id, status: before }, { role, term }) => {
         if (term === (before?.term ?? 0)) return;
         if (role === "candidate" || role === "leader") campaigned(term, id);
-        if (!candidatesOf.has(term)) report(`${id} is in term ${term}, in which no server has campaigned`);
+        if (!candidatesOf.has(term))
+          report(`${id} is in term ${term}, in which no server has campaigned`);
       },
     };
   },
@@ -106,20 +114,29 @@ export const electionCheckers: Checkers = {
   // over. Thesis 4.2.3, 6.4.1.
   "leader lease": ({ nowMs, promises, report }) => {
     /** The times at which the heartbeats of one term arrived at each server, by their round. */
-    const heartbeats = new Map<NodeId, { readonly term: number; readonly arrivals: Map<number, number> }>();
+    const heartbeats = new Map<
+      NodeId,
+      { readonly term: number; readonly arrivals: Map<number, number> }
+    >();
     /** Term and time of the latest heartbeat that each server has answered. */
     const answered = new Map<NodeId, { readonly term: number; readonly arrivedMs: number }>();
     const transfers = new Set<string>();
     const answer = (id: NodeId, { term, round }: { term: number; round: number }): void => {
       const known = heartbeats.get(id);
       const arrivedMs = known?.term === term ? known.arrivals.get(round) : undefined;
-      if (arrivedMs === undefined || arrivedMs <= (answered.get(id)?.arrivedMs ?? -Infinity)) return;
+      if (arrivedMs === undefined || arrivedMs <= (answered.get(id)?.arrivedMs ?? -Infinity))
+        return;
       answered.set(id, { term, arrivedMs });
     };
     const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
       const heartbeat = answered.get(voter);
       // A vote that waited for the disk may leave after the heartbeat of that term's leader was answered.
-      if (heartbeat === undefined || heartbeat.term >= term || transfers.has(`${candidate} ${term}`)) return;
+      if (
+        heartbeat === undefined ||
+        heartbeat.term >= term ||
+        transfers.has(`${candidate} ${term}`)
+      )
+        return;
       const sinceMs = nowMs() - heartbeat.arrivedMs;
       if (sinceMs >= promises.lastMs - ROUNDING_MS) return;
       const when = `${Math.round(sinceMs)} ms after a heartbeat of term ${heartbeat.term} that it answered`;
@@ -133,13 +150,15 @@ export const electionCheckers: Checkers = {
       onReceive: ({ id }, message) => {
         if (message.type !== "heartbeatRequest") return;
         const known = heartbeats.get(id);
-        const latest = known?.term === message.term ? known : { term: message.term, arrivals: new Map() };
+        const latest =
+          known?.term === message.term ? known : { term: message.term, arrivals: new Map() };
         heartbeats.set(id, latest);
         getOrInsert(latest.arrivals, message.round, nowMs());
       },
       onSend: ({ id }, message) => {
         if (message.type === "heartbeatResponse" && message.round > 0) answer(id, message);
-        if (message.type === "voteRequest" && message.isTransfer) transfers.add(`${id} ${message.term}`);
+        if (message.type === "voteRequest" && message.isTransfer)
+          transfers.add(`${id} ${message.term}`);
         const candidate = candidateOf(id, message);
         if (candidate !== undefined) vote(id, candidate, message.term);
       },

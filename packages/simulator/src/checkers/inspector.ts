@@ -9,7 +9,12 @@ import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
 /** The run itself checks the convergence after the faults. */
-const checkers = { ...electionCheckers, ...replicationCheckers, ...serverCheckers, ...clientCheckers };
+const checkers = {
+  ...electionCheckers,
+  ...replicationCheckers,
+  ...serverCheckers,
+  ...clientCheckers,
+};
 
 /** Reports that a property does not hold, and why. */
 export type Report = (property: string, finding: string) => void;
@@ -26,20 +31,33 @@ export class Inspector {
   readonly #commitSeen = new Map<NodeId, number>();
 
   /** `others` receive the same observations as the checkers. */
-  constructor(facts: Omit<Surroundings, "committed" | "report">, report: Report, others: readonly Observer[] = []) {
+  constructor(
+    facts: Omit<Surroundings, "committed" | "report">,
+    report: Report,
+    others: readonly Observer[] = [],
+  ) {
     const commits: Observer = {
       onStart: ({ id, log }) => this.#commitSeen.set(id, log.base.index),
       onTurn: (node, status) => this.#followCommitIndex(node, status),
     };
     const properties = Object.entries(checkers).map(([property, make]) =>
-      make({ ...facts, committed: this.#committed, report: (finding) => report(property, finding) }),
+      make({
+        ...facts,
+        committed: this.#committed,
+        report: (finding) => report(property, finding),
+      }),
     );
     this.#observers = [commits, ...properties, ...others];
   }
 
   /** Calls a hook of all observers that have it. */
-  readonly notify = <Name extends keyof Hooks>(name: Name, ...facts: Parameters<Hooks[Name]>): void => {
-    const hooks = (this.#hooks[name] ??= this.#observers.flatMap((observer) => observer[name] ?? []));
+  readonly notify = <Name extends keyof Hooks>(
+    name: Name,
+    ...facts: Parameters<Hooks[Name]>
+  ): void => {
+    const hooks = (this.#hooks[name] ??= this.#observers.flatMap(
+      (observer) => observer[name] ?? [],
+    ));
     for (const hook of hooks as NonNullable<Observer[Name]>[]) hook(...facts);
   };
 
@@ -51,7 +69,10 @@ export class Inspector {
       if (entry === undefined) continue;
       this.notify("onCommit", node, entry, status);
       const known = this.#committed.get(entry.index) ?? { entry, inTerm: status.term };
-      this.#committed.set(entry.index, { entry: known.entry, inTerm: Math.min(known.inTerm, status.term) });
+      this.#committed.set(entry.index, {
+        entry: known.entry,
+        inTerm: Math.min(known.inTerm, status.term),
+      });
     }
     this.#commitSeen.set(node.id, status.commitIndex);
     this.lastCommitted = Math.max(this.lastCommitted, status.commitIndex);

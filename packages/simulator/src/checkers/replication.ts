@@ -5,15 +5,26 @@ import { candidateOf, type Checkers, getOrInsert, isElected, isSameBytes } from 
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
 /** As of a leader's latest turn. `wiped`: followers that lost their disk in this term, whose matchIndex may be lowered. */
-type Leadership = { term: number; configuration: Configuration; match: Map<NodeId, number>; wiped: Set<NodeId> };
+type Leadership = {
+  term: number;
+  configuration: Configuration;
+  match: Map<NodeId, number>;
+  wiped: Set<NodeId>;
+};
 
 export const replicationCheckers: Checkers = {
   // Votes and acknowledged entries are durable before the message is sent, and so is everything up to a server's
   // `durableIndex`. Thesis 3.8.
   "durable promises": ({ report }) => ({
     onTurn: ({ id, log, durable }, { durableIndex }) => {
-      if (durableIndex <= log.base.index || durable.termAt(durableIndex) === log.termAt(durableIndex)) return;
-      report(`${id} takes its log up to ${durableIndex} for durable, but its disk has something else there`);
+      if (
+        durableIndex <= log.base.index ||
+        durable.termAt(durableIndex) === log.termAt(durableIndex)
+      )
+        return;
+      report(
+        `${id} takes its log up to ${durableIndex} for durable, but its disk has something else there`,
+      );
     },
     onSend: ({ id, log, durable }, message) => {
       const candidate = candidateOf(id, message);
@@ -22,13 +33,23 @@ export const replicationCheckers: Checkers = {
       const isKept = term > message.term || (term === message.term && votedFor === candidate);
       if (candidate !== undefined && !isKept) {
         const stored = `term ${term} with the vote ${votedFor ?? "not given"}`;
-        report(`${id} gave ${candidate} its vote of term ${message.term}, but its disk has ${stored}`);
+        report(
+          `${id} gave ${candidate} its vote of term ${message.term}, but its disk has ${stored}`,
+        );
       }
       // A delayed response may refer to entries that a later leader replaced; its term shows that.
-      if (message.type !== "appendResponse" || !message.accepted || message.term !== log.hardState.term) return;
+      if (
+        message.type !== "appendResponse" ||
+        !message.accepted ||
+        message.term !== log.hardState.term
+      )
+        return;
       const { matchIndex } = message;
-      if (matchIndex < log.base.index || durable.holds(matchIndex, log.termAt(matchIndex) ?? -1)) return;
-      report(`${id} acknowledged entries up to ${matchIndex}, but its disk has them up to ${durable.lastIndex}`);
+      if (matchIndex < log.base.index || durable.holds(matchIndex, log.termAt(matchIndex) ?? -1))
+        return;
+      report(
+        `${id} acknowledged entries up to ${matchIndex}, but its disk has them up to ${durable.lastIndex}`,
+      );
     },
   }),
 
@@ -39,20 +60,28 @@ export const replicationCheckers: Checkers = {
       if (state !== "running") return;
       if (lastIndex !== log.lastIndex || lastTerm !== log.lastTerm) {
         const stored = `${log.lastIndex}:${log.lastTerm}`;
-        report(`${id} has a log up to ${lastIndex}:${lastTerm}, and gave its disk one up to ${stored}`);
+        report(
+          `${id} has a log up to ${lastIndex}:${lastTerm}, and gave its disk one up to ${stored}`,
+        );
       }
       if (firstIndex === log.base.index + 1) return;
-      report(`${id} has a log from ${firstIndex} on, and its disk one from ${log.base.index + 1} on`);
+      report(
+        `${id} has a log from ${firstIndex} on, and its disk one from ${log.base.index + 1} on`,
+      );
     },
   }),
 
   // A leader never overwrites or deletes entries of its own log. Thesis figure 3.2.
   "leader append-only": ({ report }) => ({
     onWrite: ({ id, log, status }, { hardState, truncateFrom, entries }) => {
-      if (status?.role !== "leader" || truncateFrom === undefined || truncateFrom > log.lastIndex) return;
+      if (status?.role !== "leader" || truncateFrom === undefined || truncateFrom > log.lastIndex)
+        return;
       // A turn may begin as leader and end as follower of a later term, whose leader then decides what stays.
-      const isDeposed = [hardState ?? log.hardState, ...entries].some(({ term }) => term > status.term);
-      if (!isDeposed) report(`${id} leads term ${status.term} and deletes its log from ${truncateFrom} on`);
+      const isDeposed = [hardState ?? log.hardState, ...entries].some(
+        ({ term }) => term > status.term,
+      );
+      if (!isDeposed)
+        report(`${id} leads term ${status.term} and deletes its log from ${truncateFrom} on`);
     },
   }),
 
@@ -69,7 +98,9 @@ export const replicationCheckers: Checkers = {
           if (!isSameEntry(first.entry, entry))
             report(`entry ${name} has another content at ${id} than at ${first.id}`);
           if (first.previousTerm === previousTerm) continue;
-          report(`before ${name}, ${first.id} has term ${first.previousTerm} and ${id} has term ${previousTerm}`);
+          report(
+            `before ${name}, ${first.id} has term ${first.previousTerm} and ${id} has term ${previousTerm}`,
+          );
         }
       },
     };
@@ -82,7 +113,12 @@ export const replicationCheckers: Checkers = {
       if (!isElected(node, status)) return;
       const { id, log } = node;
       for (const { entry, inTerm } of committed.values()) {
-        if (inTerm >= status.term || entry.index <= log.base.index || log.termAt(entry.index) === entry.term) continue;
+        if (
+          inTerm >= status.term ||
+          entry.index <= log.base.index ||
+          log.termAt(entry.index) === entry.term
+        )
+          continue;
         report(
           `${id} leads term ${status.term} without entry ${entry.index}:${entry.term}, committed in term ${inTerm}`,
         );
@@ -99,13 +135,16 @@ export const replicationCheckers: Checkers = {
       onCommit: ({ id }, entry) => {
         const first = committed.get(entry.index)?.entry;
         if (first === undefined || isSameEntry(first, entry)) return;
-        report(`${id} committed ${entry.index}:${entry.term}, where ${first.index}:${first.term} is committed`);
+        report(
+          `${id} committed ${entry.index}:${entry.term}, where ${first.index}:${first.term} is committed`,
+        );
       },
       onApply: ({ id }, { index, term, data }) => {
         const last = appliedUpTo.get(id) ?? 0;
         if (index <= last) report(`${id} applied index ${index} after index ${last}`);
         for (let skipped = last + 1; skipped < index; skipped++) {
-          if (committed.get(skipped)?.entry.kind === "command") report(`${id} did not apply index ${skipped}`);
+          if (committed.get(skipped)?.entry.kind === "command")
+            report(`${id} did not apply index ${skipped}`);
         }
         appliedUpTo.set(id, index);
         const entry = committed.get(index)?.entry;
@@ -121,14 +160,20 @@ export const replicationCheckers: Checkers = {
       // Followers only repeat what a leader has decided; earlier entries are covered by the last one (log matching).
       if (status.role !== "leader" || index !== status.commitIndex || term !== status.term) return;
       // A wiped disk counts: it held the entry, and a quorum without it needs another voter.
-      const holders = new Map(nodes.map((node) => [node.id, node.stores.filter((store) => store.holds(index, term))]));
+      const holders = new Map(
+        nodes.map((node) => [node.id, node.stores.filter((store) => store.holds(index, term))]),
+      );
       const isHeldBy = (among: Configuration): boolean =>
         isQuorum(among, (voter) =>
-          (holders.get(voter) ?? []).some(({ identity }) => isCurrent(among, voter, identity?.incarnation)),
+          (holders.get(voter) ?? []).some(({ identity }) =>
+            isCurrent(among, voter, identity?.incarnation),
+          ),
         );
       // A change that was proposed after the commitment counts from its proposal on, and both fall into one turn.
       if (isHeldBy(configuration) || isHeldBy(configurationBefore)) return;
-      const names = [...holders].flatMap(([holder, stores]) => (stores.length > 0 ? [holder] : [])).join(", ");
+      const names = [...holders]
+        .flatMap(([holder, stores]) => (stores.length > 0 ? [holder] : []))
+        .join(", ");
       const among = describeConfiguration(configuration);
       report(`${id} committed ${index}:${term}, which is durable on ${names} only, among ${among}`);
     },
@@ -141,7 +186,9 @@ export const replicationCheckers: Checkers = {
       const hasLed = role === "leader" && before?.role === "leader" && before.term === term;
       const committedTerm = log.termAt(commitIndex);
       if (!hasLed || commitIndex <= before.commitIndex || committedTerm === term) return;
-      report(`${id} leads term ${term} and committed up to index ${commitIndex}, which is of term ${committedTerm}`);
+      report(
+        `${id} leads term ${term} and committed up to index ${commitIndex}, which is of term ${committedTerm}`,
+      );
     },
   }),
 
@@ -161,13 +208,16 @@ export const replicationCheckers: Checkers = {
         if (role !== "leader") return;
         const known = leaderships.get(id);
         const leadership: Leadership =
-          known?.term === term ? known : { term, configuration, match: new Map(), wiped: new Set() };
+          known?.term === term
+            ? known
+            : { term, configuration, match: new Map(), wiped: new Set() };
         leaderships.set(id, leadership);
         const { match, wiped } = leadership;
         // A server that was taken out and comes back is a new peer.
         if (leadership.configuration !== configuration) {
           leadership.configuration = configuration;
-          for (const peerId of match.keys()) if (!peers.some((peer) => peer.id === peerId)) match.delete(peerId);
+          for (const peerId of match.keys())
+            if (!peers.some((peer) => peer.id === peerId)) match.delete(peerId);
         }
         for (const { id: peerId, matchIndex } of peers) {
           const before = match.get(peerId) ?? 0;
@@ -178,7 +228,9 @@ export const replicationCheckers: Checkers = {
           match.set(peerId, matchIndex);
           const knownIndex = acknowledged.get(`${peerId} ${id} ${term}`) ?? 0;
           if (matchIndex > knownIndex) {
-            report(`${id} records ${matchIndex} for ${peerId}, which acknowledged ${knownIndex} in term ${term}`);
+            report(
+              `${id} records ${matchIndex} for ${peerId}, which acknowledged ${knownIndex} in term ${term}`,
+            );
           }
           const peer = nodes.find((node) => node.id === peerId);
           const own = log.termAt(matchIndex);

@@ -2,13 +2,21 @@
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 import { type Checkers, getOrInsert, isSameBytes } from "./checker.ts";
-import { configurationOf, describeConfiguration, isSameConfiguration, quorumsOverlap } from "./configurations.ts";
+import {
+  configurationOf,
+  describeConfiguration,
+  isSameConfiguration,
+  quorumsOverlap,
+} from "./configurations.ts";
 
 export const serverCheckers: Checkers = {
   // A server uses the newest configuration in its log as soon as it is there, and the one before it as soon as it is cut off.
   // Thesis 4.1. The checker derives the configuration from the log independently.
   "configuration in use": ({ report }) => {
-    const compared = new Map<NodeId, { readonly stored: Configuration; readonly used: Configuration }>();
+    const compared = new Map<
+      NodeId,
+      { readonly stored: Configuration; readonly used: Configuration }
+    >();
     return {
       onTurn: ({ id, configuration: stored }, { configuration: used, state }) => {
         const before = compared.get(id);
@@ -47,10 +55,12 @@ export const serverCheckers: Checkers = {
           // The first entry records the incarnations of the stores; roles stay the same.
           if (entry.index === 1 && from === to) continue;
           const change = `${id} changes ${from} at ${beforeIndex} to ${to} at ${entry.index}:${term}`;
-          if (!quorumsOverlap(before, after)) report(`${change}: they have majorities that do not meet`);
+          if (!quorumsOverlap(before, after))
+            report(`${change}: they have majorities that do not meet`);
           if (beforeIndex > 0 && !committed.has(beforeIndex))
             report(`${change}, before the first of them is committed`);
-          if (!committedTerms.has(term)) report(`${change}, before anything of its own term is committed`);
+          if (!committedTerms.has(term))
+            report(`${change}, before anything of its own term is committed`);
         }
         begun.delete(id);
       },
@@ -70,10 +80,12 @@ export const serverCheckers: Checkers = {
       onSnapshot: ({ id }, { stored: { index, term, configuration }, appliedIndex, content }) => {
         const what = `the snapshot of ${id} at ${index}:${term}`;
         const entry = committed.get(index)?.entry;
-        if (entry !== undefined && entry.term !== term) report(`${what} is where ${index}:${entry.term} is committed`);
+        if (entry !== undefined && entry.term !== term)
+          report(`${what} is where ${index}:${entry.term} is committed`);
         // Entries that are no commands leave the state as it is.
         const lastCommand = lastOfKind("command", index)?.index ?? 0;
-        if (appliedIndex !== lastCommand) report(`${what} holds the state of index ${appliedIndex}`);
+        if (appliedIndex !== lastCommand)
+          report(`${what} holds the state of index ${appliedIndex}`);
         const change = lastOfKind("configuration", index);
         const expected = change === undefined ? founders : configurationOf(change);
         if (!isSameConfiguration(configuration, expected)) {
@@ -81,11 +93,15 @@ export const serverCheckers: Checkers = {
           report(`${what} has the configuration ${stated}, but at its index it was ${actual}`);
         }
         const first = getOrInsert(contents, index, { content, id });
-        if (!isSameBytes(first.content, content)) report(`${what} has another content than that of ${first.id}`);
+        if (!isSameBytes(first.content, content))
+          report(`${what} has another content than that of ${first.id}`);
       },
       onCompact: ({ id, durable }, { index }) => {
         const saved = durable.snapshot?.stored.index ?? 0;
-        if (saved < index) report(`${id} forgets its log up to ${index}, and its disk has a snapshot up to ${saved}`);
+        if (saved < index)
+          report(
+            `${id} forgets its log up to ${index}, and its disk has a snapshot up to ${saved}`,
+          );
       },
     };
   },
@@ -99,17 +115,22 @@ export const serverCheckers: Checkers = {
       onSend: ({ id }, { term, type }) => {
         const before = promisedTerm.get(id) ?? 0;
         // Without a promise in it, a message may name a term that is not durable yet and may be forgotten in a crash.
-        if (type === "voteRequest" || type === "appendResponse") promisedTerm.set(id, Math.max(before, term));
+        if (type === "voteRequest" || type === "appendResponse")
+          promisedTerm.set(id, Math.max(before, term));
         // These messages and a vote may have waited for the disk, and keep the term in which they were created.
         else if (term < before && type !== "voteResponse") {
           report(`${id} sent a message of term ${term} after one of term ${before}`);
         }
       },
       onTurn: ({ id, status: before, log }, { term, commitIndex, lastApplied, state }) => {
-        if (term < (before?.term ?? promisedTerm.get(id) ?? 0)) report(`${id} fell back to term ${term}`);
-        if (commitIndex < (before?.commitIndex ?? 0)) report(`${id} took its commit index back to ${commitIndex}`);
-        if (lastApplied < (before?.lastApplied ?? 0)) report(`${id} took its applied index back to ${lastApplied}`);
-        if (lastApplied > commitIndex) report(`${id} applied ${lastApplied}, but committed only ${commitIndex}`);
+        if (term < (before?.term ?? promisedTerm.get(id) ?? 0))
+          report(`${id} fell back to term ${term}`);
+        if (commitIndex < (before?.commitIndex ?? 0))
+          report(`${id} took its commit index back to ${commitIndex}`);
+        if (lastApplied < (before?.lastApplied ?? 0))
+          report(`${id} took its applied index back to ${lastApplied}`);
+        if (lastApplied > commitIndex)
+          report(`${id} applied ${lastApplied}, but committed only ${commitIndex}`);
         // A node that has just failed may not have stored the entries that it received.
         if (state !== "running" || commitIndex <= log.lastIndex) return;
         report(`${id} committed ${commitIndex}, but its log ends at ${log.lastIndex}`);

@@ -43,25 +43,35 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   flap: (cluster, random) => {
     const pair = [random.pick(cluster.machines).id, random.pick(cluster.machines).id];
     const links = linksOf(cluster, (from, to) => pair.includes(from) && pair.includes(to));
-    const periodsMs = Array.from({ length: 2 * random.integer(10) + 4 }, () => random.between(80, 300));
+    const periodsMs = Array.from({ length: 2 * random.integer(10) + 4 }, () =>
+      random.between(80, 300),
+    );
     return links.length === 0 ? undefined : { fault: "flap", links, periodsMs };
   },
   // All links of one node, in one direction or both.
   slowLink: (cluster, random) => {
     const { id } = victim(cluster, random);
     const shape = random.integer(3);
-    const links = linksOf(cluster, (from, to) => (shape !== 0 && from === id) || (shape !== 1 && to === id));
+    const links = linksOf(
+      cluster,
+      (from, to) => (shape !== 0 && from === id) || (shape !== 1 && to === id),
+    );
     const times = { messageMs: random.heavyTail(30, 500), forMs: random.heavyTail(1_000, 8_000) };
     return links.length === 0 ? undefined : { fault: "slowLink", links, ...times };
   },
   crash: onRunning(({ id }, random) => ({ fault: "crash", node: id, downMs: downMs(random) })),
   crashMidTurn: (cluster, random) => {
-    if (!random.chance(0.5)) return { fault: "crashMidTurn", node: "next leader", effects: random.integer(12) };
+    if (!random.chance(0.5))
+      return { fault: "crashMidTurn", node: "next leader", effects: random.integer(12) };
     const { id, running } = victim(cluster, random);
     return running && { fault: "crashMidTurn", node: id, effects: random.integer(6) };
   },
   crashAll: (cluster, random) => ({ fault: "crashAll", downMs: downMsOfAll(cluster, random) }),
-  pause: onRunning(({ id }, random) => ({ fault: "pause", node: id, forMs: random.heavyTail(600, 5_000) })),
+  pause: onRunning(({ id }, random) => ({
+    fault: "pause",
+    node: id,
+    forMs: random.heavyTail(600, 5_000),
+  })),
   transfer: (cluster, random) => {
     const leader = activeLeader(cluster);
     const successor = leader && random.chance(0.5) && { to: random.pick(cluster.machines).id };
@@ -69,7 +79,11 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   },
   membership: drawMembership,
   wrongCluster: onRunning(({ id }) => ({ fault: "wrongCluster", node: id })),
-  diskStall: onRunning(({ id }, random) => ({ fault: "diskStall", node: id, forMs: random.between(50, 5_000) })),
+  diskStall: onRunning(({ id }, random) => ({
+    fault: "diskStall",
+    node: id,
+    forMs: random.between(50, 5_000),
+  })),
   diskError: onRunning(({ id }) => ({ fault: "diskError", node: id })),
   diskFull: onRunning(({ id }) => ({ fault: "diskFull", node: id })),
   wipe: onRunning(({ id }, random, cluster) =>
@@ -84,7 +98,9 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   misdirectedWrite: onRunning(({ id, durable: { base, lastIndex } }, random, cluster) => {
     const draw = (): number => base.index + 1 + random.integer(lastIndex - base.index);
     const [index, over] = [draw(), draw()];
-    return mayLose(cluster, id) && index !== over ? { fault: "misdirectedWrite", node: id, index, over } : undefined;
+    return mayLose(cluster, id) && index !== over
+      ? { fault: "misdirectedWrite", node: id, index, over }
+      : undefined;
   }),
   lostSnapshot: onRunning(({ id, durable }, _random, cluster) => {
     const isNeeded = durable.snapshot !== undefined && durable.base.index > 0;
@@ -93,9 +109,15 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   applyError: onRunning(({ id }) => ({ fault: "applyError", node: id })),
   upgrade: onRunning(({ id }, random, { rollout }) => {
     const build = rollout.draw(id, random);
-    return build === undefined ? undefined : { fault: "upgrade", node: id, build, downMs: downMs(random) };
+    return build === undefined
+      ? undefined
+      : { fault: "upgrade", node: id, build, downMs: downMs(random) };
   }),
-  suspend: onRunning(({ id }, random) => ({ fault: "suspend", node: id, forMs: random.heavyTail(600, 5_000) })),
+  suspend: onRunning(({ id }, random) => ({
+    fault: "suspend",
+    node: id,
+    forMs: random.heavyTail(600, 5_000),
+  })),
   hold: ({ machines }, random) => ({
     fault: "hold",
     node: random.pick(machines).id,
@@ -116,7 +138,9 @@ function victim({ machines }: Cluster, random: SeededRandom): Machine {
 }
 
 /** Draws a victim, and an action for it if it runs. */
-function onRunning(draw: (machine: Machine, random: SeededRandom, cluster: Cluster) => Action | undefined): Draw {
+function onRunning(
+  draw: (machine: Machine, random: SeededRandom, cluster: Cluster) => Action | undefined,
+): Draw {
   return (cluster, random) => {
     const machine = victim(cluster, random);
     return machine.running && draw(machine, random, cluster);
@@ -131,8 +155,13 @@ function downMs(random: SeededRandom): number {
   return random.heavyTail(200, 4_000);
 }
 
-function downMsOfAll({ machines }: Cluster, random: SeededRandom): Readonly<Record<NodeId, number>> {
-  return Object.fromEntries(machines.filter(({ running }) => running).map(({ id }) => [id, downMs(random)]));
+function downMsOfAll(
+  { machines }: Cluster,
+  random: SeededRandom,
+): Readonly<Record<NodeId, number>> {
+  return Object.fromEntries(
+    machines.filter(({ running }) => running).map(({ id }) => [id, downMs(random)]),
+  );
 }
 
 /** Draws the links that a fault cuts, and for how long. */
@@ -155,14 +184,19 @@ function split({ machines }: Cluster, random: SeededRandom): LinkFilter {
 
 function linksOf({ machines }: Cluster, isIn: LinkFilter): readonly LinkName[] {
   const ids = machines.map(({ id }) => id);
-  return ids.flatMap((from) => ids.filter((to) => from !== to && isIn(from, to)).map((to) => `${from}>${to}` as const));
+  return ids.flatMap((from) =>
+    ids.filter((to) => from !== to && isIn(from, to)).map((to) => `${from}>${to}` as const),
+  );
 }
 
 /** One or several changes at once, never so that too few servers are left that can recover. */
 function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefined {
   const leader = activeLeader(cluster)?.status;
   if (leader === undefined) return undefined;
-  let after: Configuration = { voters: leader.configuration.voters, learners: leader.configuration.learners };
+  let after: Configuration = {
+    voters: leader.configuration.voters,
+    learners: leader.configuration.learners,
+  };
   const changes: MembershipChange[] = [];
   const wished = random.chance(0.5) ? 1 : 1 + random.integer(MAX_CHANGES);
   for (let tries = 0; changes.length < wished && tries < 3 * MAX_CHANGES; tries++) {
@@ -176,8 +210,14 @@ function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefi
     changes.push({ type, id });
     after = { voters, learners };
   }
-  if (changes.length === 0 || !isQuorum(after, (id) => isIntact(cluster, id, leader.configuration))) return undefined;
-  const action = { fault: "membership", node: leader.id, changes, force: random.chance(0.5) } as const;
+  if (changes.length === 0 || !isQuorum(after, (id) => isIntact(cluster, id, leader.configuration)))
+    return undefined;
+  const action = {
+    fault: "membership",
+    node: leader.id,
+    changes,
+    force: random.chance(0.5),
+  } as const;
   const dies = random.chance(0.25);
   const effects = random.integer(16);
   const crashAll = { afterMs: random.between(0, 10), downMs: downMsOfAll(cluster, random) };
@@ -186,8 +226,14 @@ function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefi
 }
 
 /** Rather up than down, so that clusters do not shrink to one server and stay there. */
-function drawKindOfChange({ machines }: Cluster, { voters, learners }: Configuration, random: SeededRandom) {
-  const outsiders = machines.map(({ id }) => id).filter((id) => !voters.includes(id) && !learners.includes(id));
+function drawKindOfChange(
+  { machines }: Cluster,
+  { voters, learners }: Configuration,
+  random: SeededRandom,
+) {
+  const outsiders = machines
+    .map(({ id }) => id)
+    .filter((id) => !voters.includes(id) && !learners.includes(id));
   const wish = random.next();
   if (wish < 0.3) return { type: "promote", among: learners } as const;
   if (wish < 0.6) return { type: "addLearner", among: outsiders } as const;

@@ -14,16 +14,31 @@ export type Action =
       readonly forMs: number;
     }
   /** Down, up, down, up, each for a while. */
-  | { readonly fault: "flap"; readonly links: readonly LinkName[]; readonly periodsMs: readonly number[] }
+  | {
+      readonly fault: "flap";
+      readonly links: readonly LinkName[];
+      readonly periodsMs: readonly number[];
+    }
   /** Messages pass one by one, with a delay each; messages that wait too long are dropped. */
   | Readonly<{ fault: "slowLink"; links: readonly LinkName[]; messageMs: number; forMs: number }>
   /** The next such message to a node waits until this field of the node has changed, but no longer than `forMs`. */
-  | Readonly<{ fault: "hold"; node: string; message: MessageType; until: "role" | "term" | "leaderId"; forMs: number }>
+  | Readonly<{
+      fault: "hold";
+      node: string;
+      message: MessageType;
+      until: "role" | "term" | "leaderId";
+      forMs: number;
+    }>
   | { readonly fault: "crash"; readonly node: string; readonly downMs: number }
   /** Dies after so many effects on the outside world. `node` may be `next leader`. */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
   /** The process is stopped, and started with another build. */
-  | { readonly fault: "upgrade"; readonly node: string; readonly build: string; readonly downMs: number }
+  | {
+      readonly fault: "upgrade";
+      readonly node: string;
+      readonly build: string;
+      readonly downMs: number;
+    }
   | { readonly fault: "crashAll"; readonly downMs: Readonly<Record<string, number>> }
   /** Stops only the process, or the whole machine with its monotonic clock. */
   | { readonly fault: "pause" | "suspend"; readonly node: string; readonly forMs: number }
@@ -37,14 +52,22 @@ export type Action =
       /** The leader dies after so many effects. */
       readonly effects?: number;
       /** All processes die after so many ms, each for so long. */
-      readonly crashAll?: { readonly afterMs: number; readonly downMs: Readonly<Record<string, number>> };
+      readonly crashAll?: {
+        readonly afterMs: number;
+        readonly downMs: Readonly<Record<string, number>>;
+      };
     }
   | { readonly fault: "diskStall"; readonly node: string; readonly forMs: number }
   | { readonly fault: "diskError" | "diskFull"; readonly node: string }
   /** A bit changes on the disk: in an entry, or in the snapshot if no index is given. */
   | { readonly fault: "bitRot"; readonly node: string; readonly index?: number }
   /** The record of an entry was written where another one belongs: one is not there, the other one is overwritten. */
-  | { readonly fault: "misdirectedWrite"; readonly node: string; readonly index: number; readonly over: number }
+  | {
+      readonly fault: "misdirectedWrite";
+      readonly node: string;
+      readonly index: number;
+      readonly over: number;
+    }
   /** The file of the snapshot is gone. */
   | { readonly fault: "lostSnapshot"; readonly node: string }
   /** The state machine throws in the middle of its next batch. */
@@ -52,7 +75,12 @@ export type Action =
   /** The process dies, and comes back on an empty disk. */
   | { readonly fault: "wipe"; readonly node: string; readonly downMs: number }
   /** The process dies, and comes back on a copy of its disk from before the latest `generations` of its store. */
-  | { readonly fault: "oldCopy"; readonly node: string; readonly generations: number; readonly downMs: number }
+  | {
+      readonly fault: "oldCopy";
+      readonly node: string;
+      readonly generations: number;
+      readonly downMs: number;
+    }
   /** The process is stopped and started with the name of another cluster, which must fail. */
   | { readonly fault: "wrongCluster"; readonly node: string };
 

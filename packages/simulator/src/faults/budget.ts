@@ -15,7 +15,9 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
   const machine = cluster.machines.find((each) => each.id === id);
   if (machine === undefined || isGone(machine)) return false;
   const expected = incarnationIn(configuration, id);
-  return expected === undefined ? !isRecent(cluster, machine) : machine.durable.identity?.incarnation === expected;
+  return expected === undefined
+    ? !isRecent(cluster, machine)
+    : machine.durable.identity?.incarnation === expected;
 }
 
 /**
@@ -24,9 +26,12 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
  */
 export function mayLose(cluster: Cluster, id: NodeId): boolean {
   if (isLastFounder(cluster, id)) return false;
-  const unsettled = cluster.machines.filter((each) => each.id === id || isGone(each) || isRecent(cluster, each));
+  const unsettled = cluster.machines.filter(
+    (each) => each.id === id || isGone(each) || isRecent(cluster, each),
+  );
   return cluster.machines.every(({ configuration }) => {
-    const isThere = (voter: NodeId): boolean => voter !== id && isIntact(cluster, voter, configuration);
+    const isThere = (voter: NodeId): boolean =>
+      voter !== id && isIntact(cluster, voter, configuration);
     const voters = [...new Set([...configuration.voters, ...unsettled.map((each) => each.id)])];
     return isQuorum(configuration, isThere) && isQuorum({ voters, learners: [] }, isThere);
   });
@@ -35,7 +40,8 @@ export function mayLose(cluster: Cluster, id: NodeId): boolean {
 /** True if a server may come back on this older copy of its disk. It must not be able to decide before a peer detects it. */
 export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
   const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
-  const decidesAlone = configuration === undefined || isQuorum(configuration, (voter) => voter === id);
+  const decidesAlone =
+    configuration === undefined || isQuorum(configuration, (voter) => voter === id);
   return !decidesAlone && mayLose(cluster, id) && mayForget(cluster, id, copy);
 }
 
@@ -55,7 +61,9 @@ export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): b
 /** True if the notes of `witness` have a later generation of this store of the server `id`. */
 function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
   const { peers = [] } = readNotes(witness.notes);
-  const known = peers.find((peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation);
+  const known = peers.find(
+    (peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation,
+  );
   return (known?.generation ?? 0) > generationIn(store.notes);
 }
 
@@ -64,9 +72,13 @@ function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
  * cluster: only the handshakes of real transports tell them of the first one.
  */
 function isLastFounder({ machines, founders }: Cluster, id: NodeId): boolean {
-  const holders = machines.filter((each) => each.id !== id && !isGone(each) && each.durable.lastIndex > 0);
+  const holders = machines.filter(
+    (each) => each.id !== id && !isGone(each) && each.durable.lastIndex > 0,
+  );
   return (
-    founders.voters.includes(id) && holders.length > 0 && holders.every((each) => !founders.voters.includes(each.id))
+    founders.voters.includes(id) &&
+    holders.length > 0 &&
+    holders.every((each) => !founders.voters.includes(each.id))
   );
 }
 

@@ -17,7 +17,10 @@ export type FaultClass = {
 };
 
 /** Returns the classes of an area from their names and counters. */
-function classesOf(area: FaultClass["area"], classes: Record<string, FaultClass["shownBy"]>): readonly FaultClass[] {
+function classesOf(
+  area: FaultClass["area"],
+  classes: Record<string, FaultClass["shownBy"]>,
+): readonly FaultClass[] {
   return Object.entries(classes).map(([name, shownBy]) => ({ area, name, shownBy }));
 }
 
@@ -34,7 +37,10 @@ export const faultClasses: readonly FaultClass[] = [
     "two groups share one node that reaches both": ["bridge"],
     "a link comes and goes at the pace of the election timeout": ["flap"],
     "a slow link fills its queue": ["slowLink", "cloggedMessages"],
-    "messages come from a lost store, or from a server that was taken out": ["lostStoreMessages", "outsiderCampaigns"],
+    "messages come from a lost store, or from a server that was taken out": [
+      "lostStoreMessages",
+      "outsiderCampaigns",
+    ],
   }),
   ...classesOf("process", {
     "a process dies between any two effects": ["crash", "crashMidTurn", "leaderCrashes"],
@@ -53,7 +59,11 @@ export const faultClasses: readonly FaultClass[] = [
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
-    "pieces of snapshots are lost, repeated, or mixed with another's": ["chunksLost", "chunksRepeated", "chunksMixed"],
+    "pieces of snapshots are lost, repeated, or mixed with another's": [
+      "chunksLost",
+      "chunksRepeated",
+      "chunksMixed",
+    ],
   }),
   ...classesOf("membership", {
     "a leader dies, or is overtaken, in the middle of a change": [
@@ -72,12 +82,21 @@ export const faultClasses: readonly FaultClass[] = [
     "a client repeats what was not answered": ["repetitions"],
     "a client repeats it after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
-    "calls end without effect, or with an unknown outcome": ["definiteRefusals", "unknownOutcomes", "proposalsDropped"],
+    "calls end without effect, or with an unknown outcome": [
+      "definiteRefusals",
+      "unknownOutcomes",
+      "proposalsDropped",
+    ],
   }),
   ...classesOf("operator", {
     "a node is started under the name of another cluster": ["wrongCluster", "identityRefused"],
     "leadership is handed over": ["transfer", "transfers"],
-    "nodes run different versions, and roll on and back": ["upgrade", "rollbacks", "mixedElections", "mixedCommits"],
+    "nodes run different versions, and roll on and back": [
+      "upgrade",
+      "rollbacks",
+      "mixedElections",
+      "mixedCommits",
+    ],
   }),
 ];
 

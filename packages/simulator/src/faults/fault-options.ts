@@ -104,10 +104,16 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
   if (choice === "none") return noFaults;
   if (choice === "all") return allFaults;
   if (choice === "swarm") return drawSwarm(random);
-  if (typeof choice !== "object" || Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))) {
-    throw invalidOption(`faults is ${JSON.stringify(choice)}: give swarm, all, none, or strengths of \`faultKinds\``);
+  if (
+    typeof choice !== "object" ||
+    Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))
+  ) {
+    throw invalidOption(
+      `faults is ${JSON.stringify(choice)}: give swarm, all, none, or strengths of \`faultKinds\``,
+    );
   }
-  for (const kind of faultKinds) checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
+  for (const kind of faultKinds)
+    checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
   return { ...noFaults, ...choice };
 }
 
@@ -121,7 +127,9 @@ function drawSwarm(random: SeededRandom): FaultOptions {
   return strengths((kind) => {
     const isOn = random.chance(0.45);
     const strength = random.between(0.3, 2.5) * (isRate(kind) ? storm : 1);
-    return isOn ? Math.round(Math.min(kinds[kind].max, allFaults[kind] * strength) * 1000) / 1000 : 0;
+    return isOn
+      ? Math.round(Math.min(kinds[kind].max, allFaults[kind] * strength) * 1000) / 1000
+      : 0;
   });
 }
 

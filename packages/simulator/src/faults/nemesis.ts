@@ -33,8 +33,10 @@ export class Nemesis {
   start(): void {
     const { faults, script } = this.#cluster.settings;
     const drawn = script === undefined ? (Object.keys(draws) as Action["fault"][]) : [];
-    for (const fault of drawn) if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
-    for (const action of script ?? []) this.#cluster.world.at(action.atMs, () => this.#inject(action));
+    for (const fault of drawn)
+      if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
+    for (const action of script ?? [])
+      this.#cluster.world.at(action.atMs, () => this.#inject(action));
     this.#supervise();
   }
 
@@ -53,7 +55,10 @@ export class Nemesis {
   #repeat(fault: Action["fault"], everyMs: number): void {
     this.#later(everyMs * this.#random.between(0.1, 1.9), () => {
       const action = draws[fault](this.#cluster, this.#random);
-      if (action) this.#inject("forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action);
+      if (action)
+        this.#inject(
+          "forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action,
+        );
       this.#repeat(fault, everyMs);
     });
   }
@@ -68,7 +73,8 @@ export class Nemesis {
           machine.crash();
         }
         // An operator who sees a node refuse its disk gives it an empty one, after a while.
-        const isDue = (machine.disk.isRotten || machine.disk.isOutdated) && this.#supervisor.chance(0.2);
+        const isDue =
+          (machine.disk.isRotten || machine.disk.isOutdated) && this.#supervisor.chance(0.2);
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
       }
@@ -130,7 +136,11 @@ export class Nemesis {
   }
 
   /** Injects a fault into one running machine. */
-  #strike(machine: Machine, boot: Boot, action: Exclude<Extract<Action, { node: string }>, { fault: "hold" }>): void {
+  #strike(
+    machine: Machine,
+    boot: Boot,
+    action: Exclude<Extract<Action, { node: string }>, { fault: "hold" }>,
+  ): void {
     const { disk } = machine;
     switch (action.fault) {
       case "crash":
@@ -143,7 +153,9 @@ export class Nemesis {
         return this.#crash(machine, action.downMs);
       case "wipe":
       case "oldCopy":
-        machine.replaceDisk(action.fault === "wipe" ? undefined : disk.copies.at(-action.generations));
+        machine.replaceDisk(
+          action.fault === "wipe" ? undefined : disk.copies.at(-action.generations),
+        );
         return this.#crash(machine, action.downMs);
       case "pause":
       case "suspend":
@@ -173,7 +185,11 @@ export class Nemesis {
   }
 
   /** A suspension also stops the monotonic clock of the machine. A pause ends by itself, also after the last fault. */
-  #pause(machine: Machine, { process, clock }: Boot, { fault, forMs }: ActionOf<"pause" | "suspend">): void {
+  #pause(
+    machine: Machine,
+    { process, clock }: Boot,
+    { fault, forMs }: ActionOf<"pause" | "suspend">,
+  ): void {
     const { world } = this.#cluster;
     if (process.isPaused) return;
     if (machine.isLeader) world.reached.leaderPauses += 1;
@@ -201,14 +217,16 @@ export class Nemesis {
     const { changes, force, effects, crashAll } = action;
     if (isReachable && effects !== undefined) process.effectsLeft = effects;
     if (isReachable) count("membershipChanges", node.changeMembership(changes, { force }));
-    if (crashAll !== undefined) this.#later(crashAll.afterMs, () => this.#crashAll(crashAll.downMs));
+    if (crashAll !== undefined)
+      this.#later(crashAll.afterMs, () => this.#crashAll(crashAll.downMs));
   }
 
   #crashAll(downMs: Readonly<Record<NodeId, number>>): void {
     const { machines, world } = this.#cluster;
     const highest = (field: "commitIndex" | "configurationIndex") =>
       Math.max(...machines.map(({ status }) => status?.[field] ?? 0));
-    if (highest("configurationIndex") > highest("commitIndex")) world.reached.restartsMidChange += 1;
+    if (highest("configurationIndex") > highest("commitIndex"))
+      world.reached.restartsMidChange += 1;
     for (const [node, forMs] of Object.entries(downMs)) {
       const machine = this.#running(node);
       if (machine !== undefined) this.#crash(machine, forMs);
@@ -244,8 +262,13 @@ export class Nemesis {
 }
 
 /** Damages a disk. Returns false if it does not store what the action names. */
-function decay(disk: Disk, action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">): boolean {
+function decay(
+  disk: Disk,
+  action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">,
+): boolean {
   if (action.fault === "lostSnapshot") return disk.decaySnapshot("missing");
   if (action.fault === "misdirectedWrite") return disk.decayEntries([action.index, action.over]);
-  return action.index === undefined ? disk.decaySnapshot("damaged") : disk.decayEntries([action.index]);
+  return action.index === undefined
+    ? disk.decaySnapshot("damaged")
+    : disk.decayEntries([action.index]);
 }

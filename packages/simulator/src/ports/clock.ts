@@ -26,7 +26,10 @@ export class ProcessClock implements Clock {
   #missedMs = 0;
 
   /** `originMs`: the first reading. `rate`: milliseconds of this clock in one millisecond of the world. */
-  constructor(process: Process, { originMs, rate }: { readonly originMs: number; readonly rate: number }) {
+  constructor(
+    process: Process,
+    { originMs, rate }: { readonly originMs: number; readonly rate: number },
+  ) {
     this.#process = process;
     this.#startedMs = process.world.nowMs;
     this.#originMs = originMs;
@@ -46,7 +49,10 @@ export class ProcessClock implements Clock {
   }
 
   #reading(): number {
-    return this.#originMs + ((this.#suspendedMs ?? this.#process.world.nowMs) - this.#startedMs) * this.#rate;
+    return (
+      this.#originMs +
+      ((this.#suspendedMs ?? this.#process.world.nowMs) - this.#startedMs) * this.#rate
+    );
   }
 
   /** Stops the monotonic clock. */

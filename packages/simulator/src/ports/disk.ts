@@ -47,7 +47,9 @@ export class Disk {
 
   /** The indexes of stored entries that must be rejected, because their checksum or their place is wrong. */
   get rottenEntries(): readonly number[] {
-    return this.#decayed.filter((index) => index > this.durable.base.index && index <= this.durable.lastIndex);
+    return this.#decayed.filter(
+      (index) => index > this.durable.base.index && index <= this.durable.lastIndex,
+    );
   }
 
   get isRotten(): boolean {
@@ -147,7 +149,10 @@ export class Disk {
   }
 
   #persist(operation: DiskOperation): void {
-    if (operation.kind === "notes" && generationIn(operation.notes) > generationIn(this.durable.notes)) {
+    if (
+      operation.kind === "notes" &&
+      generationIn(operation.notes) > generationIn(this.durable.notes)
+    ) {
       this.copies = [...this.copies, this.durable.copy()].slice(-MAX_COPIES);
     }
     this.durable.take(operation);

@@ -25,7 +25,11 @@ export type DiskOperation =
 /** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
 type StoreNotes = {
   readonly history?: { readonly generation: number };
-  readonly peers?: readonly { readonly nodeId: string; readonly incarnation: string; readonly generation: number }[];
+  readonly peers?: readonly {
+    readonly nodeId: string;
+    readonly incarnation: string;
+    readonly generation: number;
+  }[];
   /** The peer that recognised the store as an older copy. */
   readonly refusedBy?: string;
 };
@@ -58,7 +62,11 @@ export class LogImage implements LogContent {
 
   /** True if the entry is here, or in the snapshot that has taken the place of the log's beginning. */
   holds(index: number, term: number): boolean {
-    return index <= (this.snapshot?.stored.index ?? 0) || index < this.base.index || this.termAt(index) === term;
+    return (
+      index <= (this.snapshot?.stored.index ?? 0) ||
+      index < this.base.index ||
+      this.termAt(index) === term
+    );
   }
 
   entryAt(index: number): Entry | undefined {
@@ -95,7 +103,9 @@ export class LogImage implements LogContent {
   #compact(base: EntryId): void {
     if (base.index <= this.base.index) return;
     const isInLog = this.termAt(base.index) === base.term;
-    const covered = this.entries.splice(0, isInLog ? base.index - this.base.index : Infinity).findLast(isConfiguration);
+    const covered = this.entries
+      .splice(0, isInLog ? base.index - this.base.index : Infinity)
+      .findLast(isConfiguration);
     if (!isInLog) this.#baseConfiguration = this.snapshot?.stored.configuration;
     else if (covered !== undefined) this.#baseConfiguration = covered;
     this.base = base;
@@ -106,7 +116,10 @@ export class LogImage implements LogContent {
     const entry = this.entries.findLast(isConfiguration);
     const source = entry ?? this.#baseConfiguration;
     if (source === undefined) return undefined;
-    return { index: (entry ?? this.base).index, configuration: "data" in source ? configurationOf(source) : source };
+    return {
+      index: (entry ?? this.base).index,
+      configuration: "data" in source ? configurationOf(source) : source,
+    };
   }
 }
 

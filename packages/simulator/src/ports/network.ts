@@ -82,7 +82,12 @@ export class Network {
       send: (message) => {
         if (identity === undefined || message.to === nodeId || !process.mayAct()) return;
         onSend(message);
-        this.#send({ message, incarnation: identity.incarnation, clusterId: identity.clusterId, codec });
+        this.#send({
+          message,
+          incarnation: identity.incarnation,
+          clusterId: identity.clusterId,
+          codec,
+        });
       },
       close: async () => {
         identity = undefined;
@@ -124,13 +129,15 @@ export class Network {
   /** Releases the messages that were held until a change of the node that this turn has brought. */
   turned(id: NodeId, before: NodeStatus | undefined, status: NodeStatus): void {
     for (const hold of this.#holds) {
-      if (hold.arrive && hold.node === id && before?.[hold.until] !== status[hold.until]) this.#release(hold);
+      if (hold.arrive && hold.node === id && before?.[hold.until] !== status[hold.until])
+        this.#release(hold);
     }
   }
 
   /** Restores all links and releases all messages. Messages that are late stay late. */
   heal(): void {
-    for (const links of this.#links.values()) links.forEach((link) => Object.assign(link, { cuts: 0, messageMs: 0 }));
+    for (const links of this.#links.values())
+      links.forEach((link) => Object.assign(link, { cuts: 0, messageMs: 0 }));
     for (const hold of this.#holds) this.#release(hold);
   }
 
@@ -145,7 +152,12 @@ export class Network {
     if (this.#failures % 2 === 0) return;
     for (const name of names) {
       const [peer, to] = endsOf(name);
-      const event = { type: "peerDisconnected", peer, code: "QUORATE_PEER_UNREACHABLE", detail: "closed" } as const;
+      const event = {
+        type: "peerDisconnected",
+        peer,
+        code: "QUORATE_PEER_UNREACHABLE",
+        detail: "closed",
+      } as const;
       const listener = this.#listeners.get(to);
       listener?.process.post(MAX_DELAY_MS, () => listener.receiver.onEvent(event));
     }
@@ -161,14 +173,16 @@ export class Network {
       this.#travel(random.pick(random.pick([...this.#remembered.values()])));
     }
     const alike = getOrInsert(this.#remembered, sent.message.type, []);
-    alike[alike.length < REMEMBERED_MESSAGES ? alike.length : this.#sent % REMEMBERED_MESSAGES] = sent;
+    alike[alike.length < REMEMBERED_MESSAGES ? alike.length : this.#sent % REMEMBERED_MESSAGES] =
+      sent;
     this.#sent += 1;
   }
 
   #travel(sent: Sent): void {
     const { nowMs, reached } = this.#world;
     const link = this.#link(sent.message.from, sent.message.to);
-    const freeMs = link.messageMs === 0 ? nowMs : Math.max(nowMs, link.busyUntilMs) + link.messageMs;
+    const freeMs =
+      link.messageMs === 0 ? nowMs : Math.max(nowMs, link.busyUntilMs) + link.messageMs;
     const queueMs = freeMs - nowMs;
     if (queueMs > MAX_QUEUE_MS) {
       reached.cloggedMessages += 1;
@@ -184,7 +198,8 @@ export class Network {
   #arrive(sent: Sent, link: Link, sentMs: number): void {
     const { reached, trace } = this.#world;
     for (const hold of this.#holds) {
-      if (hold.arrive || hold.message !== sent.message.type || hold.node !== sent.message.to) continue;
+      if (hold.arrive || hold.message !== sent.message.type || hold.node !== sent.message.to)
+        continue;
       hold.arrive = () => this.#arrive(sent, link, sentMs);
       return;
     }
@@ -209,7 +224,10 @@ export class Network {
 
   #link(from: NodeId, to: NodeId): Link {
     const links = this.#links.get(from) ?? getOrInsert(this.#links, from, new Map());
-    return links.get(to) ?? getOrInsert(links, to, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 });
+    return (
+      links.get(to) ??
+      getOrInsert(links, to, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 })
+    );
   }
 }
 

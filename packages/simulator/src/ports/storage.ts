@@ -2,7 +2,12 @@
 // flush of the disk, so a crash leaves the old one or the new one, whole.
 
 import { type LogStorage, QuorateError, type StoredSnapshot } from "@quorate/contracts";
-import type { SnapshotPosition, SnapshotReader, SnapshotStore, SnapshotWriter } from "@quorate/contracts";
+import type {
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  SnapshotWriter,
+} from "@quorate/contracts";
 import {
   alreadyInitialised,
   checkWrite,
@@ -51,7 +56,9 @@ export function simulatedStorage(handle: Handle): LogStorage {
       whileOpen(() => {
         if (disk.failure !== undefined) throw disk.failure;
         const entries = readLog(disk.visible, range);
-        refuseRotten(disk.rottenEntries.find((index) => range.firstIndex <= index && index <= range.lastIndex));
+        refuseRotten(
+          disk.rottenEntries.find((index) => range.firstIndex <= index && index <= range.lastIndex),
+        );
         return soon(process, () => entries);
       }),
     initialise: (identity) =>
@@ -67,7 +74,8 @@ export function simulatedStorage(handle: Handle): LogStorage {
     writeNotes: (notes) => whileOpen(() => submit(handle, { kind: "notes", notes })),
     compact: (base) => whileOpen(() => submit(handle, { kind: "compact", base })),
     close: () => {
-      const drain = () => (disk.failure === undefined ? submit(handle, { kind: "barrier" }) : Promise.resolve());
+      const drain = () =>
+        disk.failure === undefined ? submit(handle, { kind: "barrier" }) : Promise.resolve();
       return (closing ??= drain().catch(() => undefined));
     },
   };
@@ -86,11 +94,16 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
       return work();
     });
 
-  const install = async (snapshot: SnapshotImage, expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">) => {
+  const install = async (
+    snapshot: SnapshotImage,
+    expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">,
+  ) => {
     const { sizeBytes, checksum } = snapshot.stored;
     refuseUnusable();
     if (sizeBytes !== expected.sizeBytes || checksum !== expected.checksum) {
-      throw snapshotCorrupt(`${sizeBytes} bytes with checksum ${checksum} instead of what was expected`);
+      throw snapshotCorrupt(
+        `${sizeBytes} bytes with checksum ${checksum} instead of what was expected`,
+      );
     }
     refuseStale(disk, snapshot.stored);
     return submit(handle, { kind: "snapshot", snapshot });
@@ -159,7 +172,9 @@ function submit({ process, disk, onSubmit }: Handle, operation: DiskOperation): 
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   if (!process.mayAct()) return promise;
   if (disk.failure === undefined) onSubmit?.(operation);
-  disk.submit(operation, (delayMs, failure) => process.postResult(delayMs, failure ? () => reject(failure) : resolve));
+  disk.submit(operation, (delayMs, failure) =>
+    process.postResult(delayMs, failure ? () => reject(failure) : resolve),
+  );
   return promise;
 }
 
@@ -182,7 +197,11 @@ function refuseIfClosed(isClosed: boolean): void {
 
 function refuseRotten(index: number | undefined): void {
   if (index === undefined) return;
-  throw logCorrupt({ file: "The simulated log", expected: `entry ${index}`, found: "a record with a wrong checksum" });
+  throw logCorrupt({
+    file: "The simulated log",
+    expected: `entry ${index}`,
+    found: "a record with a wrong checksum",
+  });
 }
 
 function snapshotCorrupt(what = "its bytes have changed on the disk"): QuorateError {

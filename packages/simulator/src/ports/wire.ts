@@ -14,7 +14,10 @@ export type Sent = {
 };
 
 /** Returns the message that the receiver decodes; undefined if its codec rejects the bytes, which are dropped then. */
-export function received(sent: Sent, reader: Codec | undefined): Pick<Sent, "message" | "incarnation"> | undefined {
+export function received(
+  sent: Sent,
+  reader: Codec | undefined,
+): Pick<Sent, "message" | "incarnation"> | undefined {
   const { message, incarnation, clusterId, codec: writer } = sent;
   if (writer === undefined || reader === undefined) return sent;
   const bytes = writer.encode({ clusterId, groupId: 0, incarnation, message });
@@ -44,7 +47,10 @@ function withSameData(read: Message, sent: Message): Message {
 export class ChunkWatch {
   readonly #counters: ReachedCounters;
   /** The transfer that each receiver has seen last. */
-  readonly #transfers = new Map<string, { readonly name: string; readonly offsets: Set<number>; isWhole: boolean }>();
+  readonly #transfers = new Map<
+    string,
+    { readonly name: string; readonly offsets: Set<number>; isWhole: boolean }
+  >();
 
   constructor(counters: ReachedCounters) {
     this.#counters = counters;
@@ -56,11 +62,14 @@ export class ChunkWatch {
 
   arrived(message: Message): void {
     if (message.type !== "snapshotRequest") return;
-    const { to, lastIncludedIndex, lastIncludedTerm, checksum, offsetBytes, sizeBytes, data } = message;
+    const { to, lastIncludedIndex, lastIncludedTerm, checksum, offsetBytes, sizeBytes, data } =
+      message;
     const name = [lastIncludedIndex, lastIncludedTerm, checksum].join();
     const before = this.#transfers.get(to);
-    if (before !== undefined && before.name !== name && !before.isWhole) this.#counters.chunksMixed += 1;
-    const transfer = before?.name === name ? before : { name, offsets: new Set<number>(), isWhole: false };
+    if (before !== undefined && before.name !== name && !before.isWhole)
+      this.#counters.chunksMixed += 1;
+    const transfer =
+      before?.name === name ? before : { name, offsets: new Set<number>(), isWhole: false };
     if (transfer.offsets.has(offsetBytes)) this.#counters.chunksRepeated += 1;
     transfer.offsets.add(offsetBytes);
     transfer.isWhole ||= offsetBytes + data.byteLength >= sizeBytes;

@@ -20,7 +20,12 @@ const REPEAT_MS = 6_000;
 const PAUSE_MS = 100;
 
 /** `process` is its number in the history. */
-type Client = { readonly number: number; readonly random: SeededRandom; process: number; target: Machine };
+type Client = {
+  readonly number: number;
+  readonly random: SeededRandom;
+  process: number;
+  target: Machine;
+};
 
 type Call = {
   readonly client: Client;
@@ -35,7 +40,11 @@ type Call = {
 };
 
 /** One attempt of a call. `answer` sends a reply back to the client. */
-type Attempt = { readonly call: Call; readonly command: ClientCommand; readonly answer: (reply: Reply) => void };
+type Attempt = {
+  readonly call: Call;
+  readonly command: ClientCommand;
+  readonly answer: (reply: Reply) => void;
+};
 
 /** The result of the state machine with its index, an unknown outcome, or a refusal that certainly had no effect. */
 type Reply = { readonly result: unknown; readonly index: number } | "info" | "refused";
@@ -63,7 +72,11 @@ export class Clients {
   #knownIndex = 0;
   #latestSuccessBegunMs = -1;
 
-  constructor(cluster: Cluster, workload: Workload<unknown, unknown, unknown>, source: SeededRandom) {
+  constructor(
+    cluster: Cluster,
+    workload: Workload<unknown, unknown, unknown>,
+    source: SeededRandom,
+  ) {
     this.#cluster = cluster;
     this.#workload = workload;
     this.#clients = Array.from({ length: cluster.settings.clients }, (_, number) => {
@@ -95,9 +108,20 @@ export class Clients {
   #invoke(client: Client): void {
     const { nowMs, trace } = this.#cluster.world;
     const number = ++this.counts.invoked;
-    const operation = this.#workload({ random: client.random.next, client: client.number, operation: number });
+    const operation = this.#workload({
+      random: client.random.next,
+      client: client.number,
+      operation: number,
+    });
     const invocation = this.#record({ client, operation }, "invoke", operation.value);
-    const call = { client, operation, number, begunMs: nowMs, seenBefore: this.#knownIndex, invocation };
+    const call = {
+      client,
+      operation,
+      number,
+      begunMs: nowMs,
+      seenBefore: this.#knownIndex,
+      invocation,
+    };
     this.#open.add(call);
     trace.note("invoke", client.target.id, number, `${operation.f} ${operation.key ?? ""}`);
     this.#attempt(call);
@@ -111,7 +135,12 @@ export class Clients {
     const bytes = isWrite
       ? { data: operation.command.slice(), repeatable: operation.repeatable }
       : { data: new Uint8Array() };
-    const command = { ...bytes, operation: number, client: client.number, isOver: () => !this.#open.has(call) };
+    const command = {
+      ...bytes,
+      operation: number,
+      client: client.number,
+      isOver: () => !this.#open.has(call),
+    };
     if (isWrite) inspector.notify("onAttempt", command);
     else if (mayForward(call)) client.target = client.random.pick(machines);
     let isOver = false;
@@ -119,10 +148,12 @@ export class Clients {
       if (!isOver) this.#onReply(call, reply);
       isOver = true;
     };
-    const travel = (arrive: () => void): void => void world.after(client.random.between(0.1, 2), arrive);
+    const travel = (arrive: () => void): void =>
+      void world.after(client.random.between(0.1, 2), arrive);
     travel(() => {
       const { target } = client;
-      const serve = () => this.#serve(target, { call, command, answer: (reply) => travel(() => end(reply)) });
+      const serve = () =>
+        this.#serve(target, { call, command, answer: (reply) => travel(() => end(reply)) });
       if (target.running?.process.isPaused) target.running.process.post(0, serve);
       else serve();
     });
@@ -142,15 +173,25 @@ export class Clients {
         inspector.notify("onAcknowledged", command, { index, term });
         answer({ result, index });
       };
-      return process.reply(node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }), onResult, onError);
+      return process.reply(
+        node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }),
+        onResult,
+        onError,
+      );
     }
-    const read = { client: command.client, isForwarded: mayForward(call), arrivedMs: world.nowMs, seenBefore };
+    const read = {
+      client: command.client,
+      isForwarded: mayForward(call),
+      arrivedMs: world.nowMs,
+      seenBefore,
+    };
     const onAnswer = ({ answer: result, index, consistency }: Queried<unknown>): void => {
       inspector.notify("onRead", target, { ...read, consistency, index });
       answer({ result, index });
     };
     // Where lease reads are on, half of the reads trust the clock.
-    const consistency = settings.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
+    const consistency =
+      settings.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
     const options = { consistency, forward: read.isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
     process.reply(node.query(operation.query, options), onAnswer, onError);
   }
@@ -163,9 +204,11 @@ export class Clients {
       this.#reportMistake(attempt.call, error);
       return attempt.answer("refused");
     }
-    client.target = machines.find(({ id }) => id === error.details["leaderId"]) ?? client.random.pick(machines);
+    client.target =
+      machines.find(({ id }) => id === error.details["leaderId"]) ?? client.random.pick(machines);
     if (error.code === "QUORATE_PROPOSAL_DROPPED") world.reached.proposalsDropped += 1;
-    if (error.code === "QUORATE_NO_LEADER" && !("command" in operation)) world.reached.readsLost += 1;
+    if (error.code === "QUORATE_NO_LEADER" && !("command" in operation))
+      world.reached.readsLost += 1;
     if (error.outcome === "unknown" && "command" in operation) attempt.answer("info");
     else this.#refuse(attempt);
   }
@@ -187,7 +230,8 @@ export class Clients {
     const { client, operation } = call;
     if (typeof reply === "object") return this.#end(call, this.#interpret(call, reply));
     if (reply === "info") call.isUnknown = true;
-    const mayRepeat = "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
+    const mayRepeat =
+      "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
     if (!mayRepeat) return this.#end(call, { type: call.isUnknown ? "info" : "refused" });
     world.reached.repetitions += 1;
     if (!client.target.isLeader) client.target = client.random.pick(machines);
@@ -197,7 +241,10 @@ export class Clients {
   #interpret(call: Call, { result, index }: Extract<Reply, object>): Ending {
     try {
       // Without a record of its own, an operation must have a result that is JSON.
-      const { type, value } = call.operation.record?.(result) ?? { type: "ok", value: result as Json };
+      const { type, value } = call.operation.record?.(result) ?? {
+        type: "ok",
+        value: result as Json,
+      };
       if (type !== "info") return { type, value, index };
       this.#cluster.world.reached.expiredSessions += 1;
       return { type };
@@ -227,11 +274,16 @@ export class Clients {
       this.#knownIndex = Math.max(this.#knownIndex, index ?? 0);
       this.#latestSuccessBegunMs = Math.max(this.#latestSuccessBegunMs, call.begunMs);
     }
-    if (index === undefined && !client.target.isLeader) client.target = client.random.pick(machines);
+    if (index === undefined && !client.target.isLeader)
+      client.target = client.random.pick(machines);
     this.#think(client);
   }
 
-  #record(call: Pick<Call, "client" | "operation">, type: HistoryEvent["type"], value: Json | undefined): HistoryEvent {
+  #record(
+    call: Pick<Call, "client" | "operation">,
+    type: HistoryEvent["type"],
+    value: Json | undefined,
+  ): HistoryEvent {
     const { f, key } = call.operation;
     const facts = { ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
     const time = Math.round(this.#cluster.world.nowMs * 1e6);

@@ -1,7 +1,13 @@
 // The operations of clients: commands and queries, with their records in the history.
 
 /** A JSON value, as histories carry it. */
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [name: string]: Json };
 
 /** How an operation goes into the history once its result is known. */
 export type Recorded = {
@@ -49,7 +55,9 @@ export type QueryOperation<Query, Answer> = Description & {
 };
 
 /** One thing that a client does. */
-export type Operation<Query, Answer, Result> = CommandOperation<Result> | QueryOperation<Query, Answer>;
+export type Operation<Query, Answer, Result> =
+  | CommandOperation<Result>
+  | QueryOperation<Query, Answer>;
 
 /** The inputs for the next operation. A workload must use nothing else, or runs cannot be repeated. */
 export type Draw = {

@@ -69,14 +69,24 @@ export function registers(options: RegisterOptions = {}): {
       if (kind < reads + compareAndSets) {
         const expected = Math.max(1, value - 1 - Math.floor(random() * 8));
         const command = encode({ f: "cas", key, expected, value });
-        return { f: "cas", key, value: [expected, value], command, record: recordWith({ value: [expected, value] }) };
+        return {
+          f: "cas",
+          key,
+          value: [expected, value],
+          command,
+          record: recordWith({ value: [expected, value] }),
+        };
       }
       const write = { f: "write", key, value };
       const command = encode(write);
       const isWhole = kind <= 1 - damaged * (1 - reads - compareAndSets);
       if (isWhole) return { ...write, command, record: (): Recorded => ({ type: "ok", value }) };
       // Without the end of its bytes, every server has to refuse the write alike.
-      return { ...write, command: command.subarray(0, command.byteLength / 2), record: recordWith({}) };
+      return {
+        ...write,
+        command: command.subarray(0, command.byteLength / 2),
+        record: recordWith({}),
+      };
     },
   };
 }

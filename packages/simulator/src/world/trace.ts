@@ -7,7 +7,13 @@ import { getOrInsert } from "../checkers/checker.ts";
 const KEPT_EVENTS = 120;
 
 /** One event. */
-export type Note = Readonly<{ atMs: number; kind: string; subject: string; number: number; detail: unknown }>;
+export type Note = Readonly<{
+  atMs: number;
+  kind: string;
+  subject: string;
+  number: number;
+  detail: unknown;
+}>;
 
 /** The events of a run. */
 export class Trace {
@@ -37,12 +43,16 @@ export class Trace {
 
   /** Sixteen hexadecimal digits. */
   hash(): string {
-    return [this.#high, this.#low].map((half) => (half >>> 0).toString(16).padStart(8, "0")).join("");
+    return [this.#high, this.#low]
+      .map((half) => (half >>> 0).toString(16).padStart(8, "0"))
+      .join("");
   }
 
   /** The latest events, oldest first, one a line. */
   describeLatest(): readonly string[] {
-    return this.#latest.map((note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`);
+    return this.#latest.map(
+      (note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`,
+    );
   }
 
   #fold(value: number): void {
@@ -68,6 +78,7 @@ function describeValue(value: unknown): string {
 
 /** Describes entries as index:term, without their bytes. */
 function describeEntry(item: unknown): string {
-  if (typeof item !== "object" || item === null || !("index" in item && "term" in item)) return describeValue(item);
+  if (typeof item !== "object" || item === null || !("index" in item && "term" in item))
+    return describeValue(item);
   return `${describeValue(item.index)}:${describeValue(item.term)}`;
 }

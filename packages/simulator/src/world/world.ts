@@ -80,7 +80,11 @@ export class World {
     this.#isStopped = false;
     await this.#settle();
     this.onPause?.();
-    for (let event = this.#queue.at(-1); event !== undefined && event.atMs <= untilMs; event = this.#queue.at(-1)) {
+    for (
+      let event = this.#queue.at(-1);
+      event !== undefined && event.atMs <= untilMs;
+      event = this.#queue.at(-1)
+    ) {
       this.#queue.pop();
       if (event.isCancelled) continue;
       this.nowMs = event.atMs;

@@ -7,7 +7,8 @@ import { pathToFileURL } from "node:url";
 import type * as Simulator from "../../src/index.ts";
 import type { Finding } from "./hunt.ts";
 
-const [folder = "", packages = "", workload = "registers", chosen = "", ...range] = process.argv.slice(2);
+const [folder = "", packages = "", workload = "registers", chosen = "", ...range] =
+  process.argv.slice(2);
 const [firstSeed = "1", seeds = "100"] = range;
 // Written by `hunt`.
 const faults = JSON.parse(chosen) as Simulator.FaultChoice;
@@ -17,7 +18,9 @@ const copies = pathToFileURL(folder).href;
 /** Returns the file of a copy that an import such as `@quorate/core/message-fields` names, according to the original manifest. */
 function copyOf(name: string, path: string): string {
   const manifest = readFileSync(new URL(`../../../${name}/package.json`, import.meta.url), "utf8");
-  const { exports } = JSON.parse(manifest) as { exports: Readonly<Record<string, { "quorate-source": string }>> };
+  const { exports } = JSON.parse(manifest) as {
+    exports: Readonly<Record<string, { "quorate-source": string }>>;
+  };
   const source = exports[path === "" ? "." : `./${path}`]?.["quorate-source"];
   if (source === undefined) throw new Error(`@quorate/${name} does not export "${path}"`);
   return join(folder, name, source.replace("./src/", ""));
@@ -26,14 +29,20 @@ function copyOf(name: string, path: string): string {
 registerHooks({
   resolve: (specifier, context, next) => {
     const [, name = "", path = ""] = /^@quorate\/([a-z-]+)\/?(.*)$/.exec(specifier) ?? [];
-    if (names.includes(name)) return { url: pathToFileURL(copyOf(name, path)).href, shortCircuit: true };
+    if (names.includes(name))
+      return { url: pathToFileURL(copyOf(name, path)).href, shortCircuit: true };
     // A copy finds its imports where the original package finds them.
     const [, copied] =
-      context.parentURL?.startsWith(copies) === true ? context.parentURL.slice(copies.length).split("/") : [];
-    const original = name === "" || copied === undefined ? undefined : `../../../${copied}/src/index.ts`;
+      context.parentURL?.startsWith(copies) === true
+        ? context.parentURL.slice(copies.length).split("/")
+        : [];
+    const original =
+      name === "" || copied === undefined ? undefined : `../../../${copied}/src/index.ts`;
     return next(
       specifier,
-      original === undefined ? context : { ...context, parentURL: new URL(original, import.meta.url).href },
+      original === undefined
+        ? context
+        : { ...context, parentURL: new URL(original, import.meta.url).href },
     );
   },
 });
@@ -66,6 +75,8 @@ for (let tried = 1; tried <= Number(seeds) && !finding.found; tried++) {
 }
 console.log(JSON.stringify(finding));
 
-function isFailure(error: unknown): error is { readonly property: string; readonly finding: string } {
+function isFailure(
+  error: unknown,
+): error is { readonly property: string; readonly finding: string } {
   return error instanceof Error && "property" in error && "finding" in error;
 }

@@ -26,9 +26,11 @@ type Range = { readonly firstSeed?: number; readonly seeds: number };
  */
 export async function hunt(mutant: Mutant, range: Range): Promise<Finding> {
   const finding = await huntAnything(mutant, range);
-  if (!finding.found || finding.property !== "unexpected stop" || mutant.isNoticed === true) return finding;
+  if (!finding.found || finding.property !== "unexpected stop" || mutant.isNoticed === true)
+    return finding;
   const seeds = range.seeds - finding.seeds;
-  const later = seeds > 0 ? await hunt(mutant, { ...range, firstSeed: finding.seed + 1, seeds }) : finding;
+  const later =
+    seeds > 0 ? await hunt(mutant, { ...range, firstSeed: finding.seed + 1, seeds }) : finding;
   return later.found && later.property !== "unexpected stop"
     ? { ...later, seeds: finding.seeds + later.seeds }
     : finding;
@@ -41,7 +43,12 @@ async function huntAnything(mutant: Mutant, { firstSeed = 1, seeds }: Range): Pr
     const { workload = "registers", faults = "swarm" } = mutant;
     const subject = [folder, packages.join(), workload, JSON.stringify(faults)];
     const worker = "test/mutants/hunt-worker.ts";
-    const { code, stdout, stderr } = await runProgram(worker, ...subject, String(firstSeed), String(seeds));
+    const { code, stdout, stderr } = await runProgram(
+      worker,
+      ...subject,
+      String(firstSeed),
+      String(seeds),
+    );
     if (code !== 0) throw new Error(`the hunt for "${mutant.name}" ended with ${code}: ${stderr}`);
     return JSON.parse(stdout) as Finding;
   } finally {

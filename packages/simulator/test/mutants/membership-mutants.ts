@@ -8,12 +8,14 @@ export const membershipMutants: readonly Mutant[] = [
       {
         file: "quorum.ts",
         find: "export function reachedByMajority({ voters, outgoing }: Configuration,",
-        replace: "export function reachedByMajority({ voters: members, learners, outgoing }: Configuration,",
+        replace:
+          "export function reachedByMajority({ voters: members, learners, outgoing }: Configuration,",
       },
       {
         file: "quorum.ts",
         find: "const reached = reachedBy(voters, valueOf);",
-        replace: "const voters = [...members, ...learners];\n  const reached = reachedBy(voters, valueOf);",
+        replace:
+          "const voters = [...members, ...learners];\n  const reached = reachedBy(voters, valueOf);",
       },
     ],
   },
@@ -82,7 +84,9 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: "goes on with a configuration that was cut off the log",
-    edits: [{ file: "server.ts", find: "    this.configurations.truncateFrom(index);\n", replace: "" }],
+    edits: [
+      { file: "server.ts", find: "    this.configurations.truncateFrom(index);\n", replace: "" },
+    ],
   },
   {
     name: "counts the word of a server that has lost its disk",

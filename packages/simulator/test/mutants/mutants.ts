@@ -82,14 +82,19 @@ const coreMutants: readonly Mutant[] = [
       {
         file: "election.ts",
         find: 'server.sendWhenDurable({ type: "voteResponse",',
-        replace: 'server[reason === undefined ? "send" : "sendWhenDurable"]({ type: "voteResponse",',
+        replace:
+          'server[reason === undefined ? "send" : "sendWhenDurable"]({ type: "voteResponse",',
       },
     ],
   },
   {
     name: "keeps the vote of the last term in a new one",
     edits: [
-      { file: "server.ts", find: "this.term = term;\n    this.votedFor = undefined;", replace: "this.term = term;" },
+      {
+        file: "server.ts",
+        find: "this.term = term;\n    this.votedFor = undefined;",
+        replace: "this.term = term;",
+      },
     ],
   },
   {
@@ -104,7 +109,9 @@ const coreMutants: readonly Mutant[] = [
   },
   {
     name: "commits entries of earlier terms by counting",
-    edits: [{ file: "commit.ts", find: " || server.log.termAt(stored) !== server.term", replace: "" }],
+    edits: [
+      { file: "commit.ts", find: " || server.log.termAt(stored) !== server.term", replace: "" },
+    ],
   },
   {
     name: "the leader counts itself before its own disk has the entry",
@@ -171,7 +178,13 @@ const coreMutants: readonly Mutant[] = [
   {
     name: "does not compare the term of the previous entry",
     isFast: true,
-    edits: [{ file: "follower.ts", find: "!server.log.contains(prev)", replace: "prev.index > server.log.lastIndex" }],
+    edits: [
+      {
+        file: "follower.ts",
+        find: "!server.log.contains(prev)",
+        replace: "prev.index > server.log.lastIndex",
+      },
+    ],
   },
   {
     name: "a leader does not step down when an answer has a higher term",
@@ -183,14 +196,17 @@ const coreMutants: readonly Mutant[] = [
     return undefined;
   }
   const leader = server.role;`,
-        replace: '  if (message.term > server.term) return "staleResponse";\n  const leader = server.role;',
+        replace:
+          '  if (message.term > server.term) return "staleResponse";\n  const leader = server.role;',
       },
     ],
   },
   {
     name: "accepts entries from a leader of a lower term",
     isFast: true,
-    edits: [{ file: "follower.ts", find: '  if (term < server.term) return "olderTerm";\n', replace: "" }],
+    edits: [
+      { file: "follower.ts", find: '  if (term < server.term) return "olderTerm";\n', replace: "" },
+    ],
   },
   {
     name: "counts votes that were given in an older term",
@@ -299,4 +315,9 @@ const coreMutants: readonly Mutant[] = [
   },
 ];
 
-export const mutants: readonly Mutant[] = [...coreMutants, ...leaseMutants, ...membershipMutants, ...stateMutants];
+export const mutants: readonly Mutant[] = [
+  ...coreMutants,
+  ...leaseMutants,
+  ...membershipMutants,
+  ...stateMutants,
+];

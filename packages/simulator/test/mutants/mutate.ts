@@ -10,7 +10,8 @@ const packages = fileURLToPath(new URL("../../..", import.meta.url));
 export function writeMutant({ name, edits }: Mutant, folder: string): readonly string[] {
   const names = [...new Set(edits.map((edit) => edit.package ?? "core"))];
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
-  for (const each of names) cpSync(join(packages, each, "src"), join(folder, each), { recursive: true });
+  for (const each of names)
+    cpSync(join(packages, each, "src"), join(folder, each), { recursive: true });
   for (const edit of edits) {
     const path = join(folder, edit.package ?? "core", edit.file);
     writeFileSync(path, mutate(readFileSync(path, "utf8"), edit, name));

@@ -49,7 +49,11 @@ export const stateMutants: readonly Mutant[] = [
         find: "if (message.lastIncludedIndex <= server.commitIndex) {",
         replace: "if (message.lastIncludedIndex < 0) {",
       },
-      { file: "snapshot.ts", find: "if (position.index <= server.commitIndex) return false;", replace: "" },
+      {
+        file: "snapshot.ts",
+        find: "if (position.index <= server.commitIndex) return false;",
+        replace: "",
+      },
     ],
   },
   {
@@ -125,7 +129,14 @@ export const stateMutants: readonly Mutant[] = [
   },
   {
     name: "does not notice that the snapshot before its log is missing",
-    edits: [{ package: "node", file: "recovery.ts", find: "refuseGap(stored.log.base.index, 0);", replace: "" }],
+    edits: [
+      {
+        package: "node",
+        file: "recovery.ts",
+        find: "refuseGap(stored.log.base.index, 0);",
+        replace: "",
+      },
+    ],
   },
   {
     name: "goes on from an older copy of its store",

@@ -49,7 +49,10 @@ type Told = {
 };
 
 /** A status in which only what matters to a story is set; the rest is as the node's log has it. */
-export function statusOf({ id, log, configuration }: FakeNode, { matches = {}, ...told }: Told): NodeStatus {
+export function statusOf(
+  { id, log, configuration }: FakeNode,
+  { matches = {}, ...told }: Told,
+): NodeStatus {
   const peers = Object.entries(matches).map(([peer, matchIndex]) => ({ id: peer, matchIndex }));
   const { lastIndex, lastTerm, base } = log;
   const status = {

@@ -7,7 +7,10 @@ import { type Build, registers, simulate, SimulationFailure } from "../../src/in
  */
 export async function firstFailure(
   builds: readonly Build[],
-  { seeds, passedOver = [] }: { readonly seeds: number; readonly passedOver?: readonly string[] | undefined },
+  {
+    seeds,
+    passedOver = [],
+  }: { readonly seeds: number; readonly passedOver?: readonly string[] | undefined },
 ): Promise<SimulationFailure | undefined> {
   const faults = { upgrade: 40, crash: 20, isolate: 10 };
   for (let seed = 1; seed <= seeds; seed++) {

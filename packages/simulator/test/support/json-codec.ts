@@ -25,8 +25,9 @@ export function jsonCodec({ onWrite = same, onRead = same }: Habits = {}): Codec
     version: 1,
     encode: (envelope) =>
       new TextEncoder().encode(
-        JSON.stringify({ ...envelope, message: onWrite(envelope.message) }, (_name, value: unknown) =>
-          value instanceof Uint8Array ? { bytes: [...value] } : value,
+        JSON.stringify(
+          { ...envelope, message: onWrite(envelope.message) },
+          (_name, value: unknown) => (value instanceof Uint8Array ? { bytes: [...value] } : value),
         ),
       ),
     decode: (bytes) => {

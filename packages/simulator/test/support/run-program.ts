@@ -5,7 +5,11 @@ import { join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 
-export type Ended = { readonly code: number | string | null; readonly stdout: string; readonly stderr: string };
+export type Ended = {
+  readonly code: number | string | null;
+  readonly stdout: string;
+  readonly stderr: string;
+};
 
 const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "quorate-compiled") };
 
@@ -14,8 +18,12 @@ export function runProgram(path: string, ...args: readonly string[]): Promise<En
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
   const options = { env, maxBuffer: 2 ** 26 };
-  execFile(process.execPath, ["--conditions=quorate-source", program, ...args], options, (error, stdout, stderr) =>
-    resolve({ code: error === null ? 0 : (error.code ?? null), stdout, stderr }),
+  execFile(
+    process.execPath,
+    ["--conditions=quorate-source", program, ...args],
+    options,
+    (error, stdout, stderr) =>
+      resolve({ code: error === null ? 0 : (error.code ?? null), stdout, stderr }),
   );
   return promise;
 }

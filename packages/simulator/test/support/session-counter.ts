@@ -38,7 +38,8 @@ export function sessionCounter({ expireAfterTicks }: { readonly expireAfterTicks
   readonly stateMachine: () => StateMachine<Call, unknown, CallResult>;
   readonly workload: Workload<Call, unknown, CallResult>;
 } {
-  const limits = expireAfterTicks === undefined ? {} : { sessionTimeoutMs: expireAfterTicks * TICK_MS };
+  const limits =
+    expireAfterTicks === undefined ? {} : { sessionTimeoutMs: expireAfterTicks * TICK_MS };
   let sessions = new Map<number, Session>();
   return {
     stateMachine: () => new ReplicatedState({ counter }, { limits }),
@@ -67,7 +68,8 @@ function open(session: Session): CommandOperation<CallResult> {
     f: "open",
     command: encodeOpenSession(),
     record: (result) => {
-      if (result.type !== "answered") throw new Error(`opening a session was refused with ${result.code}`);
+      if (result.type !== "answered")
+        throw new Error(`opening a session was refused with ${result.code}`);
       session.id = Number(result.answer);
       session.sequence = 0;
       return { type: "ok", value: session.id };
@@ -88,7 +90,8 @@ function add(session: Session, delta: number, mayExpire: boolean): CommandOperat
     command: encodeCall({ path: "counter.add", input: delta }, name),
     record: (result): Recorded => {
       if (isExpired(result)) return { type: "info" };
-      if (result.type !== "answered") throw new Error(`an addition was refused with ${result.code}`);
+      if (result.type !== "answered")
+        throw new Error(`an addition was refused with ${result.code}`);
       session.id = id;
       return { type: "ok", value: [delta, Number(result.answer)] };
     },

@@ -14,7 +14,12 @@ const PREPARED_COMMANDS = 128 * 1024;
 /** How fast three cores agree when disk and network cost nothing: the upper bound that the algorithm itself sets. */
 export const coreBenchmarks: readonly Benchmark[] = [
   { name: "core-commit-1", unit: "proposals/s", open: () => commits(1) },
-  { name: "core-commit-64", unit: "proposals/s", comparedTo: "core-commit-1", open: () => commits(64) },
+  {
+    name: "core-commit-64",
+    unit: "proposals/s",
+    comparedTo: "core-commit-1",
+    open: () => commits(64),
+  },
 ];
 
 /** The cost per command: with few keys, and with so many that each command misses the processor's caches. */
@@ -22,13 +27,20 @@ export const stateBenchmarks: readonly Benchmark[] = [1000, 1_000_000].map((keys
   return { name: `apply-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
 });
 
-export const simulatorBenchmark: Benchmark = { name: "simulate", unit: "x real time/core", open: () => simulations };
+export const simulatorBenchmark: Benchmark = {
+  name: "simulate",
+  unit: "x real time/core",
+  open: () => simulations,
+};
 
 /** Proposals are handed over `batch` at a time and committed before the next ones. */
 function commits(batch: number): Sampler {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
   const cores = new Map(
-    configuration.voters.map((id, at) => [id, new Raft({ id, configuration, random: () => at / 3 })]),
+    configuration.voters.map((id, at) => [
+      id,
+      new Raft({ id, configuration, random: () => at / 3 }),
+    ]),
   );
   /** Delivers messages until no core sends another one. */
   const settle = (): void => {
@@ -71,13 +83,16 @@ function perform(core: Raft): readonly Message[] {
 
 /** Increments of random counters, in batches as a node applies them. */
 function increments(keys: number): Sampler {
-  const increment = (key: number) => encodeCall({ path: "counters.add", input: { name: `counter-${key}`, by: 1 } });
+  const increment = (key: number) =>
+    encodeCall({ path: "counters.add", input: { name: `counter-${key}`, by: 1 } });
   const machine = new ReplicatedState(serviceState);
   let [index, at] = [0, 0];
   const apply = (commands: readonly Uint8Array[]) =>
     machine.apply(commands.map((data) => ({ index: (index += 1), term: 1, data })));
   for (let key = 0; key < keys; key += 1) apply([increment(key)]);
-  const prepared = Array.from({ length: PREPARED_COMMANDS }, () => increment(Math.floor(Math.random() * keys)));
+  const prepared = Array.from({ length: PREPARED_COMMANDS }, () =>
+    increment(Math.floor(Math.random() * keys)),
+  );
   return repeating(APPLY_BATCH, () => {
     apply(prepared.slice(at, at + APPLY_BATCH));
     at = (at + APPLY_BATCH) % PREPARED_COMMANDS;
@@ -91,7 +106,8 @@ async function simulations(sampleMs: number): Promise<number> {
   let [simulatedMs, spentMs] = [0, 0];
   while (spentMs < sampleMs) {
     // Seeds differ a lot, so every sample consists of whole rounds of the same ones.
-    for (const seed of [1, 2, 3, 4]) simulatedMs += (await simulate({ seed, ...options, ...registers() })).simulatedMs;
+    for (const seed of [1, 2, 3, 4])
+      simulatedMs += (await simulate({ seed, ...options, ...registers() })).simulatedMs;
     const { user, system } = process.cpuUsage(before);
     spentMs = (user + system) / 1000;
   }

@@ -11,21 +11,36 @@ import { httpCallers, jsonRequest } from "../wire.ts";
 
 const onEcho = sharing(echo, 1);
 // On a machine that others use too, the usual timeouts would now and then depose the leader that is measured.
-const onCluster = sharing(quorate(serverCommand, { raft: { electionTimeoutMs: [2000, 4000], heartbeatMs: 100 } }), 3);
+const onCluster = sharing(
+  quorate(serverCommand, { raft: { electionTimeoutMs: [2000, 4000], heartbeatMs: 100 } }),
+  3,
+);
 
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
   const [bare, http] = [`http-echo-${inFlight}`, `http-write-${inFlight}`];
   return [
     { name: bare, unit: "requests/s", open: onEcho(overHttp, inFlight) },
     { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(overHttp, inFlight) },
-    { name: `client-write-${inFlight}`, unit: "writes/s", comparedTo: http, open: onCluster(withClient, inFlight) },
+    {
+      name: `client-write-${inFlight}`,
+      unit: "writes/s",
+      comparedTo: http,
+      open: onCluster(withClient, inFlight),
+    },
   ];
 });
 
-type Open = (servers: Deployment, inFlight: number, resources: AsyncDisposableStack) => Promise<Sampler>;
+type Open = (
+  servers: Deployment,
+  inFlight: number,
+  resources: AsyncDisposableStack,
+) => Promise<Sampler>;
 
 /** Lets benchmarks share servers. The first one starts them. */
-function sharing(system: System, count: number): (open: Open, inFlight: number) => Benchmark["open"] {
+function sharing(
+  system: System,
+  count: number,
+): (open: Open, inFlight: number) => Benchmark["open"] {
   const running = new WeakMap<AsyncDisposableStack, Deployment>();
   return (open, inFlight) => async (resources) => {
     const servers = running.get(resources) ?? resources.use(await Deployment.start(system, count));
@@ -42,11 +57,17 @@ async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler>
   return async (sampleMs) => {
     // New connections for each sample, because servers close idle ones.
     using http = await httpCallers(member.http, inFlight);
-    return sampleOf(await closedLoop((caller) => http.send(caller, requests[caller] ?? ""), inFlight, sampleMs));
+    return sampleOf(
+      await closedLoop((caller) => http.send(caller, requests[caller] ?? ""), inFlight, sampleMs),
+    );
   };
 }
 
-async function withClient(servers: Deployment, inFlight: number, resources: AsyncDisposableStack): Promise<Sampler> {
+async function withClient(
+  servers: Deployment,
+  inFlight: number,
+  resources: AsyncDisposableStack,
+): Promise<Sampler> {
   await servers.leader();
   const endpoints = servers.members.map((member) => `tcp://127.0.0.1:${member.client}`);
   const client = resources.use(connect<ServiceState>({ endpoints }));

@@ -33,9 +33,14 @@ export const lockBenchmarks: readonly Benchmark[] = contenders
     open: on(system, (servers, resources) => handover(kind, servers, resources), count),
   }));
 
-async function handover(kind: string, servers: Deployment, resources: AsyncDisposableStack): Promise<Sampler> {
+async function handover(
+  kind: string,
+  servers: Deployment,
+  resources: AsyncDisposableStack,
+): Promise<Sampler> {
   if (servers.members.length > 1) await servers.leader();
-  const ports = kind === "member" ? await findFreePorts(3) : servers.members.map(({ client }) => client);
+  const ports =
+    kind === "member" ? await findFreePorts(3) : servers.members.map(({ client }) => client);
   const children: ChildProcess[] = [];
   let reports: Report[] = [];
   const next = (event: string, isMeant: (position: number) => boolean = () => true) =>
@@ -46,11 +51,16 @@ async function handover(kind: string, servers: Deployment, resources: AsyncDispo
     });
   const start = async (position: number) => {
     const args = [kind, TTL_MS, position, ...ports].map(String);
-    const child = fork(join(import.meta.dirname, "../lock-contender.ts"), args, { cwd: servers.folder.path });
-    children[position] = child.on("message", (report: Report) => reports.push({ ...report, position }));
+    const child = fork(join(import.meta.dirname, "../lock-contender.ts"), args, {
+      cwd: servers.folder.path,
+    });
+    children[position] = child.on("message", (report: Report) =>
+      reports.push({ ...report, position }),
+    );
     await next("ready", (each) => each === position);
   };
-  const kill = async (child: ChildProcess | undefined) => child?.kill("SIGKILL") === true && once(child, "exit");
+  const kill = async (child: ChildProcess | undefined) =>
+    child?.kill("SIGKILL") === true && once(child, "exit");
   /** Signals the holder at a random moment between two renewals. */
   const strike = async (signal: NodeJS.Signals) => {
     await delay(200 + (Math.random() * TTL_MS) / 3);
@@ -70,9 +80,12 @@ async function handover(kind: string, servers: Deployment, resources: AsyncDispo
     reports = [];
     children[position]?.kill("SIGCONT");
     await delay(RESUMED_MS);
-    const steps = reports.filter((report) => report.event === "acts" && report.position === position).length;
+    const steps = reports.filter(
+      (report) => report.event === "acts" && report.position === position,
+    ).length;
     // A holder that has not noticed the loss would disturb the next sample.
-    if (!reports.some(({ event }) => event === "lost")) await kill(children[position]).then(() => start(position));
+    if (!reports.some(({ event }) => event === "lost"))
+      await kill(children[position]).then(() => start(position));
     return { value: killed.ms, details: { stop: [ms, "ms"], stale: [steps, "steps"] } };
   };
 }

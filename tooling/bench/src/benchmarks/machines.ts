@@ -14,15 +14,26 @@ const WRITES = 40 * IN_FLIGHT;
 const data = new Uint8Array(175);
 const codec = msgpackCodec();
 
-export const machineBenchmarks: readonly Benchmark[] = Object.entries({ near: 0.5, far: 30 }).flatMap(([name, ms]) =>
-  [3, 5, 7].map((nodes) => ({ name: `machines-${name}-${nodes}`, unit: "writes/s", open: () => () => run(nodes, ms) })),
+export const machineBenchmarks: readonly Benchmark[] = Object.entries({
+  near: 0.5,
+  far: 30,
+}).flatMap(([name, ms]) =>
+  [3, 5, 7].map((nodes) => ({
+    name: `machines-${name}-${nodes}`,
+    unit: "writes/s",
+    open: () => () => run(nodes, ms),
+  })),
 );
 
 /** The callers are in the process of the leader. */
 function run(nodes: number, roundTripMs: number): Sample {
   const configuration = { voters: Array.from({ length: nodes }, (_, at) => `${at}`), learners: [] };
   const machines = configuration.voters.map((id) => {
-    return { core: new Raft({ id, configuration, random: () => Number(id) / nodes }), sendsUntilMs: 0, sentBytes: 0 };
+    return {
+      core: new Raft({ id, configuration, random: () => Number(id) / nodes }),
+      sendsUntilMs: 0,
+      sentBytes: 0,
+    };
   });
   const eventsByStep = new Map<number, (() => void)[]>();
   const schedule = (timeMs: number, event: () => void): void => {
@@ -32,12 +43,20 @@ function run(nodes: number, roundTripMs: number): Sample {
   let [nowMs, startMs, proposed, committed] = [0, 0, 0, 0];
   const perform = (machine: (typeof machines)[number], ready: Ready): void => {
     const { write, messages } = ready;
-    if (write !== undefined) schedule(nowMs + SYNC_MS, () => machine.core.persisted(write.sequence));
+    if (write !== undefined)
+      schedule(nowMs + SYNC_MS, () => machine.core.persisted(write.sequence));
     for (const message of messages) {
-      const { length } = codec.encode({ clusterId: "bench", groupId: 0, incarnation: "1", message });
+      const { length } = codec.encode({
+        clusterId: "bench",
+        groupId: 0,
+        incarnation: "1",
+        message,
+      });
       machine.sentBytes += length;
       machine.sendsUntilMs = Math.max(machine.sendsUntilMs, nowMs) + length / BYTES_PER_MS;
-      schedule(machine.sendsUntilMs + roundTripMs / 2, () => machines[Number(message.to)]?.core.step(message, nowMs));
+      schedule(machine.sendsUntilMs + roundTripMs / 2, () =>
+        machines[Number(message.to)]?.core.step(message, nowMs),
+      );
     }
     const last = ready.committed.at(-1);
     if (last !== undefined) machine.core.applied(last.index);
@@ -55,7 +74,10 @@ function run(nodes: number, roundTripMs: number): Sample {
       startMs ||= nowMs;
       committed += ready.committed.filter(({ kind }) => kind === "command").length;
       if (committed === WRITES)
-        return { value: (1000 * WRITES) / (nowMs - startMs), details: { sent: [sentBytes / WRITES, "bytes/write"] } };
+        return {
+          value: (1000 * WRITES) / (nowMs - startMs),
+          details: { sent: [sentBytes / WRITES, "bytes/write"] },
+        };
       for (; proposed < Math.min(WRITES, committed + IN_FLIGHT); proposed += 1) core.propose(data);
     }
   }

@@ -16,24 +16,38 @@ const WINDOW = 64;
 
 // An append of 64 entries of 128 bytes, as in a busy cluster.
 const entries = Array.from({ length: 64 }, (_, at) => {
-  return { index: 1_000_001 + at, term: 7, kind: "command" as const, data: new Uint8Array(128).fill(at) };
+  return {
+    index: 1_000_001 + at,
+    term: 7,
+    kind: "command" as const,
+    data: new Uint8Array(128).fill(at),
+  };
 });
 const position = { term: 7, prevLogIndex: 1_000_000, prevLogTerm: 7, leaderCommit: 999_990 };
 const append: AppendRequest = { type: "appendRequest", from: "n1", to: "n2", ...position, entries };
 const envelope = { clusterId: "bench", groupId: 0, incarnation: "0a1b2c3d", message: append };
 const payload = msgpackCodec().encode(envelope);
 
-type Format<Encoded> = { encode(value: typeof envelope): Encoded; decode(encoded: Encoded): unknown };
+type Format<Encoded> = {
+  encode(value: typeof envelope): Encoded;
+  decode(encoded: Encoded): unknown;
+};
 
 /** JSON with base64, as a project without a codec would write it. */
 const json = (): Format<string> => ({
   encode({ message, ...header }) {
-    const written = message.entries.map((entry) => ({ ...entry, data: Buffer.from(entry.data).toString("base64") }));
+    const written = message.entries.map((entry) => ({
+      ...entry,
+      data: Buffer.from(entry.data).toString("base64"),
+    }));
     return JSON.stringify({ ...header, message: { ...message, entries: written } });
   },
   decode(text) {
     const parsed: { message: { entries: { data: string }[] } } = JSON.parse(text);
-    const read = parsed.message.entries.map((entry) => ({ ...entry, data: Buffer.from(entry.data, "base64") }));
+    const read = parsed.message.entries.map((entry) => ({
+      ...entry,
+      data: Buffer.from(entry.data, "base64"),
+    }));
     return { ...parsed, message: { ...parsed.message, entries: read } };
   },
 });
@@ -54,9 +68,17 @@ export const codecBenchmarks: readonly Benchmark[] = [
   { name: "json-decode", open: () => decoding(json()) },
   { name: "codec-msgpack-decode", comparedTo: "json-decode", open: () => decoding(msgpackCodec()) },
   { name: "msgpackr-encode", open: () => encoding(bare()) },
-  { name: "codec-msgpack-encode-to-bare", comparedTo: "msgpackr-encode", open: () => encoding(msgpackCodec()) },
+  {
+    name: "codec-msgpack-encode-to-bare",
+    comparedTo: "msgpackr-encode",
+    open: () => encoding(msgpackCodec()),
+  },
   { name: "msgpackr-decode", open: () => decoding(bare()) },
-  { name: "codec-msgpack-decode-to-bare", comparedTo: "msgpackr-decode", open: () => decoding(msgpackCodec()) },
+  {
+    name: "codec-msgpack-decode-to-bare",
+    comparedTo: "msgpackr-decode",
+    open: () => decoding(msgpackCodec()),
+  },
 ].map((row) => ({ ...row, unit: "entries/s" }));
 
 /** Two transports of one process, against bare sockets: the cost of framing, checksums, codec, lanes and encryption. */
@@ -69,7 +91,9 @@ export const transportBenchmarks: readonly Benchmark[] = [
 
 function encoding<Encoded>(format: Format<Encoded>): Sampler {
   // A new list each time: the codec keeps the bytes of a list for the next peer, and would have nothing to do.
-  return repeating(entries.length, () => format.encode({ ...envelope, message: { ...append, entries: [...entries] } }));
+  return repeating(entries.length, () =>
+    format.encode({ ...envelope, message: { ...append, entries: [...entries] } }),
+  );
 }
 
 function decoding<Encoded>(format: Format<Encoded>): Sampler {
@@ -78,7 +102,10 @@ function decoding<Encoded>(format: Format<Encoded>): Sampler {
 }
 
 /** Sends while the window has room, and continues when the receiver calls `onArrival` with a number of messages. */
-function flow(send: () => void): { readonly sampler: Sampler; readonly onArrival: (count: number) => void } {
+function flow(send: () => void): {
+  readonly sampler: Sampler;
+  readonly onArrival: (count: number) => void;
+} {
   let [sent, arrived] = [0, 0];
   let wake = (): void => {};
   return {
@@ -115,7 +142,10 @@ async function sockets(resources: AsyncDisposableStack): Promise<Sampler> {
   return sampler;
 }
 
-function transports(codec: Codec, optionsOf: Record<string, Partial<TcpTransportOptions>> = {}): Benchmark["open"] {
+function transports(
+  codec: Codec,
+  optionsOf: Record<string, Partial<TcpTransportOptions>> = {},
+): Benchmark["open"] {
   return async (resources) => {
     const running = new Map<string, TcpTransport>();
     const connected = Promise.withResolvers<void>();
@@ -123,12 +153,18 @@ function transports(codec: Codec, optionsOf: Record<string, Partial<TcpTransport
     const { sampler, onArrival } = flow(send);
     for (const nodeId of ["n2", "n1"]) {
       const listen = { host: "127.0.0.1", port: 0 };
-      const transport = tcpTransport({ listen, peers: (id) => running.get(id)?.address, codec, ...optionsOf[nodeId] });
+      const transport = tcpTransport({
+        listen,
+        peers: (id) => running.get(id)?.address,
+        codec,
+        ...optionsOf[nodeId],
+      });
       resources.defer(() => transport.close());
       await transport.start({
         identity: { clusterId: envelope.clusterId, nodeId, incarnation: `${nodeId}-1` },
         onMessage: () => onArrival(1),
-        onEvent: ({ type }) => void (nodeId === "n1" && type === "peerConnected" && connected.resolve()),
+        onEvent: ({ type }) =>
+          void (nodeId === "n1" && type === "peerConnected" && connected.resolve()),
       });
       running.set(nodeId, transport);
     }
@@ -141,7 +177,13 @@ function transports(codec: Codec, optionsOf: Record<string, Partial<TcpTransport
 async function transportsWithTls(resources: AsyncDisposableStack): Promise<Sampler> {
   const directory = resources.use(temporaryFolder("bench")).path;
   const nodes = ["n1", "n2"];
-  const made = await initTls({ directory, cluster: envelope.clusterId, nodes, validDays: 1, renew: false });
+  const made = await initTls({
+    directory,
+    cluster: envelope.clusterId,
+    nodes,
+    validDays: 1,
+    renew: false,
+  });
   const options = made.nodes.map(({ id, cert, key }) => [id, { tls: { ca: made.ca, cert, key } }]);
   return transports(msgpackCodec(), Object.fromEntries(options))(resources);
 }

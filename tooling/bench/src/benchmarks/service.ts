@@ -7,7 +7,14 @@ import { echo } from "../systems/echo.ts";
 import { etcd } from "../systems/etcd.ts";
 import { type BatchStore, builtCommand, overHttp, quorate } from "../systems/quorate.ts";
 import { redis } from "../systems/redis.ts";
-import { type Deployment, on, type ReadableStore, smallValue, type Store, type System } from "../systems/system.ts";
+import {
+  type Deployment,
+  on,
+  type ReadableStore,
+  smallValue,
+  type Store,
+  type System,
+} from "../systems/system.ts";
 import { coldStart, failover, idle, latencyFloor, separately, starved } from "./situations.ts";
 
 interface Workload<S> {
@@ -38,10 +45,14 @@ const single = loaded({
   inFlight: 1,
   operation: put,
   // One write at a time would need half a minute until V8 has compiled its path.
-  fill: (store, sampleMs) => closedLoop((caller) => put(store, caller), 64, 2 * WARM_UP_LENGTH * sampleMs),
+  fill: (store, sampleMs) =>
+    closedLoop((caller) => put(store, caller), 64, 2 * WARM_UP_LENGTH * sampleMs),
 });
 const steady = loaded({ inFlight: 4, perSecond: 2000, operation: put });
-const large = loaded({ inFlight: 8, operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue) });
+const large = loaded({
+  inFlight: 8,
+  operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue),
+});
 const batches = loaded<BatchStore>({
   inFlight: 32,
   callsEach: BATCH,
@@ -53,7 +64,8 @@ const million = loaded<BatchStore>({
   length: 20,
   operation: (store, caller) => store.put(caller, anyKey(MANY_KEYS), smallValue),
   async fill(store) {
-    for (let from = 0; from < MANY_KEYS; from += KEYS) await store.putAll(keysFrom(from), smallValue);
+    for (let from = 0; from < MANY_KEYS; from += KEYS)
+      await store.putAll(keysFrom(from), smallValue);
   },
 });
 const reads = loaded<ReadableStore>({
@@ -67,8 +79,18 @@ const paused = (cluster: Deployment) => failover(cluster, "SIGSTOP");
 /** `program` returns the command `quorate`. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours = quorate(program);
-  const beside = (group: string, unit: string, open: (system: System<ReadableStore>) => Benchmark["open"]) => [
-    { group, unit, name: `service-${group}`, comparedTo: `service-${group}-etcd`, open: open(ours) },
+  const beside = (
+    group: string,
+    unit: string,
+    open: (system: System<ReadableStore>) => Benchmark["open"],
+  ) => [
+    {
+      group,
+      unit,
+      name: `service-${group}`,
+      comparedTo: `service-${group}-etcd`,
+      open: open(ours),
+    },
     ...(etcd.isInstalled ? [{ group, unit, name: `service-${group}-etcd`, open: open(etcd) }] : []),
   ];
   const unit = "writes/s";
@@ -76,11 +98,24 @@ export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] 
   return [
     ...beside("start", "ms", (system) => () => coldStart(system)),
     ...beside("write", unit, (system) => on(system, writes)),
-    ...(redis.isInstalled ? [{ ...write, name: "service-write-redis", open: on(redis, writes) }] : []),
+    ...(redis.isInstalled
+      ? [{ ...write, name: "service-write-redis", open: on(redis, writes) }]
+      : []),
     { ...write, name: "service-million", open: on(ours, million) },
-    { ...write, name: "service-http", comparedTo: "service-write-etcd", open: on(overHttp(ours), writes) },
+    {
+      ...write,
+      name: "service-http",
+      comparedTo: "service-write-etcd",
+      open: on(overHttp(ours), writes),
+    },
     { ...write, name: "service-batch", open: on(ours, batches) },
-    { group: "single", name: "service-single", unit, comparedTo: "service-single-floor", open: on(ours, single) },
+    {
+      group: "single",
+      name: "service-single",
+      unit,
+      comparedTo: "service-single-floor",
+      open: on(ours, single),
+    },
     { group: "single", name: "service-single-floor", unit, open: on(echo, latencyFloor, 1) },
     ...beside("steady", unit, (system) => on(system, steady)),
     ...beside("read", "reads/s", (system) => on(system, reads)),
@@ -92,14 +127,20 @@ export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] 
     { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
     ...beside("large", unit, (system) => on(system, large)),
     // Not selected by `service`, because it takes another minute.
-    ...(etcd.isInstalled ? [{ group: "etcd", name: "etcd-starved", unit, open: on(etcd, starved) }] : []),
+    ...(etcd.isInstalled
+      ? [{ group: "etcd", name: "etcd-starved", unit, open: on(etcd, starved) }]
+      : []),
   ];
 }
 
-function loaded<S extends Store = Store>(workload: Workload<S>): (cluster: Deployment<S>) => Sampler {
+function loaded<S extends Store = Store>(
+  workload: Workload<S>,
+): (cluster: Deployment<S>) => Sampler {
   const { inFlight, perSecond, callsEach = 1, length = 5, fill } = workload;
   const run = (operation: (caller: number) => Promise<unknown>, forMs: number): Promise<Load> =>
-    perSecond === undefined ? closedLoop(operation, inFlight, forMs) : openLoop(operation, { perSecond, forMs });
+    perSecond === undefined
+      ? closedLoop(operation, inFlight, forMs)
+      : openLoop(operation, { perSecond, forMs });
   return (cluster) => async (sampleMs, isWarmUp) => {
     // New connections for each sample, because servers close idle ones.
     using store = await cluster.connect(inFlight);
@@ -107,10 +148,12 @@ function loaded<S extends Store = Store>(workload: Workload<S>): (cluster: Deplo
     await cluster.retry(() => workload.operation(store, 0));
     let failed = 0;
     // An election on a busy machine fails some operations. They do not count as work.
-    const operation = (caller: number) => workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
+    const operation = (caller: number) =>
+      workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
     const [serversBefore, clientBefore] = [cpuMs(cluster.pids), cpuMs([process.pid])];
     const load = await run(operation, sampleMs * (isWarmUp ? WARM_UP_LENGTH : length));
-    const perCall = (ms: number) => [(1000 * ms) / (load.completed * callsEach), "µs/call"] as const;
+    const perCall = (ms: number) =>
+      [(1000 * ms) / (load.completed * callsEach), "µs/call"] as const;
     const details = {
       ...sampleOf(load).details,
       "servers-cpu": perCall(cpuMs(cluster.pids) - serversBefore),

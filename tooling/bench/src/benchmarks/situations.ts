@@ -20,7 +20,8 @@ export function coldStart(system: System): Sampler {
     await using cluster = await Deployment.start(system);
     const { members } = cluster;
     // Waits for open ports first, so that the backoff of a client is not measured.
-    for (const { client } of members) (await cluster.retry(() => Wire.open(client, () => true))).close();
+    for (const { client } of members)
+      (await cluster.retry(() => Wire.open(client, () => true))).close();
     using store = await system.connect(members[0] ?? assert.fail(), members, 1);
     await cluster.retry(() => store.put(0, "key", smallValue));
     return performance.now() - cluster.startedAtMs;
@@ -82,12 +83,17 @@ export function starved(cluster: Deployment): Sampler {
       spawn("sh", ["-c", "while kill -0 $PPID; do :; done"], { stdio: "ignore" }),
     );
     const { perSecond, completed } = await closedLoop(put, 64, 40 * sampleMs);
-    const taken = cpuMs(loops.flatMap(({ pid }) => pid ?? [])) / (cores * (performance.now() - start));
+    const taken =
+      cpuMs(loops.flatMap(({ pid }) => pid ?? [])) / (cores * (performance.now() - start));
     for (const loop of loops) loop.kill("SIGKILL");
     const terms = (await cluster.leader()).term - term;
     return {
       value: perSecond * (1 - failed / completed),
-      details: { elections: [terms, "elections"], failed: [failed, "writes"], taken: [100 * taken, "%"] },
+      details: {
+        elections: [terms, "elections"],
+        failed: [failed, "writes"],
+        taken: [100 * taken, "%"],
+      },
     };
   };
 }

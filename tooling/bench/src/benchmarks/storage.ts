@@ -27,8 +27,18 @@ export const storageBenchmarks: readonly Benchmark[] = [
     const [unit, comparedTo] = ["entries/s", `append-and-flush-${batch}`];
     return [
       { name: comparedTo, unit, open: inFolder(appendAndFlush(batch)) },
-      { name: `storage-file-write-${batch}`, unit, comparedTo, open: inFolder(writes(fileLogStorage, batch)) },
-      { name: `storage-sqlite-write-${batch}`, unit, comparedTo, open: inFolder(writes(sqliteLogStorage, batch)) },
+      {
+        name: `storage-file-write-${batch}`,
+        unit,
+        comparedTo,
+        open: inFolder(writes(fileLogStorage, batch)),
+      },
+      {
+        name: `storage-sqlite-write-${batch}`,
+        unit,
+        comparedTo,
+        open: inFolder(writes(sqliteLogStorage, batch)),
+      },
     ];
   }),
   { name: "storage-file-open", unit: "s/GB", open: inFolder(openLog) },
@@ -55,9 +65,15 @@ function writes(create: (options: { directory: string }) => LogStorage, batch: n
     const storage = create({ directory });
     resources.defer(() => storage.close());
     await storage.load();
-    await storage.initialise({ clusterId: "bench", nodeId: "n1", incarnation: "0a1b2c3d", configuration });
+    await storage.initialise({
+      clusterId: "bench",
+      nodeId: "n1",
+      incarnation: "0a1b2c3d",
+      configuration,
+    });
     let lastIndex = 0;
-    const write = () => storage.write({ entries: Array.from({ length: batch }, () => entryAt((lastIndex += 1))) });
+    const write = () =>
+      storage.write({ entries: Array.from({ length: batch }, () => entryAt((lastIndex += 1))) });
     return async (sampleMs) => batch * (await closedLoop(write, 1, sampleMs)).perSecond;
   };
 }
@@ -73,13 +89,17 @@ async function openSnapshot(directory: string): Promise<Sampler> {
   await store.load();
   const writer = await store.create({ index: 1, term: 1, configuration });
   const piece = new Uint8Array(2 ** 20).fill(7);
-  for (let written = 0; written < RECOVERED_BYTES; written += piece.length) await writer.write(piece);
+  for (let written = 0; written < RECOVERED_BYTES; written += piece.length)
+    await writer.write(piece);
   await writer.commit();
   await store.close();
   return () => loadSecondsPerGigabyte(fileSnapshotStore({ directory }));
 }
 
-async function loadSecondsPerGigabyte(store: { load(): Promise<unknown>; close(): Promise<void> }): Promise<number> {
+async function loadSecondsPerGigabyte(store: {
+  load(): Promise<unknown>;
+  close(): Promise<void>;
+}): Promise<number> {
   const start = performance.now();
   await store.load();
   const elapsedMs = performance.now() - start;
@@ -89,9 +109,14 @@ async function loadSecondsPerGigabyte(store: { load(): Promise<unknown>; close()
 
 /** By how much a process grows, at most, from the opened log to the end of reading a gigabyte of it by ranges. */
 function readLargeLog(directory: string): Sampler {
-  const args = ["--conditions=quorate-source", join(import.meta.dirname, "../read-log.ts"), directory];
+  const args = [
+    "--conditions=quorate-source",
+    join(import.meta.dirname, "../read-log.ts"),
+    directory,
+  ];
   return async (sampleMs, isWarmUp) => {
-    if (isWarmUp) await fillLog(directory, sampleMs < SERIOUS_SAMPLE_MS ? RECOVERED_BYTES : GIGABYTE);
+    if (isWarmUp)
+      await fillLog(directory, sampleMs < SERIOUS_SAMPLE_MS ? RECOVERED_BYTES : GIGABYTE);
     return Number((await promisify(execFile)(process.execPath, args)).stdout);
   };
 }
@@ -103,7 +128,9 @@ async function fillLog(directory: string, sizeBytes: number): Promise<void> {
   const count = Math.ceil(sizeBytes / (data.length + OVERHEAD_BYTES));
   const inFlight: Promise<void>[] = [];
   for (let done = 0; done < count; done += 2000) {
-    const entries = Array.from({ length: Math.min(2000, count - done) }, (_, at) => entryAt(done + at + 1));
+    const entries = Array.from({ length: Math.min(2000, count - done) }, (_, at) =>
+      entryAt(done + at + 1),
+    );
     inFlight.push(storage.write({ hardState: { term: 1, votedFor: "n1" }, entries }));
     if (inFlight.length === 4) await inFlight.shift();
   }

@@ -21,9 +21,16 @@ export const etcd: System<ReadableStore> = {
     "--log-level=error",
   ],
   async status({ client }) {
-    const answer = await fetch(`${url(client)}/v3/maintenance/status`, { method: "POST", body: "{}" });
+    const answer = await fetch(`${url(client)}/v3/maintenance/status`, {
+      method: "POST",
+      body: "{}",
+    });
     // The StatusResponse of etcd's API.
-    const status = (await answer.json()) as { header: { member_id: string }; leader?: string; raftTerm: string };
+    const status = (await answer.json()) as {
+      header: { member_id: string };
+      leader?: string;
+      raftTerm: string;
+    };
     return { isLeader: status.leader === status.header.member_id, term: Number(status.raftTerm) };
   },
   connect({ client }, _members, callers) {
@@ -41,12 +48,22 @@ export const etcd: System<ReadableStore> = {
 
 function call(session: ClientHttp2Session, method: string, message: Buffer): Promise<void> {
   return new Promise((resolve, reject) => {
-    const headers = { ":method": "POST", ":path": `/etcdserverpb.KV/${method}`, "content-type": "application/grpc" };
+    const headers = {
+      ":method": "POST",
+      ":path": `/etcdserverpb.KV/${method}`,
+      "content-type": "application/grpc",
+    };
     let last: IncomingHttpHeaders = {};
     const keep = (received: IncomingHttpHeaders) => (last = received);
-    const stream = session.request(headers).on("response", keep).on("trailers", keep).on("error", reject);
+    const stream = session
+      .request(headers)
+      .on("response", keep)
+      .on("trailers", keep)
+      .on("error", reject);
     stream.on("close", () =>
-      last["grpc-status"] === "0" ? resolve() : reject(new Error(`etcd: ${String(last["grpc-message"])}`)),
+      last["grpc-status"] === "0"
+        ? resolve()
+        : reject(new Error(`etcd: ${String(last["grpc-message"])}`)),
     );
     stream.resume().end(message);
   });

@@ -16,7 +16,10 @@ let isBuilt = false;
 
 /** Builds the service once, and returns its command as users run it. */
 export function builtCommand(): readonly string[] {
-  const [turbo, env] = [join(root, "node_modules/.bin/turbo"), { ...process.env, TURBO_TELEMETRY_DISABLED: "1" }];
+  const [turbo, env] = [
+    join(root, "node_modules/.bin/turbo"),
+    { ...process.env, TURBO_TELEMETRY_DISABLED: "1" },
+  ];
   const args = ["run", "build", "--filter=@quorate/counter"];
   if (!isBuilt) execFileSync(turbo, args, { cwd: root, encoding: "utf8", env, stdio: "pipe" });
   isBuilt = true;
@@ -24,11 +27,19 @@ export function builtCommand(): readonly string[] {
 }
 
 /** `settings` are added to the configuration of each node. */
-export function quorate(program: () => readonly string[], settings: object = {}): System<BatchStore> {
+export function quorate(
+  program: () => readonly string[],
+  settings: object = {},
+): System<BatchStore> {
   return {
     isInstalled: true,
     command({ id }, members, directory) {
-      const config = { cluster: "bench", id, data: id, members: Object.fromEntries(members.map(entryOf)) };
+      const config = {
+        cluster: "bench",
+        id,
+        data: id,
+        members: Object.fromEntries(members.map(entryOf)),
+      };
       writeFileSync(join(directory, `${id}.json`), JSON.stringify({ ...config, ...settings }));
       return [...program(), "start", "--config", `${id}.json`];
     },
@@ -44,7 +55,9 @@ export function quorate(program: () => readonly string[], settings: object = {})
         put: (_caller, key, value) => client.call.registers.set({ key, value }),
         get: (_caller, key) => client.read.registers.get(key),
         async putAll(keys, value) {
-          const results = await client.batch(({ registers: { set } }) => keys.map((key) => set({ key, value })));
+          const results = await client.batch(({ registers: { set } }) =>
+            keys.map((key) => set({ key, value })),
+          );
           for (const result of results) if (result.status === "rejected") throw result.reason;
         },
         [Symbol.dispose]: () => void client.close(),
@@ -61,12 +74,16 @@ export function overHttp(system: System): System {
       const http = await httpCallers(first.http, callers);
       return {
         ...http,
-        put: (caller, key, value) => http.send(caller, jsonRequest(`PUT /v1/registers/${key}`, `{"value":"${value}"}`)),
+        put: (caller, key, value) =>
+          http.send(caller, jsonRequest(`PUT /v1/registers/${key}`, `{"value":"${value}"}`)),
       };
     },
   };
 }
 
 function entryOf({ id, peer, http, client }: Member): readonly [string, object] {
-  return [id, { peer: `127.0.0.1:${peer}`, http: `127.0.0.1:${http}`, client: `127.0.0.1:${client}` }];
+  return [
+    id,
+    { peer: `127.0.0.1:${peer}`, http: `127.0.0.1:${http}`, client: `127.0.0.1:${client}` },
+  ];
 }

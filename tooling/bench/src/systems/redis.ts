@@ -11,7 +11,11 @@ export const redis: System = {
     mkdirSync(join(directory, id));
     const durable = "--appendonly yes --appendfsync always --repl-diskless-sync-delay 0";
     const role = id === primary?.id ? "" : ` --replicaof 127.0.0.1 ${primary?.client}`;
-    return [...`redis-server --bind 127.0.0.1 --port ${client} --dir ${id} ${durable}${role}`.split(" "), "--save", ""];
+    return [
+      ...`redis-server --bind 127.0.0.1 --port ${client} --dir ${id} ${durable}${role}`.split(" "),
+      "--save",
+      "",
+    ];
   },
   async status({ client }) {
     const wire = await Wire.open(client, (answer) => answer.endsWith("\r\n"));
@@ -20,13 +24,18 @@ export const redis: System = {
   },
   async connect({ client }, _members, callers) {
     const wires = await Promise.all(
-      Array.from({ length: callers }, () => Wire.open(client, (answer) => /\n.*\r\n$/.test(answer))),
+      Array.from({ length: callers }, () =>
+        Wire.open(client, (answer) => /\n.*\r\n$/.test(answer)),
+      ),
     );
     return {
       async put(caller, key, value) {
         const set = `*3\r\n$3\r\nSET\r\n$${key.length}\r\n${key}\r\n$${value.length}\r\n${value}\r\n`;
-        const answer = await wires[caller]?.ask(`${set}*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$5\r\n60000\r\n`);
-        if (answer !== "+OK\r\n:1\r\n" && answer !== "+OK\r\n:2\r\n") throw new Error(`Redis: ${answer}`);
+        const answer = await wires[caller]?.ask(
+          `${set}*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$5\r\n60000\r\n`,
+        );
+        if (answer !== "+OK\r\n:1\r\n" && answer !== "+OK\r\n:2\r\n")
+          throw new Error(`Redis: ${answer}`);
       },
       [Symbol.dispose]: () => wires.forEach((wire) => wire.close()),
     };

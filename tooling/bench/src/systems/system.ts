@@ -10,7 +10,12 @@ import type { Benchmark, Sampler } from "../measure.ts";
 export const smallValue: string = "v".repeat(128);
 
 /** A server with its ports on 127.0.0.1. */
-export type Member = { readonly id: string; readonly peer: number; readonly http: number; readonly client: number };
+export type Member = {
+  readonly id: string;
+  readonly peer: number;
+  readonly http: number;
+  readonly client: number;
+};
 
 /** The connections of a number of callers. */
 export interface Store extends Disposable {
@@ -26,14 +31,22 @@ export interface ReadableStore extends Store {
 export interface System<S extends Store = Store> {
   readonly isInstalled: boolean;
   /** Returns the program and the arguments of a server, which runs in `directory`. */
-  readonly command: (member: Member, members: readonly Member[], directory: string) => readonly string[];
+  readonly command: (
+    member: Member,
+    members: readonly Member[],
+    directory: string,
+  ) => readonly string[];
   /** Rejects if the server does not answer. */
-  readonly status: (member: Member) => Promise<{ readonly isLeader: boolean; readonly term: number }>;
+  readonly status: (
+    member: Member,
+  ) => Promise<{ readonly isLeader: boolean; readonly term: number }>;
   readonly connect: (first: Member, members: readonly Member[], callers: number) => S | Promise<S>;
 }
 
 export function isOnPath(program: string): boolean {
-  return (process.env["PATH"] ?? "").split(delimiter).some((folder) => existsSync(join(folder, program)));
+  return (process.env["PATH"] ?? "")
+    .split(delimiter)
+    .some((folder) => existsSync(join(folder, program)));
 }
 
 /** Opens a benchmark on new servers of a system. */
@@ -53,14 +66,19 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
   readonly startedAtMs: number;
   readonly #system: System<S>;
   readonly #commands: ReadonlyMap<Member, readonly string[]>;
-  readonly #running = new Map<Member, { readonly child: ChildProcess; readonly closed: Promise<unknown> }>();
+  readonly #running = new Map<
+    Member,
+    { readonly child: ChildProcess; readonly closed: Promise<unknown> }
+  >();
   #errorOutput = "";
   readonly #killer = cleanUp(() => this.#running.forEach(({ child }) => child.kill("SIGKILL")));
 
   constructor(system: System<S>, members: readonly Member[]) {
     this.#system = system;
     this.members = members;
-    this.#commands = new Map(members.map((member) => [member, system.command(member, members, this.folder.path)]));
+    this.#commands = new Map(
+      members.map((member) => [member, system.command(member, members, this.folder.path)]),
+    );
     this.startedAtMs = performance.now();
     for (const member of members) this.launch(member);
   }
@@ -81,10 +99,17 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
 
   launch(member: Member): void {
     const [program = "", ...args] = this.#commands.get(member) ?? [];
-    const child = spawn(program, args, { cwd: this.folder.path, stdio: ["ignore", "ignore", "pipe"] });
-    const note = (text: Buffer | Error) => (this.#errorOutput = (this.#errorOutput + String(text)).slice(-2000));
+    const child = spawn(program, args, {
+      cwd: this.folder.path,
+      stdio: ["ignore", "ignore", "pipe"],
+    });
+    const note = (text: Buffer | Error) =>
+      (this.#errorOutput = (this.#errorOutput + String(text)).slice(-2000));
     child.on("error", note).stderr.on("data", note);
-    this.#running.set(member, { child, closed: new Promise((resolve) => child.once("close", resolve)) });
+    this.#running.set(member, {
+      child,
+      closed: new Promise((resolve) => child.once("close", resolve)),
+    });
   }
 
   /** Sends a signal. After SIGKILL, resolves when the process has ended. */
@@ -101,7 +126,8 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
         this.members.map(async (member) => ({ member, ...(await this.#system.status(member)) })),
       );
       const leader = all.find(({ isLeader }) => isLeader);
-      if (leader === undefined || all.some(({ term }) => term !== leader.term)) throw new Error("no leader");
+      if (leader === undefined || all.some(({ term }) => term !== leader.term))
+        throw new Error("no leader");
       return leader;
     });
   }
@@ -116,7 +142,8 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
       try {
         return await attempt();
       } catch (cause) {
-        if (performance.now() > deadline) throw new Error(`the servers do not work:\n${this.#errorOutput}`, { cause });
+        if (performance.now() > deadline)
+          throw new Error(`the servers do not work:\n${this.#errorOutput}`, { cause });
       }
     }
   }

@@ -13,8 +13,12 @@ const catalogues = [
 /** The behaviour that must be visible (S), and the mistakes of other implementations (P). The gaps in the numbers are meant. */
 const testIds = [
   ...Array.from({ length: 30 }, (_, position) => `S${String(position + 1).padStart(2, "0")}`),
-  ..."P01 P02 P04 P05 P06 P07 P08 P09 P11 P12 P13 P14 P15 P16 P17 P18 P19 P21 P22 P23 P24 P25 P26".split(" "),
-  ..."P28 P29 P30 P31 P32 P33 P35 P36 P38 P39 P40 P41 P42 P44 P45 P47 P48 P49 P51 P53 P54 P55 P56".split(" "),
+  ..."P01 P02 P04 P05 P06 P07 P08 P09 P11 P12 P13 P14 P15 P16 P17 P18 P19 P21 P22 P23 P24 P25 P26".split(
+    " ",
+  ),
+  ..."P28 P29 P30 P31 P32 P33 P35 P36 P38 P39 P40 P41 P42 P44 P45 P47 P48 P49 P51 P53 P54 P55 P56".split(
+    " ",
+  ),
   ..."P58 P59 P60 P61 P62 P64 P66 P67 P68 P69 P71 P72 P73 P74 P75 P76 P77".split(" "),
 ];
 
@@ -22,10 +26,14 @@ const testIds = [
 export function* openingComment({ sources }: Repository): Findings {
   for (const { path, text } of sources) {
     // After `#!`: a block, line comments, or both.
-    const comment = /^(?:#!.*\n)?\s*((?:\/\*[^]*?\*\/\n?)?(?:[ \t]*\/\/.*\n?)*)/.exec(text)?.[1] ?? "";
+    const comment =
+      /^(?:#!.*\n)?\s*((?:\/\*[^]*?\*\/\n?)?(?:[ \t]*\/\/.*\n?)*)/.exec(text)?.[1] ?? "";
     const hasWords = /[^\s*/]/.test(comment);
     if (!hasWords) {
-      yield { path, message: "the first thing in a file is a comment that says why the file exists: write it" };
+      yield {
+        path,
+        message: "the first thing in a file is a comment that says why the file exists: write it",
+      };
     }
   }
 }
@@ -43,10 +51,15 @@ export function* functionSize({ sources }: Repository): Findings {
       childrenOf(node)
         .map((child) => (titled.has(child) ? Math.max(0, linesOf(child) - 2) : titledLines(child)))
         .reduce((sum, lines) => sum + lines, 0);
-    for (const node of nodes.filter((each) => isFunction(each) && linesOf(each) > maximumFunctionLines)) {
+    for (const node of nodes.filter(
+      (each) => isFunction(each) && linesOf(each) > maximumFunctionLines,
+    )) {
       const lines = linesOf(node) - titledLines(node);
       if (lines <= maximumFunctionLines) continue;
-      const subject = nameOf(node) ?? nameOf(nodes.find((each) => childrenOf(each).includes(node))) ?? "a function";
+      const subject =
+        nameOf(node) ??
+        nameOf(nodes.find((each) => childrenOf(each).includes(node))) ??
+        "a function";
       const message = `${subject} has ${lines} lines, more than ${maximumFunctionLines}: name its steps`;
       yield { path, line: lineAt(text, node.start), message, subject };
     }
@@ -57,10 +70,13 @@ export function* functionSize({ sources }: Repository): Findings {
 function titledValues(node: Node): readonly Node[] {
   if (node.type === "CallExpression") {
     const [first, ...others] = node.arguments;
-    const isText = first?.type === "TemplateLiteral" || (first?.type === "Literal" && typeof first.value === "string");
+    const isText =
+      first?.type === "TemplateLiteral" ||
+      (first?.type === "Literal" && typeof first.value === "string");
     return isText ? others : [];
   }
-  const hasTitle = node.type === "ObjectExpression" && node.properties.some((each) => nameOf(each) === "title");
+  const hasTitle =
+    node.type === "ObjectExpression" && node.properties.some((each) => nameOf(each) === "title");
   return hasTitle ? node.properties.flatMap(childrenOf) : [];
 }
 
@@ -78,14 +94,31 @@ function nameOf(node: Node | undefined): string | undefined {
 export function* syntax({ sources }: Repository): Findings {
   for (const { path, text, nodes } of sources) {
     for (const node of nodes) {
-      const found = (subject: string, message: string) => ({ path, line: lineAt(text, node.start), message, subject });
-      if (node.type === "MetaProperty" && node.meta.name === "import" && path.startsWith("packages/core/src/"))
+      const found = (subject: string, message: string) => ({
+        path,
+        line: lineAt(text, node.start),
+        message,
+        subject,
+      });
+      if (
+        node.type === "MetaProperty" &&
+        node.meta.name === "import" &&
+        path.startsWith("packages/core/src/")
+      )
         yield found("import.meta", "the core is a function of its inputs: pass this value in");
-      if (node.type === "TSEnumDeclaration") yield found("enum", "write a union of literals, not an enum");
+      if (node.type === "TSEnumDeclaration")
+        yield found("enum", "write a union of literals, not an enum");
       if (node.type === "Decorator")
-        yield found("decorator", "call the function instead of decorating: the syntax must be erasable");
+        yield found(
+          "decorator",
+          "call the function instead of decorating: the syntax must be erasable",
+        );
       // A constructor cannot be called #constructor; keeping it private is how a class insists on its factory.
-      if ("accessibility" in node && node.accessibility === "private" && nameOf(node) !== "constructor")
+      if (
+        "accessibility" in node &&
+        node.accessibility === "private" &&
+        nameOf(node) !== "constructor"
+      )
         yield found("private", "write `#name`: it is private at run time too");
       if ("key" in node && "definite" in node && node.definite)
         yield found("!", "give the field a value, do not promise one with `!`");
@@ -95,7 +128,8 @@ export function* syntax({ sources }: Repository): Findings {
 
 /** A comment or a second configuration could switch off any rule of oxlint, also those that keep the core pure and packages portable. */
 export function* lintExceptions({ files, sources }: Repository): Findings {
-  const message = "this switches rules of oxlint off: follow them, or give the reason in tooling/tidy/allow-list.ts";
+  const message =
+    "this switches rules of oxlint off: follow them, or give the reason in tooling/tidy/allow-list.ts";
   for (const path of files.keys())
     if (/\/\.oxlintrc|(^|\/)(\.eslintignore|oxlint\.config)/.test(path)) yield { path, message };
   for (const { path, text, comments } of sources) {
@@ -122,7 +156,8 @@ export function* documented({ published, sources }: Repository): Findings {
       if (wanted !== null && exportName.name !== null && exportName.name !== wanted) continue;
       if (moduleRequest?.value.startsWith("."))
         follow(join(dirname(path), moduleRequest.value), importName.name ?? wanted);
-      if (localName.name !== null) publicNames.set(source, new Set(publicNames.get(source)).add(localName.name));
+      if (localName.name !== null)
+        publicNames.set(source, new Set(publicNames.get(source)).add(localName.name));
     }
   };
   for (const { folder, manifest } of published) {
@@ -131,10 +166,17 @@ export function* documented({ published, sources }: Repository): Findings {
     }
   }
   for (const [{ path, text, program, comments }, names] of publicNames) {
-    const docComments = comments.filter(({ type, value }) => type === "Block" && value.startsWith("*"));
+    const docComments = comments.filter(
+      ({ type, value }) => type === "Block" && value.startsWith("*"),
+    );
     for (const subject of names) {
-      const { start } = program.body.find((statement) => declaredBy(statement).includes(subject)) ?? {};
-      if (start === undefined || docComments.some(({ end }) => end === text.slice(0, start).trimEnd().length)) continue;
+      const { start } =
+        program.body.find((statement) => declaredBy(statement).includes(subject)) ?? {};
+      if (
+        start === undefined ||
+        docComments.some(({ end }) => end === text.slice(0, start).trimEnd().length)
+      )
+        continue;
       const message = `${subject} is public: write a doc comment with its purpose, units, bounds and errors`;
       yield { path, line: lineAt(text, start), message, subject };
     }
@@ -143,7 +185,12 @@ export function* documented({ published, sources }: Repository): Findings {
 
 /** Leaves out types: they need a comment only if their name and fields leave something open. */
 function declaredBy(node: Node | null): readonly (string | undefined)[] {
-  if (node === null || node.type === "TSInterfaceDeclaration" || node.type === "TSTypeAliasDeclaration") return [];
+  if (
+    node === null ||
+    node.type === "TSInterfaceDeclaration" ||
+    node.type === "TSTypeAliasDeclaration"
+  )
+    return [];
   if (node.type === "ExportNamedDeclaration") return declaredBy(node.declaration);
   return node.type === "VariableDeclaration" ? node.declarations.map(nameOf) : [nameOf(node)];
 }
@@ -152,17 +199,28 @@ function declaredBy(node: Node | null): readonly (string | undefined)[] {
 export function* errorCodes({ sources }: Repository): Findings {
   const find = (files: readonly SourceFile[], pattern: RegExp) =>
     files.flatMap(({ path, text }) =>
-      [...text.matchAll(pattern)].map(({ 1: subject = "", index }) => ({ path, line: lineAt(text, index), subject })),
+      [...text.matchAll(pattern)].map(({ 1: subject = "", index }) => ({
+        path,
+        line: lineAt(text, index),
+        subject,
+      })),
     );
-  const inCatalogues = catalogues.flatMap((catalogue) => sources.filter(({ path }) => path === catalogue));
-  const products = sources.filter(({ path }) => /^(packages\/[^/]+|apps\/counter)\/src\//.test(path));
+  const inCatalogues = catalogues.flatMap((catalogue) =>
+    sources.filter(({ path }) => path === catalogue),
+  );
+  const products = sources.filter(({ path }) =>
+    /^(packages\/[^/]+|apps\/counter)\/src\//.test(path),
+  );
   const others = products.filter((source) => !inCatalogues.includes(source));
   // An entry of the service that takes its title from the other catalogue is no declaration.
   const declared = find(inCatalogues, /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|entry)\(/gm);
   const named = find(others, /(?<!env\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
   for (const one of named) {
     if (!declared.some(({ subject }) => subject === one.subject))
-      yield { ...one, message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}` };
+      yield {
+        ...one,
+        message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}`,
+      };
   }
   for (const one of declared) {
     if (declared.find(({ subject }) => subject === one.subject) !== one)
@@ -175,7 +233,9 @@ export function* errorCodes({ sources }: Repository): Findings {
 /** Each id begins the title of a test, so that one can see that none is forgotten. */
 export function* namedTests({ sources }: Repository): Findings {
   const tests = sources.filter(({ path }) => path.endsWith(".test.ts"));
-  const named = tests.flatMap(({ text }): string[] => text.match(/(?<=["`])[SP]\d\d(?=[ :])/g) ?? []);
+  const named = tests.flatMap(
+    ({ text }): string[] => text.match(/(?<=["`])[SP]\d\d(?=[ :])/g) ?? [],
+  );
   for (const subject of testIds.filter((id) => !named.includes(id))) {
     const message = `no test begins with ${subject}: write it, or begin its title with the id`;
     yield { path: "tooling/tidy/src/rules/code.ts", message, subject };

@@ -23,23 +23,40 @@ export function* manifestArrows({ packages }: Repository): Findings {
   for (const { folder, manifest, about } of packages) {
     const arrows = arrowsOf(folder, all);
     if (arrows === undefined) {
-      const message = "this package has no place in the design: give it its arrows in tooling/tidy/src/arrows.ts";
+      const message =
+        "this package has no place in the design: give it its arrows in tooling/tidy/src/arrows.ts";
       yield { path: `${folder}/package.json`, message };
       continue;
     }
     const { mayImport, testsMayImport = [], bundles = [], outsideLibraries = 0 } = arrows;
-    const [used, usedByTests] = [runtimeDependencies(manifest), Object.keys(manifest.devDependencies ?? {})];
+    const [used, usedByTests] = [
+      runtimeDependencies(manifest),
+      Object.keys(manifest.devDependencies ?? {}),
+    ];
     const inTests = [...mayImport, ...testsMayImport];
     const outside = used.filter((name) => !name.startsWith(scope));
     for (const name of forbidden(used, mayImport))
-      yield about(name, `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`);
+      yield about(
+        name,
+        `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`,
+      );
     for (const name of forbidden(usedByTests, inTests))
-      yield about(name, `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`);
+      yield about(
+        name,
+        `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`,
+      );
     for (const name of outside.slice(outsideLibraries))
-      yield about(name, `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`);
+      yield about(
+        name,
+        `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`,
+      );
     if (outsideLibraries > 1) continue;
     for (const name of usedByTests) {
-      if (!name.startsWith(scope) && !testTools.test(name) && ![...outside, ...bundles].includes(name))
+      if (
+        !name.startsWith(scope) &&
+        !testTools.test(name) &&
+        ![...outside, ...bundles].includes(name)
+      )
         yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
     }
   }
@@ -57,17 +74,24 @@ export function* importArrows({ packages }: Repository): Findings {
   }
 }
 
-function importProblem({ folder, manifest }: Package, { path, specifier }: Record<"path" | "specifier", string>) {
+function importProblem(
+  { folder, manifest }: Package,
+  { path, specifier }: Record<"path" | "specifier", string>,
+) {
   const isTooling = folder.startsWith("tooling/");
   if (specifier.startsWith(".")) {
     const target = join(dirname(path), specifier);
-    const isShared = target.startsWith("tooling/") && (isTooling || /\/[a-z-]+\.config\.ts$/.test(path));
+    const isShared =
+      target.startsWith("tooling/") && (isTooling || /\/[a-z-]+\.config\.ts$/.test(path));
     if (target.startsWith(`${folder}/`) || isShared) return undefined;
     return `${specifier} leaves the package: import the other package by its name`;
   }
   const name = packageName(specifier);
   if (isBuiltin(specifier) || runtimeDependencies(manifest).includes(name)) return undefined;
-  const isShipped = !isTooling && path.startsWith(`${folder}/src/`) && !arrowsOf(folder, [])?.bundles?.includes(name);
+  const isShipped =
+    !isTooling &&
+    path.startsWith(`${folder}/src/`) &&
+    !arrowsOf(folder, [])?.bundles?.includes(name);
   if (isShipped) return `${name} is not among the dependencies of ${folder}`;
   if (name === manifest.name || name in (manifest.devDependencies ?? {})) return undefined;
   return `${name} is not among the dependencies and devDependencies of ${folder}`;
@@ -78,7 +102,8 @@ export function* projectReferences({ packages, files }: Repository): Findings {
   for (const { folder, manifest } of packages) {
     const path = `${folder}/tsconfig.json`;
     if (folder.startsWith("tooling/") || !files.has(path)) continue;
-    const references: readonly { path: string }[] = JSON.parse(files.get(path) ?? "").references ?? [];
+    const references: readonly { path: string }[] =
+      JSON.parse(files.get(path) ?? "").references ?? [];
     const referenced = references.map((reference) => join(folder, reference.path));
     const needed = packages
       .filter((one) => one.manifest.name in (manifest.dependencies ?? {}))
@@ -98,11 +123,18 @@ export function* noCycles({ packages }: Repository): Findings {
     const ways = new Map([[manifest.name, [manifest.name]]]);
     for (const [name, way] of ways) {
       const { dependencies, peerDependencies, devDependencies } = byName.get(name) ?? {};
-      for (const next of Object.keys({ ...dependencies, ...peerDependencies, ...devDependencies })) {
+      for (const next of Object.keys({
+        ...dependencies,
+        ...peerDependencies,
+        ...devDependencies,
+      })) {
         const longer = [...way, next];
         if (!ways.has(next)) ways.set(next, longer);
         if (next !== manifest.name) continue;
-        yield about(way[1] ?? next, `the dependencies go round in a circle: ${longer.join(" → ")}. Remove one of them`);
+        yield about(
+          way[1] ?? next,
+          `the dependencies go round in a circle: ${longer.join(" → ")}. Remove one of them`,
+        );
       }
     }
   }
@@ -111,11 +143,19 @@ export function* noCycles({ packages }: Repository): Findings {
 /** A declared dependency is imported. Users would download the others for nothing. */
 export function* usedDependencies({ packages }: Repository): Findings {
   for (const { folder, manifest, sources, about } of packages) {
-    const declaredFor = { [`${folder}/src`]: manifest.dependencies, [folder]: manifest.devDependencies };
+    const declaredFor = {
+      [`${folder}/src`]: manifest.dependencies,
+      [folder]: manifest.devDependencies,
+    };
     for (const [where, declared = {}] of Object.entries(declaredFor)) {
-      const imports = sources.filter(({ path }) => path.startsWith(`${where}/`)).flatMap((source) => source.imports);
+      const imports = sources
+        .filter(({ path }) => path.startsWith(`${where}/`))
+        .flatMap((source) => source.imports);
       for (const name of Object.keys(declared)) {
-        if (!neverImported.test(name) && !imports.some(({ specifier }) => packageName(specifier) === name))
+        if (
+          !neverImported.test(name) &&
+          !imports.some(({ specifier }) => packageName(specifier) === name)
+        )
           yield about(name, `nothing in ${where} imports ${name}: remove it`);
       }
     }
@@ -125,9 +165,18 @@ export function* usedDependencies({ packages }: Repository): Findings {
 /** Published packages look alike from outside: licence, engines, entry points, nothing that runs at install. */
 export function* manifests({ published, files }: Repository): Findings {
   for (const { folder, manifest } of published) {
-    const { type, license, engines, description, publishConfig, dependencies = {}, scripts = {} } = manifest;
+    const {
+      type,
+      license,
+      engines,
+      description,
+      publishConfig,
+      dependencies = {},
+      scripts = {},
+    } = manifest;
     // `npm create quorate` requires a name without a scope.
-    const name = folder === "packages/create-quorate" ? "create-quorate" : scope + folder.split("/")[1];
+    const name =
+      folder === "packages/create-quorate" ? "create-quorate" : scope + folder.split("/")[1];
     const expectations: Record<string, boolean> = {
       [`the name is ${name}`]: manifest.name === name,
       '"type" is "module"': type === "module",
@@ -138,10 +187,14 @@ export function* manifests({ published, files }: Repository): Findings {
       '"description" is one sentence': typeof description === "string" && description.length > 10,
       '"publishConfig" has "access" and the "exports" without the source condition':
         "access" in Object(publishConfig) && "exports" in Object(publishConfig),
-      "the source condition is not published": !JSON.stringify(publishConfig ?? {}).includes("quorate-source"),
-      'dependencies are "workspace:^" or "catalog:"': Object.values(dependencies).every(isSharedRange),
+      "the source condition is not published": !JSON.stringify(publishConfig ?? {}).includes(
+        "quorate-source",
+      ),
+      'dependencies are "workspace:^" or "catalog:"':
+        Object.values(dependencies).every(isSharedRange),
     };
-    for (const script of installScripts) expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
+    for (const script of installScripts)
+      expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
     for (const [message, holds] of Object.entries(expectations)) {
       if (!holds) yield { path: `${folder}/package.json`, message };
     }
@@ -153,17 +206,29 @@ export function* places({ files, packages }: Repository): Findings {
   for (const path of files.keys()) {
     const owner = packages.find(({ folder }) => path.startsWith(`${folder}/`));
     const inside = owner === undefined ? path : path.slice(owner.folder.length + 1);
-    const isEntry = inside === "src/index.ts" || JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
+    const isEntry =
+      inside === "src/index.ts" ||
+      JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
     if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside))
       yield { path, message: "name the file after the idea in it" };
     if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside))
-      yield { path, message: "tests live in the package's folder test and end in .test.ts, or they never run" };
+      yield {
+        path,
+        message: "tests live in the package's folder test and end in .test.ts, or they never run",
+      };
     if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry)
-      yield { path, message: "only a package's entry is called index: name the file after the idea in it" };
+      yield {
+        path,
+        message: "only a package's entry is called index: name the file after the idea in it",
+      };
   }
 }
 
-function runtimeDependencies({ dependencies, peerDependencies, optionalDependencies }: Manifest): readonly string[] {
+function runtimeDependencies({
+  dependencies,
+  peerDependencies,
+  optionalDependencies,
+}: Manifest): readonly string[] {
   return Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies });
 }
 

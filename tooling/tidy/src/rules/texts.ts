@@ -8,8 +8,14 @@ const screenLines = 16;
 const forbiddenWordings = new Map([
   [/\b(TO[D]O|FIX[M]E|X[X]X)\b/, "do it now, or leave it out: no promises of later work"],
   [/(?<![\w.-])\/(work|root)\/[\w.]/, "an absolute path of one machine: make it relative"],
-  [/\bregistry\.[\w-]+(\.[\w-]+)*\.(org|com|net|dev|io)\b/, "packages are named, registries are not"],
-  [/\bissues?(\/| ?#)\d+\b|\b(issue|pull request) \d+\b/i, "say it in words: readers cannot open a tracker's number"],
+  [
+    /\bregistry\.[\w-]+(\.[\w-]+)*\.(org|com|net|dev|io)\b/,
+    "packages are named, registries are not",
+  ],
+  [
+    /\bissues?(\/| ?#)\d+\b|\b(issue|pull request) \d+\b/i,
+    "say it in words: readers cannot open a tracker's number",
+  ],
 ]);
 
 /** Relative links in documents lead to files or folders that exist. */
@@ -30,12 +36,16 @@ export function* firstScreen({ published, files }: Repository): Findings {
     const path = `${folder}/README.md`;
     const readme = files.get(path) ?? "";
     const screen = readme.split("\n").slice(0, screenLines).join("\n");
-    if (!screen.includes("![")) yield { path, message: `add a picture to the first ${screenLines} lines` };
-    if (!/^np[mx] /m.test(screen)) yield { path, message: `add the install command to the first ${screenLines} lines` };
+    if (!screen.includes("!["))
+      yield { path, message: `add a picture to the first ${screenLines} lines` };
+    if (!/^np[mx] /m.test(screen))
+      yield { path, message: `add the install command to the first ${screenLines} lines` };
     const example = firstExample(readme);
     if (example === undefined && "." in Object(manifest.exports))
       yield { path, message: "add the smallest complete example, in TypeScript" };
-    const installed = (readme.match(/npm install [^\n`#]+/g) ?? []).flatMap((command) => command.split(" "));
+    const installed = (readme.match(/npm install [^\n`#]+/g) ?? []).flatMap((command) =>
+      command.split(" "),
+    );
     for (const name of new Set(example?.match(/(?<=from ")@quorate\/[\w-]+/g))) {
       if (!installed.includes(name)) yield { path, message: `add ${name} to the install command` };
     }
@@ -63,5 +73,7 @@ export function* wording(repository: Repository): Findings {
 function linesOf({ files }: Repository, isMeant: (path: string) => boolean) {
   return [...files]
     .filter(([path]) => isMeant(path))
-    .flatMap(([path, whole]) => whole.split("\n").map((text, at) => ({ path, line: at + 1, text })));
+    .flatMap(([path, whole]) =>
+      whole.split("\n").map((text, at) => ({ path, line: at + 1, text })),
+    );
 }

@@ -23,7 +23,10 @@ test.each([
   ['export { a as b } from "./other.ts";', "export class a {}"],
   ['import { a } from "./other.ts"; export { a };', "export const a = 1;"],
   ['export { a } from "./other.ts";', "// Not a doc comment.\nexport const a = 1;"],
-  ['export { a } from "./other.ts";', "/** Of something else. */\nconst x = 1;\nexport const a = x;"],
+  [
+    'export { a } from "./other.ts";',
+    "/** Of something else. */\nconst x = 1;\nexport const a = x;",
+  ],
   ['export { a } from "./other.ts";', "const a = 1;\nexport { a };"],
   ['export { c } from "./other.ts";', 'export { c } from "./third.ts";'],
 ])("finds the name behind %s and %s", (index, other) => {
@@ -31,7 +34,9 @@ test.each([
 });
 
 test("finds a name declared in the entry itself, and says where", () => {
-  expect(check("\nexport const a = 1;")).toEqual([expect.stringContaining("packages/core/src/index.ts:2 a is public")]);
+  expect(check("\nexport const a = 1;")).toEqual([
+    expect.stringContaining("packages/core/src/index.ts:2 a is public"),
+  ]);
 });
 
 test("a name that gets out twice is found once", () => {
@@ -41,9 +46,15 @@ test("a name that gets out twice is found once", () => {
 
 test.each([
   ['export { a } from "./other.ts";', "/** Documented. */\nexport const a = 1;"],
-  ['export * from "./other.ts";', "/** Documented. */\nexport function a(): void;\nexport function a(): void {}"],
+  [
+    'export * from "./other.ts";',
+    "/** Documented. */\nexport function a(): void;\nexport function a(): void {}",
+  ],
   ['export { a } from "./other.ts";', "/** Documented. */\nconst a = 1;\nexport { a };"],
-  ['export { a } from "./other.ts";', "/** Documented. */\nexport const a = 1;\nexport const inner = 2;"],
+  [
+    'export { a } from "./other.ts";',
+    "/** Documented. */\nexport const a = 1;\nexport const inner = 2;",
+  ],
   ['export type { a } from "./other.ts";', "export interface a {}"],
   ['export type { a } from "./other.ts";', "export type a = 1;"],
   ['export type { Entry } from "@quorate/contracts";', ""],

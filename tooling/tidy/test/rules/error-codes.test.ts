@@ -8,7 +8,8 @@ const service = "apps/counter/src/errors/catalogue.ts";
 
 function check(own: string, thrown: string) {
   return findingsIn(errorCodes, {
-    [library]: 'export const library = {\n  QUORATE_CLOSED: permanent("It is closed", "Create a new one."),\n}',
+    [library]:
+      'export const library = {\n  QUORATE_CLOSED: permanent("It is closed", "Create a new one."),\n}',
     [service]: `export const service = {\n${own}\n}`,
     "packages/node/src/a.ts": `fail("QUORATE_CLOSED"); ${thrown} read(env["QUORATE_SEED"]);`,
   });
@@ -16,7 +17,9 @@ function check(own: string, thrown: string) {
 
 test("codes that are declared once and used are correct", () => {
   expect(check("  QUORATE_CLOSED: known(503, failure),", "")).toEqual([]);
-  expect(check('  QUORATE_LATE: entry(503, failure, "Late", "Wait."),', 'fail("QUORATE_LATE");')).toEqual([]);
+  expect(
+    check('  QUORATE_LATE: entry(503, failure, "Late", "Wait."),', 'fail("QUORATE_LATE");'),
+  ).toEqual([]);
 });
 
 test.each([

@@ -4,7 +4,8 @@ import { firstExample } from "../../src/documents.ts";
 import { firstScreen } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
-const readme = '![a](a.svg)\n```sh\nnpm install @quorate/a\n```\n```ts\nimport { a } from "@quorate/a";\n```\n';
+const readme =
+  '![a](a.svg)\n```sh\nnpm install @quorate/a\n```\n```ts\nimport { a } from "@quorate/a";\n```\n';
 const manifest = JSON.stringify({ name: "@quorate/a", exports: { ".": "./a.js" } });
 const check = (text: string) =>
   findingsIn(firstScreen, { "packages/a/package.json": manifest, "packages/a/README.md": text });
@@ -23,5 +24,7 @@ test.each([
 });
 
 test("the example is the first block of TypeScript", () => {
-  expect(firstExample(`${readme}\`\`\`ts\nsecond\n\`\`\`\n`)).toBe('import { a } from "@quorate/a";\n');
+  expect(firstExample(`${readme}\`\`\`ts\nsecond\n\`\`\`\n`)).toBe(
+    'import { a } from "@quorate/a";\n',
+  );
 });

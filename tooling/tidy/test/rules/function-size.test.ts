@@ -14,7 +14,9 @@ test.each([
   ["step", `class A {\n  step() {\n${lines(69)}}\n}\n`],
   ["a function", `run(() => {\n${lines(69)}});\n`],
 ])("%s may not have 71 lines", (name, text) => {
-  expect(findingsIn(functionSize, { "a.ts": text })).toEqual([expect.stringContaining(`${name} has 71 lines`)]);
+  expect(findingsIn(functionSize, { "a.ts": text })).toEqual([
+    expect.stringContaining(`${name} has 71 lines`),
+  ]);
 });
 
 test.each([

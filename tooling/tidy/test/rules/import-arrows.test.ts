@@ -21,9 +21,18 @@ test.each([
   ["packages/node/src/a.ts", 'import { Raft } from "@quorate/core";'],
   ["packages/node/src/a.ts", 'import { b } from "./b.ts";'],
   ["packages/node/src/a.ts", 'import { suite } from "@quorate/contracts/conformance";'],
-  ["packages/node/test/a.test.ts", 'import { memory } from "@quorate/memory"; import { test } from "vitest";'],
-  ["packages/node/test/a.test.ts", 'import { RaftNode } from "@quorate/node"; import { a } from "../src/a.ts";'],
-  ["packages/node/vitest.config.ts", 'import { packageTests } from "../../tooling/checks/src/vitest-config.ts";'],
+  [
+    "packages/node/test/a.test.ts",
+    'import { memory } from "@quorate/memory"; import { test } from "vitest";',
+  ],
+  [
+    "packages/node/test/a.test.ts",
+    'import { RaftNode } from "@quorate/node"; import { a } from "../src/a.ts";',
+  ],
+  [
+    "packages/node/vitest.config.ts",
+    'import { packageTests } from "../../tooling/checks/src/vitest-config.ts";',
+  ],
   ["tooling/tidy/src/a.ts", 'import { root } from "../../checks/src/workspace.ts";'],
 ])("%s may say %s", (path, text) => {
   expect(check(path, text)).toEqual([]);

@@ -4,7 +4,11 @@ import { links } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const check = (text: string) =>
-  findingsIn(links, { "packages/core/README.md": text, "packages/core/src/log.ts": "", LICENSE: "" });
+  findingsIn(links, {
+    "packages/core/README.md": text,
+    "packages/core/src/log.ts": "",
+    LICENSE: "",
+  });
 
 test.each([
   "[log](src/log.ts)",
@@ -17,9 +21,11 @@ test.each([
   expect(check(text)).toEqual([]);
 });
 
-test.each(["[log](log.ts)", "[log](src/lo)", "[license](LICENSE)", "text\n[a](src) and [b](gone/)"])(
-  "finds the dead link in %s",
-  (text) => {
-    expect(check(text)).toEqual([expect.stringContaining("does not exist")]);
-  },
-);
+test.each([
+  "[log](log.ts)",
+  "[log](src/lo)",
+  "[license](LICENSE)",
+  "text\n[a](src) and [b](gone/)",
+])("finds the dead link in %s", (text) => {
+  expect(check(text)).toEqual([expect.stringContaining("does not exist")]);
+});

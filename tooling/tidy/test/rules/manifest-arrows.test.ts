@@ -14,7 +14,10 @@ function check(folder: string, fields: ManifestFields) {
 test.each([
   ["packages/core", { devDependencies: ["vitest", "fast-check", "@types/node"] }],
   ["packages/contracts", { dependencies: ["@quorate/core"] }],
-  ["packages/node", { dependencies: ["@quorate/core", "@quorate/contracts"], devDependencies: ["@quorate/memory"] }],
+  [
+    "packages/node",
+    { dependencies: ["@quorate/core", "@quorate/contracts"], devDependencies: ["@quorate/memory"] },
+  ],
   ["packages/codec-msgpack", { dependencies: ["@quorate/contracts", "msgpackr"] }],
   ["apps/counter", { dependencies: ["@quorate/core", "hono", "pino"] }],
 ])("%s may depend on %j", (folder, fields) => {
@@ -46,5 +49,7 @@ test("a package that the design does not know is asked for its arrows", () => {
 });
 
 test("a finding points at the dependency's line", () => {
-  expect(check("packages/core", { dependencies: ["left-pad"] })[0]).toMatch(/^packages\/core\/package\.json:4 /);
+  expect(check("packages/core", { dependencies: ["left-pad"] })[0]).toMatch(
+    /^packages\/core\/package\.json:4 /,
+  );
 });

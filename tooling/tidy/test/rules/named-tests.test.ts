@@ -10,7 +10,8 @@ function missing(files: Readonly<Record<string, string>>): readonly string[] {
 
 test("an id counts at the beginning of a title, of a group, and of a row of a table", () => {
   const all = missing({ "packages/core/test/a.test.ts": "" });
-  const text = 'test("S01 one", () => {}); describe("P02 two", () => {}); test.each([["P04 four"]])("%s", () => {});';
+  const text =
+    'test("S01 one", () => {}); describe("P02 two", () => {}); test.each([["P04 four"]])("%s", () => {});';
   expect(all).toContain("S01");
   expect(missing({ "packages/core/test/a.test.ts": text })).toEqual(
     all.filter((id) => !["S01", "P02", "P04"].includes(id)),

@@ -14,6 +14,11 @@ test.each([
   expect(findingsIn(openingComment, { "a.ts": text })).toEqual([]);
 });
 
-test.each(["export const a = 1;\n", "", 'import "b";\n// Why.\n', "//\nconst a = 1;\n"])("refuses %j", (text) => {
-  expect(findingsIn(openingComment, { "a.ts": text })).toEqual([expect.stringContaining("a.ts:1 ")]);
-});
+test.each(["export const a = 1;\n", "", 'import "b";\n// Why.\n', "//\nconst a = 1;\n"])(
+  "refuses %j",
+  (text) => {
+    expect(findingsIn(openingComment, { "a.ts": text })).toEqual([
+      expect.stringContaining("a.ts:1 "),
+    ]);
+  },
+);

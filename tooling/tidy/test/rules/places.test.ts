@@ -12,7 +12,10 @@ const manifest = JSON.stringify({
 });
 
 function check(path: string) {
-  return findingsIn(places, { "packages/core/package.json": manifest, [`packages/core/${path}`]: "" });
+  return findingsIn(places, {
+    "packages/core/package.json": manifest,
+    [`packages/core/${path}`]: "",
+  });
 }
 
 test.each([

@@ -8,7 +8,9 @@ function check(dependencies: readonly string[], references: readonly string[]) {
     "packages/core/package.json": manifest("core"),
     "packages/memory/package.json": manifest("memory"),
     "packages/node/package.json": manifest("node", { dependencies }),
-    "packages/node/tsconfig.json": JSON.stringify({ references: references.map((path) => ({ path })) }),
+    "packages/node/tsconfig.json": JSON.stringify({
+      references: references.map((path) => ({ path })),
+    }),
   });
 }
 

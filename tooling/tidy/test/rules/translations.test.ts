@@ -4,9 +4,11 @@ import { stamped } from "../../src/documents.ts";
 import { translations } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
-const page = (text: string, figure: number) => `${text}\n<!-- bench:start -->\n${figure} ms\n<!-- bench:end -->\n`;
+const page = (text: string, figure: number) =>
+  `${text}\n<!-- bench:start -->\n${figure} ms\n<!-- bench:end -->\n`;
 const translation = stamped({ translation: page("你好", 0), source: page("Hello", 1) });
-const check = (source: string) => findingsIn(translations, { "a.md": source, "a.zh-CN.md": translation });
+const check = (source: string) =>
+  findingsIn(translations, { "a.md": source, "a.zh-CN.md": translation });
 
 test("a changed source is reported", () => {
   expect(check(page("Goodbye", 1))).toHaveLength(1);

@@ -6,7 +6,8 @@ import { findingsIn, manifest, type ManifestFields } from "../fixtures.ts";
 function check(fields: ManifestFields) {
   return findingsIn(usedDependencies, {
     "packages/node/package.json": manifest("node", fields),
-    "packages/node/src/a.ts": 'import { Raft } from "@quorate/core"; import { x } from "@quorate/contracts/deep";',
+    "packages/node/src/a.ts":
+      'import { Raft } from "@quorate/core"; import { x } from "@quorate/contracts/deep";',
     "packages/node/test/a.test.ts": 'import { memory } from "@quorate/memory";',
   });
 }

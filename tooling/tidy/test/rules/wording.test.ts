@@ -16,12 +16,17 @@ test.each([
   join("https://example.org/x/issues/", "12"),
   join("see pull request ", "12"),
 ])("refuses %s", (text) => {
-  expect(findingsIn(wording, { "docs/a.md": `\n${text}\n` })).toEqual([expect.stringContaining("docs/a.md:2 ")]);
+  expect(findingsIn(wording, { "docs/a.md": `\n${text}\n` })).toEqual([
+    expect.stringContaining("docs/a.md:2 "),
+  ]);
 });
 
-test.each(["a framework/x", "https://example.org/work/x", "the issue is that 12 entries", "register 12", "to do"])(
-  "accepts %s",
-  (text) => {
-    expect(findingsIn(wording, { "docs/a.md": text })).toEqual([]);
-  },
-);
+test.each([
+  "a framework/x",
+  "https://example.org/work/x",
+  "the issue is that 12 entries",
+  "register 12",
+  "to do",
+])("accepts %s", (text) => {
+  expect(findingsIn(wording, { "docs/a.md": text })).toEqual([]);
+});

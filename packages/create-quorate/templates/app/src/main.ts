@@ -8,7 +8,9 @@ import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
 import { state } from "./index.ts";
 
-const members: Record<string, { peer: string; http: string }> = JSON.parse(readFileSync("members.json", "utf8"));
+const members: Record<string, { peer: string; http: string }> = JSON.parse(
+  readFileSync("members.json", "utf8"),
+);
 const id = process.argv[2] ?? "";
 const member = members[id];
 if (member === undefined) {
@@ -17,7 +19,14 @@ if (member === undefined) {
 }
 
 const transport = tcp({ codec: msgpackCodec() });
-const node = await startNode({ cluster: "seats", id, members, state, transport, ...files(`data/${id}`) });
+const node = await startNode({
+  cluster: "seats",
+  id,
+  members,
+  state,
+  transport,
+  ...files(`data/${id}`),
+});
 const service = await serve(node, { http: Number(new URL(member.http).port) });
 console.log(`${id} listens at ${service.url} and waits for a leader`);
 await node.ready();

@@ -19,7 +19,10 @@ stateMachineConformance(
     name: "seats",
     newMachine: () => new ReplicatedState(state),
     command: (random) =>
-      encodeCall({ path: "seats.book", input: { seat: String(Math.floor(random() * 20)), guest: String(random()) } }),
+      encodeCall({
+        path: "seats.book",
+        input: { seat: String(Math.floor(random() * 20)), guest: String(random()) },
+      }),
     queries: [{ path: "seats.guest", input: "1" }],
   },
 );

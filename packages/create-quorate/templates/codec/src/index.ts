@@ -26,9 +26,13 @@ function read(bytes: Uint8Array): unknown {
 /** Reads `this[key]`, because JSON has already converted `value` if it is a Buffer. */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];
-  return original instanceof Uint8Array ? { base64: Buffer.from(original).toString("base64") } : value;
+  return original instanceof Uint8Array
+    ? { base64: Buffer.from(original).toString("base64") }
+    : value;
 }
 
 function readBytes(_key: string, value: { readonly base64?: unknown } | null): unknown {
-  return typeof value?.base64 === "string" ? new Uint8Array(Buffer.from(value.base64, "base64")) : value;
+  return typeof value?.base64 === "string"
+    ? new Uint8Array(Buffer.from(value.base64, "base64"))
+    : value;
 }

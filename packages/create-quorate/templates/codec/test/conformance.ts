@@ -6,5 +6,9 @@ import { textCodec } from "../src/index.ts";
 
 codecConformance(
   { describe, test },
-  { name: "textCodec", makeCodec: () => textCodec(), makeLimited: (maxBytes) => textCodec({ maxBytes }) },
+  {
+    name: "textCodec",
+    makeCodec: () => textCodec(),
+    makeLimited: (maxBytes) => textCodec({ maxBytes }),
+  },
 );

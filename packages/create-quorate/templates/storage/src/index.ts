@@ -33,7 +33,10 @@ export function journalLogStorage(path: string): LogStorage {
 }
 
 /** At every start the journal becomes as short as the log: half a line at its end, or what was compacted, goes. */
-async function rewrite(path: string, { identity, base, hardState, entries, notes }: LogContent): Promise<void> {
+async function rewrite(
+  path: string,
+  { identity, base, hardState, entries, notes }: LogContent,
+): Promise<void> {
   const changes: LogChange[] = [{ compact: base }, { write: { hardState, entries } }];
   if (identity !== undefined) changes.push({ initialise: identity });
   if (notes !== undefined) changes.push({ writeNotes: notes });

@@ -2,7 +2,14 @@
 // adapter checks size and content. It does not authenticate the sender: for one machine only.
 
 import { createSocket, type Socket } from "node:dgram";
-import type { Codec, DropReason, Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
+import type {
+  Codec,
+  DropReason,
+  Message,
+  PeerDirectory,
+  Transport,
+  TransportReceiver,
+} from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
 
 /** Bytes that the system has not accepted yet; more is dropped. */
@@ -12,7 +19,10 @@ const maxInFlightBytes = 1024 * 1024;
 export type UdpTransport = Transport & { readonly port: number | undefined };
 
 /** `portOf` returns the ports on which the other servers of this machine listen. */
-export function udpTransport(codec: Codec, portOf: (nodeId: string) => number | undefined): UdpTransport {
+export function udpTransport(
+  codec: Codec,
+  portOf: (nodeId: string) => number | undefined,
+): UdpTransport {
   return new PacketTransport(codec, portOf);
 }
 
@@ -57,7 +67,13 @@ class PacketTransport implements UdpTransport {
     const reason = this.#excessOf(bytes.length);
     if (reason !== undefined) {
       const lane = laneOf[message.type];
-      return this.#receiver.onEvent({ type: "messagesDropped", peer: message.to, lane, count: 1, reason });
+      return this.#receiver.onEvent({
+        type: "messagesDropped",
+        peer: message.to,
+        lane,
+        count: 1,
+        reason,
+      });
     }
     this.#inFlightBytes += bytes.length;
     this.#socket.send(bytes, port, "127.0.0.1", () => (this.#inFlightBytes -= bytes.length));
@@ -83,11 +99,19 @@ class PacketTransport implements UdpTransport {
     try {
       const { clusterId, incarnation, message } = this.#codec.decode(bytes);
       const { identity } = receiver;
-      const isOurs = clusterId === identity.clusterId && message.to === identity.nodeId && this.#isPeer(message.from);
+      const isOurs =
+        clusterId === identity.clusterId &&
+        message.to === identity.nodeId &&
+        this.#isPeer(message.from);
       if (isOurs) receiver.onMessage(message, incarnation);
     } catch (error) {
       const code = "QUORATE_DECODE_FAILED";
-      receiver.onEvent({ type: "garbageReceived", from: "an unknown sender", code, detail: String(error) });
+      receiver.onEvent({
+        type: "garbageReceived",
+        from: "an unknown sender",
+        code,
+        detail: String(error),
+      });
     }
   }
 }

@@ -28,6 +28,7 @@ transportConformance(
         socket.send(bytes, running.get(nodeId)?.port, "127.0.0.1", () => socket.close(resolve));
       });
     },
-    openHandles: () => process.getActiveResourcesInfo().filter((kind) => kind.startsWith("UDP")).length,
+    openHandles: () =>
+      process.getActiveResourcesInfo().filter((kind) => kind.startsWith("UDP")).length,
   },
 );
