@@ -10,7 +10,7 @@ const network = memoryNetwork();
 const nodes = await Promise.all(
   voters.map((nodeId) =>
     RaftNode.start({
-      clusterId: "embedded",
+      clusterName: "embedded",
       nodeId,
       configuration: { voters, learners: [] },
       storage: memoryLogStorage(),

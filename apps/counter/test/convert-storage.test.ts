@@ -32,7 +32,7 @@ async function used(type: StorageType): Promise<string> {
   const configuration = { voters: ["n1", "n2"], learners: [] };
   await Promise.all([storage.load(), snapshots.load()]);
   await storage.initialise({
-    clusterId: "demo",
+    clusterName: "demo",
     nodeId: "n1",
     incarnation: "first",
     configuration,

@@ -48,7 +48,7 @@ test.each(["file", "sqlite"] as const)(
   "a new cluster can be recovered from a refused copy (%s)",
   async (type) => {
     const data = await refusedDirectory(type);
-    await recoverInto(`${data}-new`, data, { clusterId: "second", nodeId: "n1" });
+    await recoverInto(`${data}-new`, data, { clusterName: "second", nodeId: "n1" });
     await expect(startOn(`${data}-new`, { type }, "second")).resolves.toBeUndefined();
   },
 );

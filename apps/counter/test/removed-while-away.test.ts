@@ -32,7 +32,7 @@ class Nodes implements AsyncDisposable {
       setPeers(peers, configurationIndex);
     };
     const node = await RaftNode.start({
-      clusterId: "embedded",
+      clusterName: "embedded",
       nodeId: id,
       configuration: { voters: ids, learners: [] },
       storage: memoryLogStorage(this.#disks.get(id)),

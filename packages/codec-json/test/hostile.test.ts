@@ -37,7 +37,7 @@ function looseEnvelope(
 ): { message: Record<string, unknown> } & Record<string, unknown> {
   const message = messages[name];
   if (message === undefined) throw new Error(`no message ${name}`);
-  const envelope = { clusterId: "c", groupId: 0, incarnation: "i", message };
+  const envelope = { clusterName: "c", groupId: 0, incarnation: "i", message };
   return JSON.parse(new TextDecoder().decode(codec.encode(envelope)));
 }
 
@@ -64,8 +64,8 @@ function refusalWith(name: string, changes: Readonly<Record<string, unknown>>): 
 test.each([
   ["heartbeat", { v: 2 }, "v", /only version 1/],
   ["heartbeat", { v: undefined }, "v", /only version 1/],
-  ["heartbeat", { clusterId: 7 }, "clusterId", /is not text/],
-  ["heartbeat", { clusterId: "x".repeat(257) }, "clusterId", /1 to 256/],
+  ["heartbeat", { clusterName: 7 }, "clusterName", /is not text/],
+  ["heartbeat", { clusterName: "x".repeat(257) }, "clusterName", /1 to 256/],
   ["heartbeat", { incarnation: "\ud800" }, "incarnation", /is not text/],
   ["heartbeat", { groupId: -1 }, "groupId", /whole number/],
   ["heartbeat", { message: [] }, "type", /not a known type/],
@@ -150,7 +150,7 @@ test("carries an entry as large as its limit allows", () => {
     prevLogTerm: 0,
   } as const;
   const envelope = {
-    clusterId: "c",
+    clusterName: "c",
     groupId: 0,
     incarnation: "i",
     message: { ...message, entries: [large], leaderCommit: 0 },
@@ -160,7 +160,7 @@ test("carries an entry as large as its limit allows", () => {
 
 test.each([["\ud800"], ["x".repeat(257)]])("does not write the name %j", (from) => {
   const envelope = {
-    clusterId: "c",
+    clusterName: "c",
     groupId: 0,
     incarnation: "i",
     message: { type: "timeoutNow", to: "n2", term: 1 },

@@ -30,7 +30,7 @@ const data = Uint8Array.of(1, 2, 3);
 const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envelope } = {
   fields: ["c", 0, "i", 6, "n1", "n2", 7, 40, 12, null],
   envelope: {
-    clusterId: "c",
+    clusterName: "c",
     groupId: 0,
     incarnation: "i",
     message: {
@@ -59,7 +59,7 @@ const append: {
     ],
   },
   envelope: {
-    clusterId: "c",
+    clusterName: "c",
     groupId: 0,
     incarnation: "i",
     message: {

@@ -93,7 +93,7 @@ describe("shape", () => {
     ["a missing sender", 4, null, "from"],
     ["a sender as bytes", 4, Buffer.from("n1"), "from"],
     ["a group id as a list", 1, [0], "groupId"],
-    ["a cluster id as a number", 0, 5, "clusterId"],
+    ["a cluster name as a number", 0, 5, "clusterName"],
   ])("refuses %s and names the field", (_what, position, value, field) => {
     const error = catchDecodeError(codec, envelopeBytes(fields.with(position, value)));
     expect(error.details["field"]).toBe(field);
@@ -151,8 +151,8 @@ describe("size", () => {
 
   test("refuses to write a name that could not be read back", () => {
     const { envelope } = fieldsOf.heartbeat;
-    expect(() => codec.encode({ ...envelope, clusterId: "x".repeat(257) })).toThrow(
-      /cannot be written: clusterId/,
+    expect(() => codec.encode({ ...envelope, clusterName: "x".repeat(257) })).toThrow(
+      /cannot be written: clusterName/,
     );
     expect(() => codec.encode({ ...envelope, incarnation: "\ud800" })).toThrow(
       /cannot be written: incarnation/,

@@ -27,7 +27,7 @@ test.each([
   } as const;
   const envelopes = ["n2", "n3"].map((to) => {
     return {
-      clusterId: "orders",
+      clusterName: "orders",
       groupId: 0,
       incarnation: "5f1c",
       message: { ...fields, to, entries },

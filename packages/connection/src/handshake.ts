@@ -18,7 +18,7 @@ export type Refusal = {
   /** The reason, as a sentence. */
   readonly detail: string;
   /** The server that refuses. */
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   /** Between servers: the log index as of which the other one is not a member. */
   readonly configurationIndex?: number;
@@ -70,18 +70,18 @@ export function readHandshake<Content>(
 
 /** Reads a refusal, with texts that are fit for a log. Throws as `readHandshake`. */
 export function readRefusal(payload: Uint8Array): Refusal {
-  const { code, detail, clusterId, nodeId, configurationIndex } = readHandshake<Refusal>(
+  const { code, detail, clusterName, nodeId, configurationIndex } = readHandshake<Refusal>(
     "refusal",
     payload,
     {
       code: shape.string,
       detail: shape.string,
-      clusterId: shape.string,
+      clusterName: shape.string,
       nodeId: shape.string,
       configurationIndex: shape.optional(shape.count),
     },
   );
-  const sender = { clusterId: printable(clusterId), nodeId: printable(nodeId) };
+  const sender = { clusterName: printable(clusterName), nodeId: printable(nodeId) };
   const refusal = { code: printable(code), detail: printable(detail), ...sender };
   return configurationIndex === undefined ? refusal : { ...refusal, configurationIndex };
 }

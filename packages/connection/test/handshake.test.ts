@@ -10,7 +10,7 @@ import {
 import { shape } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 
-const node = { clusterId: "orders", nodeId: "n1" };
+const node = { clusterName: "orders", nodeId: "n1" };
 
 test("a refusal is read as it was sent, with a long reason cut and without control characters", () => {
   const detail = `no\n${"ü".repeat(2000)}`;
@@ -21,7 +21,7 @@ test("a refusal is read as it was sent, with a long reason cut and without contr
 });
 
 test("names that are too long for a handshake are refused before anything is sent", () => {
-  expect(() => handshakeFrame("hello", { clusterId: "c".repeat(1024) })).toThrow(
+  expect(() => handshakeFrame("hello", { clusterName: "c".repeat(1024) })).toThrow(
     /a hello takes 1040 of 1024 bytes/,
   );
 });

@@ -5,7 +5,7 @@ import type { Configuration, Entry, EntryId, HardState, LogSummary } from "@quor
 
 /** The server that a store belongs to. Written once and checked at every start: a store must not be moved between servers. */
 export type StoreIdentity = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   /** A random id, chosen when the store is created. A server that lost its disk restarts with a new incarnation. */
   readonly incarnation: string;

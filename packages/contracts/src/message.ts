@@ -58,7 +58,7 @@ export type MessageType = Message["type"];
 
 /** A message with the identity of its sender. Every message on the wire is inside an envelope. */
 export type Envelope = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   /**
    * The Raft group within the cluster. Always 0 at present; part of the format so that several groups can be supported later.
    */
@@ -79,7 +79,7 @@ export const messageFields: FieldsByType<Message> = {
 
 /** The fields of an envelope besides its message. */
 export const envelopeFields: FieldsOf<Envelope, "message"> = {
-  clusterId: "name",
+  clusterName: "name",
   groupId: "count",
   incarnation: "name",
 };

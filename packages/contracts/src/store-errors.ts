@@ -112,12 +112,12 @@ export function dataLocked(details: {
 
 /** `initialise` was called on a store with this identity. */
 export function alreadyInitialised({
-  clusterId,
+  clusterName,
   nodeId,
   incarnation,
 }: StoreIdentity): QuorateError {
-  const message = `The store belongs to server ${nodeId} of cluster ${clusterId}.`;
-  const details = { clusterId, nodeId, incarnation };
+  const message = `The store belongs to server ${nodeId} of cluster ${clusterName}.`;
+  const details = { clusterName, nodeId, incarnation };
   return new QuorateError({ code: "QUORATE_ALREADY_INITIALISED", message, details });
 }
 

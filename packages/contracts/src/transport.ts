@@ -34,7 +34,7 @@ export const laneOf: Readonly<Record<MessageType, Lane>> = {
 
 /** The identity that a transport presents to its peers. Peers of another cluster are rejected. */
 export type TransportIdentity = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   /** See `StoreIdentity.incarnation`. */
   readonly incarnation: string;

@@ -215,7 +215,8 @@ class HandOver implements Transport {
       this.#tellRefusal(other, target.configurationIndex);
       return false;
     }
-    const isSame = target.receiver.identity.clusterId === this.#self?.receiver.identity.clusterId;
+    const isSame =
+      target.receiver.identity.clusterName === this.#self?.receiver.identity.clusterName;
     return isSame || this.#mistake === "mixes clusters";
   }
 }

@@ -26,7 +26,7 @@ async function startAt(now: number, beginning?: Beginning) {
   const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
   if (beginning !== undefined)
-    await settle(writeNewCluster(beginning, { clusterId: "test", nodeId: "a" }, stores()));
+    await settle(writeNewCluster(beginning, { clusterName: "test", nodeId: "a" }, stores()));
   const { storage, snapshots: store } = stores();
   const place = {
     id: "a",

@@ -104,8 +104,11 @@ function memoryTransport(
     send(message) {
       const target = members.get(message.to);
       if (self === undefined || target === undefined || message.to === nodeId) return;
-      const { clusterId, incarnation } = self.receiver.identity;
-      if (peers.ids?.has(message.to) === false || clusterId !== target.receiver.identity.clusterId)
+      const { clusterName, incarnation } = self.receiver.identity;
+      if (
+        peers.ids?.has(message.to) === false ||
+        clusterName !== target.receiver.identity.clusterName
+      )
         return;
       if (target.inFlight >= maxInFlight) return self.receiver.onEvent(queueFull(message));
       target.inFlight += 1;

@@ -65,7 +65,7 @@ async function makeStage(options: Partial<FaultyNetworkOptions> = {}) {
   const start = async (nodeId: string) => {
     const transport = faults.wrap(network.transport(nodeId));
     await transport.start({
-      identity: { clusterId: "c", nodeId, incarnation: "i" },
+      identity: { clusterName: "c", nodeId, incarnation: "i" },
       onMessage: (message) =>
         log.push(
           `${message.from}>${nodeId} ${message.type === "heartbeatRequest" ? message.round : ""}`,
@@ -181,7 +181,7 @@ describe("a faulty network", () => {
     const received: unknown[] = [];
     const [n1, n2] = [network.transport("n1"), faults.wrap(network.transport("n2"))];
     const receiver = (nodeId: string) => ({
-      identity: { clusterId: "c", nodeId, incarnation: "i" },
+      identity: { clusterName: "c", nodeId, incarnation: "i" },
       onMessage: (message: unknown) => received.push(message),
       onEvent: () => {},
     });

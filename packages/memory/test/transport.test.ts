@@ -38,7 +38,7 @@ class Stage {
   async start(nodeId: string): Promise<Transport> {
     const transport = this.network.transport(nodeId);
     await transport.start({
-      identity: { clusterId: "c", nodeId, incarnation: "i" },
+      identity: { clusterName: "c", nodeId, incarnation: "i" },
       onMessage: (message) => this.log.push(`${message.from} to ${nodeId}`),
       onEvent: (event) => this.log.push(event.type),
     });
@@ -95,7 +95,7 @@ describe("links in memory", () => {
     const received: Message[] = [];
     const [n1, n2] = [network.transport("n1"), network.transport("n2")];
     const receiver = (nodeId: string) => ({
-      identity: { clusterId: "c", nodeId, incarnation: "i" },
+      identity: { clusterName: "c", nodeId, incarnation: "i" },
       onMessage: (message: Message) => received.push(message),
       onEvent: () => {},
     });

@@ -41,7 +41,7 @@ export type NodeLimits = Partial<
 
 /** Everything a node is made of. */
 export type RaftNodeOptions<Query, Answer, Result> = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: NodeId;
   /**
    * Who forms the cluster at its first start, all of them together; later starts must name the same servers, or those of
@@ -197,7 +197,7 @@ export type NodeFailed = {
 
 /** The core's picture plus the driver's. */
 export type NodeStatus = RaftStatus & {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly incarnation: string;
   /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
   readonly state: "running" | "failed" | "closed";

@@ -45,7 +45,7 @@ export type Beginning = {
 
 /** Who the only member of a new cluster is. */
 export type Founder = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: NodeId;
   /** Where it is reached, as the log keeps it. */
   readonly address?: string;
@@ -112,7 +112,7 @@ export async function writeNewCluster(
   checkArgument(storesShape, "stores", stores);
   const { storage } = stores;
   const {
-    clusterId,
+    clusterName,
     nodeId,
     address,
     commands = [encodeRestore(Date.now())],
@@ -122,7 +122,7 @@ export async function writeNewCluster(
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const identity = {
-    clusterId,
+    clusterName,
     nodeId,
     incarnation,
     configuration: { voters: [nodeId], learners: [] },
@@ -231,5 +231,5 @@ function founderShape(): shape.Shape {
     commands: optional(listOf(bytes)),
     random: optional(callback),
   };
-  return object<Founder>({ clusterId: text, nodeId: text, ...rest });
+  return object<Founder>({ clusterName: text, nodeId: text, ...rest });
 }

@@ -100,7 +100,7 @@ const commonOptions = {
 };
 
 const nodeOptions = object<api.RaftNodeOptions<unknown, unknown, unknown>>({
-  clusterId: text,
+  clusterName: text,
   nodeId: text,
   configuration: configurationShape,
   ...commonOptions,

@@ -239,7 +239,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /** The state of this moment. Works in every state, also after a failure. */
   currentStatus(): NodeStatus {
-    const { clusterId, incarnation } = this.#identity;
+    const { clusterName, incarnation } = this.#identity;
     const { isShortOfSpace } = this.#log;
     const state = this.#state;
     const status = reportedStatus(
@@ -249,7 +249,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     );
     return {
       ...status,
-      clusterId,
+      clusterName,
       incarnation,
       state,
       isShortOfSpace,
@@ -314,11 +314,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   async #join(): Promise<void> {
-    const { clusterId, nodeId, incarnation } = this.#identity;
+    const { clusterName, nodeId, incarnation } = this.#identity;
     const { storage, transport, snapshots } = this.#options;
     this.#peers.update();
     await transport.start({
-      identity: { clusterId, nodeId, incarnation },
+      identity: { clusterName, nodeId, incarnation },
       onMessage: (message, sender) => this.#storeCheck.receive(message, sender),
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });

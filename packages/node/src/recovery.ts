@@ -132,10 +132,10 @@ async function claimIdentity(
   snapshot: StoredSnapshot | undefined,
   options: Options,
 ) {
-  const { clusterId, nodeId, configuration, storage, random = Math.random } = options;
+  const { clusterName, nodeId, configuration, storage, random = Math.random } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
-    const identity = { clusterId, nodeId, configuration, incarnation: newIncarnation(random) };
+    const identity = { clusterName, nodeId, configuration, incarnation: newIncarnation(random) };
     await storage.initialise(identity);
     return identity;
   }
@@ -154,12 +154,12 @@ export function newIncarnation(random: Random): string {
 }
 
 function checkIdentity(stored: StoreIdentity, claimed: Options): void {
-  if (stored.clusterId !== claimed.clusterId) {
+  if (stored.clusterName !== claimed.clusterName) {
     throw new QuorateError({
       code: "QUORATE_CLUSTER_MISMATCH",
-      message: `the store belongs to cluster "${stored.clusterId}", but this node is configured for cluster "${claimed.clusterId}"`,
+      message: `the store belongs to cluster "${stored.clusterName}", but this node is configured for cluster "${claimed.clusterName}"`,
       hint: "use another data directory, or the cluster name that the directory was made with",
-      details: { stored: stored.clusterId, configured: claimed.clusterId },
+      details: { stored: stored.clusterName, configured: claimed.clusterName },
     });
   }
   if (stored.nodeId !== claimed.nodeId) {

@@ -110,7 +110,7 @@ export async function startNode<S extends State>(
   const ending = new AbortController();
   const leadership: Member["leadership"] = {};
   const raft = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
-    clusterId: cluster,
+    clusterName: cluster,
     nodeId: id,
     configuration: founding([...known].filter(([member]) => !joins || member !== id)),
     joins,

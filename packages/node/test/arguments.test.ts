@@ -133,7 +133,7 @@ test("a command reaches every state machine as the bytes that it had at the call
 
 describe("a start with a wrong option", () => {
   const correct = () => ({
-    clusterId: "words",
+    clusterName: "words",
     nodeId: "n1",
     configuration: { voters: ["n1"], learners: [] },
     storage: memoryLogStorage(),
@@ -142,7 +142,7 @@ describe("a start with a wrong option", () => {
   });
 
   test.each<[object, string]>([
-    [{ clusterId: undefined }, "clusterId must be a string that is not empty, not undefined."],
+    [{ clusterName: undefined }, "clusterName must be a string that is not empty, not undefined."],
     [{ configuration: ["n1"] }, "configuration must be an object, not an array of 1."],
     [
       { configuration: { voters: "n1", learners: [] } },

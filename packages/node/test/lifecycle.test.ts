@@ -66,10 +66,10 @@ test("what happens during the start is heard by the option onEvent", async () =>
 });
 
 describe("a store belongs to one node of one cluster", () => {
-  test("P56 another cluster id is refused", async () => {
+  test("P56 another cluster name is refused", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
-    await expect(cluster.start("n1", { clusterId: "other" })).rejects.toMatchObject({
+    await expect(cluster.start("n1", { clusterName: "other" })).rejects.toMatchObject({
       code: "QUORATE_CLUSTER_MISMATCH",
       message:
         'the store belongs to cluster "words", but this node is configured for cluster "other"',

@@ -18,7 +18,7 @@ function storesOn(disk: MemoryDisk | undefined): Stores {
   return { storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) };
 }
 
-const founderOf = (nodeId: string) => ({ clusterId: "words-2", nodeId, commands: [] });
+const founderOf = (nodeId: string) => ({ clusterName: "words-2", nodeId, commands: [] });
 
 async function write(node: TestNode, count: number): Promise<void> {
   for (let at = 0; at < count; at += 1) {
@@ -46,7 +46,7 @@ async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
 async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   const stateMachine = new WordList();
   const founded = {
-    clusterId: "words-2",
+    clusterName: "words-2",
     configuration: { voters: [id], learners: [] },
     storage: memoryLogStorage(disk),
     snapshots: { store: memorySnapshotStore(disk) },

@@ -36,7 +36,7 @@ export type DisconnectedClient = ClientRefusal & { readonly client: string };
 
 /** What a connection shares with the others of its port, and its events. */
 export type ConnectionParts = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   readonly clock: Clock;
   readonly limits: ClientLimits;
@@ -135,9 +135,9 @@ export class ClientConnection {
   refuse(refusal: ClientRefusal): void {
     if (this.#state === "ended") return;
     this.#stop();
-    const { clusterId, nodeId } =
-      this.#caller === undefined ? { clusterId: "", nodeId: "" } : this.#parts;
-    this.#channel.write(refusalFrame({ ...refusal, clusterId, nodeId }));
+    const { clusterName, nodeId } =
+      this.#caller === undefined ? { clusterName: "", nodeId: "" } : this.#parts;
+    this.#channel.write(refusalFrame({ ...refusal, clusterName, nodeId }));
     this.#channel.end();
   }
 
@@ -172,7 +172,7 @@ export class ClientConnection {
   }
 
   #onHello(payload: Uint8Array): void {
-    const { clusterId, nodeId, limits, access, remote } = this.#parts;
+    const { clusterName, nodeId, limits, access, remote } = this.#parts;
     const { versions, token } = readHello(payload);
     const version = chooseVersion(versions);
     if (version === undefined) {
@@ -186,7 +186,7 @@ export class ClientConnection {
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
     this.#channel.write(
-      welcomeFrame({ version, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
+      welcomeFrame({ version, clusterName, nodeId, maxInFlight: limits.maxInFlight }),
     );
   }
 

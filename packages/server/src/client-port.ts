@@ -22,7 +22,7 @@ export class ClientPort {
   constructor({ node, addressOf, ...parts }: ClientPortParts) {
     const answers = new NodeAnswers(node, addressOf, parts.clock);
     const unread = new UnreadAnswers(parts.limits);
-    this.#shared = { ...parts, clusterId: node.cluster, nodeId: node.id, answers, unread };
+    this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, answers, unread };
   }
 
   /** The number of open connections. */
@@ -37,7 +37,7 @@ export class ClientPort {
       const detail = this.#isClosing
         ? "the node is closing"
         : `the node has ${maxConnections} busy clients`;
-      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterId: "", nodeId: "" }));
+      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterName: "", nodeId: "" }));
       channel.end();
       return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
     }

@@ -54,14 +54,14 @@ export function nodeService<S extends State>(
   options: AnswerOptions<S>,
   { fetch, ...http }: Omit<HttpOptions, "routes"> & { readonly fetch: FetchFunction },
 ): NodeService {
-  const { id: nodeId, cluster: clusterId, raft, machine, addresses } = node;
+  const { id: nodeId, cluster: clusterName, raft, machine, addresses } = node;
   const { routes: declare = () => {}, onDefect = printDefect, joins = false } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
   const membership = new MembershipMonitor({
-    clusterId,
+    clusterName,
     nodeId,
     node: raft,
     addresses,

@@ -127,7 +127,7 @@ export async function serve<S extends State>(
   let clients: ClientListener | undefined;
   try {
     const { handle: handler, onDefect } = service;
-    const parts = { limits, tls: httpTls, clusterId: node.cluster, handler, onDefect };
+    const parts = { limits, tls: httpTls, clusterName: node.cluster, handler, onDefect };
     requests = http && (await listenHttp({ ...parts, listen: http }));
     clients = client && (await listenClients(node, client, { access }));
   } catch (error) {

@@ -14,7 +14,7 @@ export function serverStatus({
   const addresses = new Map(records.map(({ id, address }) => [id, address]));
   const progress = new Map(status.peers.map((peer) => [peer.id, peer]));
   return {
-    cluster: status.clusterId,
+    cluster: status.clusterName,
     id: status.id,
     role: status.role,
     term: status.term,

@@ -85,7 +85,7 @@ async function startInstance<S extends State, Query, Answer, Result>(
   };
   const node = await startNode({
     ...ports,
-    cluster: ports.clusterId,
+    cluster: ports.clusterName,
     id: ports.nodeId,
     members: {},
     // The checkers take deferred work for a turn of the Raft node. That of a watch runs between two turns.

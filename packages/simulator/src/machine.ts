@@ -17,7 +17,7 @@ const CLUSTER_ID = "simulated";
 
 /** One start of a machine, until its crash. */
 export type Boot = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly process: Process;
   readonly clock: ProcessClock;
   readonly stateMachine: WatchedStateMachine;
@@ -119,12 +119,12 @@ export class Machine implements ObservedNode {
   }
 
   /** Starts a process on whatever the disk has kept, after the crash of a running one. Under the name of another cluster, it has to refuse. */
-  start(clusterId: string = CLUSTER_ID): void {
+  start(clusterName: string = CLUSTER_ID): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
     // It may have died between two turns, unseen.
     if (this.#boot !== undefined) this.#bury();
-    const boot = this.#newBoot(clusterId);
+    const boot = this.#newBoot(clusterName);
     this.#boot = boot;
     this.#boots += 1;
     this.status = undefined;
@@ -178,13 +178,13 @@ export class Machine implements ObservedNode {
       running.stateMachine.throwsNext = false;
       running.process.effectsLeft = Infinity;
       running.process.resume();
-      if (this.hasStopped || running.clusterId !== CLUSTER_ID) this.crash();
+      if (this.hasStopped || running.clusterName !== CLUSTER_ID) this.crash();
     }
     if (disk.isRotten || disk.isOutdated) this.replaceDisk();
     if (this.mayStart) this.start();
   }
 
-  #newBoot(clusterId: string): Boot {
+  #newBoot(clusterName: string): Boot {
     const { world, inspector, settings } = this.#cluster;
     const random = this.#random;
     const process = new Process(world, {
@@ -209,13 +209,13 @@ export class Machine implements ObservedNode {
         world.reached.applyFailures += 1;
       },
     });
-    const boot: Boot = { clusterId, process, clock, stateMachine };
+    const boot: Boot = { clusterName, process, clock, stateMachine };
     return boot;
   }
 
   /** Returns the ports of a process. They report each effect to the inspector before it happens. */
   #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
-    const { clusterId, process, clock, stateMachine } = boot;
+    const { clusterName, process, clock, stateMachine } = boot;
     const { world, network, founders, rollout, settings, inspector } = this.#cluster;
     const { raft, snapshots, maxMessageBytes } = settings;
     const onSubmit = (operation: DiskOperation): void => {
@@ -227,7 +227,7 @@ export class Machine implements ObservedNode {
     };
     const handle = { process, disk: this.disk, onSubmit };
     return {
-      clusterId,
+      clusterName,
       nodeId: this.id,
       configuration: founders,
       storage: simulatedStorage(handle),
@@ -262,7 +262,7 @@ export class Machine implements ObservedNode {
     if (this.#boot !== boot) return;
     boot.node = node;
     const { report } = this.#cluster;
-    if (boot.clusterId !== CLUSTER_ID)
+    if (boot.clusterName !== CLUSTER_ID)
       report("identity", `${this.id} serves a cluster that it does not belong to`);
     if (this.disk.isRotten)
       report("no damaged log", `${this.id} goes on from a disk that is damaged`);
@@ -275,7 +275,7 @@ export class Machine implements ObservedNode {
     const code = codeOf(error);
     const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
     if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
-    else if (boot.clusterId !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH")
+    else if (boot.clusterName !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH")
       world.reached.identityRefused += 1;
     else if (this.disk.isOutdated && code === "QUORATE_STORE_OUTDATED")
       world.reached.oldCopiesRefused += 1;

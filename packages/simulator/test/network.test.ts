@@ -61,7 +61,7 @@ describe("a message between two builds", () => {
     entries: [{ index: 1, term: 1, kind: "command", data }],
     leaderCommit: 0,
   };
-  const sent = { message, incarnation: "a", clusterId: "c" };
+  const sent = { message, incarnation: "a", clusterName: "c" };
 
   test("is handed over as it is where builds have no codecs", () => {
     expect(received(sent, undefined)?.message).toBe(message);

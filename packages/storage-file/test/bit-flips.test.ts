@@ -10,7 +10,7 @@ const segmentBytes = 8 * 1024;
 /** All bits in CI; otherwise one bit of each byte. */
 const bitsPerByte = process.env["CI"] === "true" ? 8 : 1;
 const identity = {
-  clusterId: "c1",
+  clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
   configuration: { voters: ["n1"], learners: [] },

@@ -24,7 +24,7 @@ import { TestDisk } from "./test-disk.ts";
 const segmentBytes = 8 * 1024;
 const sizes = { usualBytes: 100, largestBytes: 1800 };
 const identity: StoreIdentity = {
-  clusterId: "c1",
+  clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
   configuration: { voters: ["n1"], learners: [] },

@@ -15,7 +15,7 @@ import {
 import { TestDisk } from "./test-disk.ts";
 
 const identity = {
-  clusterId: "c1",
+  clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
   configuration: { voters: ["n1"], learners: [] },

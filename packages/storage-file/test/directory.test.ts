@@ -17,7 +17,7 @@ import { codeOfRejection, command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const identity = {
-  clusterId: "c1",
+  clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
   configuration: { voters: ["n1"], learners: [] },

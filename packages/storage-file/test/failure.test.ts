@@ -200,7 +200,7 @@ describe("a full disk", () => {
     const storage = storageOn(disk);
     await storage.load();
     const identity = {
-      clusterId: "c",
+      clusterName: "c",
       nodeId: "n",
       incarnation: "i",
       configuration: { voters: ["n"], learners: [] },
@@ -250,7 +250,7 @@ describe("an identity that cannot be written", () => {
     await storage.write({ entries: [command(1, 1)] });
     failOn(disk, operation, { name: /./, code: "EROFS" });
     const identity = {
-      clusterId: "c",
+      clusterName: "c",
       nodeId: "n",
       incarnation: "i",
       configuration: { voters: ["n"], learners: [] },

@@ -18,7 +18,7 @@ const logId = Uint8Array.from({ length: 16 }, (_, position) => position + 1);
 const text = (value: string): Uint8Array => new TextEncoder().encode(value);
 
 const identity = {
-  clusterId: "golden",
+  clusterName: "golden",
   nodeId: "n1",
   incarnation: "i1",
   configuration: { voters: ["n1", "n2"], learners: ["n3"] },

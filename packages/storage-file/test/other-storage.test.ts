@@ -25,7 +25,7 @@ test("other storages recognise a directory of this one by its identity", async (
   const storage = fileLogStorage({ directory });
   await storage.load();
   const configuration = { voters: ["n1"], learners: [] };
-  await storage.initialise({ clusterId: "c1", nodeId: "n1", incarnation: "i1", configuration });
+  await storage.initialise({ clusterName: "c1", nodeId: "n1", incarnation: "i1", configuration });
   await storage.close();
   const marks = readdirSync(directory).filter((name) => Object.hasOwn(logStorageFiles, name));
   expect(marks.map((name) => logStorageFiles[name])).toEqual(["@quorate/storage-file"]);

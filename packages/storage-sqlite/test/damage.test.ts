@@ -16,7 +16,7 @@ import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const identity = {
-  clusterId: "c",
+  clusterName: "c",
   nodeId: "n1",
   incarnation: "i",
   configuration: { voters: ["n1"], learners: [] },

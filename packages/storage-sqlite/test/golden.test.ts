@@ -9,7 +9,7 @@ import { command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const configuration = { voters: ["n1", "n2"], learners: ["n3"] };
-const identity = { clusterId: "golden", nodeId: "n1", incarnation: "i1", configuration };
+const identity = { clusterName: "golden", nodeId: "n1", incarnation: "i1", configuration };
 const content = new TextEncoder().encode("the state after entry 3; ".repeat(200));
 
 /** A copy of the golden databases: opening one may write to it. */

@@ -9,7 +9,7 @@ import { tokenOf } from "./subjects.ts";
 /** Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never throws. */
 export function readArrival(
   { sender, data }: { readonly sender: string; readonly data: Uint8Array },
-  { clusterId, nodeId }: TransportIdentity,
+  { clusterName, nodeId }: TransportIdentity,
   codec: Codec,
 ): Envelope | Failure {
   let envelope: Envelope;
@@ -20,8 +20,8 @@ export function readArrival(
     return garbage(codeOf(error) ?? "QUORATE_DECODE_FAILED", messageOf(error));
   }
   const { from, to } = envelope.message;
-  if (envelope.clusterId !== clusterId) {
-    const detail = `a message of cluster ${envelope.clusterId}, this is cluster ${clusterId}`;
+  if (envelope.clusterName !== clusterName) {
+    const detail = `a message of cluster ${envelope.clusterName}, this is cluster ${clusterName}`;
     return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
   if (tokenOf(from) !== sender || from === nodeId) {

@@ -82,13 +82,13 @@ class RunningTransport implements NatsTransport {
   async start(receiver: TransportReceiver): Promise<void> {
     if (this.#parts !== undefined || this.#closing !== undefined)
       throw notStartable("natsTransport");
-    const { clusterId, nodeId } = receiver.identity;
+    const { clusterName, nodeId } = receiver.identity;
     const settings = this.#settings;
-    const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterId, nodeId });
+    const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterName, nodeId });
     const link = new BrokerLink({
       settings,
       inbox: subjects.inbox,
-      clientName: `quorate ${clusterId} ${nodeId}`,
+      clientName: `quorate ${clusterName} ${nodeId}`,
       onEvent: (event) => {
         if (event.type === "brokerDisconnected") outflow.clear();
         this.#emit(event);
@@ -127,7 +127,7 @@ class RunningTransport implements NatsTransport {
   send(message: Message): void {
     if (this.#parts === undefined || !this.isConnected) return;
     const { receiver, subjects, outflow } = this.#parts;
-    const { clusterId, nodeId, incarnation } = receiver.identity;
+    const { clusterName, nodeId, incarnation } = receiver.identity;
     const { to } = message;
     if (to === nodeId || this.#peers?.has(to) === false) return;
     if (!this.#outboxes.has(to)) this.#outboxes.set(to, subjects.outbox(to));
@@ -136,7 +136,7 @@ class RunningTransport implements NatsTransport {
     const lane = laneOf[message.type];
     let bytes: Uint8Array;
     try {
-      bytes = this.#settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
+      bytes = this.#settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
     } catch (error) {
       return this.#reportDrop(
         to,

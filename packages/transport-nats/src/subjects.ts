@@ -16,10 +16,10 @@ export class Subjects {
   /** @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. */
   constructor(facts: {
     readonly prefix: string;
-    readonly clusterId: string;
+    readonly clusterName: string;
     readonly nodeId: string;
   }) {
-    const cluster = tokenOf(facts.clusterId);
+    const cluster = tokenOf(facts.clusterName);
     const self = tokenOf(facts.nodeId);
     if (!prefixPattern.test(facts.prefix)) {
       throw invalid(
@@ -27,7 +27,7 @@ export class Subjects {
       );
     }
     if (cluster === undefined)
-      throw invalid(`The cluster's name "${facts.clusterId}" is empty or not text.`);
+      throw invalid(`The cluster's name "${facts.clusterName}" is empty or not text.`);
     if (self === undefined)
       throw invalid(`The server's name "${facts.nodeId}" is empty or not text.`);
     this.#root = `${facts.prefix}.${cluster}`;

@@ -88,7 +88,7 @@ test("a given connection is used, and left as it was: open, and without a subscr
   const transport = natsTransport({ connection, codec: plainCodec() });
   const received: unknown[] = [];
   await transport.start({
-    identity: { clusterId: "c-1", nodeId: "n1", incarnation: "i" },
+    identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },
     onMessage: (message) => received.push(message),
     onEvent: () => {},
   });
@@ -108,7 +108,7 @@ test("a given connection whose broker carries less than a control message ends t
   await using stage = await Stage.open("max_payload: 8192");
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
-  const identity = { clusterId: "c-1", nodeId: "n1", incarnation: "i" };
+  const identity = { clusterName: "c-1", nodeId: "n1", incarnation: "i" };
   const transport = natsTransport({ connection, codec: plainCodec() });
   await expect(
     transport.start({ identity, onMessage: () => {}, onEvent: () => {} }),
@@ -127,7 +127,7 @@ test("a given connection that refuses to publish, because its owner drains it, d
   onTestFinished(() => connection.close());
   const transport = natsTransport({ connection, codec: plainCodec() });
   await transport.start({
-    identity: { clusterId: "c-1", nodeId: "n1", incarnation: "i" },
+    identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },
     onMessage: () => {},
     onEvent: () => {},
   });
@@ -147,7 +147,7 @@ test("a given connection that its owner closes is told, and does no harm", async
   const transport = natsTransport({ connection, codec: plainCodec() });
   const events: string[] = [];
   await transport.start({
-    identity: { clusterId: "c-1", nodeId: "n1", incarnation: "i" },
+    identity: { clusterName: "c-1", nodeId: "n1", incarnation: "i" },
     onMessage: () => {},
     onEvent: ({ type }) => events.push(type),
   });

@@ -7,8 +7,8 @@ import { Incarnations } from "../src/inbox.ts";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
 
-function bytesOf(message: Message, clusterId = "c-1"): Uint8Array {
-  return plainCodec().encode({ clusterId, groupId: 0, incarnation: "x", message });
+function bytesOf(message: Message, clusterName = "c-1"): Uint8Array {
+  return plainCodec().encode({ clusterName, groupId: 0, incarnation: "x", message });
 }
 
 async function strangerAt(stage: Stage): Promise<NatsConnection & AsyncDisposable> {
@@ -57,11 +57,11 @@ test.each([
     "c-2",
     "QUORATE_CLUSTER_MISMATCH",
   ],
-])("%s is not delivered, and is reported", async (_what, subject, message, clusterId, code) => {
+])("%s is not delivered, and is reported", async (_what, subject, message, clusterName, code) => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   await using stranger = await strangerAt(stage);
-  stranger.publish(subject, bytesOf(message, clusterId));
+  stranger.publish(subject, bytesOf(message, clusterName));
   await stranger.flush();
   await eventually(() =>
     expect(eventsOf(n2, "garbageReceived")).toMatchObject([{ from: subject, code }]),
@@ -120,7 +120,7 @@ test("two clusters and two prefixes on one broker do not hear each other, whatev
   const names = ["n.1", "*", ">", "a b", "n1"];
   const home = await Promise.all(names.map((name) => stage.start(name)));
   const foreign = await Promise.all([
-    ...names.map((name) => stage.start(name, { identity: { clusterId: "c-1.x" } })),
+    ...names.map((name) => stage.start(name, { identity: { clusterName: "c-1.x" } })),
     ...names.map((name) => stage.start(name, { subjectPrefix: "other" })),
   ]);
   for (const from of home) {

@@ -39,7 +39,7 @@ test("the broker discards what a server publishes as somebody else, and tells wh
   const message = beat("n1", "n2", 1);
   pretender.publish(
     "raft.c-1.n2.n1",
-    plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }),
+    plainCodec().encode({ clusterName: "c-1", groupId: 0, incarnation: "x", message }),
   );
   await pretender.flush();
   await stage.untilDelivered(n1, n2);

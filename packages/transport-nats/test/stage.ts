@@ -59,7 +59,7 @@ export class Stage {
     const actor: Actor = { nodeId, transport, messages: [], events: [] };
     const start = () =>
       transport.start({
-        identity: { clusterId: "c-1", nodeId, incarnation: `${nodeId}-i`, ...settings.identity },
+        identity: { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, ...settings.identity },
         onMessage: (message) => actor.messages.push(message),
         onEvent: (event) => actor.events.push(event),
       });

@@ -26,7 +26,7 @@ test.each([["", "\ud800"]])("%j is no token", (name) => {
 });
 
 test("a server listens for everybody and publishes as itself", () => {
-  const subjects = new Subjects({ prefix: "raft.prod", clusterId: "orders.eu", nodeId: "n1" });
+  const subjects = new Subjects({ prefix: "raft.prod", clusterName: "orders.eu", nodeId: "n1" });
   expect(subjects.inbox).toBe("raft.prod.orders=2Eeu.n1.*");
   expect(subjects.outbox("n.2")).toBe("raft.prod.orders=2Eeu.n=2E2.n1");
   expect(subjects.outbox("")).toBeUndefined();
@@ -35,13 +35,13 @@ test("a server listens for everybody and publishes as itself", () => {
 });
 
 test.each([
-  { prefix: "", clusterId: "c", nodeId: "n" },
-  { prefix: "raft.>", clusterId: "c", nodeId: "n" },
-  { prefix: "raft..x", clusterId: "c", nodeId: "n" },
-  { prefix: "raft x", clusterId: "c", nodeId: "n" },
-  { prefix: "raft", clusterId: "", nodeId: "n" },
-  { prefix: "raft", clusterId: "c", nodeId: "" },
-  { prefix: "raft", clusterId: "c", nodeId: "n".repeat(2000) },
+  { prefix: "", clusterName: "c", nodeId: "n" },
+  { prefix: "raft.>", clusterName: "c", nodeId: "n" },
+  { prefix: "raft..x", clusterName: "c", nodeId: "n" },
+  { prefix: "raft x", clusterName: "c", nodeId: "n" },
+  { prefix: "raft", clusterName: "", nodeId: "n" },
+  { prefix: "raft", clusterName: "c", nodeId: "" },
+  { prefix: "raft", clusterName: "c", nodeId: "n".repeat(2000) },
 ])("refuses %j", (facts) => {
   expect(() => new Subjects(facts)).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),

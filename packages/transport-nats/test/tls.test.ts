@@ -48,7 +48,7 @@ test("servers reach a broker by TLS, are known by their certificates, and cannot
   const message = beat("n1", "n2", 1);
   pretender.publish(
     "raft.c-1.n2.n1",
-    plainCodec().encode({ clusterId: "c-1", groupId: 0, incarnation: "x", message }),
+    plainCodec().encode({ clusterName: "c-1", groupId: 0, incarnation: "x", message }),
   );
   await pretender.flush();
   await stage.untilDelivered(n1, n2);

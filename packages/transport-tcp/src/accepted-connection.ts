@@ -69,9 +69,9 @@ export class AcceptedConnection {
 
   /** Sends the reason and closes the connection. The other side reports it and tries again. */
   refuse(failure: Failure): void {
-    const { clusterId, nodeId } = this.#context.identity;
+    const { clusterName, nodeId } = this.#context.identity;
     this.#stop();
-    this.#socket.write(refusalFrame({ ...failure, clusterId, nodeId }));
+    this.#socket.write(refusalFrame({ ...failure, clusterName, nodeId }));
     this.#socket.destroySoon();
   }
 
@@ -113,14 +113,14 @@ export class AcceptedConnection {
   }
 
   /** A message must come from the peer that introduced itself, and be for this server. */
-  #findForgery({ message, clusterId, incarnation, groupId }: Envelope): string | undefined {
+  #findForgery({ message, clusterName, incarnation, groupId }: Envelope): string | undefined {
     const { identity } = this.#context;
     const hello = this.#hello;
     if (message.from !== hello?.nodeId)
       return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
     if (message.to !== identity.nodeId)
       return `a message to ${message.to}, but this is ${identity.nodeId}`;
-    if (clusterId !== identity.clusterId) return `a message of cluster ${clusterId}`;
+    if (clusterName !== identity.clusterName) return `a message of cluster ${clusterName}`;
     if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
     return groupId === 0 ? undefined : `a message of group ${groupId}`;
   }

@@ -77,11 +77,11 @@ export class Certificates {
       return { code: codes.certificateRefused, detail: "it is not encrypted" };
     const reason = this.#trust.refusalOf(socket);
     if (reason !== undefined) return { code: codes.certificateRefused, detail: printable(reason) };
-    const { clusterId } = this.#owner.identity;
+    const { clusterName } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
-    if (names.includes(certificateIdentity({ clusterId, nodeId }))) return undefined;
-    const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${clusterId}`;
+    if (names.includes(certificateIdentity({ clusterName, nodeId }))) return undefined;
+    const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${clusterName}`;
     return { code: codes.certificateMismatch, detail };
   }
 

@@ -175,29 +175,29 @@ export class DialledConnection {
       const detail = `${this.#name} chose protocol ${welcome.version}, but this server offered ${protocolVersion}`;
       return { code: codes.versionMismatch, detail };
     }
-    if (welcome.clusterId !== this.#context.identity.clusterId)
-      return this.#otherCluster(welcome.clusterId);
+    if (welcome.clusterName !== this.#context.identity.clusterName)
+      return this.#otherCluster(welcome.clusterName);
     if (welcome.nodeId !== this.#route.peer) return this.#otherNode(welcome.nodeId);
     return findDuplicate(this.#context, welcome);
   }
 
   #describeRefusal({
     code,
-    clusterId,
+    clusterName,
     nodeId,
     configurationIndex,
     detail: reason,
   }: Refusal): Failure {
-    if (code === codes.clusterMismatch) return this.#otherCluster(clusterId);
+    if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
     if (code === codes.peerMismatch) return this.#otherNode(nodeId);
     const detail = `${this.#name} refuses this server: ${reason}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
     return { code, detail, ...(configurationIndex !== undefined && { configurationIndex }) };
   }
 
-  #otherCluster(clusterId: string): Failure {
-    const own = this.#context.identity.clusterId;
-    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${printable(clusterId)}`;
+  #otherCluster(clusterName: string): Failure {
+    const own = this.#context.identity.clusterName;
+    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${printable(clusterName)}`;
     return { code: codes.clusterMismatch, detail };
   }
 

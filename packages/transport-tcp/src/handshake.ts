@@ -37,7 +37,7 @@ export const codes = {
 } as const;
 
 const { count, listOf, object, oneOf, optional, string } = shape;
-const identity = { clusterId: string, nodeId: string, incarnation: string };
+const identity = { clusterName: string, nodeId: string, incarnation: string };
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
 export function readHello(payload: Uint8Array): Hello {

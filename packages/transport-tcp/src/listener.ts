@@ -93,7 +93,7 @@ export class Listener {
 
   #refusalOf(hello: Hello): Failure | undefined {
     const { identity, settings, directory } = this.#context;
-    const { clusterId, nodeId } = identity;
+    const { clusterName, nodeId } = identity;
     const peer = hello.nodeId;
     if (chooseVersion(hello.versions) === undefined) {
       return {
@@ -101,10 +101,10 @@ export class Listener {
         detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1`,
       };
     }
-    if (hello.clusterId !== clusterId) {
+    if (hello.clusterName !== clusterName) {
       return {
         code: codes.clusterMismatch,
-        detail: `${peer} is in cluster ${hello.clusterId}, not ${clusterId}`,
+        detail: `${peer} is in cluster ${hello.clusterName}, not ${clusterName}`,
       };
     }
     if (hello.expects !== nodeId) {

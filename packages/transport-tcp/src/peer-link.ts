@@ -42,13 +42,13 @@ export class PeerLink {
   send(message: Message): void {
     const lane = laneOf[message.type];
     const { settings, identity } = this.#context;
-    const { clusterId, incarnation } = identity;
+    const { clusterName, incarnation } = identity;
     this.#lastSentMs = settings.clock.now();
     // All, whatever the message: the peer counts as connected when all are.
     this.dialIfIdle();
     let payload: Uint8Array;
     try {
-      payload = settings.codec.encode({ clusterId, groupId: 0, incarnation, message });
+      payload = settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
     } catch (error) {
       return this.#drop(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
     }

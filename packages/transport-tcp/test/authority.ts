@@ -13,7 +13,7 @@ import {
 /** What a certificate says. */
 export type Wish = {
   readonly nodeId?: string;
-  readonly clusterId?: string;
+  readonly clusterName?: string;
   /** The common name. Default: the id of the server. */
   readonly name?: string;
   /** Default: the identity of that server. */
@@ -38,10 +38,10 @@ export class Authority {
   }
 
   /** Certificate and key of a server. */
-  issue({ nodeId = "n1", clusterId = "c-1", ...wish }: Wish = {}): CertificateAndKey {
+  issue({ nodeId = "n1", clusterName = "c-1", ...wish }: Wish = {}): CertificateAndKey {
     return this.#signer.issue({
       name: nodeId,
-      uris: [certificateIdentity({ clusterId, nodeId })],
+      uris: [certificateIdentity({ clusterName, nodeId })],
       ...wish,
     });
   }

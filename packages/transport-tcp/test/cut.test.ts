@@ -38,7 +38,7 @@ const messagesOf = (nodeId: string): Readonly<Record<Lane, Message>> => ({
 });
 const messages = messagesOf("n1");
 const codec = plainCodec();
-const identityOf = (nodeId: string) => ({ clusterId: "c-1", nodeId, incarnation: `${nodeId}-i` });
+const identityOf = (nodeId: string) => ({ clusterName: "c-1", nodeId, incarnation: `${nodeId}-i` });
 
 const helloOn = (lane: Lane) => ({
   ...identityOf("n1"),
@@ -56,13 +56,13 @@ const sizes = {
     handshakeFrame("hello", { ...helloOn(lane), term: messages[lane].term }).length,
   message: (lane: Lane) =>
     headerBytes +
-    codec.encode({ clusterId: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
+    codec.encode({ clusterName: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
       .length,
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   refusal: refusalFrame({
     code: "QUORATE_PEER_UNKNOWN",
     detail: "n1 is not among the peers of n2",
-    clusterId: "c-1",
+    clusterName: "c-1",
     nodeId: "n2",
   }).length,
   ping: headerBytes,

@@ -9,8 +9,8 @@ import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
 test("servers of two clusters refuse each other, and both say so", async () => {
   await using stage = new Stage();
-  const n1 = await stage.start("n1", { identity: { clusterId: "7c1e" } });
-  const n2 = await stage.start("n2", { identity: { clusterId: "9f02" } });
+  const n1 = await stage.start("n1", { identity: { clusterName: "7c1e" } });
+  const n2 = await stage.start("n2", { identity: { clusterName: "9f02" } });
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(n1.events.length && n2.events.length).toBeTruthy());
   const { port } = addressOf(n2);
@@ -92,7 +92,7 @@ test("a peer that is not configured here is refused", async () => {
 
 test.each([
   ["another protocol version", { versions: [9] }, "QUORATE_VERSION_MISMATCH"],
-  ["another cluster", { clusterId: "other" }, "QUORATE_CLUSTER_MISMATCH"],
+  ["another cluster", { clusterName: "other" }, "QUORATE_CLUSTER_MISMATCH"],
   ["another node expected", { expects: "n7" }, "QUORATE_PEER_MISMATCH"],
   ["this server's own name", { nodeId: "n1" }, "QUORATE_DUPLICATE_ID"],
 ])(
@@ -104,7 +104,7 @@ test.each([
     raw.socket.write(helloBytes(changes));
     await raw.closed;
     const [refusal = "{}"] = raw.texts("refusal");
-    expect(JSON.parse(refusal)).toMatchObject({ code, nodeId: "n1", clusterId: "c-1" });
+    expect(JSON.parse(refusal)).toMatchObject({ code, nodeId: "n1", clusterName: "c-1" });
     expect(eventOf(n1, "peerRefused")?.code).toBe(code);
   },
 );
@@ -113,7 +113,7 @@ test.each([
   ["another node", { nodeId: "n5" }, "QUORATE_PEER_MISMATCH", /expecting n2, but n5 answered/],
   [
     "another cluster",
-    { clusterId: "x" },
+    { clusterName: "x" },
     "QUORATE_CLUSTER_MISMATCH",
     /of cluster c-1, but it is in cluster x/,
   ],
@@ -126,7 +126,7 @@ test.each([
 ])("a peer that welcomes everybody as %s is not trusted", async (_what, changes, code, detail) => {
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
-  const welcome = { clusterId: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
+  const welcome = { clusterName: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
   peer.answer = ({ socket }) =>
     socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
   const n1 = await stage.start("n1", { peers: { n2: peer.address } });
@@ -188,7 +188,7 @@ test("a peer that comes back before its old connection was missed takes its plac
 
 test("a refusal that repeats is told once", async () => {
   await using stage = new Stage();
-  const n2 = await stage.start("n2", { identity: { clusterId: "other" } });
+  const n2 = await stage.start("n2", { identity: { clusterName: "other" } });
   let attempts = 0;
   const lookUp = () => {
     attempts += 1;
@@ -204,7 +204,7 @@ test("a refusal that repeats is told once", async () => {
 test.each([
   ["in another peer's name", messageBytes(beat("n3", "n1"))],
   ["for another server", messageBytes(beat("n2", "n3"))],
-  ["of another cluster", messageBytes(beat("n2", "n1"), { clusterId: "other" })],
+  ["of another cluster", messageBytes(beat("n2", "n1"), { clusterName: "other" })],
   ["of another incarnation", messageBytes(beat("n2", "n1"), { incarnation: "other" })],
   ["of another group", messageBytes(beat("n2", "n1"), { groupId: 1 })],
   ["over the limit of its lane", messageBytes(append("n2", "n1", 70_000))],
@@ -222,7 +222,7 @@ test.each([
 test("names that do not fit into a handshake are refused at start", async () => {
   await using stage = new Stage();
   await expect(
-    stage.start("n1", { identity: { clusterId: "x".repeat(1000) } }),
+    stage.start("n1", { identity: { clusterName: "x".repeat(1000) } }),
   ).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
     message: expect.stringContaining("too long"),
@@ -233,7 +233,7 @@ test("names that a stranger chose are shown without control characters", async (
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   const raw = await RawPeer.dial(addressOf(n1));
-  raw.socket.write(helloBytes({ nodeId: "evil\u001b[2J\n", clusterId: "x\r\ny" }));
+  raw.socket.write(helloBytes({ nodeId: "evil\u001b[2J\n", clusterName: "x\r\ny" }));
   await raw.closed;
   expect(eventOf(n1, "peerRefused")).toMatchObject({
     peer: "evil?[2J?",

@@ -100,7 +100,7 @@ describe("a connection that was opened to us", () => {
     const slow = await RawPeer.dial(addressOf(n1));
     slow.socket.write(helloBytes().subarray(0, 30));
     const other = await RawPeer.dial(addressOf(n1));
-    other.socket.write(helloBytes({ clusterId: "x" }));
+    other.socket.write(helloBytes({ clusterName: "x" }));
     await other.closed;
     clock.advance(4999);
     expect(eventOf(n1, "garbageReceived")).toBeUndefined();

@@ -65,7 +65,7 @@ export class RawPeer {
 /** A hello that n1 accepts from n2, with changes. */
 export function helloBytes(changes: Readonly<Record<string, unknown>> = {}): Uint8Array {
   const hello = {
-    clusterId: "c-1",
+    clusterName: "c-1",
     nodeId: "n2",
     incarnation: "n2-i",
     expects: "n1",
@@ -82,7 +82,7 @@ export function messageBytes(
   message: Message,
   changes: Readonly<Record<string, unknown>> = {},
 ): Uint8Array {
-  const envelope = { clusterId: "c-1", groupId: 0, incarnation: "n2-i", message, ...changes };
+  const envelope = { clusterName: "c-1", groupId: 0, incarnation: "n2-i", message, ...changes };
   return frameOf("message", plainCodec().encode(envelope));
 }
 
@@ -94,7 +94,7 @@ export class RawServer {
   readonly #server: Server;
 
   private constructor(nodeId: string) {
-    const welcome = { clusterId: "c-1", nodeId, incarnation: `${nodeId}-i`, version: 1 };
+    const welcome = { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, version: 1 };
     this.answer = (peer) =>
       peer.socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
     this.#server = createServer((socket) => {

@@ -213,7 +213,7 @@ describe("listening", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     const receiver = {
-      identity: { clusterId: "c", nodeId: "n1", incarnation: "i" },
+      identity: { clusterName: "c", nodeId: "n1", incarnation: "i" },
       onMessage: () => {},
       onEvent: () => {},
     };
@@ -225,7 +225,7 @@ describe("listening", () => {
     const { port } = await freeAddress();
     const transport = stage.make({ listen: { host: "localhost", port } });
     const starting = transport.start({
-      identity: { clusterId: "c", nodeId: "n1", incarnation: "i" },
+      identity: { clusterName: "c", nodeId: "n1", incarnation: "i" },
       onMessage: () => {},
       onEvent: () => {},
     });

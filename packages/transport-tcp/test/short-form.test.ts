@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { tcp } from "../src/index.ts";
 
 const receiver = {
-  identity: { clusterId: "c", nodeId: "a", incarnation: "1" },
+  identity: { clusterName: "c", nodeId: "a", incarnation: "1" },
   onMessage: () => {},
   onEvent: () => {},
 };

@@ -43,7 +43,7 @@ export class Stage {
     const transport = this.make(settings);
     const actor: Actor = { nodeId, transport, messages: [], events: [] };
     await transport.start({
-      identity: { clusterId: "c-1", nodeId, incarnation: `${nodeId}-i`, ...settings.identity },
+      identity: { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, ...settings.identity },
       onMessage: (message) => actor.messages.push(message),
       onEvent: (event) => actor.events.push(event),
     });

@@ -133,7 +133,7 @@ describe("a server is refused", () => {
     ],
     [
       "of another cluster",
-      filesOf({ nodeId: "n2", clusterId: "c-2" }),
+      filesOf({ nodeId: "n2", clusterName: "c-2" }),
       "QUORATE_CERTIFICATE_MISMATCH",
       /c-2\/n2/,
     ],

@@ -16,7 +16,7 @@ const snapshots = fileSnapshotStore({ directory });
 const found = await log.load();
 await snapshots.load();
 if (found.identity === undefined) {
-  await log.initialise({ clusterId: "faults", nodeId: "n1", incarnation: "i1", configuration });
+  await log.initialise({ clusterName: "faults", nodeId: "n1", incarnation: "i1", configuration });
 }
 let next = found.log.lastIndex + 1;
 say("writing", next - 1);

@@ -142,7 +142,7 @@ function describeLog(report: LogReport): string {
   const { identity, hardState, base, last, configurations, damage } = report;
   const owner =
     identity &&
-    `node ${identity.nodeId} of cluster ${identity.clusterId}, incarnation ${identity.incarnation}`;
+    `node ${identity.nodeId} of cluster ${identity.clusterName}, incarnation ${identity.incarnation}`;
   const voted =
     hardState.votedFor === undefined ? "no vote in it" : `vote for ${hardState.votedFor}`;
   const range =

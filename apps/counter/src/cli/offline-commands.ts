@@ -70,10 +70,10 @@ function addFounder(command: Command): Command {
   );
 }
 
-async function founderOf({ id, peer, http, client }: Flags, clusterId: string): Promise<Founder> {
-  [id, clusterId].forEach(requireName);
+async function founderOf({ id, peer, http, client }: Flags, clusterName: string): Promise<Founder> {
+  [id, clusterName].forEach(requireName);
   if (http === undefined) {
-    if (peer === undefined && client === undefined) return { clusterId, nodeId: id };
+    if (peer === undefined && client === undefined) return { clusterName, nodeId: id };
     const hint =
       "Add all addresses of the node, or none: then it uses those in its configuration file.";
     throw new UsageError("--http is missing", hint);
@@ -90,7 +90,7 @@ async function founderOf({ id, peer, http, client }: Flags, clusterId: string): 
       throw new UsageError(`--${flag} "${address}" is not an address`, "Write it as HOST:PORT.");
   }
   const { encodeAddress } = await import("@quorate/node");
-  return { clusterId, nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
+  return { clusterName, nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
 }
 
 function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): string {
@@ -109,7 +109,7 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
   ].join("\n");
 }
 
-function report(cli: Cli, made: NewCluster, { clusterId: cluster, nodeId: id }: Founder): void {
+function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }: Founder): void {
   const text = `${made.directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.
 It contains the data of ${made.from.node} of cluster ${made.from.cluster}, up to index ${made.from.index}.
 Start it with "cluster": "${cluster}", "id": "${id}", this "data", and itself as the only one of "members".

@@ -13,7 +13,7 @@ export async function checkCertificates({
   http,
 }: Config): Promise<readonly string[]> {
   const warnings: string[] = [];
-  const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
+  const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
   const sets = {
     "transport.tls": transport.type === "tcp" ? transport.tls : undefined,
     "client.tls": client.tls,

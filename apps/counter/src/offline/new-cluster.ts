@@ -119,7 +119,7 @@ async function refuseRunning(data: string, type: StorageType): Promise<unknown> 
 function factsOf({ identity, configuration, last }: Beginning): NewCluster["from"] {
   const { voters, learners, outgoing = [] } = configuration;
   return {
-    cluster: identity?.clusterId ?? "unknown",
+    cluster: identity?.clusterName ?? "unknown",
     node: identity?.nodeId ?? "unknown",
     members: [...new Set([...voters, ...outgoing, ...learners])],
     ...last,

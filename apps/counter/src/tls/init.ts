@@ -83,7 +83,7 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
     return { id, ...files, isNew };
   };
   const issueNode = (id: string): Promise<NodeFiles> => {
-    const identity = certificateIdentity({ clusterId: cluster, nodeId: id });
+    const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
     return issue(id, id, {
       subject: `${id} of ${cluster}`,
       identity,

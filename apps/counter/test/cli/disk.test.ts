@@ -18,7 +18,7 @@ beforeEach(async () => {
   const { storage, snapshots } = adaptersOn(directory);
   await storage.load();
   await storage.initialise({
-    clusterId: "demo",
+    clusterName: "demo",
     nodeId: "n1",
     incarnation: "0a1b",
     configuration: { voters: ["n1", "n2"], learners: [] },

@@ -168,7 +168,7 @@ export class FakeService {
   leaderStatus(): NodeStatus {
     const index = this.#index;
     const status = {
-      clusterId: "demo",
+      clusterName: "demo",
       incarnation: "0000",
       state: "running" as const,
       isShortOfSpace: false,

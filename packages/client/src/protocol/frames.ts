@@ -20,7 +20,7 @@ export type Hello = { readonly versions: readonly number[]; readonly token?: str
 /** The node's answer, after which requests may be sent. */
 export type Welcome = {
   readonly version: number;
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   /** Requests that the node processes at once for this connection. It reads further ones later. */
   readonly maxInFlight: number;
@@ -61,7 +61,7 @@ export function welcomeFrame(welcome: Welcome): Uint8Array {
 
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readWelcome(payload: Uint8Array): Welcome {
-  const fields = { version: shape.count, clusterId: shape.string, nodeId: shape.string };
+  const fields = { version: shape.count, clusterName: shape.string, nodeId: shape.string };
   return readHandshake<Welcome>("welcome", payload, {
     maxInFlight: shape.wholeNumber({ from: 1 }),
     ...fields,

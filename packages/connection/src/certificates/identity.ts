@@ -14,11 +14,15 @@ const scheme = "quorate://";
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not text.
  */
 export function certificateIdentity(server: {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
 }): string {
-  checkArgument(shape.object({ clusterId: shape.string, nodeId: shape.string }), "server", server);
-  return `${scheme}${segment(server.clusterId)}/${segment(server.nodeId)}`;
+  checkArgument(
+    shape.object({ clusterName: shape.string, nodeId: shape.string }),
+    "server",
+    server,
+  );
+  return `${scheme}${segment(server.clusterName)}/${segment(server.nodeId)}`;
 }
 
 /** The servers that a certificate names, as URIs. */

@@ -207,5 +207,5 @@ function assertRefused(codec: Codec, bytes: Uint8Array, what: string): void {
 }
 
 function withData(dataBytes: number): Envelope {
-  return { clusterId: "c-1", groupId: 0, incarnation: "i-1", message: appendRequest(dataBytes) };
+  return { clusterName: "c-1", groupId: 0, incarnation: "i-1", message: appendRequest(dataBytes) };
 }

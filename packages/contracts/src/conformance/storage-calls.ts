@@ -80,7 +80,7 @@ export function compact(index: number, term: number): StorageCall {
 }
 
 export const someIdentity: StoreIdentity = {
-  clusterId: "cluster-1",
+  clusterName: "cluster-1",
   nodeId: "n1",
   incarnation: "incarnation-1",
   configuration: { voters: ["n1", "n2", "n3"], learners: ["n4"] },

@@ -52,7 +52,7 @@ export class TestServer {
   async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
     await this.transport.start({
       identity: {
-        clusterId: "c-1",
+        clusterName: "c-1",
         nodeId: this.nodeId,
         incarnation: `${this.nodeId}-i`,
         ...identity,

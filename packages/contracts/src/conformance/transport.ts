@@ -246,7 +246,7 @@ function declarePeers({ law }: TransportSuite): void {
   law("keeps two clusters apart", async ({ start }) => {
     const [n1, n2, n3] = [
       await start("n1"),
-      await start("n2", { clusterId: "c-2" }),
+      await start("n2", { clusterName: "c-2" }),
       await start("n3"),
     ];
     for (const round of range(1, 20)) {

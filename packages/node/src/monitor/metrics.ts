@@ -49,7 +49,7 @@ export function registerMetrics(
 }
 
 function collectors(node: MonitoredNode, more: MetricTable) {
-  const { clusterId, id } = node.raft.currentStatus();
+  const { clusterName, id } = node.raft.currentStatus();
   const own = {
     ...raftMetrics(node),
     ...healthMetrics(node),
@@ -65,7 +65,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const series: readonly Series[] =
         typeof found === "object" && !(found instanceof Histogram) ? found : [[{}, found]];
       const values = series.flatMap(([labels, value]) =>
-        samples(name, { raft_cluster: clusterId, member: id, ...labels }, value),
+        samples(name, { raft_cluster: clusterName, member: id, ...labels }, value),
       );
       // A registry for OpenMetrics changes `name`.
       return { name: this.name, help, type: this.type, values };

@@ -57,7 +57,7 @@ export class TestCluster {
 
   async start(id: string, options: TestOptions = {}): Promise<TestNode> {
     const node = await RaftNode.start({
-      clusterId: "words",
+      clusterName: "words",
       nodeId: id,
       configuration: { voters: this.ids, learners: [] },
       storage: this.storage(id),

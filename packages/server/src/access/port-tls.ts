@@ -26,7 +26,7 @@ type PortTlsParts<S> = {
   readonly maxHandshakes: number;
   readonly handshakeMs: number;
   /** Certificates of this cluster's nodes identify members. */
-  readonly clusterId?: string | undefined;
+  readonly clusterName?: string | undefined;
   /** Milliseconds since 1970. */
   readonly wallClock?: (() => number) | undefined;
 };
@@ -35,7 +35,7 @@ type PortTlsParts<S> = {
 export class PortTls<S extends Server> {
   readonly server: S;
   readonly #trust: PeerTrust | undefined;
-  readonly #clusterId: string | undefined;
+  readonly #clusterName: string | undefined;
   /** By address, the oldest first. */
   readonly #handshakes = new Map<string, Socket>();
 
@@ -45,12 +45,12 @@ export class PortTls<S extends Server> {
       createServer,
       maxHandshakes,
       handshakeMs: handshakeTimeout,
-      clusterId,
+      clusterName,
       wallClock = Date.now,
     } = parts;
     const { tlsOptions, authorities } = credentialsOf(tls);
     const requestCert = tls.ca !== undefined;
-    this.#clusterId = clusterId;
+    this.#clusterName = clusterName;
     this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
     this.#trust?.setAuthorities(authorities);
     this.server = createServer({
@@ -89,7 +89,7 @@ export class PortTls<S extends Server> {
   }
 
   remoteOf(socket: Socket): Remote {
-    const [trust, clusterId, address] = [this.#trust, this.#clusterId, addressOf(socket)];
+    const [trust, clusterName, address] = [this.#trust, this.#clusterName, addressOf(socket)];
     if (trust === undefined || !(socket instanceof TLSSocket)) return { address };
     const certificate: Remote["certificate"] = () => {
       const refusal = trust.refusalOf(socket);
@@ -98,9 +98,9 @@ export class PortTls<S extends Server> {
       // Node escapes line breaks within the values of a subject. The subject may be missing, contrary to its type.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
       const nodes =
-        clusterId === undefined
+        clusterName === undefined
           ? undefined
-          : certificateIdentity({ clusterId, nodeId: "-" }).slice(0, -1);
+          : certificateIdentity({ clusterName, nodeId: "-" }).slice(0, -1);
       const isMember =
         nodes !== undefined && identitiesOf(presented).some((uri) => uri.startsWith(nodes));
       return { name: names.length === 1 ? names.join("").slice("CN=".length) : "", isMember };

@@ -38,7 +38,7 @@ type ListenOptions = {
   /** PEM texts. Default: plain HTTP. */
   readonly tls?: CertificateSet | undefined;
   /** Certificates of this cluster's nodes identify members. */
-  readonly clusterId?: string;
+  readonly clusterName?: string;
 };
 
 /** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`. */
@@ -48,7 +48,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     "options",
     options,
   );
-  const { listen, clusterId } = options;
+  const { listen, clusterName } = options;
   const limits = { ...defaultHttpLimits, ...options.limits };
   const serverOptions = {
     headersTimeout: limits.headersTimeoutMs,
@@ -65,7 +65,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
       createServer: (tlsOptions) => createHttpsServer({ ...serverOptions, ...tlsOptions }),
       maxHandshakes: limits.maxConnections,
       handshakeMs: limits.headersTimeoutMs,
-      clusterId,
+      clusterName,
     });
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);

@@ -17,7 +17,7 @@ export type MemberReport = {
 };
 
 export type DiscoveryParts = {
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly nodeId: string;
   readonly clock: Clock;
   readonly fetch: FetchFunction;
@@ -97,7 +97,7 @@ export class MemberDiscovery {
   }
 
   async #askAt(from: string, signal: AbortSignal): Promise<MemberReport | undefined> {
-    const { fetch, clusterId } = this.#parts;
+    const { fetch, clusterName } = this.#parts;
     const response = await fetch(`${from}/v1/cluster/members?consistency=stale`, {
       signal,
       redirect: "error",
@@ -108,7 +108,7 @@ export class MemberDiscovery {
       committed,
       members,
     } = v.parse(aList, await response.json());
-    if (cluster !== clusterId) return undefined;
+    if (cluster !== clusterName) return undefined;
     const valid = members.filter((member) => v.is(aMember, member));
     const addresses = valid.map(
       ({ id, http, peer }) => [id, { ...(peer && { peer }), ...(http && { http }) }] as const,

@@ -13,7 +13,7 @@ import type {
 import { CommitHistory } from "./commit-history.ts";
 import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
 
-export type MonitorParts = Pick<DiscoveryParts, "clusterId" | "nodeId" | "clock" | "fetch"> & {
+export type MonitorParts = Pick<DiscoveryParts, "clusterName" | "nodeId" | "clock" | "fetch"> & {
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain" | "introduce">;
   readonly addresses: AddressBook;
   readonly joins: boolean;

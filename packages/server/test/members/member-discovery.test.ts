@@ -24,7 +24,7 @@ beforeEach(() => {
 
 function discovery(answers: Readonly<Record<string, unknown>>, ownIndex = 5): MemberDiscovery {
   return new MemberDiscovery({
-    clusterId: "demo",
+    clusterName: "demo",
     nodeId: "n1",
     clock,
     addresses: () => addresses,

@@ -24,7 +24,7 @@ beforeEach(() => {
 function leaderless(members: readonly string[]): MembershipMonitor {
   const status = { configuration, configurationIndex: 1, commitIndex: 5, leaderId: undefined };
   return new MembershipMonitor({
-    clusterId: "demo",
+    clusterName: "demo",
     nodeId: "n1",
     clock,
     joins: false,

@@ -85,7 +85,7 @@ export class Network {
         this.#send({
           message,
           incarnation: identity.incarnation,
-          clusterId: identity.clusterId,
+          clusterName: identity.clusterName,
           codec,
         });
       },

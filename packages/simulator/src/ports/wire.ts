@@ -9,7 +9,7 @@ import type { ReachedCounters } from "../reached.ts";
 export type Sent = {
   readonly message: Message;
   readonly incarnation: string;
-  readonly clusterId: string;
+  readonly clusterName: string;
   readonly codec?: Codec | undefined;
 };
 
@@ -18,9 +18,9 @@ export function received(
   sent: Sent,
   reader: Codec | undefined,
 ): Pick<Sent, "message" | "incarnation"> | undefined {
-  const { message, incarnation, clusterId, codec: writer } = sent;
+  const { message, incarnation, clusterName, codec: writer } = sent;
   if (writer === undefined || reader === undefined) return sent;
-  const bytes = writer.encode({ clusterId, groupId: 0, incarnation, message });
+  const bytes = writer.encode({ clusterName, groupId: 0, incarnation, message });
   try {
     const read = reader.decode(bytes);
     return { message: withSameData(read.message, message), incarnation: read.incarnation };

@@ -47,7 +47,7 @@ function run(nodes: number, roundTripMs: number): Sample {
       schedule(nowMs + SYNC_MS, () => machine.core.persisted(write.sequence));
     for (const message of messages) {
       const { length } = codec.encode({
-        clusterId: "bench",
+        clusterName: "bench",
         groupId: 0,
         incarnation: "1",
         message,

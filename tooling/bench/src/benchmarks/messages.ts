@@ -25,7 +25,7 @@ const entries = Array.from({ length: 64 }, (_, at) => {
 });
 const position = { term: 7, prevLogIndex: 1_000_000, prevLogTerm: 7, leaderCommit: 999_990 };
 const append: AppendRequest = { type: "appendRequest", from: "n1", to: "n2", ...position, entries };
-const envelope = { clusterId: "bench", groupId: 0, incarnation: "0a1b2c3d", message: append };
+const envelope = { clusterName: "bench", groupId: 0, incarnation: "0a1b2c3d", message: append };
 const payload = msgpackCodec().encode(envelope);
 
 type Format<Encoded> = {
@@ -161,7 +161,7 @@ function transports(
       });
       resources.defer(() => transport.close());
       await transport.start({
-        identity: { clusterId: envelope.clusterId, nodeId, incarnation: `${nodeId}-1` },
+        identity: { clusterName: envelope.clusterName, nodeId, incarnation: `${nodeId}-1` },
         onMessage: () => onArrival(1),
         onEvent: ({ type }) =>
           void (nodeId === "n1" && type === "peerConnected" && connected.resolve()),
@@ -179,7 +179,7 @@ async function transportsWithTls(resources: AsyncDisposableStack): Promise<Sampl
   const nodes = ["n1", "n2"];
   const made = await initTls({
     directory,
-    cluster: envelope.clusterId,
+    cluster: envelope.clusterName,
     nodes,
     validDays: 1,
     renew: false,

@@ -66,7 +66,7 @@ function writes(create: (options: { directory: string }) => LogStorage, batch: n
     resources.defer(() => storage.close());
     await storage.load();
     await storage.initialise({
-      clusterId: "bench",
+      clusterName: "bench",
       nodeId: "n1",
       incarnation: "0a1b2c3d",
       configuration,

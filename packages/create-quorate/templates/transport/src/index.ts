@@ -62,8 +62,8 @@ class PacketTransport implements UdpTransport {
   send(message: Message): void {
     const port = this.#isPeer(message.to) ? this.#portOf(message.to) : undefined;
     if (this.#receiver === undefined || this.#closing !== undefined || port === undefined) return;
-    const { clusterId, incarnation } = this.#receiver.identity;
-    const bytes = this.#codec.encode({ clusterId, groupId: 0, incarnation, message });
+    const { clusterName, incarnation } = this.#receiver.identity;
+    const bytes = this.#codec.encode({ clusterName, groupId: 0, incarnation, message });
     const reason = this.#excessOf(bytes.length);
     if (reason !== undefined) {
       const lane = laneOf[message.type];
@@ -97,10 +97,10 @@ class PacketTransport implements UdpTransport {
     const receiver = this.#receiver;
     if (receiver === undefined || this.#closing !== undefined) return;
     try {
-      const { clusterId, incarnation, message } = this.#codec.decode(bytes);
+      const { clusterName, incarnation, message } = this.#codec.decode(bytes);
       const { identity } = receiver;
       const isOurs =
-        clusterId === identity.clusterId &&
+        clusterName === identity.clusterName &&
         message.to === identity.nodeId &&
         this.#isPeer(message.from);
       if (isOurs) receiver.onMessage(message, incarnation);
