@@ -9,6 +9,7 @@ import { credentialsOf, tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
 import type { ListedRoute } from "./http/app.ts";
+import type { HostRules } from "./http/guard.ts";
 import { type HttpLimits, httpLimits } from "./http/limits.ts";
 import { type HttpListener, listenHttp } from "./http/listener.ts";
 import { clientLimits } from "./limits.ts";
@@ -102,16 +103,11 @@ export async function serve<S extends State>(
   node: StateNode<S>,
   options: ServeOptions<S> = {},
 ): Promise<RunningService> {
-  const hint = "pass the result of await startNode(…)";
-  check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
-  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+  checkArguments(node, options);
   const http: HttpPort | undefined = isHostsAlone(options.http) ? undefined : atHost(options.http);
   const client: ClientPortOptions | undefined = atHost(options.client);
-  const { hosts = [] } = typeof options.http === "object" ? options.http : {};
   const { limits = {} } = http ?? {};
-  // On loopback, foreign host names are a sign of DNS rebinding; elsewhere the set of valid names is unknown.
-  const refusesOtherHosts = hosts.length > 0 || (http !== undefined && isLoopback(http.host));
-  const hostRules = { hosts, refusesOtherHosts };
+  const hostRules = hostRulesOf(options.http, http);
   const ports = [http, client].filter((each) => each !== undefined);
   const access = new AccessControl({
     access: options.access,
@@ -135,11 +131,8 @@ export async function serve<S extends State>(
     service.close();
     throw error;
   }
-  const record = (use: string, tls: CertificateSet | undefined): void => {
-    if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
-  };
-  record("http", http?.tls);
-  record("client", client?.tls);
+  recordCertificates(node, "http", http?.tls);
+  recordCertificates(node, "client", client?.tls);
   let closing: Promise<void> | undefined;
   const end = async (): Promise<void> => {
     await service.drain();
@@ -162,16 +155,39 @@ export async function serve<S extends State>(
     setHttpTls(tls) {
       requests?.setTls(tls);
       httpTls = tls;
-      record("http", requests && tls);
+      recordCertificates(node, "http", requests && tls);
     },
     setClientTls(tls) {
       clients?.setTls(tls);
-      record("client", clients && tls);
+      recordCertificates(node, "client", clients && tls);
     },
     drain: service.drain,
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+function checkArguments(node: unknown, options: unknown): void {
+  const hint = "pass the result of await startNode(…)";
+  check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
+  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+}
+
+function hostRulesOf(given: ServeOptions<State>["http"], place: HostPort | undefined): HostRules {
+  const { hosts = [] } = typeof given === "object" ? given : {};
+  // On loopback, a foreign host name is a sign of DNS rebinding. Elsewhere the valid names are
+  // unknown, unless the options list them.
+  const isOnLoopback = place !== undefined && isLoopback(place.host);
+  return { hosts, refusesOtherHosts: hosts.length > 0 || isOnLoopback };
+}
+
+/** Passes the certificates of a port to the monitor, which warns before they expire. */
+function recordCertificates<S extends State>(
+  node: StateNode<S>,
+  use: "http" | "client",
+  tls: CertificateSet | undefined,
+): void {
+  if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
 }
 
 function isHostsAlone(http: unknown): http is HostsAlone {
