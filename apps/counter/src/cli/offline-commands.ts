@@ -109,11 +109,17 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
   ].join("\n");
 }
 
+/** Prints the result, and the remaining steps of deploy/BACKUP.md. */
 function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }: Founder): void {
-  const text = `${made.directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.
-It contains the data of ${made.from.node} of cluster ${made.from.cluster}, up to index ${made.from.index}.
-Start it with "cluster": "${cluster}", "id": "${id}", this "data", and itself as the only one of "members".
-Then start other nodes with "join": true and empty directories, and add them: quorate members add ID …
-`;
-  cli.report({ cluster, id, ...made }, text);
+  const { directory, from } = made;
+  const lines = [
+    `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
+    `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
+    "Next steps:",
+    `  1. Set "cluster": "${cluster}" in the configuration. With several nodes, add "join": true.`,
+    "  2. With TLS, repeat your quorate tls init with --renew, and distribute the certificates.",
+    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
+    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+  ];
+  cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);
 }
