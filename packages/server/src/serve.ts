@@ -173,11 +173,11 @@ function checkArguments(node: unknown, options: unknown): void {
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
 }
 
-function hostRulesOf(given: ServeOptions<State>["http"], place: HostPort | undefined): HostRules {
+function hostRulesOf(given: ServeOptions<State>["http"], http: HostPort | undefined): HostRules {
   const { hosts = [] } = typeof given === "object" ? given : {};
   // On loopback, a foreign host name is a sign of DNS rebinding. Elsewhere the valid names are
   // unknown, unless the options list them.
-  const isOnLoopback = place !== undefined && isLoopback(place.host);
+  const isOnLoopback = http !== undefined && isLoopback(http.host);
   return { hosts, refusesOtherHosts: hosts.length > 0 || isOnLoopback };
 }
 
