@@ -98,23 +98,23 @@ test("callers' mistakes are errors at their place", () => {
 test("authors' mistakes are errors at their place", () => {
   const [numbers, items] = [table<number>("numbers"), table<Item>("items")];
   const mistakes = () => [
-    // @ts-expect-error: commands and queries are synchronous.
     defineState({
       tables: { numbers },
+      // @ts-expect-error: commands and queries are synchronous.
       commands: { add: async () => Promise.resolve(1) },
       queries: {},
     }),
     // @ts-expect-error: the definition has no such table.
     defineState({ tables: { numbers }, commands: { add: ({ number }) => number }, queries: {} }),
-    // @ts-expect-error: a query cannot write.
     defineState({
       tables: { numbers },
       commands: {},
+      // @ts-expect-error: a query cannot write.
       queries: { get: (own) => own.numbers.set("a", 1) },
     }),
-    // @ts-expect-error: the value has another type.
     defineState({
       tables: { numbers },
+      // @ts-expect-error: the value has another type.
       commands: { set: (own) => own.numbers.set("a", "1") },
       queries: {},
     }),

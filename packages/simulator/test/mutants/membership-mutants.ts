@@ -7,9 +7,8 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: "quorum.ts",
-        find: "export function reachedByMajority({ voters, outgoing }: Configuration,",
-        replace:
-          "export function reachedByMajority({ voters: members, learners, outgoing }: Configuration,",
+        find: "function reachedByMajority(\n  { voters, outgoing }",
+        replace: "function reachedByMajority(\n  { voters: members, learners, outgoing }",
       },
       {
         file: "quorum.ts",

@@ -102,9 +102,8 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "state",
         file: "kept-answers.ts",
-        find: 'if (session === undefined) return refused(call, "QUORATE_SESSION_UNKNOWN", { session: name.session });',
-        replace:
-          "if (session === undefined) {\n      this.open(name.session, call.now);\n      return undefined;\n    }",
+        find: 'return refused(call, "QUORATE_SESSION_UNKNOWN", { session: name.session });',
+        replace: "{ this.open(name.session, call.now); return undefined; }",
       },
     ],
   },
