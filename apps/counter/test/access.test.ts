@@ -93,11 +93,8 @@ async function quorate(line: string, env: Readonly<Record<string, string>> = {})
   return `${output}exit ${exitCode}`;
 }
 
-test("tokens are created, used over HTTPS and replaced without a restart, and appear in no log", {
-  timeout: 120_000,
-}, async () => {
-  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
-  onTestFinished(() => void vi.useRealTimers());
+/** Writes the configuration of a node that serves HTTPS on a free port. Returns its path. */
+function writeHttpsConfig(): string {
   const file = join(directory, "n1.json");
   const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
   writeFileSync(
@@ -110,6 +107,15 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
       access: { certificates },
     }),
   );
+  return file;
+}
+
+test("tokens are created, used over HTTPS and replaced without a restart, and appear in no log", {
+  timeout: 120_000,
+}, async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const file = writeHttpsConfig();
   await quorate("tls init --config ~/n1.json --directory ~ --clients billing");
   await quorate("token create operator --role admin --config ~/n1.json --save ~/first");
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);

@@ -287,67 +287,71 @@ const membershipMistakes: readonly { mistake: Mistake; law: string }[] = [
   },
 ];
 
+const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
+  { mistake: "delivers nothing to n1", law: "delivers in both directions" },
+  { mistake: "alters entries", law: "delivers messages of all lanes unchanged" },
+  {
+    mistake: "names the store of the receiver",
+    law: "reports the sender's incarnation with every message",
+  },
+  {
+    mistake: "loses one in a hundred",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  {
+    mistake: "repeats one in a hundred",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  {
+    mistake: "delivers once per peer and turn",
+    law: "delivers every message exactly once while there are no failures, in any order",
+  },
+  { mistake: "delivers inside send", law: "never delivers inside a call of send" },
+  { mistake: "delivers nothing to n1", law: "can be answered from inside a delivery" },
+  {
+    mistake: "cannot carry its largest message",
+    law: "delivers a message of the declared maximum size, and control messages after it",
+  },
+  {
+    mistake: "carries what is too large",
+    law: "drops and reports a message that is too large, and delivers the next one",
+  },
+  { mistake: "keeps what is sent before start", law: "ignores messages sent before start" },
+  {
+    mistake: "delivers after close",
+    law: "ignores messages sent after close, and delivers none",
+  },
+  {
+    mistake: "hangs in a second close",
+    law: "can be closed twice, at the same time, and without having been started",
+  },
+  {
+    mistake: "hangs in close while messages are under way",
+    law: "can be closed while messages are under way",
+  },
+  {
+    mistake: "does not notice a restart",
+    law: "reaches a peer that starts later, and one that was restarted",
+  },
+  {
+    mistake: "delivers messages of unknown servers",
+    law: "ignores a message to an unknown server",
+  },
+  { mistake: "delivers to itself", law: "does not deliver a message to its sender" },
+  {
+    mistake: "keeps everything for a peer that is down",
+    law: "bounds the queue of an unreachable peer",
+  },
+  { mistake: "mixes clusters", law: "keeps two clusters apart" },
+];
+
 describe("the transport suite", () => {
   test("passes a correct transport", async () => {
     expect(await brokenLaws(lawsOf("none"))).toEqual([]);
   });
 
   test.concurrent.each<{ mistake: Mistake; law: string }>([
-    { mistake: "delivers nothing to n1", law: "delivers in both directions" },
-    { mistake: "alters entries", law: "delivers messages of all lanes unchanged" },
-    {
-      mistake: "names the store of the receiver",
-      law: "reports the sender's incarnation with every message",
-    },
-    {
-      mistake: "loses one in a hundred",
-      law: "delivers every message exactly once while there are no failures, in any order",
-    },
-    {
-      mistake: "repeats one in a hundred",
-      law: "delivers every message exactly once while there are no failures, in any order",
-    },
-    {
-      mistake: "delivers once per peer and turn",
-      law: "delivers every message exactly once while there are no failures, in any order",
-    },
-    { mistake: "delivers inside send", law: "never delivers inside a call of send" },
-    { mistake: "delivers nothing to n1", law: "can be answered from inside a delivery" },
-    {
-      mistake: "cannot carry its largest message",
-      law: "delivers a message of the declared maximum size, and control messages after it",
-    },
-    {
-      mistake: "carries what is too large",
-      law: "drops and reports a message that is too large, and delivers the next one",
-    },
-    { mistake: "keeps what is sent before start", law: "ignores messages sent before start" },
-    {
-      mistake: "delivers after close",
-      law: "ignores messages sent after close, and delivers none",
-    },
-    {
-      mistake: "hangs in a second close",
-      law: "can be closed twice, at the same time, and without having been started",
-    },
-    {
-      mistake: "hangs in close while messages are under way",
-      law: "can be closed while messages are under way",
-    },
-    {
-      mistake: "does not notice a restart",
-      law: "reaches a peer that starts later, and one that was restarted",
-    },
-    {
-      mistake: "delivers messages of unknown servers",
-      law: "ignores a message to an unknown server",
-    },
-    { mistake: "delivers to itself", law: "does not deliver a message to its sender" },
-    {
-      mistake: "keeps everything for a peer that is down",
-      law: "bounds the queue of an unreachable peer",
-    },
-    { mistake: "mixes clusters", law: "keeps two clusters apart" },
+    ...basicMistakes,
     ...membershipMistakes,
     ...stressMistakes,
   ])("catches a transport that $mistake: it $law", async ({ mistake, law }) => {

@@ -34,53 +34,56 @@ test("a healthy server breaks no law", () => {
   expect(() => checkState(leader())).not.toThrow();
 });
 
+/** Each row: the defect, a function that causes it, and the facts that the error must name. */
+const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
+  [
+    "has applied more than it was given",
+    (broken) => (broken.lastApplied = 3),
+    /applied up to 3, handed over up to 2/,
+  ],
+  [
+    "gave away more than is committed",
+    (broken) => (broken.handedOver = 3),
+    /handed over up to 3, committed up to 2/,
+  ],
+  [
+    "has committed what it does not have",
+    (broken) => (broken.commitIndex = 4),
+    /committed up to 4, log ends at 3/,
+  ],
+  [
+    "has entries of a later term than its own",
+    (broken) => (broken.term = 1),
+    /log ends in term 2, term is 1/,
+  ],
+  [
+    "has compacted what it has not applied",
+    (broken) => broken.log.rebase({ index: 3, term: 2 }),
+    /compacted up to 3/,
+  ],
+  [
+    "has more on disk than in its log",
+    (broken) => broken.log.truncateFrom(3),
+    /durable up to 3, log ends at 2/,
+  ],
+  [
+    "campaigns with its vote elsewhere",
+    (broken) => {
+      broken.votedFor = "n2";
+      broken.role = {
+        name: "candidate",
+        votes: new Map(),
+        incarnations: new Map(),
+        voteSequence: 0,
+        hasYielded: false,
+      };
+    },
+    /candidate n1 has voted for n2/,
+  ],
+];
+
 describe("a server is stopped that", () => {
-  test.each<[string, (broken: Server) => void, RegExp]>([
-    [
-      "has applied more than it was given",
-      (broken) => (broken.lastApplied = 3),
-      /applied up to 3, handed over up to 2/,
-    ],
-    [
-      "gave away more than is committed",
-      (broken) => (broken.handedOver = 3),
-      /handed over up to 3, committed up to 2/,
-    ],
-    [
-      "has committed what it does not have",
-      (broken) => (broken.commitIndex = 4),
-      /committed up to 4, log ends at 3/,
-    ],
-    [
-      "has entries of a later term than its own",
-      (broken) => (broken.term = 1),
-      /log ends in term 2, term is 1/,
-    ],
-    [
-      "has compacted what it has not applied",
-      (broken) => broken.log.rebase({ index: 3, term: 2 }),
-      /compacted up to 3/,
-    ],
-    [
-      "has more on disk than in its log",
-      (broken) => broken.log.truncateFrom(3),
-      /durable up to 3, log ends at 2/,
-    ],
-    [
-      "campaigns with its vote elsewhere",
-      (broken) => {
-        broken.votedFor = "n2";
-        broken.role = {
-          name: "candidate",
-          votes: new Map(),
-          incarnations: new Map(),
-          voteSequence: 0,
-          hasYielded: false,
-        };
-      },
-      /candidate n1 has voted for n2/,
-    ],
-  ])("%s", (_, breakIt, facts) => {
+  test.each(brokenStates)("%s", (_, breakIt, facts) => {
     const broken = server();
     breakIt(broken);
     expect(() => checkState(broken)).toThrow(facts);

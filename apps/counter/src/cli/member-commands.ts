@@ -30,8 +30,6 @@ export function addMemberCommands(cli: Cli): void {
   const members = cli.program
     .command("members")
     .description("list and change the members of the cluster");
-  const patch = (id: string, body: object, flags: Flags) =>
-    change(cli, { method: "PATCH", path: pathOf(id), body, awaited: id }, flags);
 
   addClusterOptions(members.command("list"))
     .description("print every member, its role and its lag")
@@ -40,6 +38,43 @@ export function addMemberCommands(cli: Cli): void {
       print(cli, await askMembers(cli, { path: stale ? `${route}?consistency=stale` : route })),
     );
 
+  addRoleCommands(cli, members);
+
+  addClusterOptions(members.command("wait [ids...]"))
+    .description(
+      "wait until these members, or all, respond, have caught up and count; by default for at most 60 s",
+    )
+    .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
+
+  addAddresses(addChangeOptions(members.command("move <id>")))
+    .description("change the addresses of a node; omitted addresses stay the same")
+    .action((id: string, { peer, http, client, ...flags }: Flags) =>
+      patch(cli, { id, body: { peer, http, client } }, flags),
+    );
+
+  addChangeOptions(
+    members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),
+  )
+    .description(
+      "set the priority of a voter: leaders with a lower priority transfer leadership to it",
+    )
+    .action((id: string, priority: number, flags: Flags) =>
+      patch(cli, { id, body: { priority } }, flags),
+    );
+
+  addChangeOptions(members.command("readmit <id>"))
+    .description('readmit a node that lost its disk; only needed with raft.readmission "manual"')
+    .action((id: string, flags: Flags) =>
+      change(cli, { method: "POST", path: `${pathOf(id)}/readmission`, awaited: id }, flags),
+    );
+
+  addAddresses(addClusterOptions(members.command("replace <old> <new>")))
+    .description("add a node, wait until it is a voter, then remove the old one")
+    .action((old: string, id: string, flags: Flags) => replace(cli, { old, id }, flags));
+}
+
+/** Adds the commands that decide which nodes are members, and which of them vote. */
+function addRoleCommands(cli: Cli, members: Command): void {
   addAddresses(addChangeOptions(members.command("add <id>")))
     .description(
       "add a node that was started with --join; it becomes a voter when it has caught up",
@@ -51,11 +86,11 @@ export function addMemberCommands(cli: Cli): void {
 
   addForce(addChangeOptions(members.command("promote <id>")))
     .description("make a learner a voter; it must have caught up")
-    .action((id: string, flags: Flags) => patch(id, { role: "voter" }, flags));
+    .action((id: string, flags: Flags) => patch(cli, { id, body: { role: "voter" } }, flags));
 
   addForce(addChangeOptions(members.command("demote <id>")))
     .description("make a voter a learner; it continues to receive the log")
-    .action((id: string, flags: Flags) => patch(id, { role: "learner" }, flags));
+    .action((id: string, flags: Flags) => patch(cli, { id, body: { role: "learner" } }, flags));
 
   addForce(addChangeOptions(members.command("remove <id>")))
     .description("remove a node from the cluster; stop it afterwards")
@@ -69,36 +104,6 @@ export function addMemberCommands(cli: Cli): void {
     .option("--demote <ids>", "voters to make learners", parseIds)
     .option("--remove <ids>", "members to remove from the cluster", parseIds)
     .action((flags: GroupFlags) => change(cli, groupChangeOf(flags), flags));
-
-  addClusterOptions(members.command("wait [ids...]"))
-    .description(
-      "wait until these members, or all, respond, have caught up and count; by default for at most 60 s",
-    )
-    .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
-
-  addAddresses(addChangeOptions(members.command("move <id>")))
-    .description("change the addresses of a node; omitted addresses stay the same")
-    .action((id: string, { peer, http, client, ...flags }: Flags) =>
-      patch(id, { peer, http, client }, flags),
-    );
-
-  addChangeOptions(
-    members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),
-  )
-    .description(
-      "set the priority of a voter: leaders with a lower priority transfer leadership to it",
-    )
-    .action((id: string, priority: number, flags: Flags) => patch(id, { priority }, flags));
-
-  addChangeOptions(members.command("readmit <id>"))
-    .description('readmit a node that lost its disk; only needed with raft.readmission "manual"')
-    .action((id: string, flags: Flags) =>
-      change(cli, { method: "POST", path: `${pathOf(id)}/readmission`, awaited: id }, flags),
-    );
-
-  addAddresses(addClusterOptions(members.command("replace <old> <new>")))
-    .description("add a node, wait until it is a voter, then remove the old one")
-    .action((old: string, id: string, flags: Flags) => replace(cli, { old, id }, flags));
 }
 
 function addChangeOptions(command: Command): Command {
@@ -173,6 +178,11 @@ async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): 
   const headers = flags.ifMatch === undefined ? {} : { "if-match": `"${flags.ifMatch}"` };
   const list = await askMembers(cli, { ...request, path, headers });
   print(cli, flags.wait ? await waitForMembers(cli, awaited === undefined ? [] : [awaited]) : list);
+}
+
+/** Changes some properties of one member. */
+function patch(cli: Cli, { id, body }: { id: string; body: object }, flags: Flags): Promise<void> {
+  return change(cli, { method: "PATCH", path: pathOf(id), body, awaited: id }, flags);
 }
 
 async function replace(

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import { type ListedMember, type NodeStatus, parseHttpAddress } from "@quorate/server/http";
-import { Option } from "commander";
+import { type Command, Option } from "commander";
 import { loadRaw } from "../config/load.ts";
 import { isObject } from "../config/option.ts";
 import { valueAt } from "../config/read.ts";
@@ -34,7 +34,12 @@ export function addTlsCommands(cli: Cli): void {
   const tls = cli.program
     .command("tls")
     .description("create, replace and show certificates for nodes and clients");
+  addInitCommand(cli, tls);
+  addRotateCommand(cli, tls);
+  addShowCommand(cli, tls);
+}
 
+function addInitCommand(cli: Cli, tls: Command): void {
   addOutputOption(tls.command("init"))
     .description(
       "create a certificate authority and a certificate per node, if missing; for development",
@@ -71,7 +76,9 @@ export function addTlsCommands(cli: Cli): void {
         cli.report(made, describeMade(made));
       },
     );
+}
 
+function addRotateCommand(cli: Cli, tls: Command): void {
   addClusterOptions(tls.command("rotate"))
     .description(
       "replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step",
@@ -105,7 +112,9 @@ export function addTlsCommands(cli: Cli): void {
           : "Update the clients, then run this command again.";
       cli.report({ steps }, `${text}\n`);
     });
+}
 
+function addShowCommand(cli: Cli, tls: Command): void {
   addOutputOption(tls.command("show <file>"))
     .description("print the node names in a certificate file, and when the certificates expire")
     .action(async (file: string) => {

@@ -40,23 +40,24 @@ test("a byte order mark at the beginning of the file does no harm", () => {
   expect(loadConfig(file, {}).config.cluster).toBe("demo");
 });
 
+const everyFlag = [
+  "--cluster demo --id n2 --data ./d",
+  "--members n1=10.0.0.1:7101,10.0.0.1:8101 --members n2=10.0.0.2:7101,https://10.0.0.2:8101,10.0.0.2:8201",
+  "--listen-peer 0.0.0.0:7101 --listen-http 127.0.0.1:8101 --listen-client 127.0.0.1:8201",
+  "--client-tls-cert c.pem --client-tls-key k.pem --client-tls-ca a.pem",
+  "--transport-type tcp --transport-insecure --storage sqlite",
+  "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
+  "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
+  "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 --raft-readmission manual",
+  "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
+  "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 --limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
+  "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 --limits-max-promotion-lag 11 --limits-max-state-bytes 12",
+  "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 --client-max-watches 14",
+  "--join --addresses file --access open --http-tls-cert h.pem --http-tls-key k.pem",
+].join(" ");
+
 test("every key can be a flag, and no file is needed", () => {
-  const line = [
-    "--cluster demo --id n2 --data ./d",
-    "--members n1=10.0.0.1:7101,10.0.0.1:8101 --members n2=10.0.0.2:7101,https://10.0.0.2:8101,10.0.0.2:8201",
-    "--listen-peer 0.0.0.0:7101 --listen-http 127.0.0.1:8101 --listen-client 127.0.0.1:8201",
-    "--client-tls-cert c.pem --client-tls-key k.pem --client-tls-ca a.pem",
-    "--transport-type tcp --transport-insecure --storage sqlite",
-    "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
-    "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
-    "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 --raft-readmission manual",
-    "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
-    "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 --limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
-    "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 --limits-max-promotion-lag 11 --limits-max-state-bytes 12",
-    "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 --client-max-watches 14",
-    "--join --addresses file --access open --http-tls-cert h.pem --http-tls-key k.pem",
-  ].join(" ");
-  const given = flags(...line.split(" "));
+  const given = flags(...everyFlag.split(" "));
   expect(loadConfig(undefined, given).config).toEqual({
     log: { level: "info", format: "auto" },
     cluster: "demo",

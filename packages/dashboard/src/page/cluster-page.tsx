@@ -1,6 +1,6 @@
 // The page from top to bottom: whose view it is, the headline, the ring beside the reasons, and the last minute.
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { type Headline, headlineOf, leaderOf } from "../explain.ts";
 import type { Action, Picture } from "../picture.ts";
@@ -40,18 +40,12 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
       );
     });
   const onSelect = actions.length > 0 ? select : undefined;
-  const state =
-    failure === undefined ? (picture.demo?.verdict === undefined ? "Live" : "Ended") : "Outdated";
+  const state = stateOf({ picture, failure });
   return (
     <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
-      <header class="row">
-        <b>Quorate</b>
-        <span class="soft push">{picture.title}</span>
-        <span class={failure === undefined ? "good" : "bad"}>
-          ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
-        </span>
+      <Header picture={picture} failure={failure}>
         {buttons((action) => action.target === undefined && !action.isRepair)}
-      </header>
+      </Header>
       <Summary picture={picture} failure={failure} />
       <section class="cluster" aria-label="Nodes">
         <small class="soft">The arc around a follower is its election timer.</small>
@@ -97,6 +91,25 @@ function useKeys(actions: readonly Action[], run: (action: Action) => void): voi
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
   });
+}
+
+function stateOf({ picture, failure }: Props): "Live" | "Ended" | "Outdated" {
+  if (failure !== undefined) return "Outdated";
+  return picture.demo?.verdict === undefined ? "Live" : "Ended";
+}
+
+function Header({ picture, failure, children }: Props & { readonly children: ComponentChildren }) {
+  const state = stateOf({ picture, failure });
+  return (
+    <header class="row">
+      <b>Quorate</b>
+      <span class="soft push">{picture.title}</span>
+      <span class={failure === undefined ? "good" : "bad"}>
+        ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
+      </span>
+      {children}
+    </header>
+  );
 }
 
 function Summary({ picture, failure }: Props) {

@@ -47,16 +47,6 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
       ? plan.object.invent(open.call, random)
       : answer;
   };
-  const record = (open: Open, type: HistoryEvent["type"], value: Json | undefined): void => {
-    const { process, key, call } = open;
-    history.push({
-      process,
-      type,
-      f: call.f,
-      ...(key === undefined ? {} : { key }),
-      ...(value === undefined ? {} : { value }),
-    });
-  };
 
   while (invoked < plan.operations || clients.some((open) => open !== undefined)) {
     if (lost.length > 0 && random.chance(0.05)) {
@@ -75,9 +65,9 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
         call: plan.object.call(random),
       };
       clients[client] = started;
-      record(started, "invoke", started.call.value);
+      history.push(eventOf(started, "invoke", started.call.value));
     } else if (random.chance(plan.unknownShare ?? 0)) {
-      if (random.chance(0.5)) record(open, "info", undefined);
+      if (random.chance(0.5)) history.push(eventOf(open, "info", undefined));
       if (open.answer === undefined && random.chance(0.6)) lost.push(open);
       clients[client] = undefined;
       processOf[client] = nextProcess;
@@ -87,16 +77,27 @@ export function simulate(plan: Plan): readonly HistoryEvent[] {
       open.call.f !== "cas" &&
       random.chance(plan.failShare ?? 0)
     ) {
-      record(open, "fail", open.call.value);
+      history.push(eventOf(open, "fail", open.call.value));
       clients[client] = undefined;
     } else if (open.answer === undefined) {
       takeEffect(open);
     } else {
-      record(open, open.answer.type, open.answer.value);
+      history.push(eventOf(open, open.answer.type, open.answer.value));
       clients[client] = undefined;
     }
   }
   return history;
+}
+
+function eventOf(open: Open, type: HistoryEvent["type"], value: Json | undefined): HistoryEvent {
+  const { process, key, call } = open;
+  return {
+    process,
+    type,
+    f: call.f,
+    ...(key === undefined ? {} : { key }),
+    ...(value === undefined ? {} : { value }),
+  };
 }
 
 /** A made-up small history: calls and returns at random, answers half true and half invented. */

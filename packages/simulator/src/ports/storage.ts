@@ -98,13 +98,8 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
     snapshot: SnapshotImage,
     expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">,
   ) => {
-    const { sizeBytes, checksum } = snapshot.stored;
     refuseUnusable();
-    if (sizeBytes !== expected.sizeBytes || checksum !== expected.checksum) {
-      throw snapshotCorrupt(
-        `${sizeBytes} bytes with checksum ${checksum} instead of what was expected`,
-      );
-    }
+    refuseUnexpected(snapshot.stored, expected);
     refuseStale(disk, snapshot.stored);
     return submit(handle, { kind: "snapshot", snapshot });
   };
@@ -158,6 +153,16 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
 function readableOn({ snapshotRot, durable }: Disk): SnapshotImage | undefined {
   if (snapshotRot === "damaged") throw snapshotCorrupt();
   return snapshotRot === "missing" ? undefined : durable.snapshot;
+}
+
+function refuseUnexpected(
+  { sizeBytes, checksum }: StoredSnapshot,
+  expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">,
+): void {
+  if (sizeBytes === expected.sizeBytes && checksum === expected.checksum) return;
+  throw snapshotCorrupt(
+    `${sizeBytes} bytes with checksum ${checksum} instead of what was expected`,
+  );
 }
 
 function refuseStale({ visible }: Disk, { index }: SnapshotPosition): void {
