@@ -8,12 +8,14 @@ import { expect, onTestFinished, test } from "vitest";
 
 const folder = join(import.meta.dirname, "..");
 const deadlineMs = 60_000;
+/** Fails an example whose libraries change a global or handle a signal. */
+const hostGuard = new URL("../../tooling/checks/src/host-guard.ts", import.meta.url).href;
 
 /** The lines that an example prints. A program that fails rejects, with what it printed. */
 async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    ["--conditions=quorate-source", ...args],
+    ["--conditions=quorate-source", "--import", hostGuard, ...args],
     {
       cwd: folder,
       timeout: deadlineMs,

@@ -174,19 +174,29 @@ test("a client's watch has the input of its beginning", async () => {
   expect((await watch.next()).value).toBe(1);
 });
 
-test("instanceof accepts the same requests and responses as before a port was opened", async () => {
-  const { url } = await start({ http: 0 });
-  const fetched = await fetch(`${url}/livez`);
-  class Special extends Response {}
-  expect(fetched).toBeInstanceOf(Response);
-  expect(new Request("http://a.test").clone()).toBeInstanceOf(Request);
-  expect(Response.json(1)).toBeInstanceOf(Response);
-  expect([new Special(), fetched, {}].map((each) => each instanceof Special)).toEqual([
-    true,
-    false,
-    false,
-  ]);
-  expect(new Response("copy", fetched).status, "a proxy passes a response as options").toBe(200);
+test("a route can read and change the response of its exchange", async () => {
+  const seen: unknown[] = [];
+  const { url } = await start({
+    http: 0,
+    routes: (http, call) =>
+      http.post("/visits", async (exchange) => {
+        const visits = await call.counters.add({ name: "visits", by: 1 }, exchange);
+        const response = exchange.answer({ visits }, 201);
+        seen.push(response instanceof Response, response.status, await response.clone().json());
+        response.headers.set("x-shop", "open");
+        return response;
+      }),
+  });
+  const response = await fetch(`${url}/visits`, { method: "POST" });
+  expect(seen).toMatchObject([true, 201, { visits: 1 }]);
+  expect(response.headers.get("x-shop")).toBe("open");
+  expect(await response.json()).toMatchObject({ visits: 1 });
+});
+
+test("handle returns a real Response, as other HTTP servers require", async () => {
+  const service = await start({ http: 0 });
+  const response = await service.handle(new Request(`${service.url}/v1/read/counters/all`));
+  expect(await Response.prototype.json.call(response)).toHaveProperty("answer");
 });
 
 test("a node that drains begins no further watch", async () => {

@@ -164,10 +164,11 @@ export class NatsServer {
 const guardScript = 'read -r line || kill -KILL "$1"';
 
 const living = new Set<ChildProcess>();
-// An orderly end takes the children along at once, and also where there is no shell.
-process.on("exit", () => {
+
+/** An orderly end of this process kills the children at once, even if there is no shell. */
+function killLiving(): void {
   for (const child of living) child.kill("SIGKILL");
-});
+}
 
 /**
  * Kills a child that was just started when this process ends, also after SIGKILL: the system then closes a pipe, and a small
@@ -176,6 +177,7 @@ process.on("exit", () => {
 export function killWithParent(child: ChildProcess): void {
   checkArgument(shape.port("a child process", "kill"), "child", child);
   if (child.pid === undefined) return;
+  if (living.size === 0) process.on("exit", killLiving);
   living.add(child);
   // In a session of its own: a Ctrl-C at the terminal is not for the guard.
   const guard = spawn("sh", ["-c", guardScript, "guard", String(child.pid)], {
@@ -186,6 +188,7 @@ export function killWithParent(child: ChildProcess): void {
   guard.stdin.on("error", () => {});
   child.once("exit", () => {
     living.delete(child);
+    if (living.size === 0) process.off("exit", killLiving);
     // From now on another process may get the number.
     guard.stdin.end("\n");
   });

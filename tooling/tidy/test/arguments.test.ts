@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { beforeAll, expect, test } from "vitest";
-import { publishedPackages, root } from "../../checks/src/workspace.ts";
 import { expectNone } from "../src/check.ts";
+import { entryPoints } from "./entry-points.ts";
 
 /** Entry points and exports that are not called. */
 const exceptions: readonly { readonly reason: string; readonly names: readonly string[] }[] = [
@@ -113,17 +113,6 @@ test("every exception names an entry point or an export", () => {
   const known = all.flatMap(({ entry, name }) => [entry, name]);
   expectNone([...excepted, ...acceptingAnything].filter((name) => !known.includes(name)));
 });
-
-/** Entry points without a built file are not published. */
-function entryPoints(): readonly { readonly entry: string; readonly file: string }[] {
-  return publishedPackages().flatMap(({ folder, manifest }) =>
-    Object.entries(manifest.exports ?? {}).flatMap(([path, target]) => {
-      if (typeof target === "string" || target["default"] === undefined) return [];
-      const entry = join(manifest.name.replace("@quorate/", ""), path);
-      return [{ entry, file: join(root, folder, target["quorate-source"] ?? "") }];
-    }),
-  );
-}
 
 async function exportsOf({
   entry,

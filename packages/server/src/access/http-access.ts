@@ -2,6 +2,7 @@
 
 import { codeOf } from "@quorate/contracts";
 import { failureResponse } from "../http/answers.ts";
+import { unreadPartsOf } from "../http/deferred-response.ts";
 import { earlyProblem } from "../http/early-problems.ts";
 import { type Arrival, Exchange, type RouteContext } from "../http/exchange.ts";
 import { healthCheckAt } from "../http/probes.ts";
@@ -64,7 +65,9 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
   try {
     caller.require(route.role);
     const response = await route.answer(exchange);
-    // Not `instanceof`: HTTP servers replace the global class.
+    // It has a JSON body, and the checks below would construct it.
+    if (unreadPartsOf(response) !== undefined) return response;
+    // Not `instanceof`: the host may have replaced the global class.
     if (typeof response?.json !== "function")
       throw new Error(`the route ${route.method} ${route.path} has returned no Response`);
     const isWatch =

@@ -3,6 +3,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Consistency, LogPosition } from "@quorate/node";
 import type { Service } from "../service-node.ts";
+import { responseOf, type ResponseParts } from "./deferred-response.ts";
 import { detailOf, leaderOf, pathOf, problemResponse } from "./problem.ts";
 import { refusesRedirect } from "./request-headers.ts";
 
@@ -26,14 +27,19 @@ export type AnswerFacts = {
 };
 
 /** Returns a success with a JSON object. */
-export function jsonAnswer(
+export function jsonAnswer(...content: Parameters<typeof jsonParts>): Response {
+  return responseOf(jsonParts(...content));
+}
+
+/** Returns the parts of a success with a JSON object. */
+export function jsonParts(
   body: object,
   facts: AnswerFacts,
   { status = 200, headers }: { readonly status?: number; readonly headers?: HeaderValues } = {},
-): Response {
+): ResponseParts {
   const own = headersOf(facts);
   own["content-type"] = "application/json";
-  return new Response(JSON.stringify(body), { status, headers: Object.assign(own, headers) });
+  return { status, headers: Object.assign(own, headers), text: JSON.stringify(body) };
 }
 
 /** Returns the headers of every success. */

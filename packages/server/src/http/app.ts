@@ -86,7 +86,7 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     // Load balancers choose any host for their health checks.
     if (healthCheckAt(pathOf(request.url)) === undefined)
       refuseOtherSites(service, request, hostRules);
-    return dispatch(router, { request, caller, body });
+    return dispatch(router, { request, caller, body, isFromListener: remote !== undefined });
   };
   const handle: HttpHandler = async (request, remote, body) => {
     const cors = corsHeaders(service, request, corsRules);

@@ -4,8 +4,9 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
 import type { Caller, RequiredRole } from "../access/access-control.ts";
 import type { Service } from "../service-node.ts";
-import { type AnswerFacts, headersOf, jsonAnswer, streamHeaders } from "./answers.ts";
+import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
+import { deferredResponse, responseOf } from "./deferred-response.ts";
 import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
 import { idempotencyKeyOf, lastEventIdOf, readRequestOf } from "./request-headers.ts";
@@ -23,6 +24,8 @@ export type Arrival = {
   readonly request: Request;
   readonly caller: Caller;
   readonly body?: Uint8Array | undefined;
+  /** True if the node's own port received the request. Only that port accepts deferred responses. */
+  readonly isFromListener?: boolean;
 };
 
 /** A request and the way to its answer. Everything here throws errors that become problems. */
@@ -106,7 +109,8 @@ export class Exchange {
   answer(body: object, status = 200): Response {
     const facts = this.#latestFacts();
     const { index, term } = facts.position;
-    return jsonAnswer({ ...body, index, term }, facts, { status, headers: this.headers });
+    const parts = jsonParts({ ...body, index, term }, facts, { status, headers: this.headers });
+    return this.#arrival.isFromListener === true ? deferredResponse(parts) : responseOf(parts);
   }
 
   /** Returns the response without a body. */

@@ -1,19 +1,20 @@
 // The HTTP server's sockets: limits and time-outs, errors below HTTP, and an orderly end.
 
-import { createServer, type Server } from "node:http";
+import { createServer, type Server, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
 import type { AddressInfo, Server as SocketServer, Socket } from "node:net";
 import { listenError } from "@quorate/connection";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener } from "@hono/node-server";
+import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../access/port-tls.ts";
 import type { HostPort } from "../addresses.ts";
 import { describeProblem } from "./problem-catalogue.ts";
 import type { HttpHandler } from "./app.ts";
 import { arrivedBody, Connections } from "./connections.ts";
+import { unreadPartsOf } from "./deferred-response.ts";
 import { earlyProblem, sendProblem } from "./early-problems.ts";
-import { restoreInstanceOf } from "./global-classes.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
 /** A server that listens. */
@@ -69,7 +70,6 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     });
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);
-  restoreInstanceOf();
   const connections = new Connections(
     limits,
     (incoming, outgoing) => void onRequest(incoming, outgoing),
@@ -106,18 +106,27 @@ function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
-  const answer: Parameters<typeof getRequestListener>[0] = (request, { incoming }) => {
+  // If the host has let the library replace `Response`, the constant is of the library's class,
+  // and the library would send it. A clone is always a real `Response`.
+  const alreadySent = RESPONSE_ALREADY_SENT.clone();
+  const answer: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
+    const { incoming, outgoing } = bindings;
     const { headers, httpVersion, socket } = incoming;
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
     }
-    return handler(
-      request,
-      tls?.remoteOf(socket) ?? { address: addressOf(socket) },
-      arrivedBody(incoming),
-    );
+    const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
+    const response = await handler(request, remote, arrivedBody(incoming));
+    const parts = unreadPartsOf(response);
+    if (parts === undefined) return response;
+    parts.headers["content-length"] = String(Buffer.byteLength(parts.text));
+    // The library also serves HTTP/2, but this server does not.
+    (outgoing as ServerResponse).writeHead(parts.status, parts.headers).end(parts.text);
+    return alreadySent;
   };
   return getRequestListener(answer, {
+    // By default, the library replaces `Request` and `Response` for the whole process.
+    overrideGlobalObjects: false,
     // HTTP/1.0 has no Host header, and health checks of load balancers use it.
     hostname: "localhost",
     // Only requests that are no valid HTTP requests end here; the handler itself never rejects.
