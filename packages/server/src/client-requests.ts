@@ -11,7 +11,7 @@ import type { ClientRequest } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { asWatch } from "./access/http-access.ts";
-import { readStream } from "./http/body.ts";
+import { readStream, refuseContentCoding } from "./http/body.ts";
 import { earlyProblem } from "./http/early-problems.ts";
 import { liveStream } from "./http/event-streams.ts";
 import type { Exchange } from "./http/exchange.ts";
@@ -35,12 +35,13 @@ export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
   );
 }
 
-/** Rejects with `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
+/** Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
 export async function answerClient(
   { request, caller }: Pick<Exchange, "request" | "caller">,
   answers: NodeAnswers,
   clock: Clock,
 ): Promise<Response> {
+  refuseContentCoding(request.headers);
   // Pages of other origins can send this type only if the server allows it.
   if (request.headers.get("content-type") !== contentType)
     return earlyProblem("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { get } from "node:http";
 import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
+import { clientPath, contentType } from "@quorate/client/protocol";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";
@@ -240,4 +241,20 @@ test("a rejection with an unknown code and without a hint has an empty hint", as
     code: "QUORATE_LATER",
     hint: "",
   });
+});
+
+test.each([
+  ["/v1/call/counters/add", "application/json", "gzip", "identity"],
+  ["/v1/call/counters/add", "text/plain", "identity, br", "identity"],
+  ["/v1/cluster/members", "application/json", "deflate", "identity"],
+  [clientPath, contentType, "gzip", "identity"],
+  // RFC 9110 12.5.3: the header must be absent if the coding is not the cause.
+  ["/v1/call/counters/add", "text/plain", "Identity", null],
+  [clientPath, "text/plain", "identity", null],
+])("%s as %s in %s is 415 with Accept-Encoding %s", async (path, type, coding, accepted) => {
+  const { url } = await start({ http: 0 });
+  const headers = { "content-type": type, "content-encoding": coding };
+  const response = await fetch(url + path, { method: "POST", headers, body: "{}" });
+  expect(response.status).toBe(415);
+  expect(response.headers.get("accept-encoding")).toBe(accepted);
 });

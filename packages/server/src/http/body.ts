@@ -31,17 +31,11 @@ export async function readValue(
   const contentType = headers.get("content-type");
   const length = headers.get("content-length");
   if (length !== null && Number(length) > maxBodyBytes) throw tooLarge(`${length} bytes`);
+  refuseContentCoding(headers);
   if (contentType !== null && !jsonType.test(contentType)) {
     throw requestError(
       "QUORATE_CONTENT_TYPE",
       `The content type is "${contentType}", expected application/json.`,
-    );
-  }
-  const encoding = headers.get("content-encoding") ?? "identity";
-  if (encoding.toLowerCase() !== "identity") {
-    throw requestError(
-      "QUORATE_CONTENT_TYPE",
-      `The content encoding "${encoding.slice(0, 64)}" is not supported.`,
     );
   }
   let bytes: Uint8Array | ArrayBuffer | undefined;
@@ -67,6 +61,15 @@ export async function readValue(
   }
   if (bytes.byteLength > largeBytes) await ownTurn();
   return parseJson(textOf(bytes), "The body");
+}
+
+/** Throws `QUORATE_CONTENT_TYPE` if the body is compressed. Its response has `Accept-Encoding`. */
+export function refuseContentCoding(headers: Headers): void {
+  const codings = headers.get("content-encoding");
+  if (codings === null || /^(?:identity|[\t ,])*$/i.test(codings)) return;
+  const contentEncoding = codings.slice(0, 64);
+  const message = `The content encoding "${contentEncoding}" is not supported.`;
+  throw requestError("QUORATE_CONTENT_TYPE", message, { contentEncoding });
 }
 
 /** Returns the members of a body, which must all be in `allowed`. An empty body has none. Throws `QUORATE_REQUEST_INVALID`. */

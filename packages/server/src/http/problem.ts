@@ -49,9 +49,12 @@ export function problemResponse(
     node: service.node.id,
   });
   const retry = (status === 503 || status === 429) && { "retry-after": "1" };
+  // RFC 9110 12.5.3: by this header, a client distinguishes a refused coding from a refused type.
+  const isCodingRefused = status === 415 && "contentEncoding" in facts.details;
+  const codings = isCodingRefused && { "accept-encoding": "identity" };
   return new Response(body, {
     status,
-    headers: { ...problemHeaders, ...retry, ...options.headers },
+    headers: { ...problemHeaders, ...retry, ...codings, ...options.headers },
   });
 }
 
