@@ -2,7 +2,7 @@
 
 export { counters } from "./state/counters.ts";
 export { registers } from "./state/registers.ts";
-export type { ExpectedRevision, Register, Written } from "./state/registers.ts";
+export type { ExpectedRevision, Register, Revisions, Written } from "./state/registers.ts";
 export { serviceState } from "./state/service-state.ts";
 export { startService } from "./service.ts";
 export type { RunningService, ServiceOptions, ServiceState } from "./service.ts";

@@ -3,16 +3,25 @@
 import { QuorateError } from "@quorate/contracts";
 import {
   answerSchema,
+  conditionHeaders,
+  conditionsOf,
   type DeclareRoutes,
   type Exchange,
   optional,
   pageQuery,
   requestError,
   storableJson,
+  type Tags,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
 import * as v from "valibot";
-import type { ExpectedRevision, Register, registers, Written } from "../state/registers.ts";
+import type {
+  ExpectedRevision,
+  Register,
+  registers,
+  Revisions,
+  Written,
+} from "../state/registers.ts";
 
 const stored = v.object({
   key: v.string(),
@@ -23,16 +32,6 @@ const page = { registers: v.array(stored), next: v.nullable(v.string()) };
 /** The members of the events of one register, and of a page. */
 export const registerEvents = [v.partial(stored, ["value", "revision"]).entries, page];
 
-const tag = v.pipe(
-  v.string(),
-  v.regex(/^(\*|"(0|[1-9]\d{0,14})")$/, 'must be * or one revision in quotes: "17"'),
-);
-const ifMatch = {
-  "If-Match": optional(tag, "The revision that the register must have. With *, it must exist."),
-};
-const ifAbsent = {
-  "If-None-Match": optional(v.literal("*", "must be *"), "The register must not exist."),
-};
 const found = answerSchema(stored.entries);
 const write = { kind: "write", responses: { 200: found, 201: found } } as const;
 const comparison = {
@@ -50,14 +49,14 @@ const operations = {
   set: {
     ...write,
     summary: "Set a register",
-    headers: { ...ifMatch, ...ifAbsent },
+    headers: conditionHeaders,
     body: { value: storableJson },
   },
   compare: { ...write, summary: "Set a register if it has the expected value", body: comparison },
   delete: {
     summary: "Delete a register",
     kind: "write",
-    headers: ifMatch,
+    headers: conditionHeaders,
     responses: { 204: null },
   },
 } as const;
@@ -107,17 +106,21 @@ export function registerPage({ entries, next }: Page<Register>): object {
   };
 }
 
-function conditionOf(headers: Readonly<Record<string, string | undefined>>): {
-  expected?: ExpectedRevision;
-} {
-  const { "If-Match": match, "If-None-Match": noneMatch } = headers;
-  if (match === undefined) return noneMatch === undefined ? {} : { expected: "none" };
-  if (noneMatch === undefined)
-    return { expected: match === "*" ? "any" : Number(match.slice(1, -1)) };
-  throw requestError(
-    "QUORATE_REQUEST_INVALID",
-    "The headers If-Match and If-None-Match cannot be combined.",
-  );
+function conditionOf(headers: Parameters<typeof conditionsOf>[0]): { expected?: ExpectedRevision } {
+  const { match, noneMatch } = conditionsOf(headers);
+  if (match === undefined && noneMatch === undefined) return {};
+  const expected = {
+    ...(match !== undefined && { oneOf: revisionsOf(match) }),
+    ...(noneMatch !== undefined && { noneOf: revisionsOf(noneMatch) }),
+  };
+  return { expected };
+}
+
+/** Tags are compared as strings: `"02"` is not the tag of any revision. */
+function revisionsOf(tags: Tags): Revisions {
+  if (tags === "any") return tags;
+  const ofRevisions = tags.filter((tag) => /^"(0|[1-9]\d{0,14})"$/.test(tag));
+  return ofRevisions.map((tag) => Number(tag.slice(1, -1)));
 }
 
 async function written(

@@ -13,8 +13,17 @@ import { isJson, isName, nameRule } from "./inputs.ts";
 
 /** The revision is the log index of the last write, so it never repeats in a later call or batch, also after a deletion. */
 export type Register = { readonly value: JsonValue; readonly revision: number };
-/** The revision that a register must have. `any`: it must exist. `none`: it must not exist. */
-export type ExpectedRevision = number | "any" | "none";
+/** A list of revisions. `any` matches every register that exists. */
+export type Revisions = readonly number[] | "any";
+/**
+ * The revision that a register must have. `any`: it must exist. `none`: it must not exist.
+ * With an object, the register must match `oneOf`, and must not match `noneOf`.
+ */
+export type ExpectedRevision =
+  | number
+  | "any"
+  | "none"
+  | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
 /** The result of a write. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
@@ -58,7 +67,17 @@ function isExpected(
 ): boolean {
   if (expected === undefined) return true;
   if (typeof expected === "number") return register?.revision === expected;
-  return (register !== undefined) === (expected === "any");
+  if (expected === "any") return register !== undefined;
+  if (expected === "none") return register === undefined;
+  // A client can send any value. A condition that is not understood must not let a write pass.
+  const { oneOf, noneOf } = expected ?? {};
+  const lists = [oneOf, noneOf].filter((list) => list !== undefined);
+  if (lists.length === 0 || !lists.every((list) => list === "any" || Array.isArray(list))) {
+    return false;
+  }
+  const matches = (list: Revisions): boolean =>
+    register !== undefined && (list === "any" || list.includes(register.revision));
+  return (oneOf === undefined || matches(oneOf)) && !matches(noneOf ?? []);
 }
 
 function write(all: WritableTable<Register>, { key, value, revision }: Register & Keyed) {

@@ -98,6 +98,7 @@ test.each([
   { argv: ["prioritize", "n2", "5"], type: "prioritize", more: { id: "n2", priority: 5 } },
 ])("$argv asks the leader for $type", async ({ argv, type, more }) => {
   const { service, nodes } = oneNode();
+  service.status = { configurationIndex: 17 };
   expect(await run(["members", ...argv], nodes)).toMatchObject({ exitCode: 0, stderr: "" });
   expect(service.changes).toHaveLength(1);
   expect(service.changes[0]?.changes).toEqual([expect.objectContaining({ type, ...more })]);
@@ -119,6 +120,7 @@ test("change asks for several changes in one step, and for at least one", async 
     "n1,n3",
     "--force",
   ];
+  service.status = { configurationIndex: 17 };
   expect(await run([...argv, "--if-match", "17"], nodes)).toMatchObject({
     exitCode: 0,
     stderr: "",

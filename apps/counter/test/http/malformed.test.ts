@@ -178,12 +178,12 @@ function brokenHeader(random: Draw): Malformed {
     { "idempotency-key": "k".repeat(129 + random(100)) },
     { "idempotency-key": `k${String.fromCharCode(0x80 + random(0x80))}` },
     { "if-match": "1", "if-none-match": "*" },
-    { "if-match": `W/"${random(99)}"` },
+    { "if-match": `W/${random(99)}` },
     { "if-match": `${random(99)}` },
     { "if-match": `"${random(99)}` },
-    { "if-match": '"-1"' },
-    { "if-match": '"99999999999999999999"' },
-    { "if-none-match": `"${random(99)}"` },
+    { "if-match": '"1" "2"' },
+    { "if-match": '*, "1"' },
+    { "if-none-match": `${random(99)}"` },
     { "content-length": `${1_048_577 + random(1_000_000)}` },
   ]);
   return { method, path, headers: { ...json, ...headers }, body: bytesOf(body) };

@@ -76,6 +76,7 @@ test("addresses in the log go before those that the node was started with", asyn
 });
 
 test("a voter is added as a learner that is promoted, with its addresses for the log", async () => {
+  service.status = { configurationIndex: 17 };
   const reply = await service.request("POST", members, {
     body: n4,
     headers: { "if-match": '"17"' },

@@ -5,6 +5,8 @@ export { routesOf } from "./routes.ts";
 export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./routes.ts";
 export { storableJson } from "./body.ts";
 export type { JsonObject } from "./body.ts";
+export { conditionHeaders, conditionsOf } from "./conditions.ts";
+export type { Conditions, Tags } from "./conditions.ts";
 export { checkName } from "./names.ts";
 export { requestError } from "./problem.ts";
 export { describeProblem } from "./problem-catalogue.ts";

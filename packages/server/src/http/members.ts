@@ -21,8 +21,9 @@ import {
 import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
 import { invalidField } from "./body.ts";
+import { conditionHeaders, type Conditions, conditionsOf, failedCondition } from "./conditions.ts";
 import { memberList } from "./member-list.ts";
-import { flag, type InputOf, optional, refuseHeaders } from "./operation.ts";
+import { flag, type InputOf, optional } from "./operation.ts";
 import { detailOf, pathOf, type ProblemOptions, problemResponse, requestError } from "./problem.ts";
 import { readRequestOf } from "./request-headers.ts";
 import { members } from "./responses.ts";
@@ -46,15 +47,11 @@ const addresses = {
   http: v.optional(baseUrl),
   client: v.optional(hostPort),
 };
-const indexTag = v.pipe(
-  v.string(),
-  v.regex(/^"(0|[1-9]\d{0,14})"$/, 'must be a configuration index, such as "17"'),
-);
 
 const anyChange = {
   summary: "Change the members",
   query: { force: optional(flag, "Makes the change even if the cluster would lose its quorum.") },
-  headers: { "If-Match": optional(indexTag, "Only if this is the configurationIndex.") },
+  headers: conditionHeaders,
   responses: { 200: members },
 };
 
@@ -167,30 +164,40 @@ export const readmitMember: BuiltInAnswer = builtIn(
 async function change(
   service: Service,
   request: Request,
-  { force, "If-Match": tag }: InputOf<typeof anyChange>,
+  { force, ...headers }: InputOf<typeof anyChange>,
   changesOf: () => readonly MembershipChange[],
 ): Promise<Response> {
-  refuseHeaders(request.headers, ["if-none-match"]);
   if (request.headers.has("idempotency-key")) {
     const message =
       'The header Idempotency-Key is not supported here; use If-Match: "<configurationIndex>" instead.';
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
-  const conditions = {
-    ...(tag !== undefined && { expectedIndex: Number(tag.slice(1, -1)) }),
-    ...(force === true && { force }),
-  };
   try {
     if (service.node.raft.currentStatus().role !== "leader")
       throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
     const changes = changesOf();
-    if (changes.length > 0) await service.node.raft.changeMembership(changes, conditions);
+    const options = { ...checkConditions(service, conditionsOf(headers)), ...(force && { force }) };
+    if (changes.length > 0) await service.node.raft.changeMembership(changes, options);
     return listResponse(service, "linearizable");
   } catch (error) {
     const problem = problemOf(service, error);
     if (problem === undefined) throw error;
     return problemResponse(service, request.url, problem.error, problem);
   }
+}
+
+/**
+ * Throws `QUORATE_CHANGE_REFUSED` unless the conditions hold now. The core checks the returned
+ * index again, because another change may reach it first.
+ */
+function checkConditions(service: Service, conditions: Conditions): { expectedIndex?: number } {
+  const { configurationIndex } = service.node.raft.currentStatus();
+  if (failedCondition(conditions, `"${configurationIndex}"`) !== undefined) {
+    const details = { reason: "configurationChanged" };
+    throw requestError("QUORATE_CHANGE_REFUSED", "A condition does not hold.", details);
+  }
+  const dependsOnIndex = Object.values(conditions).some((tags) => tags !== "any");
+  return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
 }
 
 /** Returns status and hint of the errors that are particular to changes. */
@@ -208,9 +215,10 @@ function problemOf(
   const reason = String(detailOf(error, "reason"));
   if (reason !== "configurationChanged") return { error, status: refusalStatuses[reason] ?? 409 };
   const { configurationIndex } = service.node.raft.currentStatus();
-  const message = `The members have changed: the configuration index is ${configurationIndex}.`;
+  const message = `The members are not as expected: the configuration index is ${configurationIndex}.`;
   const hint = "List the members again, then decide whether to repeat the request.";
-  return { error: requestError("QUORATE_PRECONDITION", message, { configurationIndex }), hint };
+  const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex });
+  return { error: failure, hint, headers: { etag: `"${configurationIndex}"` } };
 }
 
 function listResponse(service: Service, consistency: Consistency): Response {

@@ -77,6 +77,7 @@ function describeRoute({ method, path, role, answer }: Route): object {
     requestBody: body && describeBody(body),
     responses: Object.fromEntries([
       ...successes,
+      ...(kind === "read" && method === "GET" ? [[304, { description: "Not modified" }]] : []),
       ["default", { $ref: "#/components/responses/Problem" }],
     ]) as unknown,
   };

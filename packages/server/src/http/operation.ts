@@ -15,7 +15,10 @@ export type Operation = {
   readonly summary: string;
   /** Default: `read` for GET, otherwise `write`. */
   readonly role?: Role;
-  /** Adds the parameters that all reads, writes or watches have. A write refuses `If-Match` and `If-None-Match` unless it lists them. */
+  /**
+   * Adds the parameters that all reads, writes or watches have. Unless `headers` lists `If-Match`
+   * and `If-None-Match`, a write refuses them, and a read compares them with its `ETag`.
+   */
   readonly kind?: "read" | "write" | "watch";
   /** Their schemas receive text. */
   readonly query?: Fields;

@@ -3,6 +3,7 @@
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import * as v from "valibot";
+import { conditionHeaders } from "./conditions.ts";
 import {
   checkHeaders,
   checkQuery,
@@ -46,7 +47,7 @@ export const sharedFields: Record<
   NonNullable<Operation["kind"]>,
   { query?: Fields; headers: Fields }
 > = {
-  read: { query: { ...readQuery, redirect }, headers: readHeaders },
+  read: { query: { ...readQuery, redirect }, headers: { ...readHeaders, ...conditionHeaders } },
   write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey } },
   watch: { headers: watchHeaders },
 };

@@ -5,6 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
 import type { Service } from "../service-node.ts";
+import { conditionHeaders, hasConditions, readOnCondition } from "./conditions.ts";
 import type { Exchange } from "./exchange.ts";
 import { checkBody, headReader, type InputOf, isOptional, type Operation } from "./operation.ts";
 
@@ -117,7 +118,13 @@ function checked<O extends Operation>(operation: O, answer: CheckedAnswer<O>): A
       .body(members, options)
       .then((sent) => answer(exchange, Object.assign(input, checkBody(body, sent))));
   };
-  return Object.assign(respond, { operation });
+  const listsConditions = Object.keys(conditionHeaders).some((name) => operation.headers?.[name]);
+  if (operation.kind !== "read" || listsConditions) return Object.assign(respond, { operation });
+  const read: Answer = (exchange) =>
+    hasConditions(exchange.request)
+      ? readOnCondition(exchange.request, () => respond(exchange))
+      : respond(exchange);
+  return Object.assign(read, { operation });
 }
 
 function exchangeOf(exchange: Exchange | undefined): Exchange {
