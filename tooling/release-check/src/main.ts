@@ -7,6 +7,7 @@ import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { check, counts } from "./checks.ts";
 import { checkContents } from "./contents.ts";
 import { checkInstalls } from "./install.ts";
+import { checkMix } from "./mix.ts";
 import { checkPatch, publish } from "./publish.ts";
 import { type Rehearsal, startRehearsal } from "./rehearsal.ts";
 import { checkClient, checkRuntimes } from "./runtimes.ts";
@@ -19,6 +20,7 @@ const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> 
   runtimes: checkRuntimes,
   client: checkClient,
   templates: checkTemplates,
+  mix: checkMix,
   patch: checkPatch,
 };
 const names = ["publish", ...Object.keys(stages)];

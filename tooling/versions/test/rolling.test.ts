@@ -1,10 +1,11 @@
-// Clusters roll from every earlier version to this one and back, under all faults, each message written by one version's codec
-// and read by the other's.
+// Clusters roll between two separately loaded builds under all faults. Each message is written by
+// the codec of one build and read by the codec of the other.
 import { registers, simulate, type SimulationResult } from "@quorate/simulator";
 import { describe, expect, test } from "vitest";
-import { frozenBuilds, presentBuild } from "../src/builds.ts";
+import { buildsWithCommit } from "./committed.ts";
 
 const seeds = process.env["CI"] === "true" ? 200 : 30;
+const builds = await buildsWithCommit();
 
 function sumOf(
   results: readonly SimulationResult[],
@@ -13,7 +14,7 @@ function sumOf(
   return results.reduce((sum, result) => sum + pick(result), 0);
 }
 
-describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
+describe("from a commit to the working tree and back", () => {
   test("every property holds, and both versions together elect leaders and commit", async () => {
     const results: SimulationResult[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
@@ -23,7 +24,7 @@ describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
           seed,
           nodes: 3 + (seed % 3),
           faults,
-          builds: [frozen, presentBuild],
+          builds,
           ...registers(),
         }),
       );
@@ -47,7 +48,7 @@ describe.each(frozenBuilds)("from $name to the present and back", (frozen) => {
     });
     const { faults, operations } = await simulate({
       seed: 1,
-      builds: [frozen, presentBuild],
+      builds,
       script,
       faults: "none",
       ...registers(),

@@ -1,4 +1,5 @@
-// The parts of a build, from this working tree: `freeze.ts` bundles this file.
+// The parts of a build. A copy of this file in the folder of another version imports the packages
+// of that version.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec } from "@quorate/contracts";

@@ -1,0 +1,14 @@
+// `pnpm mix` can take the other version of a cluster from a registry.
+import { join } from "node:path";
+import { root } from "../../checks/src/workspace.ts";
+import { run } from "../../programs/src/processes.ts";
+import { check } from "./checks.ts";
+import type { Rehearsal } from "./rehearsal.ts";
+
+export async function checkMix({ publisher }: Pick<Rehearsal, "publisher">): Promise<void> {
+  const main = join(root, "tooling/versions/src/main.ts");
+  const args = ["--conditions=quorate-source", main, "npm:latest", "--seeds=5", "--workers=1"];
+  await check("the published node and the working tree form simulated clusters", () =>
+    run([process.execPath, ...args], { cwd: root, env: publisher }),
+  );
+}
