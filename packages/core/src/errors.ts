@@ -1,9 +1,9 @@
 // The two errors that the core throws: for invalid options, and for a violated invariant.
 // Input from peers never throws.
 
-/** An option or an argument is invalid. `message` names the value, `hint` a valid one. */
+/** An option, an argument or the restored state is invalid. `hint` names the remedy. */
 export class RaftOptionsError extends Error {
-  readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_TIMEOUTS_UNSAFE";
+  readonly code: "QUORATE_OPTIONS_INVALID" | "QUORATE_TIMEOUTS_UNSAFE" | "QUORATE_LOG_CORRUPT";
   readonly hint: string;
   readonly outcome = "none";
 

@@ -40,6 +40,7 @@ import type {
   TransferResult,
 } from "./ready.ts";
 import { announceCommit, onEntriesForPeer, proposeCommand, replicate } from "./replication.ts";
+import { checkRestoredState } from "./restored-state.ts";
 import { emptyState, type RestoredState, Server } from "./server.ts";
 import { compactTo, onSnapshotInstalled, type SnapshotPosition } from "./snapshot.ts";
 import { explain, type RaftStatus, statusOf } from "./status.ts";
@@ -57,9 +58,14 @@ export class Raft {
   readonly #server: Server;
   #lastReadId = 0;
 
-  /** Throws a `RaftOptionsError` on invalid options. `restored` is the persistent state; default: that of a new server. */
+  /**
+   * `restored` is the persistent state; default: that of a new server. Throws a `RaftOptionsError`
+   * on invalid options, and with the code `QUORATE_LOG_CORRUPT` if `restored` is impossible.
+   */
   constructor(options: RaftOptions, restored: RestoredState = emptyState) {
-    this.#server = new Server(completeOptions(options), restored);
+    const complete = completeOptions(options);
+    checkRestoredState(restored);
+    this.#server = new Server(complete, restored);
   }
 
   /**

@@ -27,7 +27,7 @@ export type RestoredState = {
   readonly configuration?: Configuration;
   /** All entries of kind `configuration` in the log, oldest first. */
   readonly configurations: readonly Entry[];
-  /** Last index that the state machine has applied; 0 if it is empty. */
+  /** Last index that the state machine has applied: from `log.base.index` to `log.lastIndex`. */
   readonly applied: number;
 };
 
@@ -177,7 +177,7 @@ export class Server {
     };
     this.configurations = new ConfigurationHistory(first, restored.configurations);
     this.durability = new Durability(restored.log.lastIndex);
-    this.commitIndex = Math.max(restored.applied, restored.log.base.index);
+    this.commitIndex = restored.applied;
     this.lastApplied = this.commitIndex;
     this.handedOver = this.commitIndex;
     this.removal = this.configurations.hasRemoved(this.id, this.commitIndex)

@@ -210,9 +210,10 @@ test("a log whose configuration makes no sense is not started from", () => {
 });
 
 test("with the checks on, an input that breaks a law throws", () => {
-  const raft = new Raft(
-    { id: "n1", configuration, random: () => 0.5, checkInvariants: true },
-    { ...restoredFrom(logOf(1, 2), 1), applied: 0 },
-  );
+  const restored = restoredFrom(logOf(1), 1);
+  const options = { id: "n1", configuration, random: () => 0.5, checkInvariants: true };
+  const raft = new Raft(options, restored);
+  // The constructor refuses such a log, so it is damaged afterwards.
+  Object.assign(restored.log.termRuns[0] ?? {}, { term: 2 });
   expect(() => raft.tick(1)).toThrow(/log ends in term 2, term is 1/);
 });

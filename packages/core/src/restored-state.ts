@@ -1,0 +1,121 @@
+// Refuses a restored state that no correct server can have stored. The safety of Raft depends on
+// the persistent state (Figure 3.1), so a server must not vote or acknowledge with a damaged one.
+
+import { decodeConfiguration, isConfiguration } from "./configuration.ts";
+import { RaftOptionsError } from "./errors.ts";
+import { RaftLog } from "./log.ts";
+import { isId } from "./message-fields.ts";
+import type { RestoredState } from "./server.ts";
+import type { LogSummary } from "./types.ts";
+
+/** Throws a `RaftOptionsError` with the code `QUORATE_LOG_CORRUPT` if the state is impossible. */
+export function checkRestoredState(restored: RestoredState): void {
+  checkTypes(restored);
+  checkLog(restored.log);
+  const log = new RaftLog(restored.log);
+  checkSavedTerm(restored, log);
+  checkApplied(restored, log);
+  checkConfigurations(restored, log);
+}
+
+/**
+ * A server saves a term no later than the first entry of that term. So a log with a later term
+ * means that the saved term and vote were lost. The server could vote a second time in that term,
+ * and the term could have two leaders.
+ */
+function checkSavedTerm({ hardState }: RestoredState, { lastTerm }: RaftLog): void {
+  if (lastTerm <= hardState.term) return;
+  throw corrupt(`the last entry has term ${lastTerm}, but the saved term is ${hardState.term}`);
+}
+
+/** The state machine must end where the log can continue it. */
+function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog): void {
+  const fact = `the state machine has applied entry ${applied}`;
+  if (applied > lastIndex) throw corrupt(`${fact}, but the log ends at index ${lastIndex}`);
+  if (applied < base.index) throw corrupt(`${fact}, but the log begins after index ${base.index}`);
+}
+
+/** Every entry has exactly one term, and terms never decrease. Elections compare logs by that. */
+function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
+  if ((base.index === 0) !== (base.term === 0)) {
+    throw corrupt(`the log is not valid: its base has index ${base.index} and term ${base.term}`);
+  }
+  if (lastIndex < base.index) {
+    throw corrupt(`the log ends at index ${lastIndex}, before its base ${base.index}`);
+  }
+  if (lastIndex > base.index && (termRuns[0]?.firstIndex ?? Infinity) > base.index + 1) {
+    throw corrupt(`the term of entry ${base.index + 1} is missing`);
+  }
+  let previous = { firstIndex: base.index, term: base.term };
+  for (const run of termRuns) {
+    const { firstIndex, term } = run;
+    if (firstIndex <= previous.firstIndex || firstIndex > lastIndex) {
+      const range = `${previous.firstIndex + 1} to ${lastIndex}`;
+      throw corrupt(`term ${term} begins at index ${firstIndex}, outside of ${range}`);
+    }
+    if (term === 0 || term < previous.term) {
+      throw corrupt(`entry ${firstIndex} has term ${term}, after term ${previous.term}`);
+    }
+    previous = run;
+  }
+}
+
+/** A configuration that is not in the log would make this server count other majorities. */
+function checkConfigurations({ configuration, configurations }: RestoredState, log: RaftLog): void {
+  if (configuration !== undefined && !isConfiguration(configuration)) {
+    throw corrupt("the configuration is not valid");
+  }
+  let previousIndex = 0;
+  for (const entry of configurations) {
+    const { index, term, kind, data } = entry;
+    if (index < log.firstIndex || !log.contains(entry)) {
+      throw corrupt(`the configuration entry ${index} of term ${term} is not in the log`);
+    }
+    if (index <= previousIndex) {
+      throw corrupt(`the configuration entry ${index} follows entry ${previousIndex}`);
+    }
+    if (kind !== "configuration") {
+      throw corrupt(`the configuration entry ${index} is of kind ${kind}`);
+    }
+    if (!ArrayBuffer.isView(data) || decodeConfiguration(entry) === undefined) {
+      throw corrupt(`entry ${index} of kind configuration does not contain one`);
+    }
+    previousIndex = index;
+  }
+}
+
+/** Every comparison with NaN or undefined is false, so such a value would pass the other checks. */
+function checkTypes(restored: Partial<RestoredState> | null): void {
+  const { hardState, log, configurations, applied } = restored ?? {};
+  checkWholeNumber("hardState.term", hardState?.term);
+  if (hardState?.votedFor !== undefined && !isId(hardState.votedFor)) {
+    throw corrupt("hardState.votedFor is not an id");
+  }
+  checkWholeNumber("log.base.index", log?.base?.index);
+  checkWholeNumber("log.base.term", log?.base?.term);
+  checkWholeNumber("log.lastIndex", log?.lastIndex);
+  checkWholeNumber("applied", applied);
+  checkList("log.termRuns", log?.termRuns, ["firstIndex", "term"]);
+  checkList("configurations", configurations, ["index", "term"]);
+}
+
+function checkList(name: string, list: unknown, numberFields: readonly string[]): void {
+  if (!Array.isArray(list)) throw corrupt(`${name} is not a list`);
+  for (const [position, item] of list.entries()) {
+    for (const field of numberFields) {
+      checkWholeNumber(`${name}[${position}].${field}`, Reflect.get(Object(item), field));
+    }
+  }
+}
+
+function checkWholeNumber(name: string, value: unknown): void {
+  if (Number.isSafeInteger(value) && Number(value) >= 0) return;
+  throw corrupt(`${name} is ${String(value)}, not a whole number`);
+}
+
+function corrupt(reason: string): RaftOptionsError {
+  const hint =
+    "pass the state exactly as it was stored; if the store is damaged, start with an empty store " +
+    "and a new incarnation";
+  return new RaftOptionsError("QUORATE_LOG_CORRUPT", `corrupt store: ${reason}`, hint);
+}
