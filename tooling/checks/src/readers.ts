@@ -1,0 +1,28 @@
+// The tests that read files of the repository without importing them. `pnpm test:changed` runs
+// such a test when one of its files changes.
+
+/** For each test file, the files and folders that it reads. Paths are relative to the root. */
+export const readers: Readonly<Record<string, readonly string[]>> = {
+  "apps/counter/test/cli/restore-steps.test.ts": ["deploy/BACKUP.md"],
+  "apps/counter/test/config/documents.test.ts": [
+    "apps/counter/LIMITS.md",
+    "apps/counter/README.md",
+    "packages/node/README.md",
+  ],
+  "apps/counter/test/deploy/files.test.ts": ["deploy/"],
+  "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
+  "apps/counter/test/operator-day.test.ts": [
+    "apps/counter/ACCESS.md",
+    "apps/counter/MEMBERSHIP.md",
+    "apps/counter/README.md",
+    "apps/counter/TRANSPORT.md",
+  ],
+  "examples/test/instances.test.ts": ["packages/locks/README.md"],
+  "packages/transport-nats/test/permissions.test.ts": ["packages/transport-nats/README.md"],
+  "packages/transport-nats/test/tls.test.ts": ["packages/transport-nats/README.md"],
+  "tooling/release-check/test/links.test.ts": [
+    "README.md",
+    "docs/pictures/core.svg",
+    "packages/core/README.md",
+  ],
+};
