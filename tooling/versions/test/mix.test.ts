@@ -12,7 +12,8 @@ const shiftingCodec = `
   const shift = (envelope, by) => {
     const { message } = envelope;
     if (message?.type !== "appendResponse" || !message.accepted) return envelope;
-    return { ...envelope, message: { ...message, matchIndex: Math.max(0, message.matchIndex + by) } };
+    const matchIndex = Math.max(0, message.matchIndex + by);
+    return { ...envelope, message: { ...message, matchIndex } };
   };
   export function msgpackCodec() {
     const codec = original();
@@ -26,7 +27,7 @@ function mix(...args: readonly string[]) {
   return start([process.execPath, "--conditions=quorate-source", main, ...args], { env }).ended;
 }
 
-test("a commit that counts acknowledgements differently passes alone, and fails in a mix", async () => {
+test("a commit with shifted acknowledgements passes alone, and fails in a mix", async () => {
   const builds = await buildsWithCommit({ package: "codec-msgpack", index: shiftingCodec });
   expect(await firstFailure([builds[0]], { seeds: 2 })).toBeUndefined();
   // The leader may commit the entry that it counted too early.
