@@ -3,6 +3,8 @@
 
 export { Backoff, pauseMs } from "./backoff.ts";
 export type { PauseBounds } from "./backoff.ts";
+export { Bundles } from "./bundles.ts";
+export type { ArrangedBundles } from "./bundles.ts";
 export { frameHeader, frameOf, headerBytes, protocolVersion, writeHeader } from "./frame.ts";
 export type { FrameLimits, FrameType } from "./frame.ts";
 export { FrameReader } from "./frame-reader.ts";

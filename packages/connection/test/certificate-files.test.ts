@@ -1,7 +1,12 @@
 // The options of the watcher of certificate files. The tests of transport-tcp cover reloading and expiry.
 
+import { X509Certificate } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Authority } from "@quorate/certificates";
 import { CertificateFiles } from "@quorate/connection/certificates";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 test("an option that is undefined has its default", async () => {
   const options = {
@@ -10,4 +15,28 @@ test("an option that is undefined has its default", async () => {
   };
   const files = new CertificateFiles(options, { onLoaded: () => {}, onWarning: () => {} });
   await expect(files.start()).rejects.toThrow("tls.cert (missing.pem) cannot be used");
+});
+
+test("a renewed certificate in the same file takes over when it becomes valid", async () => {
+  const authority = new Authority();
+  const { cert, key } = authority.issue({ name: "a", validDays: [-1, 5] });
+  const renewed = authority.issue({ name: "a", validDays: [2, 90], key }).cert;
+  const directory = mkdtempSync(join(tmpdir(), "quorate-files-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, "all.pem");
+  writeFileSync(file, renewed + key + cert);
+  let nowMs = Date.now();
+  const seen: string[] = [];
+  const files = new CertificateFiles(
+    { files: { cert: file, key: file }, reloadMs: 1, wallClock: () => nowMs },
+    {
+      onLoaded: ({ loaded }) => seen.push(loaded.fingerprint),
+      onWarning: ({ code }) => seen.push(code),
+    },
+  );
+  onTestFinished(() => files.close());
+  await files.start();
+  nowMs += 3 * 24 * 60 * 60 * 1000;
+  const fingerprints = [cert, renewed].map((pem) => new X509Certificate(pem).fingerprint256);
+  await expect.poll(() => seen).toEqual(fingerprints);
 });

@@ -205,3 +205,18 @@ describe("a server that asks for certificates", () => {
     await staying.receives("alive");
   });
 });
+
+test("a port presents a renewed certificate of its bundle as soon as that is valid", async () => {
+  const renewed = older.issue({ name: "renewed", key: server.key, validDays: [2, 900] });
+  let nowMs = Date.now();
+  const { listener } = await serve({ ...server, cert: server.cert + renewed.cert }, () => nowMs);
+  const presented = async (): Promise<unknown> => {
+    const socket = connectSocket({ ...listener.address, rejectUnauthorized: false });
+    onTestFinished(() => void socket.destroy());
+    await once(socket, "secureConnect");
+    return socket.getPeerCertificate().subject.CN;
+  };
+  expect(await presented()).toBe("server");
+  nowMs += 3 * dayMs;
+  expect(await presented()).toBe("renewed");
+});

@@ -55,6 +55,17 @@ test("servers reach a broker by TLS, are known by their certificates, and cannot
   expect(plainRoundsOf(n2)).toEqual([]);
 });
 
+test("an expired or future certificate of the authority may be anywhere in ca", async () => {
+  await using stage = await Stage.open(config);
+  const servers = `tls://localhost:${stage.broker.port}`;
+  const all = [authority.renewed([-20, -5]), ca, authority.renewed([5, 20])];
+  const n1 = await stage.start("n1", { servers, tls: { ...tlsOf("n1"), ca: all.join("") } });
+  const reversed = all.toReversed().join("");
+  const n2 = await stage.start("n2", { servers, tls: { ...tlsOf("n2"), ca: reversed } });
+  await stage.untilDelivered(n1, n2);
+  expect([n1.transport.isConnected, n2.transport.isConnected]).toEqual([true, true]);
+});
+
 test("a server without a certificate, or with one of another authority, does not get in", async () => {
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;

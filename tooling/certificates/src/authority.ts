@@ -1,7 +1,7 @@
 // An authority for tests: it signs whatever a test wants signed, also what no good authority would. node-forge writes the
 // certificates, because Node can read them but not make them; the keys are Node's own.
 
-import { generateKeyPairSync, randomBytes } from "node:crypto";
+import { createPublicKey, generateKeyPairSync, randomBytes } from "node:crypto";
 import forge from "node-forge";
 
 const { pki } = forge;
@@ -21,12 +21,18 @@ export type Wish = {
   readonly validDays?: readonly [number, number];
   /** The extended key usages. Default: both. */
   readonly uses?: readonly ("serverAuth" | "clientAuth")[];
+  /** The private key as PEM, for a renewal. Default: a new one. */
+  readonly key?: string;
 };
 
 type Pair = { readonly certificate: forge.pki.Certificate; readonly privateKey: string };
 
+const ofAuthority = [{ name: "basicConstraints", cA: true }];
+
 /** Signs certificates. */
 export class Authority {
+  readonly #name: string;
+  readonly #above: Pair | undefined;
   readonly #pair: Pair;
 
   /** Without an authority above it, it signs its own certificate. */
@@ -35,11 +41,9 @@ export class Authority {
     above?: Authority,
     validDays: readonly [number, number] = [-1, 3650],
   ) {
-    const extensions = [{ name: "basicConstraints", cA: true }];
-    this.#pair = makePair(
-      { name, validDays, extensions },
-      above === undefined ? undefined : above.#pair,
-    );
+    this.#name = name;
+    this.#above = above === undefined ? undefined : above.#pair;
+    this.#pair = makePair({ name, validDays, extensions: ofAuthority }, this.#above);
   }
 
   /** Its own certificate. */
@@ -47,8 +51,15 @@ export class Authority {
     return pki.certificateToPem(this.#pair.certificate);
   }
 
+  /** Returns another certificate of this authority with the same key and issuer, as PEM. */
+  renewed(validDays: readonly [number, number]): string {
+    const facts = { name: this.#name, validDays, extensions: ofAuthority };
+    const { certificate } = makePair({ ...facts, key: this.#pair.privateKey }, this.#above);
+    return pki.certificateToPem(certificate);
+  }
+
   /** A certificate for a server or a client, and its key. */
-  issue({ name, validDays = [-1, 365], ...wish }: Wish): CertificateAndKey {
+  issue({ name, validDays = [-1, 365], key, ...wish }: Wish): CertificateAndKey {
     const { uris = [], dnsNames = [], ips = [], uses = ["serverAuth", "clientAuth"] } = wish;
     // The numbers of the kinds of alternative names, in RFC 5280.
     const altNames = [
@@ -65,7 +76,7 @@ export class Authority {
       },
       ...(altNames.length === 0 ? [] : [{ name: "subjectAltName", altNames }]),
     ];
-    const { certificate, privateKey } = makePair({ name, validDays, extensions }, this.#pair);
+    const { certificate, privateKey } = makePair({ name, validDays, extensions, key }, this.#pair);
     return { cert: pki.certificateToPem(certificate), key: privateKey };
   }
 }
@@ -75,14 +86,12 @@ function makePair(
     readonly name: string;
     readonly validDays: readonly [number, number];
     readonly extensions: object[];
+    readonly key?: string | undefined;
   },
   issuer?: Pair,
 ): Pair {
-  const { publicKey, privateKey } = generateKeyPairSync("rsa", {
-    modulusLength: 2048,
-    publicKeyEncoding: { type: "spki", format: "pem" },
-    privateKeyEncoding: { type: "pkcs8", format: "pem" },
-  });
+  const privateKey = facts.key ?? newKey();
+  const publicKey = createPublicKey(privateKey).export({ type: "spki", format: "pem" });
   const certificate = pki.createCertificate();
   certificate.publicKey = pki.publicKeyFromPem(publicKey);
   certificate.serialNumber = `01${randomBytes(8).toString("hex")}`;
@@ -96,4 +105,9 @@ function makePair(
     forge.md.sha256.create(),
   );
   return { certificate, privateKey };
+}
+
+function newKey(): string {
+  const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  return privateKey.export({ type: "pkcs8", format: "pem" });
 }

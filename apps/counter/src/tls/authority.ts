@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { Bundles } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
 import { writeOutputFile } from "../output-file.ts";
@@ -84,12 +85,16 @@ export function issueCertificate(facts: {
   });
 }
 
-/** Returns undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if they are no pair. */
+/**
+ * Returns the key with its certificate, without the other authorities in the file. Returns
+ * undefined if both files are missing. Throws `QUORATE_TLS_UNUSABLE` if they are no pair.
+ */
 export function readAuthority(files: Pair): Pair | undefined {
   if (!existsSync(files.cert) && !existsSync(files.key)) return undefined;
   const read = (file: string): string => (existsSync(file) ? readFileSync(file, "utf8") : "");
-  const pair = { cert: read(files.cert), key: read(files.key) };
-  if (isPair(pair)) return pair;
+  const key = read(files.key);
+  const certificate = certificateOfKey({ cert: read(files.cert), key });
+  if (certificate !== undefined) return { cert: String(certificate), key };
   throw new QuorateError({
     code: "QUORATE_TLS_UNUSABLE",
     message: `${files.cert} and ${files.key} do not belong together, or one of them is missing.`,
@@ -108,11 +113,14 @@ export async function writePair(paths: Pair, pair: Pair): Promise<void> {
   await writeOutputFile(paths.cert, [pair.cert], 0o644);
 }
 
-function isPair({ cert, key }: Pair): boolean {
+/** Returns the best certificate of the key in a bundle; undefined if there is none. */
+export function certificateOfKey(pair: Pair): X509Certificate | undefined {
   try {
-    return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));
+    const { cert = "" } = new Bundles(pair).at(Date.now());
+    const first = new X509Certificate(cert);
+    return first.checkPrivateKey(createPrivateKey(pair.key)) ? first : undefined;
   } catch {
-    return false;
+    return undefined;
   }
 }
 

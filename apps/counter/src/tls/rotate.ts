@@ -7,6 +7,7 @@ import { identitiesOf, oneLine } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../output-file.ts";
 import {
+  certificateOfKey,
   createAuthority,
   filesOf,
   issueCertificate,
@@ -100,7 +101,9 @@ async function reissue(
 ): Promise<void> {
   const files = filesOf(directory, keyName.replace(/-key\.pem$/, ""));
   if (!keyName.endsWith("-key.pem") || !existsSync(files.cert)) return;
-  const certificate = new X509Certificate(readFileSync(files.cert));
+  const pair = { cert: readFileSync(files.cert, "utf8"), key: readFileSync(files.key, "utf8") };
+  // An interrupted run may have replaced the key, but not yet the certificate.
+  const certificate = certificateOfKey(pair) ?? new X509Certificate(pair.cert);
   if (certificate.ca || !certificate.checkIssued(old)) return;
   const [identity] = identitiesOf(certificate);
   const names = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];

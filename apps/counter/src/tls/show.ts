@@ -3,7 +3,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { certificatesIn } from "@quorate/connection";
-import { chainOf, firstToExpire, identitiesOf, oneLine } from "@quorate/connection/certificates";
+import { chainsOf, firstToExpire, identitiesOf, oneLine } from "@quorate/connection/certificates";
 
 type CertificateFacts = ReturnType<typeof inspectCertificates>[number];
 
@@ -25,7 +25,7 @@ export function inspectCertificates(file: string) {
       validUntil: new Date(certificate.validTo).toISOString(),
       /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
       usableUntil: new Date(
-        firstToExpire(chainOf(certificate, others, [])).validUntilMs,
+        firstToExpire(chainsOf(certificate, others, []), Date.now()).validUntilMs,
       ).toISOString(),
       fingerprint: certificate.fingerprint256,
     };

@@ -4,6 +4,7 @@ import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Authority } from "@quorate/certificates";
 import { makeCredentials } from "@quorate/connection/certificates";
 import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
@@ -54,6 +55,16 @@ function rotate(folders: readonly string[], ...flags: readonly string[]) {
 }
 
 const everywhere = (folder: string) => ids.map(() => folder);
+
+test("the authority and a node's certificate need not be the first ones in their files", async () => {
+  const other = new Authority("Other").pem;
+  writeFileSync(join(directory, "tls/ca.pem"), other + read("old/ca.pem"));
+  writeFileSync(join(directory, "tls/n1.pem"), read("old/ca.pem") + read("old/n1.pem"));
+  expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
+  expect(certificate("tls/n1.pem").verify(certificate("tls/ca.pem").publicKey)).toBe(true);
+  expect(read("tls/ca.pem")).toContain(String(new X509Certificate(other)));
+  expect(read("tls/ca.pem")).not.toContain(String(certificate("old/ca.pem")));
+});
 
 test("nodes and clients get certificates of a new authority with the same names, and the old one is gone", async () => {
   const copy = `cp -R ${directory}/tls/. ${directory}/nodes`;

@@ -5,9 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
 import { Authority } from "@quorate/certificates";
+import { renewedBundles } from "@quorate/certificates/bundles";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { run } from "./run.ts";
 
+const dayMs = 24 * 60 * 60 * 1000;
 let directory = "";
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "quorate-tls-"));
@@ -32,6 +34,14 @@ describe("quorate tls init", () => {
       names: "URI:quorate://demo/n1",
     });
     expect(Date.parse(n1.validTo) - Date.now()).toBeGreaterThan(364 * 24 * 60 * 60 * 1000);
+  });
+
+  test("finds its authority behind other authorities in ca.pem", async () => {
+    await forDemo();
+    const own = certificate("ca.pem");
+    writeFileSync(join(directory, "ca.pem"), new Authority("Other").pem + String(own));
+    expect(await forDemo("--renew")).toMatchObject({ exitCode: 0 });
+    expect(certificate("n1.pem").checkIssued(own)).toBe(true);
   });
 
   test("gives each authority a name of its own, which its certificates carry with the identifier of its key", async () => {
@@ -155,6 +165,23 @@ describe("quorate tls show", () => {
     const inThreeDays = new Date(Date.now() + 3 * 24 * 60 * 60 * 1000).toISOString().slice(0, 10);
     expect(stdout).toContain(`usable until ${inThreeDays}`);
   });
+
+  test.each(Object.entries(renewedBundles()({ name: "n1", uris: ["quorate://demo/n1"] })))(
+    "prints how long a certificate is usable, with %s",
+    async (name, { ca, cert }) => {
+      const file = join(directory, "all.pem");
+      writeFileSync(file, ca + cert);
+      const { stdout } = await run(["tls", "show", file, "-o", "json"], {});
+      const { certificates } = JSON.parse(stdout);
+      const current = certificates.find(
+        ({ validUntil }: { validUntil: string }) =>
+          Math.abs(Date.parse(validUntil) - Date.now() - 365 * dayMs) < dayMs,
+      );
+      // With the expired root in the file, its intermediate is no longer the top of the chain.
+      const isLimited = name.includes("root above");
+      expect(current.usableUntil === current.validUntil).toBe(!isLimited);
+    },
+  );
 
   test("tells all certificates of a file", async () => {
     await forDemo();

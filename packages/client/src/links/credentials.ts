@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { FetchFunction } from "./http.ts";
-import { platform, readTexts, type TlsOptions } from "./sockets.ts";
+import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 
 /** How a client identifies itself, and which servers it trusts. */
 export type Credentials = {
@@ -54,12 +54,13 @@ export function fetchWith(
 
 /** The global `fetch` has no options for certificates. */
 function httpsFetch(tls: TlsOptions): FetchFunction {
-  const certificates = { ...tls, ...readTexts(tls) };
+  const certificates = readCertificates(tls);
   return (url, init) =>
     new Promise((resolve, reject) => {
       const { method, body, signal } = init;
       const options = {
-        ...certificates,
+        ...tls,
+        ...certificates(),
         method,
         headers: headersOf(init),
         signal: signal ?? undefined,

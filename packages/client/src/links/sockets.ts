@@ -1,7 +1,7 @@
 // Channels over TCP and TLS in Node, Deno and Bun. Nothing is imported from the platform until a connection is dialled, so
 // that this package loads in browsers, which have no sockets.
 
-import { certificatesIn, privateKeyIn } from "@quorate/connection";
+import { type ArrangedBundles, Bundles } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";
@@ -19,7 +19,7 @@ export type TlsOptions = {
 
 /** Dials with the sockets of the platform. Throws `QUORATE_TLS_UNUSABLE` if a text in `tls` cannot be read completely. */
 export function socketDial(tls: TlsOptions = {}): Dial {
-  const texts = readTexts(tls);
+  const certificates = readCertificates(tls);
   return (endpoint, events) => {
     const url = new URL(endpoint);
     const host = url.hostname.replaceAll(/[[\]]/g, "");
@@ -31,7 +31,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     const socket = isTls
       ? node
           .getBuiltinModule("node:tls")
-          .connect({ host, port, minVersion: "TLSv1.3", servername, ...texts })
+          .connect({ host, port, minVersion: "TLSv1.3", servername, ...certificates() })
       : node.getBuiltinModule("node:net").connect({ host, port });
     socket.setNoDelay(true);
     let reason = "the connection was closed";
@@ -44,19 +44,14 @@ export function socketDial(tls: TlsOptions = {}): Dial {
   };
 }
 
-export function readTexts({ ca, cert, key }: TlsOptions): {
-  ca?: string[];
-  cert?: string;
-  key?: string;
-} {
-  return {
-    ...(ca !== undefined && {
-      ca: [...certificatesIn(ca, "tls.ca")],
-      allowPartialTrustChain: true,
-    }),
-    ...(cert !== undefined && { cert: certificatesIn(cert, "tls.cert").join("\n") }),
-    ...(key !== undefined && { key: privateKeyIn(key, "tls.key") }),
-  };
+/**
+ * Returns a function that gives the options of `node:tls` for a new connection. They change when a
+ * certificate of a bundle expires or becomes valid. Throws `QUORATE_TLS_UNUSABLE`.
+ */
+export function readCertificates(tls: TlsOptions): () => ArrangedBundles {
+  const bundles = new Bundles(tls);
+  const trust = tls.ca !== undefined && { allowPartialTrustChain: true };
+  return () => ({ ...bundles.at(Date.now()), ...trust });
 }
 
 /** Node's process, with which its modules are found without an import; browsers have none. */

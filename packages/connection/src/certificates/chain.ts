@@ -1,5 +1,5 @@
-// Builds the chain of a certificate, and decides whether the other end of a connection is trusted. Checks it at the handshake
-// and again later, because authorities are replaced and certificates expire.
+// Builds the chains of a certificate, and decides whether the other end of a connection is trusted.
+// Checks it at the handshake and again later: authorities are replaced, and certificates expire.
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
@@ -7,6 +7,10 @@ import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit"
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
+/** The most certificates that are read of those that a peer presents. */
+const maxPresented = 16;
+/** Certificates that sign each other form more chains than a node has time to check. */
+const maxSearchSteps = 64;
 
 /** Certificates from a server's or client's own to the highest one that is known. */
 export type Chain = {
@@ -15,41 +19,80 @@ export type Chain = {
   readonly isTrusted: boolean;
 };
 
-/** Follows the signatures from `own` through `intermediates` to the first authority. Names alone prove nothing. */
-export function chainOf(
+/**
+ * Follows the signatures from `own` through `intermediates` to an authority, in every possible way.
+ * Names alone prove nothing. An authority that was renewed with its key gives several chains.
+ *
+ * Returns the chains that reach an authority. If none does, returns those that end earlier.
+ */
+export function chainsOf(
   own: X509Certificate,
   intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
-): Chain {
+): readonly Chain[] {
   checkArgument(shape.port("an X509Certificate", "checkIssued"), "own", own);
   checkArgument(shape.listOf(shape.anyObject), "intermediates", intermediates);
   checkArgument(shape.listOf(shape.anyObject), "authorities", authorities);
-  const links = [own];
-  while (links.length < maxChainLength) {
-    const signed = links.at(-1) ?? own;
-    const authority = authorities.find((each) => isIssuedBy(signed, each));
-    if (authority !== undefined) return { links: [...links, authority], isTrusted: true };
-    const next = intermediates.find(
-      (each) => each.ca && !links.includes(each) && isIssuedBy(signed, each),
-    );
-    if (next === undefined) break;
-    links.push(next);
-  }
-  return { links, isTrusted: false };
+  const trusted: Chain[] = [];
+  const untrusted: Chain[] = [];
+  // If the search reaches its bound, it has tried the certificates that end last.
+  const issuers = intermediates.filter(({ ca }) => ca).toSorted((a, b) => endOf(b) - endOf(a));
+  let steps = 0;
+  const extend = (links: readonly X509Certificate[], last: X509Certificate): void => {
+    steps += 1;
+    for (const authority of authorities.filter((each) => isIssuedBy(last, each))) {
+      trusted.push({ links: [...links, authority], isTrusted: true });
+    }
+    const isAtBound = links.length >= maxChainLength || steps >= maxSearchSteps;
+    const isEnd = isAtBound || isIssuedBy(last, last);
+    const unused = isEnd ? [] : issuers.filter((each) => !links.includes(each));
+    const next = unused.filter((each) => isIssuedBy(last, each));
+    if (next.length === 0) untrusted.push({ links, isTrusted: false });
+    for (const issuer of next) extend([...links, issuer], issuer);
+  };
+  extend([own], own);
+  return trusted.length > 0 ? trusted : untrusted;
 }
 
-/** The link whose validity ends first, and the time when it ends, in ms since 1970. */
-export function firstToExpire(chain: Chain): {
-  readonly subject: string;
-  readonly validUntilMs: number;
-} {
-  checkArgument(shape.object({ links: shape.listOf(shape.anyObject) }), "chain", chain);
-  const { links } = chain;
-  const ends = links.map(({ subject, validTo }) => ({
-    subject: oneLine(subject),
-    validUntilMs: Date.parse(validTo),
-  }));
-  return ends.reduce((first, next) => (next.validUntilMs < first.validUntilMs ? next : first));
+/**
+ * Returns the certificate after whose expiry none of the chains is valid, and the time of that
+ * expiry. A chain that is not valid yet counts if it begins before the others end.
+ * Times are in ms since 1970.
+ */
+export function firstToExpire(
+  chains: readonly Chain[],
+  nowMs: number,
+): { readonly subject: string; readonly validUntilMs: number } {
+  checkArgument(
+    shape.listOf(shape.object({ links: shape.listOf(shape.anyObject) })),
+    "chains",
+    chains,
+  );
+  checkArgument(shape.number, "nowMs", nowMs);
+  checkArgument(shape.anyObject, "chains[0]", chains[0]);
+  const { links } = lastingChain(chains, nowMs);
+  const first = links.reduce((found, next) => (endOf(next) < endOf(found) ? next : found));
+  return { subject: oneLine(first.subject), validUntilMs: endOf(first) };
+}
+
+/** Returns the chain that ends last, of those that are reached from `nowMs` without a gap. */
+function lastingChain(chains: readonly Chain[], nowMs: number): Chain {
+  const byStart = chains.map(periodOf).toSorted((a, b) => a.fromMs - b.fromMs);
+  const lasting = byStart.reduce((best, next) => {
+    const isReached = next.fromMs <= Math.max(nowMs, best.fromMs, best.untilMs);
+    return isReached && next.untilMs > best.untilMs ? next : best;
+  });
+  return lasting.chain;
+}
+
+/** Returns the time in which all links are valid. */
+function periodOf(chain: Chain): { chain: Chain; fromMs: number; untilMs: number } {
+  const fromMs = Math.max(...chain.links.map(({ validFrom }) => Date.parse(validFrom)));
+  return { chain, fromMs, untilMs: Math.min(...chain.links.map(endOf)) };
+}
+
+function endOf({ validTo }: X509Certificate): number {
+  return Date.parse(validTo);
 }
 
 /** Returns a subject or issuer as one line. Node gives a line for each part, and undefined for an empty name, contrary to its types. */
@@ -66,7 +109,7 @@ type Presented = {
   readonly certificate: X509Certificate;
   readonly intermediates: readonly X509Certificate[];
   /** Signatures are checked again only when the authorities have changed. */
-  checked?: { readonly by: readonly X509Certificate[]; readonly chain: Chain };
+  checked?: { readonly by: readonly X509Certificate[]; readonly chains: readonly Chain[] };
 };
 
 /** The trusted authorities, applied to connections that were opened with `rejectUnauthorized: false`. */
@@ -90,21 +133,23 @@ export class PeerTrust {
   refusalOf(socket: TLSSocket): string | undefined {
     const presented = this.#presentedBy(socket);
     if (presented === undefined) return "it presented no certificate";
-    if (!socket.authorized) return `its certificate is not accepted: ${reasonOf(socket)}`;
     const nowMs = this.#wallClock();
-    const { links, isTrusted } = this.#chainOf(presented);
-    for (const { subject, validFrom, validTo } of links) {
-      const which =
-        subject === presented.certificate.subject
-          ? "its certificate"
-          : `the certificate ${oneLine(subject)}`;
-      if (Date.parse(validTo) < nowMs) return `${which} expired on ${validTo}`;
-      if (Date.parse(validFrom) > nowMs)
-        return `${which} is not valid before ${validFrom}: compare the clocks`;
+    if (!socket.authorized) {
+      const invalid = this.#invalidAuthorityOf(presented, nowMs);
+      const cause = invalid === undefined ? "" : ` (${invalid})`;
+      return `its certificate is not accepted: ${reasonOf(socket)}${cause}`;
     }
-    return isTrusted
-      ? undefined
-      : "its certificate is signed by an authority that is not trusted here";
+    const chains = this.#chainsOf(presented);
+    const isUsable = ({ links, isTrusted }: Chain): boolean =>
+      isTrusted && links.every((link) => whyInvalid(link, nowMs) === undefined);
+    if (chains.some(isUsable)) return undefined;
+    for (const link of lastingChain(chains, nowMs).links) {
+      const reason = whyInvalid(link, nowMs);
+      if (reason === undefined) continue;
+      const isOwn = link.subject === presented.certificate.subject;
+      return `${isOwn ? "its certificate" : `the certificate ${oneLine(link.subject)}`} ${reason}`;
+    }
+    return "its certificate is signed by an authority that is not trusted here";
   }
 
   /** Returns the certificate of the other end, whether it is trusted or not. A socket of Node 22 returns it only once. */
@@ -122,23 +167,40 @@ export class PeerTrust {
     return presented;
   }
 
-  #chainOf(presented: Presented): Chain {
+  #chainsOf(presented: Presented): readonly Chain[] {
     const by = this.#authorities;
     if (presented.checked?.by !== by) {
-      presented.checked = {
-        by,
-        chain: chainOf(presented.certificate, presented.intermediates, by),
-      };
+      const chains = chainsOf(presented.certificate, presented.intermediates, by);
+      presented.checked = { by, chains };
     }
-    return presented.checked.chain;
+    return presented.checked.chains;
   }
+
+  /** TLS receives only the valid authorities, so it reports an expired one as unknown. */
+  #invalidAuthorityOf(
+    { certificate, intermediates }: Presented,
+    nowMs: number,
+  ): string | undefined {
+    const issuers = this.#authorities.filter((authority) =>
+      [certificate, ...intermediates].some((each) => each.checkIssued(authority)),
+    );
+    const reasons = issuers.map((authority) => whyInvalid(authority, nowMs));
+    if (issuers.length === 0 || reasons.includes(undefined)) return undefined;
+    return `the authority ${oneLine(issuers[0]?.subject)} ${reasons[0]}`;
+  }
+}
+
+function whyInvalid({ validFrom, validTo }: X509Certificate, nowMs: number): string | undefined {
+  if (Date.parse(validTo) < nowMs) return `expired on ${validTo}`;
+  if (Date.parse(validFrom) > nowMs) return `is not valid before ${validFrom}: compare the clocks`;
+  return undefined;
 }
 
 /** Returns the issuer certificates that the peer presented. A root is its own issuer. */
 function issuersOf(certificate: X509Certificate): readonly X509Certificate[] {
   const issuers: X509Certificate[] = [];
   let next: X509Certificate | undefined = certificate.issuerCertificate;
-  while (next !== undefined && issuers.length < maxChainLength) {
+  while (next !== undefined && issuers.length < maxPresented) {
     issuers.push(next);
     next = next.issuerCertificate;
   }

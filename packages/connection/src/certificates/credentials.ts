@@ -4,15 +4,16 @@ import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { certificatesIn, privateKeyIn, unusable } from "../pem.ts";
-import { chainOf, firstToExpire, oneLine } from "./chain.ts";
+import { Bundles } from "../bundles.ts";
+import { certificatesIn, unusable } from "../pem.ts";
+import { chainsOf, firstToExpire, oneLine } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
 
 /** Three files or their texts, all PEM. Without `ca`, the other side need not present a certificate. */
 export type CertificateSet = {
   /** The certificates of the authorities that are trusted, intermediate ones included: one, or old and new while they are exchanged. */
   readonly ca?: string;
-  /** The own certificate, with intermediate certificates after it if there are any. */
+  /** The own certificate and the intermediate certificates, in any order. */
   readonly cert: string;
   /** The private key of that certificate, not encrypted. */
   readonly key: string;
@@ -40,7 +41,9 @@ export type Credentials = {
   readonly identities: readonly string[];
   /** The public facts, for logs and status. */
   readonly loaded: LoadedCertificate;
-  /** The certificate of the own chain, authority included, that expires first; ms since 1970. */
+  /** Returns true if a certificate of a bundle has expired or become valid: make these again. */
+  readonly isOutdated: (nowMs: number) => boolean;
+  /** The certificate, authorities included, whose expiry leaves no valid chain; ms since 1970. */
   readonly firstToExpire: { readonly subject: string; readonly validUntilMs: number };
 };
 
@@ -51,14 +54,19 @@ const useIds: Readonly<Record<CertificateUse, string>> = {
 };
 
 /**
- * Checks PEM texts against each other. `sources` are their names in errors, `uses` what the certificate is needed for.
+ * Checks PEM strings against each other. `sources` are their names in errors, and `uses` what the
+ * certificate is needed for. `nowMs` selects among renewed certificates; default: `Date.now()`.
  *
  * @throws QuorateError `QUORATE_TLS_UNUSABLE` if a text cannot be read completely, if key and certificate do not fit
  * together, or if the certificate does not allow one of `uses`.
  */
 export function makeCredentials(
   texts: CertificateSet,
-  facts: { readonly sources: CertificateSet; readonly uses: readonly CertificateUse[] },
+  facts: {
+    readonly sources: CertificateSet;
+    readonly uses: readonly CertificateUse[];
+    readonly nowMs?: number;
+  },
 ): Credentials {
   checkArgument(shape.object({ cert: shape.string, key: shape.string }), "texts", texts);
   checkArgument(
@@ -66,22 +74,28 @@ export function makeCredentials(
     "facts",
     facts,
   );
-  const { sources, uses } = facts;
+  const { sources, uses, nowMs = Date.now() } = facts;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
-  const [own, ...intermediates] = readAll(texts.cert, sources.cert);
+  const chain = readAll(texts.cert, sources.cert);
+  const bundles = new Bundles(texts, sources);
+  const arranged = bundles.at(nowMs);
+  const { ca, cert = "", key = "" } = arranged;
+  const [own, ...intermediates] = readAll(cert, sources.cert);
   if (own === undefined) throw unusable(sources.cert, "there is no certificate in it");
   checkUses(own, uses, sources.cert);
   const tlsOptions = {
     // A resumed session presents no chain: where certificates are required, every connection begins with all of it.
-    ...(texts.ca !== undefined && {
-      ca: authorities.map(trustAnchor),
+    ...(ca !== undefined && {
+      ca: ca.map(trustAnchor),
       secureOptions: constants.SSL_OP_NO_TICKET,
     }),
-    cert: [own, ...intermediates].map(String).join(""),
-    key: privateKeyIn(texts.key, sources.key),
+    cert,
+    key,
     minVersion: "TLSv1.3",
   } as const;
-  const first = firstToExpire(chainOf(own, intermediates, authorities));
+  const renewals = chain.filter(({ publicKey }) => publicKey.equals(own.publicKey));
+  const chains = renewals.flatMap((each) => chainsOf(each, intermediates, authorities));
+  const first = firstToExpire(chains, nowMs);
   return {
     tlsOptions,
     context: contextOf(tlsOptions, sources),
@@ -91,8 +105,9 @@ export function makeCredentials(
       fingerprint: own.fingerprint256,
       validUntilMs: first.validUntilMs,
       issuer: oneLine(own.issuer),
-      authorities: authorities.map(({ subject }) => oneLine(subject)),
+      authorities: [...new Set(authorities.map(({ subject }) => oneLine(subject)))],
     },
+    isOutdated: (laterMs) => bundles.at(laterMs) !== arranged,
     firstToExpire: first,
   };
 }
@@ -136,8 +151,8 @@ function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source
  * The certificate with the mark that OpenSSL reads as "trusted for serverAuth and clientAuth", also if it is no root: an
  * X509_CERT_AUX after the certificate. Servers of `node:tls` have no option for that.
  */
-function trustAnchor(certificate: X509Certificate): string {
-  const base64 = Buffer.concat([certificate.raw, trustMark]).toString("base64");
+function trustAnchor(pem: string): string {
+  const base64 = Buffer.concat([new X509Certificate(pem).raw, trustMark]).toString("base64");
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [
     "-----BEGIN TRUSTED CERTIFICATE-----",

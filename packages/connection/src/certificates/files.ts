@@ -108,7 +108,8 @@ export class CertificateFiles {
     try {
       const texts = await this.#read();
       if (this.#isClosed) return;
-      if (!isDeepStrictEqual(texts, this.#inUse?.texts)) this.#use(texts);
+      const isOutdated = this.#inUse?.credentials.isOutdated(this.#options.wallClock()) === true;
+      if (isOutdated || !isDeepStrictEqual(texts, this.#inUse?.texts)) this.#use(texts);
       this.#suspected = undefined;
     } catch (error) {
       if (this.#isClosed) return;
@@ -135,6 +136,7 @@ export class CertificateFiles {
     const credentials = makeCredentials(texts, {
       sources: this.#sources,
       uses: this.#options.uses,
+      nowMs: this.#options.wallClock(),
     });
     this.#events.check?.(credentials);
     this.#inUse = { texts, credentials };

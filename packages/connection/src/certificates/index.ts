@@ -1,7 +1,7 @@
 // Certificates of servers and clients: loads and watches their files, reads identities, and checks the certificates of
 // peers.
 
-export { chainOf, firstToExpire, oneLine, PeerTrust } from "./chain.ts";
+export { chainsOf, firstToExpire, oneLine, PeerTrust } from "./chain.ts";
 export type { Chain } from "./chain.ts";
 export { certificateIdentity, identitiesOf } from "./identity.ts";
 export { CertificateFiles } from "./files.ts";

@@ -36,6 +36,8 @@ export class PortTls<S extends Server> {
   readonly server: S;
   readonly #trust: PeerTrust | undefined;
   readonly #clusterName: string | undefined;
+  readonly #wallClock: () => number;
+  #inUse: { readonly tls: CertificateSet; readonly credentials: Credentials };
   /** By address, the oldest first. */
   readonly #handshakes = new Map<string, Socket>();
 
@@ -48,7 +50,9 @@ export class PortTls<S extends Server> {
       clusterName,
       wallClock = Date.now,
     } = parts;
-    const { tlsOptions, authorities } = credentialsOf(tls);
+    this.#wallClock = wallClock;
+    this.#inUse = { tls, credentials: credentialsOf(tls, wallClock()) };
+    const { tlsOptions, authorities } = this.#inUse.credentials;
     const requestCert = tls.ca !== undefined;
     this.#clusterName = clusterName;
     this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
@@ -64,6 +68,8 @@ export class PortTls<S extends Server> {
     this.server.prependListener("secureConnection", (socket) =>
       this.#handshakes.delete(addressOf(socket)),
     );
+    // Before the listener of `node:tls`, which begins the handshake.
+    this.server.prependListener("connection", () => this.#refresh());
     this.server.on("connection", (socket: Socket) => {
       const address = addressOf(socket);
       this.closeHandshakes(maxHandshakes - 1);
@@ -74,9 +80,21 @@ export class PortTls<S extends Server> {
 
   /** Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
   replace(tls: CertificateSet): void {
-    const { authorities, tlsOptions } = credentialsOf(tls);
-    this.#trust?.setAuthorities(authorities);
-    this.server.setSecureContext(tlsOptions);
+    const credentials = credentialsOf(tls, this.#wallClock());
+    this.#inUse = { tls, credentials };
+    this.#trust?.setAuthorities(credentials.authorities);
+    this.server.setSecureContext(credentials.tlsOptions);
+  }
+
+  /** Selects again from the bundles, if one of their certificates has expired or become valid. */
+  #refresh(): void {
+    const { tls, credentials } = this.#inUse;
+    if (!credentials.isOutdated(this.#wallClock())) return;
+    try {
+      this.replace(tls);
+    } catch {
+      // The renewed certificate is unusable. As with unusable files, the previous one stays.
+    }
   }
 
   /** Closes the oldest connections that have not finished their handshake, until `keep` are left. */
@@ -114,9 +132,10 @@ export function addressOf(socket: Socket): string {
   return `${socket.remoteAddress}:${socket.remotePort}`;
 }
 
-export function credentialsOf(tls: CertificateSet): Credentials {
+export function credentialsOf(tls: CertificateSet, nowMs: number = Date.now()): Credentials {
   return makeCredentials(tls, {
     sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" },
     uses: ["serverAuth"],
+    nowMs,
   });
 }

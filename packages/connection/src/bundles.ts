@@ -1,0 +1,130 @@
+// Arranges the certificates of `ca` and `cert` for TLS, so that their order in the files does not
+// matter. A renewal often leaves the old certificate in the file, before or after the new one.
+//
+// OpenSSL takes the first certificate of `cert` as the own one. It also prefers an expired
+// authority in `ca` to a valid certificate of the same name that the peer presents.
+
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
+
+/** PEM strings, or their names in errors. */
+type Texts = { readonly ca?: string; readonly cert?: string; readonly key?: string };
+
+/** The options `ca`, `cert` and `key` of `node:tls`. Each is present if its string was given. */
+export type ArrangedBundles = {
+  /** The authorities that are valid. If none is, all of them: TLS then reports their expiry. */
+  readonly ca?: string[];
+  /** The best certificate of the key, followed by the intermediate certificates. */
+  readonly cert?: string;
+  readonly key?: string;
+};
+
+type Certificate = {
+  readonly pem: string;
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** True if it certifies the private key. */
+  readonly isOwn: boolean;
+};
+
+const { object, optional, string } = shape;
+const textsShape = object({ ca: optional(string), cert: optional(string), key: optional(string) });
+const defaultSources = { ca: "tls.ca", cert: "tls.cert", key: "tls.key" };
+
+/** The certificates and the key of one server or client. */
+export class Bundles {
+  readonly #authorities: readonly Certificate[] | undefined;
+  readonly #chain: readonly Certificate[] | undefined;
+  readonly #key: string | undefined;
+  #latest: { readonly validity: string; readonly arranged: ArrangedBundles } | undefined;
+
+  /** `sources` names the strings in errors. Throws `QUORATE_TLS_UNUSABLE` if one is unreadable. */
+  constructor(texts: Texts, sources: Texts = {}) {
+    checkArgument(textsShape, "texts", texts);
+    checkArgument(textsShape, "sources", sources);
+    const { ca, cert, key } = texts;
+    const names = { ...defaultSources, ...sources };
+    this.#key = key === undefined ? undefined : privateKeyIn(key, names.key);
+    this.#authorities = ca === undefined ? undefined : readBundle(ca, { source: names.ca });
+    this.#chain =
+      cert === undefined ? undefined : readBundle(cert, { source: names.cert, key: this.#key });
+  }
+
+  /**
+   * Returns the arrangement for a time, in ms since 1970. The result is the same object until a
+   * certificate in a bundle of several expires or becomes valid.
+   */
+  at(nowMs: number): ArrangedBundles {
+    const all = [...(this.#authorities ?? []), ...(this.#chain ?? [])];
+    const validity = all.map((each) => isValid(each, nowMs)).join();
+    if (this.#latest?.validity !== validity) {
+      const arranged = {
+        ...(this.#authorities && { ca: arrangeAuthorities(this.#authorities, nowMs) }),
+        ...(this.#chain && { cert: arrangeChain(this.#chain, nowMs) }),
+        ...(this.#key !== undefined && { key: this.#key }),
+      };
+      this.#latest = { validity, arranged };
+    }
+    return this.#latest.arranged;
+  }
+}
+
+function arrangeAuthorities(all: readonly Certificate[], nowMs: number): string[] {
+  const valid = all.filter((each) => isValid(each, nowMs));
+  return bestFirst(valid.length > 0 ? valid : all, nowMs).map(({ pem }) => pem);
+}
+
+function arrangeChain(all: readonly Certificate[], nowMs: number): string {
+  // Without a certificate of the key, the order stays, and TLS reports the mismatch.
+  const own = bestFirst(all, nowMs).filter(({ isOwn }) => isOwn);
+  const others = all.filter(({ isOwn }) => !isOwn);
+  // Some peers take the first issuer that they find.
+  const valid = others.filter((each) => isValid(each, nowMs));
+  const invalid = others.filter((each) => !isValid(each, nowMs));
+  return [...own.slice(0, 1), ...valid, ...invalid].map(({ pem }) => `${pem}\n`).join("");
+}
+
+/** Sorts valid certificates first, and among equals the one that ends last. */
+function bestFirst(all: readonly Certificate[], nowMs: number): readonly Certificate[] {
+  return all.toSorted(
+    (a, b) =>
+      Number(isValid(b, nowMs)) - Number(isValid(a, nowMs)) ||
+      b.untilMs - a.untilMs ||
+      (a.pem < b.pem ? -1 : 1),
+  );
+}
+
+function isValid({ fromMs, untilMs }: Certificate, nowMs: number): boolean {
+  return fromMs <= nowMs && nowMs <= untilMs;
+}
+
+/** Returns each certificate once. */
+function readBundle(
+  text: string,
+  { source, key }: { readonly source: string; readonly key?: string | undefined },
+): readonly Certificate[] {
+  const pems = certificatesIn(text, source);
+  const crypto = globalThis.process?.getBuiltinModule?.("node:crypto");
+  // A single certificate leaves no choice, and browsers have no TLS options.
+  if (pems.length === 1 || crypto === undefined) {
+    return pems.map((pem) => ({ pem, fromMs: -Infinity, untilMs: Infinity, isOwn: false }));
+  }
+  const parsed = pems.map((pem, position) => {
+    try {
+      return { pem, certificate: new crypto.X509Certificate(pem) };
+    } catch (error) {
+      throw unusable(source, `certificate ${position + 1} in it cannot be read`, error);
+    }
+  });
+  const distinct = new Map(parsed.map((each) => [each.certificate.fingerprint256, each]));
+  return Array.from(distinct.values(), ({ pem, certificate }) => {
+    let isOwn = false;
+    try {
+      isOwn = key !== undefined && certificate.checkPrivateKey(crypto.createPrivateKey(key));
+    } catch {
+      // TLS reports a key that cannot be read.
+    }
+    const { validFrom, validTo } = certificate;
+    return { pem, fromMs: Date.parse(validFrom), untilMs: Date.parse(validTo), isOwn };
+  });
+}
