@@ -44,6 +44,8 @@ export class Cli {
   readonly draw: (text: string) => void;
   /** The exit code if the command does not throw. */
   exitCode: number = exitCodes.ok;
+  /** True once the command has begun to change the cluster. Only then can an outcome be unknown. */
+  isWriting = false;
   #send: FetchFunction | undefined;
 
   constructor(io: CliIo) {

@@ -32,6 +32,7 @@ export function addLockCommands(cli: Cli): void {
     .option("--owner <name>", "name that others see (default: host and process id)")
     .action(async (name: string, argv: string[], flags: LockFlags) => {
       await using session = await openLocks(cli, flags.owner);
+      cli.isWriting = true;
       const lock = await acquire(cli, session.locks, { ...flags, name });
       try {
         cli.exitCode = await runLocked(cli.io, argv, { lock, graceMs: GRACE * flags.ttlMs });
@@ -59,6 +60,7 @@ export function addLockCommands(cli: Cli): void {
     .option("--immediately", "pass it on at once, although the holder may still work")
     .action(async (name: string, flags: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
+      cli.isWriting = true;
       const wasHeld = await session.locks.revoke(name, flags);
       cli.report({ name, wasHeld }, wasHeld ? "revoked\n" : "free\n");
     });

@@ -203,10 +203,9 @@ async function replace(
     throw error;
   });
   if (!members.some((member) => member.id === id && member.role === "voter")) {
-    throw new UsageError(
-      `${id} is a learner; ${old} was not removed`,
-      `Run quorate members promote ${id} first.`,
-    );
+    const message = `${id} is a learner; ${old} was not removed`;
+    const hint = `Run quorate members promote ${id} first.`;
+    throw new QuorateError({ code: "QUORATE_CHANGE_REFUSED", message, hint });
   }
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
   // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in

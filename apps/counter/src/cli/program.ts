@@ -78,7 +78,9 @@ function reportFailure(cli: Cli, error: unknown): number {
   }
   // Errors of the system have a code, but none of the other facts.
   const facts: Partial<QuorateError> = error;
-  const { outcome = "none", retryable = false, details = {} } = facts;
+  const { retryable = false, details = {} } = facts;
+  // A storage reports its failures as unknown outcomes, even if it only fails to open.
+  const outcome = cli.isWriting ? (facts.outcome ?? "none") : "none";
   const general = describeCode(code);
   // The hint of a node is about HTTP headers.
   const hint = code === "QUORATE_UNAUTHENTICATED" ? general.hint : facts.hint || general.hint;

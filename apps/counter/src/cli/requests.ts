@@ -2,6 +2,7 @@
 // idempotency key, by which the nodes recognise it.
 
 import { setTimeout as pause } from "node:timers/promises";
+import { wasNotSent } from "@quorate/client/protocol";
 import { codeOf, type ErrorFacts, QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "../service.ts";
 import { type Cli, systemCodeOf, UsageError } from "./cli.ts";
@@ -28,8 +29,8 @@ const answerWithinMs = 2000;
 const pauseMs = 150;
 const maxRedirects = 4;
 const maxRateLimitPauses = 20;
-/** After these errors, nothing was sent. */
-const refusals = ["ECONNREFUSED", "ENOTFOUND", "EHOSTUNREACH", "ENETUNREACH"];
+/** The state gives these answers. An earlier attempt with the same key has had the same answer. */
+const verdicts = /^QUORATE_(?:PRECONDITION|NOT_FOUND|COUNTER_RANGE|KEY_REUSED|KEY_EXPIRED)$/;
 
 /** Sends the request until it is answered. Waits while there is no leader, or while another change is in progress. */
 export async function askCluster(
@@ -39,14 +40,19 @@ export async function askCluster(
 ): Promise<Answer> {
   const deadline = performance.now() + withinMs;
   const endpoints = cli.endpoints().map(originOf);
+  cli.isWriting ||= request.method !== undefined;
+  // A write that is aborted in flight has an unknown outcome. So even the last attempt gets enough
+  // time for an answer such as "no leader".
+  const minAttemptMs = request.method === undefined ? 0 : Math.min(withinMs, firstAttemptMs);
   let last: QuorateError | undefined;
   let unknown: QuorateError | undefined;
   for (let attemptMs = firstAttemptMs; ; attemptMs *= 2) {
     let mayPass = false;
     for (const endpoint of endpoints) {
-      const leftMs = deadline - performance.now();
+      const leftMs = Math.max(deadline - performance.now(), minAttemptMs);
       const timeoutMs = isRepeatable(request) ? Math.min(leftMs, attemptMs) : leftMs;
-      const result = await send(cli, { ...request, endpoint, timeoutMs }, maxRedirects);
+      const sending = send(cli, { ...request, endpoint, timeoutMs }, maxRedirects);
+      const result = await sending.catch(failAfter(request, unknown));
       if (!(result instanceof QuorateError)) return result;
       mayPass ||= result.retryable;
       if (result.outcome === "unknown") unknown = result;
@@ -58,6 +64,14 @@ export async function askCluster(
       throw unknown === undefined ? last : unanswered(request, unknown);
     await pause(pauseMs);
   }
+}
+
+/** Returns the handler of a final error. A refusal says nothing about an earlier attempt. */
+function failAfter(request: ClusterRequest, unknown: QuorateError | undefined) {
+  return (error: unknown): never => {
+    if (unknown === undefined || verdicts.test(codeOf(error) ?? "")) throw error;
+    throw unanswered(request, unknown);
+  };
 }
 
 /** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
@@ -82,6 +96,7 @@ export function askNode(
  */
 export function openResponse(cli: Cli, attempt: Attempt, header?: string): Promise<Response> {
   const { method = "GET", endpoint, path, timeoutMs } = attempt;
+  requireHttp(endpoint);
   return repeatWhileLimited(async () => {
     const init = { method, signal: AbortSignal.timeout(timeoutMs) };
     const response = await cli
@@ -163,7 +178,9 @@ async function send(
     );
   }
   const body = status === 204 ? {} : bodyIn(text);
-  if (response.ok && body !== undefined) return { body, headers };
+  // Another service may answer every request with 200. A success of a node names its term.
+  const isOfNode = headers.has("raft-term") || body?.["term"] !== undefined;
+  if (response.ok && body !== undefined && isOfNode) return { body, headers };
   const withoutJson = {
     message: `${endpoint} responded with status ${status} and without JSON.`,
     hint: "Check that the endpoint is a Quorate node.",
@@ -205,8 +222,12 @@ function refuseRedirect(redirect: {
 }
 
 function originOf(endpoint: string): string {
+  return requireHttp(endpoint).origin;
+}
+
+function requireHttp(endpoint: string): URL {
   const url = URL.parse(endpoint);
-  if (url !== null && /^https?:$/.test(url.protocol)) return url.origin;
+  if (url !== null && /^https?:$/.test(url.protocol)) return url;
   const hint = "This command uses HTTP: write the endpoints as http://HOST:PORT.";
   throw new UsageError(`${endpoint} is not an HTTP address`, hint);
 }
@@ -224,13 +245,16 @@ function bodyIn(text: string): Body | undefined {
 /** Returns the error in a response. Members may be missing, if a proxy or another version wrote it. */
 function problemIn(body: Body, endpoint: string, status: number): ErrorFacts {
   const text = (name: string): string => (typeof body[name] === "string" ? body[name] : "");
+  // A proxy that refuses a request has not passed it on.
+  const isRefused = status >= 400 && status < 500 && status !== 408;
+  const { outcome = isRefused ? "none" : "unknown" } = body;
   return {
     code: text("code") || "QUORATE_ANSWER_INVALID",
     message: text("detail") || `${endpoint} responded with status ${status}.`,
     hint: text("hint"),
     // A proxy responds with these statuses while its node is down.
     retryable: (body["retryable"] ?? [502, 503, 504].includes(status)) === true,
-    outcome: body["outcome"] === "none" ? "none" : "unknown",
+    outcome: outcome === "none" ? "none" : "unknown",
     details: body,
   };
 }
@@ -249,7 +273,7 @@ function unreachable(
     message: `${endpoint} did not respond (${code ?? String(cause)}).`,
     hint: `Check that the nodes are running and that the endpoints are correct.${mayNeedTls ? " With TLS, they begin with https://." : ""}`,
     retryable: true,
-    outcome: isHarmless || refusals.includes(code ?? "") ? "none" : "unknown",
+    outcome: isHarmless || wasNotSent(cause) ? "none" : "unknown",
     cause,
   });
 }

@@ -65,21 +65,24 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
 async function save(cli: Cli, file: string): Promise<{ index: number; from: string }> {
   // With `forward`, a follower responds too, which spares the leader.
   const request = { path: `${route}?forward=true`, timeoutMs: cli.timeoutMs(defaultTimeoutMs) };
-  const problems: string[] = [];
+  const problems: QuorateError[] = [];
   for (const endpoint of cli.endpoints()) {
     const response = await openResponse(cli, { ...request, endpoint }, "raft-index").catch(
       (error: unknown) => {
         if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
-        problems.push(`${error.code}: ${error.message}`);
+        problems.push(error);
       },
     );
     if (response === undefined) continue;
     await writeOutputFile(file, completeBody(response), 0o600);
     return { index: Number(response.headers.get("raft-index")), from: endpoint };
   }
-  const message = `No node returned a snapshot. ${problems.join(" ")}`;
+  const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
+  const message = `No node returned a snapshot. ${reasons.join(" ")}`;
+  // The answer of a node, such as "no leader", says more than an endpoint that is down.
+  const answer = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint = "Check that the nodes are running and that there is a leader.";
-  throw new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint });
+  throw new QuorateError({ code: answer?.code ?? "QUORATE_UNREACHABLE", message, hint });
 }
 
 /** Yields the body, and throws at its end if bytes are missing. */

@@ -1,6 +1,7 @@
 // quorate counter get|add|delete|list|watch and quorate register get|set|cas|delete|list|watch
 
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { checkName, describeInexact, findInexactInteger } from "@quorate/server/http";
 import { isSameData, maxPageEntries, type Page } from "@quorate/state";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -143,7 +144,7 @@ function addPrefixCommands(cli: Cli, parent: Command, collection: Collection): v
     .description(`print the ${collection} with a prefix, then their changes`)
     .option("--limit <lines>", "end after so many lines", wholeNumber(1))
     .action((prefix = "", flags: ListFlags) =>
-      printItems(cli, changed(cli, { collection, prefix }), flags),
+      printItems(cli, changed(cli, { collection, prefix }), flags).catch(explainLostWatch),
     );
 }
 
@@ -267,6 +268,14 @@ async function* changed(cli: Cli, { collection, prefix }: Selection): AsyncItera
     }
     before = now;
   }
+}
+
+/** The client reports every lost watch as unreachable, even if a node answers that it has no leader. */
+function explainLostWatch(error: unknown): never {
+  const cause = error instanceof QuorateError ? codeOf(error.cause) : undefined;
+  if (cause !== "QUORATE_STALE_TOO_OLD" && cause !== "QUORATE_NO_LEADER") throw error;
+  const hint = "Check that a majority of the nodes is running, then watch again.";
+  throw new QuorateError({ code: "QUORATE_NO_LEADER", message: messageOf(error), hint });
 }
 
 function printValue(cli: Cli, answer: Body): void {

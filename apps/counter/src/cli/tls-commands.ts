@@ -2,6 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { statSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 import { type ListedMember, type NodeStatus, parseHttpAddress } from "@quorate/server/http";
@@ -118,6 +119,9 @@ function addShowCommand(cli: Cli, tls: Command): void {
   addOutputOption(tls.command("show <file>"))
     .description("print the node names in a certificate file, and when the certificates expire")
     .action(async (file: string) => {
+      if (statSync(file, { throwIfNoEntry: false })?.isDirectory() !== false) {
+        throw new UsageError(`${file} is not a file`, "Name a PEM file with certificates.");
+      }
       const { describeCertificate, inspectCertificates } = await import("../tls/show.ts");
       const certificates = inspectCertificates(file);
       cli.report({ certificates }, certificates.map(describeCertificate).join(""));
@@ -175,10 +179,9 @@ async function runCopy(command: string): Promise<void> {
     "exit",
   );
   if (code === 0) return;
-  throw new UsageError(
-    `the command of --copy ended with ${signal ?? code}`,
-    "Correct it, and run this command again.",
-  );
+  const message = `the command of --copy ended with ${signal ?? code}`;
+  const hint = "Correct it, and run this command again.";
+  throw new QuorateError({ code: "QUORATE_COPY_FAILED", message, hint });
 }
 
 /** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */

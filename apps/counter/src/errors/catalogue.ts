@@ -16,7 +16,7 @@ export const exitCodes = {
 /** How an error is described to people, whatever caused it. */
 type Description = { readonly title: string; readonly hint: string; readonly exitCode: number };
 
-const { failure, usage, noLeader, outcomeUnknown, preconditionFailed, unreachable } = exitCodes;
+const { failure, usage, noLeader, preconditionFailed, unreachable } = exitCodes;
 
 /** An error of the service itself. */
 function entry(exitCode: number, title: string, hint: string): Description {
@@ -39,12 +39,23 @@ const ownErrors: Readonly<Record<string, Description>> = {
     "Other nodes cannot connect to an advertised address",
     "Advertise an address of this machine.",
   ),
+  QUORATE_COPY_FAILED: entry(
+    failure,
+    "The certificates were not copied",
+    "Correct the command of --copy, and run this command again.",
+  ),
   QUORATE_REBUILD_IMPOSSIBLE: entry(
     failure,
     "The other nodes cannot rebuild this node",
     "Start the other nodes: a majority with intact files is required.",
   ),
 };
+
+const systemError = entry(
+  failure,
+  "The operating system reports an error",
+  "Check the path, its permissions and the free space of its disk.",
+);
 
 /** Remedies that name the commands and settings of the service, in place of those of the HTTP interface. */
 const hints: Readonly<Record<string, string>> = {
@@ -60,13 +71,10 @@ const hints: Readonly<Record<string, string>> = {
     "Use a separate certificate for each node; quorate tls show prints its name.",
 };
 
-/** The errors of the HTTP interface that do not end with `failure`. */
+/** The errors that do not end with `failure`. A write with an unknown outcome overrides these. */
 const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NOT_LEADER: noLeader,
   QUORATE_NO_LEADER: noLeader,
-  QUORATE_PROPOSAL_TIMEOUT: outcomeUnknown,
-  QUORATE_ABORTED: outcomeUnknown,
-  QUORATE_KEY_EXPIRED: outcomeUnknown,
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,
   QUORATE_UNREACHABLE: unreachable,
@@ -102,6 +110,7 @@ export const catalogueCodes: readonly string[] = Object.keys({
 /** Returns the description of a code, or a general one if no table has it. */
 export function describeCode(code: string): Description {
   const { title, hint } = describeProblem(code);
+  if (/^E[A-Z]+$/.test(code)) return systemError;
   if (!catalogueCodes.includes(code)) return { title, hint, exitCode: failure };
   return (
     ownErrors[code] ?? {

@@ -129,13 +129,15 @@ function factsOf({ identity, configuration, last }: Beginning): NewCluster["from
 async function refuseUsed(directory: string): Promise<void> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
+    // It is a file.
+    if (codeOf(error) === "ENOTDIR") return [directory];
     throw error;
   });
   if (names.length === 0) return;
   const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
   throw new QuorateError({
     code: "QUORATE_CONFIG_INVALID",
-    message: `${directory} is not empty`,
+    message: `${directory} is not empty, or not a directory`,
     hint,
   });
 }

@@ -152,8 +152,9 @@ test("each step waits for every member, and a repeated command continues with th
 test("no certificate is replaced if the endpoints belong to a cluster of another authority, or the copy fails", async () => {
   await init(join(directory, "other"));
   expect(await rotate(everywhere("other"), "--timeout-ms", "300")).toMatchObject({ exitCode: 1 });
-  expect((await rotate(everywhere("tls"), "--copy", "exit 7")).stderr).toContain(
-    "--copy ended with 7",
-  );
+  expect(await rotate(everywhere("tls"), "--copy", "exit 7")).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining("--copy ended with 7"),
+  });
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
 });

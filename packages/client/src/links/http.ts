@@ -1,6 +1,7 @@
 // Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import { joined } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
 import { maxFrameBytes } from "../protocol/frames.ts";
@@ -113,10 +114,17 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
 function failureOf(error: unknown, endpoint: string): QuorateError {
   const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REFUSED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
-  const codes = causesOf(error).flatMap((cause) => codeOf(cause) ?? []);
-  const wasRefused =
-    codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
-  return lost(endpoint, describeFailure(error), wasRefused ? "none" : "unknown");
+  return lost(endpoint, describeFailure(error), wasNotSent(error) ? "none" : "unknown");
+}
+
+/** Returns true if an error of `fetch` proves that the server has not received the request. */
+export function wasNotSent(error: unknown): boolean {
+  const causes = causesOf(error);
+  // `fetch` refuses some ports by itself, and a port without TLS fails the handshake.
+  const beforeConnection = /^bad port$|wrong.version.number/i;
+  if (causes.some((cause) => beforeConnection.test(messageOf(cause)))) return true;
+  const codes = causes.flatMap((cause) => codeOf(cause) ?? []);
+  return codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
 }
 
 /** Returns true for the codes with which Node rejects the certificate of a server, before it sends a request. */

@@ -1,7 +1,7 @@
 // The protocol between clients and servers, for `@quorate/server`.
 
 export { fetchWith } from "../links/credentials.ts";
-export { type FetchFunction, isUntrusted } from "../links/http.ts";
+export { type FetchFunction, isUntrusted, wasNotSent } from "../links/http.ts";
 export { type ByteChannel, type ByteChannelEvents, channelOf } from "./channel.ts";
 export * from "./frames.ts";
 export { clientPath, contentType, maxSilenceMs, streamPiece } from "./http.ts";

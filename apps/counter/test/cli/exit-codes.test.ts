@@ -1,0 +1,175 @@
+// The exit code of each command for each kind of failure. 4 means that a write may have happened.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { errorCatalogue, QuorateError } from "@quorate/contracts";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { afterAll, describe, expect, test } from "vitest";
+import type { CliIo } from "../../src/cli/cli.ts";
+import { startService } from "../../src/service.ts";
+import { run } from "./run.ts";
+
+type Fetch = NonNullable<CliIo["fetch"]>;
+
+const directory = mkdtempSync(join(tmpdir(), "quorate-exit-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const writes = [
+  "counter add a",
+  "counter delete a",
+  "register set a 1",
+  "register cas a 1 2",
+  "register delete a",
+  "leader transfer",
+  "members add n4 --http a:1",
+  "members remove n2",
+  "members promote n2",
+  "members readmit n2",
+];
+/** The commands that fail before they have sent a change. */
+const reads = [
+  "counter get a",
+  "register list",
+  "members list",
+  "members wait",
+  "members replace n2 n4 --http a:1",
+  "lock a -- true",
+  "locks show a",
+  "locks release a",
+  "snapshot take",
+  "snapshot save ~/file",
+  "snapshot backup ~/backups",
+];
+
+async function exitCodeOf(line: string, fetch: Fetch, endpoints = "a:80"): Promise<number> {
+  const words = line.split(" ").map((word) => word.replace("~", directory));
+  const argv = ["--timeout-ms", "100", "--endpoints", endpoints, ...words];
+  return (await run(argv, {}, { fetch })).exitCode;
+}
+
+function failing(cause: Error): Fetch {
+  return () => Promise.reject(new TypeError("fetch failed", { cause }));
+}
+
+function systemError(code: string, message = code): Fetch {
+  return failing(Object.assign(new Error(message), { code }));
+}
+
+function responding(status: number, body: string): Fetch {
+  return () => Promise.resolve(new Response(body, { status }));
+}
+
+function problem(status: number, code: string, facts: object = {}): Fetch {
+  return responding(status, JSON.stringify({ code, outcome: "none", retryable: false, ...facts }));
+}
+
+const noLeader = problem(503, "QUORATE_NO_LEADER", { retryable: true });
+const timedOut = problem(504, "QUORATE_PROPOSAL_TIMEOUT", { outcome: "unknown", retryable: true });
+
+/** Like a real node, it needs a moment, and the request can be aborted in that time. */
+const slowNoLeader: Fetch = async (url, init) => {
+  await pause(5);
+  init.signal?.throwIfAborted();
+  return noLeader(url, init);
+};
+
+describe.concurrent.each([
+  ["a refused connection", systemError("ECONNREFUSED"), 6, 6],
+  ["a failure of DNS", systemError("EAI_AGAIN"), 6, 6],
+  ["a timeout while connecting", systemError("UND_ERR_CONNECT_TIMEOUT"), 6, 6],
+  ["https:// at a plain port", systemError("ERR_SSL_WRONG_VERSION_NUMBER"), 6, 6],
+  ["the same with --ca-file", systemError("EPROTO", "SSL routines:wrong version number"), 6, 6],
+  ["a port that fetch refuses", failing(new Error("bad port")), 6, 6],
+  ["a connection that breaks", systemError("ECONNRESET"), 6, 4],
+  ["no leader", noLeader, 3, 3],
+  ["a timeout of the node", timedOut, 1, 4],
+  ["a timeout before the proposal", problem(504, "QUORATE_PROPOSAL_TIMEOUT"), 1, 1],
+  ["a missing role", problem(403, "QUORATE_FORBIDDEN"), 1, 1],
+  ["a proxy that refuses", responding(403, "<html>"), 1, 1],
+  ["a proxy that lost its node", responding(502, "<html>"), 1, 4],
+  ["another service", responding(200, "{}"), 1, 4],
+] as const)("with %s", (_name, fetch, ofRead, ofWrite) => {
+  test.each(reads)(`%s ends with ${ofRead}`, async (line) => {
+    expect(await exitCodeOf(line, fetch)).toBe(ofRead);
+  });
+
+  test.each(writes)(`%s ends with ${ofWrite}`, async (line) => {
+    expect(await exitCodeOf(line, fetch)).toBe(ofWrite);
+  });
+});
+
+test.concurrent.each(["counter add a", "members remove n2"])(
+  "%s gives its last attempt the time for an answer",
+  async (line) => {
+    const argv = ["--timeout-ms", "1000", "--endpoints", "a:80", ...line.split(" ")];
+    expect((await run(argv, {}, { fetch: slowNoLeader })).exitCode).toBe(3);
+  },
+);
+
+test.each([...reads, ...writes, "status", "doctor", "leader show"])(
+  "%s with an endpoint that is not HTTP ends with 2",
+  async (line) => {
+    expect(await exitCodeOf(line, noLeader, "tcp://a:80")).toBe(2);
+  },
+);
+
+test.each(["status", "doctor", "leader show"])(
+  "%s finds no node in another service",
+  async (line) => {
+    expect(await exitCodeOf(line, responding(200, "{}"))).toBe(6);
+  },
+);
+
+test.each([
+  [problem(403, "QUORATE_FORBIDDEN"), 4],
+  [problem(507, "QUORATE_STATE_FULL"), 4],
+  [responding(404, "<html>"), 4],
+  [problem(412, "QUORATE_PRECONDITION"), 5],
+  [problem(422, "QUORATE_COUNTER_RANGE"), 1],
+])(
+  "only an answer of the state ends the doubt about an earlier attempt (%#)",
+  async (last, code) => {
+    const fetch: Fetch = (url, init) => (url.includes("//a") ? timedOut : last)(url, init);
+    const argv = ["register", "cas", "a", "1", "2", "--endpoints", "a:80,b:80"];
+    expect((await run(argv, {}, { fetch })).exitCode).toBe(code);
+  },
+);
+
+test("no error of a start ends with 4, or reports an unknown outcome", async () => {
+  for (const code of Object.keys(errorCatalogue)) {
+    const error = new QuorateError({ code, message: "failed", outcome: "unknown" });
+    const startNode = () => Promise.reject(error);
+    const { exitCode, stdout } = await run(["-o", "json", "start"], {}, { startNode });
+    expect({ code, exitCode }).not.toMatchObject({ exitCode: 4 });
+    expect(JSON.parse(stdout).error.outcome).toBe("none");
+  }
+});
+
+test.each([
+  ["tls show ~/missing", 2],
+  ["tls show ~", 2],
+  ["log show ~/missing", 2],
+  ["snapshot inspect ~/missing", 2],
+  ["snapshot restore ~/missing --data ~/new --cluster a --id a", 2],
+  ["snapshot restore ~/text --data ~/text --cluster a --id a", 2],
+  ["snapshot restore ~/text --data ~/new --cluster a --id a", 1],
+  ["token create a --role read --save ~/missing/token", 1],
+])("%s ends with %i", async (line, code) => {
+  writeFileSync(join(directory, "text"), "text");
+  expect(await exitCodeOf(line, noLeader)).toBe(code);
+});
+
+test("a watch on a node that has never had a leader ends with 3", async () => {
+  await using service = await startService({
+    cluster: "alone",
+    id: "a",
+    members: { a: "a", b: "b" },
+    storage: memoryLogStorage(),
+    transport: memoryNetwork().transport("a"),
+    onEvent: () => {},
+  });
+  const fetch: Fetch = async (url, init) => service.handle(new Request(url, init));
+  expect(await exitCodeOf("counter watch", fetch)).toBe(3);
+});
