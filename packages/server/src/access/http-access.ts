@@ -1,8 +1,8 @@
 // Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
 
 import { codeOf } from "@quorate/contracts";
-import { failureResponse } from "../http/answers.ts";
-import { unreadPartsOf } from "../http/deferred-response.ts";
+import { failureParts } from "../http/answers.ts";
+import { deferredResponse, responseOf, unreadPartsOf } from "../http/deferred-response.ts";
 import { earlyProblem } from "../http/early-problems.ts";
 import { type Arrival, Exchange, type RouteContext } from "../http/exchange.ts";
 import { healthCheckAt } from "../http/probes.ts";
@@ -75,7 +75,8 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
       response.headers.get("content-type")?.startsWith("text/event-stream") === true;
     return isWatch && arrival.request.method !== "HEAD" ? asWatch(caller, response) : response;
   } catch (error) {
-    return failureResponse(route.service, arrival.request, error, exchange.headers);
+    const parts = failureParts(route.service, arrival.request, error, exchange.headers);
+    return arrival.isFromListener === true ? deferredResponse(parts) : responseOf(parts);
   }
 }
 

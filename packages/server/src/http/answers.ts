@@ -4,7 +4,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Consistency, LogPosition } from "@quorate/node";
 import type { Service } from "../service-node.ts";
 import { responseOf, type ResponseParts } from "./deferred-response.ts";
-import { detailOf, leaderOf, pathOf, problemResponse } from "./problem.ts";
+import { detailOf, leaderOf, pathOf, problemParts } from "./problem.ts";
 import { refusesRedirect } from "./request-headers.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
@@ -55,15 +55,14 @@ export function headersOf({ position, consistency, ageMs }: AnswerFacts): Record
 }
 
 /** Returns the way to the leader if the call has to be repeated there, else the problem. */
-export function failureResponse(
+export function failureParts(
   service: Service,
   request: Request,
   error: unknown,
   headers: HeaderValues,
-): Response {
+): ResponseParts {
   const { url } = request;
-  if (codeOf(error) !== "QUORATE_NOT_LEADER")
-    return problemResponse(service, url, error, { headers });
+  if (codeOf(error) !== "QUORATE_NOT_LEADER") return problemParts(service, url, error, { headers });
   const { id: nodeId, raft } = service.node;
   const { role, term, leaderId: knownId } = raft.currentStatus();
   const namedId = detailOf(error, "leaderId");
@@ -73,7 +72,7 @@ export function failureResponse(
     const message = `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`;
     const hint =
       "Add the address http of every member to the members, or send the request to the leader.";
-    return problemResponse(
+    return problemParts(
       service,
       url,
       new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }),
@@ -90,7 +89,7 @@ export function failureResponse(
       hint,
       retryable: true,
     });
-    return problemResponse(service, url, noLeader);
+    return problemParts(service, url, noLeader);
   }
   const message = `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`;
   const hint = "Follow the Location header.";
@@ -100,7 +99,7 @@ export function failureResponse(
     hint,
     retryable: true,
   });
-  return problemResponse(service, url, notLeader, {
+  return problemParts(service, url, notLeader, {
     status: refusesRedirect(request) ? 421 : 307,
     headers: { location: leader.http + pathOf(url), "raft-leader": leader.id },
   });

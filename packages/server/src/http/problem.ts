@@ -1,6 +1,7 @@
 // Errors as HTTP answers: problem details (RFC 9457) with the members that every Quorate error has.
 
 import { QuorateError } from "@quorate/contracts";
+import { responseOf, type ResponseParts } from "./deferred-response.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 import type { Service } from "../service-node.ts";
 
@@ -19,12 +20,17 @@ export const problemHeaders = {
 } as const;
 
 /** The answer for `error`, whatever it is. A defect of the service is reported to it and answered with 500. */
-export function problemResponse(
+export function problemResponse(...failure: Parameters<typeof problemParts>): Response {
+  return responseOf(problemParts(...failure));
+}
+
+/** Returns the parts of `problemResponse`. */
+export function problemParts(
   service: Service,
   url: string,
   error: unknown,
   options: ProblemOptions = {},
-): Response {
+): ResponseParts {
   const known = asQuorateError(error);
   if (known === undefined) service.onDefect(error);
   const facts = known ?? defect();
@@ -52,10 +58,11 @@ export function problemResponse(
   // RFC 9110 12.5.3: by this header, a client distinguishes a refused coding from a refused type.
   const isCodingRefused = status === 415 && "contentEncoding" in facts.details;
   const codings = isCodingRefused && { "accept-encoding": "identity" };
-  return new Response(body, {
+  return {
     status,
+    text: body,
     headers: { ...problemHeaders, ...retry, ...codings, ...options.headers },
-  });
+  };
 }
 
 /** An error of the HTTP layer. `details` become members of the problem. */
