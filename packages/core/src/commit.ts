@@ -35,6 +35,7 @@ export function commitUpTo(server: Server, index: number): void {
   );
   const previous = server.commitIndex;
   server.commitIndex = index;
+  if (server.log.termAt(index) === server.term) server.backoff.reset();
   server.emit({ type: "commitAdvanced", commitIndex: index });
   if (server.configurations.asOf(index).index > previous) noteMembership(server);
 }

@@ -22,8 +22,9 @@ export type LogWrite = {
 
 type InFlight = {
   readonly sequence: number;
-  /** When the write was handed out, in the caller's milliseconds. */
-  readonly handedOutAt: number;
+  /** When the write was handed out or the preceding one completed, in the caller's milliseconds. */
+  startedAt: number;
+  readonly hasVote: boolean;
   /** Last index of the log that this write makes durable; lowered when a truncation overtakes it. */
   lastIndex: number;
 };
@@ -50,9 +51,14 @@ export class Durability {
     return this.#durableIndex;
   }
 
-  /** When the oldest pending write was handed out; undefined if no write is pending. */
+  /** Since when the disk works on the oldest pending write; undefined if no write is pending. */
   get waitingSince(): number | undefined {
-    return this.#inFlight[0]?.handedOutAt;
+    return this.#inFlight[0]?.startedAt;
+  }
+
+  /** True while a pending write contains a vote. */
+  get isStoringVote(): boolean {
+    return this.#inFlight.some(({ hasVote }) => hasVote);
   }
 
   /** Records a new term or vote for the next write. */
@@ -101,7 +107,12 @@ export class Durability {
       truncateFrom: this.#truncateFrom,
       entries,
     };
-    this.#inFlight.push({ sequence: write.sequence, handedOutAt: now, lastIndex: log.lastIndex });
+    this.#inFlight.push({
+      sequence: write.sequence,
+      startedAt: now,
+      hasVote: write.hardState?.votedFor !== undefined,
+      lastIndex: log.lastIndex,
+    });
     this.#hardState = undefined;
     this.#truncateFrom = undefined;
     this.#unwrittenFrom = log.lastIndex + 1;
@@ -124,13 +135,15 @@ export class Durability {
   }
 
   /** Records a completed write. Completions may arrive in any order and more than once. */
-  completed(sequence: number): void {
+  completed(sequence: number, now: number): void {
     if (sequence <= this.#durableSequence || sequence > this.#lastSequence) return;
     this.#durableSequence = sequence;
     while (this.#inFlight[0] !== undefined && this.#inFlight[0].sequence <= sequence) {
       this.#durableIndex = Math.max(this.#durableIndex, this.#inFlight[0].lastIndex);
       this.#inFlight.shift();
     }
+    // A disk that works through a queue has not stalled.
+    if (this.#inFlight[0] !== undefined) this.#inFlight[0].startedAt = now;
   }
 
   /** Returns the held messages whose state is durable now, in order. */

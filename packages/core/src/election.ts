@@ -2,7 +2,14 @@
 // 4.2.3 (leader lease: no votes for the minimum election timeout after contact with a leader).
 
 import { isCurrentIncarnation, votersOf } from "./configuration.ts";
-import { becomeLeader, quorumSilentSince, wake } from "./leader.ts";
+import {
+  onLeaderMissedByOther,
+  promiseEnd,
+  yieldToBetterLog,
+  yieldToRival,
+} from "./election-timer.ts";
+import { wake } from "./idle-leader.ts";
+import { becomeLeader, quorumSilentSince } from "./leader.ts";
 import type {
   PreVoteRequest,
   PreVoteResponse,
@@ -12,32 +19,15 @@ import type {
 } from "./message.ts";
 import { tally, type Tally, tallyOfAll } from "./quorum.ts";
 import type { IgnoredReason } from "./ready.ts";
-import type { Candidate, Server } from "./server.ts";
+import type { Server } from "./server.ts";
 
-/** Handles an election timer that fired `lateMs` late. If this process was paused, its leader may have been too: it waits once more. */
+/** Handles an election timer that fired `lateMs` late. */
 export function onElectionTimer(server: Server, lateMs: number): void {
-  const { pace, leaderId, options } = server;
-  const wasPaused = options.timing.adaptive && lateMs > options.timing.heartbeatMs;
-  if (!wasPaused || leaderId === undefined || pace.hasResumed || pace.isDisconnected)
-    return onElectionTimeout(server);
-  pace.hasResumed = true;
-  server.restartElectionTimer();
-}
-
-/**
- * Handles a closed connection to the leader, which has probably ended. The voters campaign as soon as their promise to it allows,
- * one after the other to avoid a split vote. A leader that still runs has two heartbeats to prevent that.
- */
-export function onLeaderDisconnected(server: Server): void {
-  const { adaptive, heartbeatMs } = server.options.timing;
-  if (!adaptive || server.pace.isDisconnected) return;
-  server.pace.isDisconnected = true;
-  const rank = votersOf(server.configuration).filter(
-    (voter) => voter !== server.leaderId && voter < server.id,
-  ).length;
-  // The first one waits a little too, because the promises of the others may end slightly later.
-  server.electionDeadline =
-    Math.max(promiseEnd(server), server.now + 2 * heartbeatMs) + (rank + 0.2) * heartbeatMs;
+  if (server.leaderId !== undefined && server.pace.grantSecondWait(lateMs)) {
+    server.restartElectionTimer();
+    return;
+  }
+  onElectionTimeout(server);
 }
 
 /** Starts an election after an election timeout without contact with a leader. Thesis 3.4. */
@@ -46,6 +36,11 @@ function onElectionTimeout(server: Server): void {
   if (!server.mayCampaign || server.now >= server.diskDeadline) {
     // The leader has probably failed, so clients must no longer be redirected to it.
     server.becomeFollower(undefined);
+    server.restartElectionTimer();
+    return;
+  }
+  if (server.leaderId === undefined && server.durability.isStoringVote) {
+    // The election cannot have failed yet. Another one would only give a slow disk more to write.
     server.restartElectionTimer();
     return;
   }
@@ -79,6 +74,7 @@ export function startElection(
   announceElection(server, false);
   server.enterTerm(server.term + 1);
   server.voteFor(server.id);
+  server.backoff.onElectionStarted(server.term, server.now);
   const voteSequence = server.durability.sequenceOfNow(server.log);
   server.becomeRole({
     name: "candidate",
@@ -90,15 +86,27 @@ export function startElection(
   server.restartElectionTimer();
   // The log position in the request must survive a crash. Otherwise votes could count for a log that is shorter than the
   // one that the voters compared with theirs.
-  for (const request of candidacies(server))
-    server.sendWhenDurable({ type: "voteRequest", ...request, isTransfer });
+  const backoff = server.backoff.ms > 0 && { backoffMs: server.backoff.ms };
+  for (const request of candidacies(server)) {
+    server.sendWhenDurable({ type: "voteRequest", ...request, isTransfer, ...backoff });
+  }
 }
 
 /** Returns, for each other voter, the fields that requests for pre-votes and votes share. */
-function candidacies(server: Server): readonly Omit<VoteRequest, "type" | "isTransfer">[] {
+function candidacies(
+  server: Server,
+): readonly Omit<VoteRequest, "type" | "isTransfer" | "backoffMs">[] {
   const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = server.log;
   const others = votersOf(server.configuration).filter((voter) => voter !== server.id);
   return others.map((to) => ({ ...server.headerTo(to), lastLogIndex, lastLogTerm }));
+}
+
+/** Restarts the timeout when a vote is on disk, because its messages leave only now. */
+export function onVoteStored(server: Server): void {
+  if (server.leaderId !== undefined || server.role.name === "preCandidate") return;
+  const writeMs = server.now - server.electionTimerStarted;
+  if (server.electionDeadline !== undefined) server.electionDeadline += writeMs;
+  server.electionTimerStarted = server.now;
 }
 
 /** Counts a candidate's vote for itself once it is durable. Called after each completed write. */
@@ -106,6 +114,7 @@ export function onCandidateDurable(server: Server): void {
   const candidate = server.role;
   if (candidate.name !== "candidate" || candidate.votes.has(server.id)) return;
   if (!server.durability.isDurable(candidate.voteSequence)) return;
+  server.backoff.onVote(server.term, server.now);
   candidate.votes.set(server.id, true);
   if (server.options.incarnation !== undefined)
     candidate.incarnations.set(server.id, server.options.incarnation);
@@ -120,6 +129,7 @@ export function onPreVoteRequest(
   if (server.role.name === "leader" && server.role.peers.has(message.from))
     wake(server, server.role);
   const reason = preVoteRefusal(server, message);
+  if (reason === "logBehind") onLeaderMissedByOther(server);
   const { from, campaignTerm } = message;
   reportVote(server, from, campaignTerm, true, reason);
   server.send({
@@ -136,6 +146,8 @@ function preVoteRefusal(server: Server, message: PreVoteRequest): VoteRefusal | 
   if (hasActiveLeader(server)) return "hearsLeader";
   const votedForOther = server.votedFor !== undefined && server.votedFor !== message.from;
   if (message.campaignTerm === server.term && votedForOther) return "alreadyVoted";
+  // An election is in progress on a slow disk. Another one would end it before it can succeed.
+  if (server.leaderId === undefined && server.durability.isStoringVote) return "alreadyVoted";
   return logRefusal(server, message);
 }
 
@@ -149,7 +161,12 @@ export function onVoteRequest(server: Server, message: VoteRequest): IgnoredReas
     return message.term > server.term ? "hearsLeader" : undefined;
   }
   if (message.term > server.term) moveToTerm(server, message.term);
+  if (message.term === server.term) server.backoff.raiseTo(message.backoffMs ?? 0);
   const reason = voteRefusal(server, message);
+  if (reason === "logBehind") onLeaderMissedByOther(server);
+  if (reason === "alreadyVoted" && server.role.name === "candidate") {
+    yieldToRival(server, server.role, message);
+  }
   if (reason !== undefined) {
     answerVote(server, message, reason);
     return reason === "olderTerm" ? "olderTerm" : undefined;
@@ -224,6 +241,8 @@ export function onPreVoteResponse(
 
 /** Counts a response to {@link startElection}. */
 export function onVoteResponse(server: Server, message: VoteResponse): IgnoredReason | undefined {
+  // A voter that refuses because of the leader lease does not respond in the term of the request.
+  if (message.reason !== "hearsLeader") server.backoff.onVote(message.term, server.now);
   if (message.term > server.term) {
     moveToTerm(server, message.term);
     return undefined;
@@ -239,21 +258,10 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
   if (message.incarnation !== undefined)
     server.role.incarnations.set(message.from, message.incarnation);
   reportAnswer(server, message, message.term, false);
-  if (message.reason === "logBehind") yieldToBetterLogs(server, server.role);
+  if (message.reason === "logBehind") yieldToBetterLog(server, server.role);
   server.role.votes.set(message.from, message.granted);
   countVotes(server);
   return undefined;
-}
-
-/**
- * Makes a candidate whose log is behind wait one maximum election timeout longer before its next attempt. Not in the thesis.
- * Two servers with different configurations may not learn each other's terms. One that cannot win could then always be a term
- * ahead and take the vote that the other one needs. The longer wait gives the other one time for two attempts.
- */
-function yieldToBetterLogs(server: Server, candidate: Candidate): void {
-  if (candidate.hasYielded || server.electionDeadline === undefined) return;
-  candidate.hasYielded = true;
-  server.electionDeadline += server.maxTimeoutMs;
 }
 
 function countPreVotes(server: Server): void {
@@ -299,17 +307,13 @@ export function moveToTerm(server: Server, term: number): void {
  * that had contact with a majority within that time. Thesis 4.2.3.
  */
 function hasActiveLeader(server: Server): boolean {
-  const extensionMs = server.leaderId === undefined ? 0 : server.extensionMs;
-  if (server.role.name !== "leader") return server.now < promiseEnd(server) + extensionMs;
-  return server.now - quorumSilentSince(server, server.role) < server.minTimeoutMs + extensionMs;
-}
-
-/**
- * Returns the time until which this server refuses to vote, also for itself. Lease reads depend on it, so neither a later term
- * nor another role ends it earlier. An election timeout never ends before it.
- */
-function promiseEnd({ leaderContactAt = Number.NEGATIVE_INFINITY, minTimeoutMs }: Server): number {
-  return leaderContactAt + minTimeoutMs;
+  const { role, now } = server;
+  if (role.name === "leader") {
+    return now - quorumSilentSince(server, role) < server.minTimeoutMs + server.extensionMs;
+  }
+  // Delays that only this server has measured do not count: they would hold up a healthy candidate.
+  const graceMs = server.leaderId === undefined ? 0 : server.pace.graceMs;
+  return now < promiseEnd(server) + graceMs;
 }
 
 function announceElection(server: Server, preVote: boolean): void {

@@ -3,6 +3,7 @@
 import { commitUpTo } from "./commit.ts";
 import { incarnationOf } from "./configuration.ts";
 import { moveToTerm } from "./election.ts";
+import { promiseMsOf } from "./lease.ts";
 import type { AppendRequest, HeartbeatRequest } from "./message.ts";
 import { repeatReadRequest } from "./reads.ts";
 import type { IgnoredReason } from "./ready.ts";
@@ -14,20 +15,13 @@ export function onHeartbeatRequest(
   server: Server,
   message: HeartbeatRequest,
 ): IgnoredReason | undefined {
-  const { from, term, round, graceMs = 0 } = message;
-  const refusal = recognizeLeader(server, { from, term, graceMs: round > 0 ? graceMs : undefined });
+  const { from, round } = message;
+  const refusal = recognizeLeader(server, message);
   const isNotice = refusal === undefined && round === 0;
   if (refusal !== "malformed" && !isNotice) {
     // The response carries this server's term, so an old leader steps down. It must not confirm a round of the old term: the
     // same server may lead again in this term and count its rounds from 1.
-    const answered = refusal === undefined ? round : 0;
-    server.send({
-      type: "heartbeatResponse",
-      from: server.id,
-      to: from,
-      term: server.term,
-      round: answered,
-    });
+    sendHeartbeatResponse(server, from, refusal === undefined ? round : 0);
   }
   if (refusal !== undefined) return refusal;
   repeatReadRequest(server);
@@ -41,6 +35,20 @@ export function onHeartbeatRequest(
   // The leader limits the index to the known match. If this log has lost its tail, it may still be shorter.
   commitUpTo(server, Math.min(message.commitIndex, server.log.lastIndex));
   return undefined;
+}
+
+function sendHeartbeatResponse(server: Server, to: NodeId, round: number): void {
+  const promiseMs = promiseMsOf(server.options);
+  const slowWriteMs = server.disk.slowWriteMs(server.now);
+  server.send({
+    type: "heartbeatResponse",
+    from: server.id,
+    to,
+    term: server.term,
+    round,
+    ...(promiseMs > 0 && { promiseMs }),
+    ...(slowWriteMs !== undefined && { slowWriteMs }),
+  });
 }
 
 /** Appends entries if the position before them matches. Thesis figure 3.1 (AppendEntries RPC). */
@@ -79,11 +87,7 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
 /** Follows the sender if its term is current. Returns why not otherwise. Thesis 3.4. */
 export function recognizeLeader(
   server: Server,
-  {
-    from,
-    term,
-    graceMs,
-  }: { readonly from: NodeId; readonly term: number; readonly graceMs?: number | undefined },
+  { from, term, nextWithinMs }: Pick<HeartbeatRequest, "from" | "term" | "nextWithinMs">,
 ): IgnoredReason | undefined {
   if (term < server.term) return "olderTerm";
   if (term > server.term) moveToTerm(server, term);
@@ -92,7 +96,7 @@ export function recognizeLeader(
   server.becomeFollower(from);
   server.failedOffers.delete(from);
   const sinceMs = server.now - (server.leaderContactAt ?? server.now);
-  server.pace.onLeaderContact({ sinceMs, term, graceMs }, server.now);
+  server.pace.onLeaderContact({ sinceMs, term, nextWithinMs }, server.now);
   server.leaderContactAt = server.now;
   server.restartElectionTimer();
   return undefined;

@@ -1,10 +1,12 @@
 // The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
 
+import { planNextHeartbeat, restIfConfirmed, sendIdleHeartbeats, wake } from "./idle-leader.ts";
 import { formedConfiguration } from "./incarnation.ts";
+import { ReadLease } from "./lease.ts";
 import type { HeartbeatResponse } from "./message.ts";
 import { Progress } from "./progress.ts";
 import { reachedByMajority } from "./quorum.ts";
-import { ReadLease, ReadQueue } from "./read-state.ts";
+import { ReadQueue } from "./read-state.ts";
 import { confirmReads, readIndex } from "./reads.ts";
 import type { IgnoredReason } from "./ready.ts";
 import { sendEmptyAppend } from "./replication.ts";
@@ -36,11 +38,13 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
     leaving: new Map(),
     firstOwnIndex: nextIndex,
     reads: new ReadQueue(),
-    lease: new ReadLease(server.minTimeoutMs * (1 - server.options.reads.maxClockDrift)),
+    lease: new ReadLease(server.options),
     heartbeatDue: server.now,
     activeAt: server.now,
     idleAt: Number.NEGATIVE_INFINITY,
+    restMs: 0,
     offeredAt: server.now,
+    behindFollowersSince: undefined,
     transfer: undefined,
     uncommittedBytes: 0,
   };
@@ -69,32 +73,12 @@ export function onLeaderTick(server: Server, leader: Leader): void {
     server.stepDown(
       leader,
       "diskStalled",
-      `no write completed for ${server.options.timing.diskStallMs} ms`,
+      `no write completed for ${Math.round(server.disk.stallMs)} ms`,
     );
     return;
   }
   if (server.now < leader.heartbeatDue) return;
-  // An idle leader rests only if every peer has confirmed the announcement. Otherwise it repeats it at the usual rate.
-  const restUntil = leader.idleAt + server.pace.idleMs;
-  const isConfirmed = ({ confirmedRound }: Progress) => confirmedRound === leader.reads.lastRound;
-  const mayRest =
-    server.now < restUntil &&
-    isIdle(server, leader) &&
-    [...leader.peers.values()].every(isConfirmed);
-  if (mayRest) leader.heartbeatDue = restUntil;
-  else sendHeartbeats(server, leader);
-}
-
-/** A lease is renewed by heartbeats, so a leader that answers lease reads is never idle. */
-function isIdle({ options, pace, now }: Server, leader: Leader): boolean {
-  return options.timing.adaptive && !options.reads.lease && now - leader.activeAt >= pace.idleMs;
-}
-
-/** Records that a leader has work to do. An idle one returns to the usual heartbeats, and so its peers to the usual timeouts. */
-export function wake(server: Server, leader: Leader): void {
-  if (!server.options.timing.adaptive) return;
-  if (isIdle(server, leader)) leader.heartbeatDue = Math.min(leader.heartbeatDue, server.now);
-  leader.activeAt = server.now;
+  if (!sendIdleHeartbeats(server, leader)) sendHeartbeats(server, leader);
 }
 
 /** Records a closed connection. The peer has probably ended, long before its silence would show it. */
@@ -150,11 +134,7 @@ function quorumDeadline(server: Server, leader: Leader): number {
 function sendHeartbeats(server: Server, leader: Leader): void {
   const round = leader.reads.startRound(readIndex(server, leader));
   leader.lease.sent(round, server.now);
-  leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
-  const idleMs = isIdle(server, leader) ? server.pace.idleMs : 0;
-  if (idleMs > 0) leader.idleAt = server.now;
-  const graceMs = Math.ceil(idleMs + server.extensionMs);
-  const grace = graceMs > 0 && { graceMs };
+  const nextWithinMs = Math.ceil(planNextHeartbeat(server, leader) + server.extensionMs);
   for (const [to, progress] of leader.peers) {
     if (server.options.timing.adaptive) progress.awaitedSince ??= server.now;
     // A peer must not commit entries beyond its known match: it may lack them or have conflicting ones.
@@ -168,7 +148,7 @@ function sendHeartbeats(server: Server, leader: Leader): void {
       term: server.term,
       commitIndex,
       round,
-      ...grace,
+      nextWithinMs,
     });
   }
   confirmReads(server, leader);
@@ -183,13 +163,16 @@ export function onHeartbeatResponse(
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
   progress.confirmedRound = Math.max(progress.confirmedRound, message.round);
+  progress.slowWriteMs = message.slowWriteMs;
   progress.onHeartbeatAnswered();
+  leader.lease.promised(message);
   // Earlier messages may have been lost: probe again, even if the window is full.
   if (progress.matchIndex < server.log.lastIndex) {
     wake(server, leader);
     sendEmptyAppend(server, message.from, progress);
   }
   confirmReads(server, leader);
+  restIfConfirmed(server, leader);
   return undefined;
 }
 

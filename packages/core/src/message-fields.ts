@@ -60,7 +60,12 @@ export const headerFields = { from: "name", to: "name", term: "count" } as const
 export const raftMessageFields: FieldsByType<Message> = {
   preVoteRequest: { campaignTerm: "count", lastLogIndex: "count", lastLogTerm: "count" },
   preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "refusal?" },
-  voteRequest: { lastLogIndex: "count", lastLogTerm: "count", isTransfer: "flag" },
+  voteRequest: {
+    lastLogIndex: "count",
+    lastLogTerm: "count",
+    isTransfer: "flag",
+    backoffMs: "count?",
+  },
   voteResponse: { granted: "flag", reason: "refusal?" },
   appendRequest: {
     prevLogIndex: "count",
@@ -74,8 +79,8 @@ export const raftMessageFields: FieldsByType<Message> = {
       false: { prevLogIndex: "count", hintIndex: "count", hintTerm: "count" },
     },
   },
-  heartbeatRequest: { commitIndex: "count", round: "count", graceMs: "count?" },
-  heartbeatResponse: { round: "count" },
+  heartbeatRequest: { commitIndex: "count", round: "count", nextWithinMs: "count?" },
+  heartbeatResponse: { round: "count", promiseMs: "count?", slowWriteMs: "count?" },
   timeoutNow: {},
   snapshotRequest: {
     lastIncludedIndex: "count",

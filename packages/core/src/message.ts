@@ -37,6 +37,8 @@ export type VoteRequest = Header & {
   readonly lastLogTerm: number;
   /** True if the leader requested this election to transfer leadership. The leader lease does not apply then. Thesis 3.10. */
   readonly isTransfer: boolean;
+  /** Milliseconds that the candidate adds to its timeout because votes are slow. Absent for 0. */
+  readonly backoffMs?: number;
 };
 
 /** The response to a vote request. Sent only when the vote is durable. */
@@ -99,17 +101,27 @@ export type HeartbeatRequest = Header & {
   readonly commitIndex: number;
   /**
    * Numbers the leader's heartbeats within its term; confirms reads that arrived before it was sent. Thesis 6.4.
-   * 0 requires no response: the message only announces a new commit index.
+   * 0 requires no response: the message only announces a commit or the next heartbeat.
    */
   readonly round: number;
-  /** Milliseconds that the receiver adds to its election timeout, because the leader is idle or overloaded. Absent for none. */
-  readonly graceMs?: number;
+  /**
+   * Milliseconds within which the next heartbeat follows. The receiver extends its election timeout
+   * if that exceeds its own `heartbeatMs`. If absent, the previous announcement stays valid.
+   */
+  readonly nextWithinMs?: number;
 };
 
 /** The response to a heartbeat; echoes `round`. Round 0 rejects a heartbeat of an older term. */
 export type HeartbeatResponse = Header & {
   readonly type: "heartbeatResponse";
   readonly round: number;
+  /**
+   * Milliseconds after the heartbeat for which the sender refuses to vote, even if it restarts.
+   * Absent if it promises nothing. Thesis 6.4.1.
+   */
+  readonly promiseMs?: number;
+  /** The duration of the sender's latest writes in milliseconds. Absent unless its disk is slow. */
+  readonly slowWriteMs?: number;
 };
 
 /** Tells the target of a leadership transfer to start an election at once. Thesis 3.10. */

@@ -12,14 +12,16 @@ export type TimingOptions = {
   /** Interval between heartbeats. Default 50; at most a third of the minimum election timeout. */
   readonly heartbeatMs: number;
   /**
-   * If a write to the disk takes this long, a leader steps down, and other servers start no election. Default 1000, which is
-   * longer than an ordinary slow flush.
+   * If the disk completes no write for this long, a leader steps down, and other servers start no
+   * election. Default 1000, which is longer than an ordinary slow flush. With `adaptive`, it is at
+   * least twice the duration of the previous write.
    */
   readonly diskStallMs: number;
   /**
-   * Extends the timeouts while timers or messages are repeatedly late, by up to 2 s for the leader's delays and 2 s for this
-   * server's. An idle leader sends a tenth of its heartbeats, unless lease reads are on. Default false in the core; in a node,
-   * true unless `electionTimeoutMs` or `heartbeatMs` is given.
+   * Extends the timeouts while timers or messages are repeatedly late, by up to 2 s for the
+   * leader's delays and 2 s for this server's. An idle leader sends a fifth of its heartbeats,
+   * unless lease reads are on. Default false in the core; in a node, true unless
+   * `electionTimeoutMs` or `heartbeatMs` is given. Slow votes extend the timeouts in any case.
    */
   readonly adaptive: boolean;
 };
@@ -41,9 +43,9 @@ export type ProtectionOptions = {
 /** Options of lease reads. */
 export type ReadOptions = {
   /**
-   * Allow lease reads, which rely on the leader's clock. Default false: the caller must use a linearizable read instead.
-   * Requires `leaderLease`. Set both on every server: after a restart, a voter must wait until a lease that it confirmed before
-   * has expired. Thesis 6.4.1.
+   * Allow lease reads, which rely on the leader's clock. Default false: the caller must use a
+   * linearizable read instead. Requires `leaderLease`. A leader has a lease only if a majority has
+   * this option: only such a voter keeps its promise not to vote across a restart. Thesis 6.4.1.
    */
   readonly lease: boolean;
   /** Maximum drift between two clocks, as a fraction of elapsed time. Default 0.1; from 0 to below 1. */

@@ -27,6 +27,8 @@ export class Progress {
   readonly sinceRound: number;
   /** Highest heartbeat round that the peer has echoed. */
   confirmedRound = 0;
+  /** The duration of the peer's writes, if it reports a slow disk. */
+  slowWriteMs: number | undefined;
   /** The incarnation of the peer; undefined before its first response, and for a server without one. */
   incarnation: string | undefined;
   /** The unexpected incarnation in the peer's latest mismatched response. */

@@ -4,22 +4,14 @@
 import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
 import type { PlacedConfiguration } from "./configuration.ts";
 import { dispatch } from "./dispatch.ts";
-import {
-  campaignEarly,
-  onCandidateDurable,
-  onElectionTimer,
-  onLeaderDisconnected,
-} from "./election.ts";
+import { campaignEarly, onCandidateDurable, onElectionTimer, onVoteStored } from "./election.ts";
+import { onLeaderDisconnected } from "./election-timer.ts";
 import { invalid } from "./errors.ts";
+import { wake } from "./idle-leader.ts";
 import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
-import {
-  leaderDeadline,
-  onLeaderTick,
-  onPeerDisconnected,
-  serveWaitingReads,
-  wake,
-} from "./leader.ts";
+import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads } from "./leader.ts";
+import { promiseMsOf } from "./lease.ts";
 import { areInLog, forgetEntries } from "./log-reads.ts";
 import {
   type ChangeRequest,
@@ -190,11 +182,19 @@ export class Raft {
     });
   }
 
-  /** Reports that the write with this sequence number and all earlier ones are durable. */
-  persisted(sequence: number): void {
-    this.#input(undefined, (server) => {
-      server.durability.completed(sequence);
-      for (const message of server.durability.takeReleased()) server.send(message);
+  /**
+   * Reports that the write with this sequence number and all earlier ones are durable at `now`;
+   * default: the time of the latest input.
+   */
+  persisted(sequence: number, now?: number): void {
+    this.#input(now, (server) => {
+      const { durability } = server;
+      if (durability.isDurable(sequence)) return;
+      const { waitingSince = server.now, isStoringVote: wasStoringVote } = durability;
+      server.disk.onWritten(waitingSince, server.now);
+      durability.completed(sequence, server.now);
+      for (const message of durability.takeReleased()) server.send(message);
+      if (wasStoringVote && !durability.isStoringVote) onVoteStored(server);
       onCandidateDurable(server);
       // The leader's own entries count only once they are durable.
       if (server.role.name === "leader") advanceCommit(server, server.role);
@@ -276,6 +276,14 @@ export class Raft {
   /** The options with all defaults filled in. */
   get options(): CompleteOptions {
     return this.#server.options;
+  }
+
+  /**
+   * Milliseconds for which this server promises its leader not to vote; 0 without lease reads.
+   * A driver that restarts a server with a smaller value must first wait for the difference.
+   */
+  get promiseMs(): number {
+    return promiseMsOf(this.#server.options);
   }
 
   /** True while this server is the leader of its term. A later term may already have another one. */

@@ -8,6 +8,9 @@ import type { IgnoredReason, ReadIndexResult, RejectedRead } from "./ready.ts";
 import { type Leader, progressOf, type Server } from "./server.ts";
 import type { NodeId } from "./types.ts";
 
+/** A follower doubles its wait for a read index after each slow request, up to this time. */
+const MAX_WAIT_MS = 10_000;
+
 /**
  * Queues a read, to be confirmed by a heartbeat round that starts after this call. A follower accepts it only with `forward`
  * and requests the read index from its leader. Thesis 6.4.
@@ -55,7 +58,7 @@ export function confirmReads(server: Server, leader: Leader): void {
   const confirmed = reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,
   );
-  leader.lease.confirmed(confirmed);
+  leader.lease.renew(server.configuration);
   for (const { readId, from, index } of leader.reads.confirmUpTo(confirmed)) {
     if (from === undefined) server.output.confirmedReads.push({ readId, index });
     else respond(server, from, { requestId: readId, index });
@@ -70,7 +73,10 @@ export function forwardReads(server: Server): void {
     return reject(server, [...reads.closeRequest(), ...reads.waiting.splice(0)], "leaderChanged");
   }
   if (reads.request !== undefined) {
-    if (now - reads.request.askedAt < 2 * server.maxTimeoutMs + server.extensionMs) return;
+    const waitedMs = now - reads.request.askedAt;
+    const usualLimitMs = 2 * server.maxTimeoutMs + server.extensionMs;
+    if (waitedMs < Math.max(usualLimitMs, Math.min(2 * reads.lastWaitMs, MAX_WAIT_MS))) return;
+    reads.lastWaitMs = waitedMs;
     reject(server, reads.closeRequest(), "unanswered");
   }
   if (reads.waiting.length === 0) return;
@@ -119,7 +125,9 @@ export function onReadIndexResponse(
   message: ReadIndexResponse,
 ): IgnoredReason | undefined {
   const { requestId, index } = message;
-  if (server.forwardedReads.request?.requestId !== requestId) return "staleResponse";
+  const { request } = server.forwardedReads;
+  if (request?.requestId !== requestId) return "staleResponse";
+  server.forwardedReads.lastWaitMs = server.now - request.askedAt;
   const readIds = server.forwardedReads.closeRequest();
   if (index === undefined) reject(server, readIds, "unanswered");
   else for (const readId of readIds) server.output.confirmedReads.push({ readId, index });

@@ -9,14 +9,18 @@ import {
   votersOf,
 } from "./configuration.ts";
 import { Durability } from "./durability.ts";
+import { ElectionBackoff } from "./election-backoff.ts";
+import { drawElectionTimeout } from "./election-timer.ts";
 import { required } from "./errors.ts";
+import type { ReadLease } from "./lease.ts";
 import { RaftLog } from "./log.ts";
 import type { Message } from "./message.ts";
 import type { CompleteOptions } from "./options.ts";
 import { Pace } from "./pace.ts";
 import type { Progress } from "./progress.ts";
-import { ForwardedReads, type ReadLease, type ReadQueue } from "./read-state.ts";
+import { ForwardedReads, type ReadQueue } from "./read-state.ts";
 import type { RaftEvent, Ready, StepDownReason } from "./ready.ts";
+import { DiskSpeed } from "./slow-disk.ts";
 import type { Configuration, Entry, HardState, LogSummary, NodeId } from "./types.ts";
 
 /** The persistent state of a server at startup; {@link emptyState} for a new server. */
@@ -53,7 +57,7 @@ export type Candidate = {
   readonly incarnations: Map<NodeId, string>;
   /** The write that makes the candidate's own vote durable. Until then, that vote does not count. */
   readonly voteSequence: number;
-  /** True if a voter has a more up-to-date log, so the next attempt waits longer. */
+  /** True if another server should try first, so the next attempt waits longer. */
   hasYielded: boolean;
 };
 
@@ -72,8 +76,12 @@ export type Leader = {
   /** With adaptive timing: when the leader last had work to do, and when it last announced that it is idle. */
   activeAt: number;
   idleAt: number;
-  /** Time of the election or of the last offer to a voter of higher priority. Limits the rate of such offers. */
+  /** For how long the idle leader has last requested no responses. */
+  restMs: number;
+  /** Time of the election or of the last offer of leadership. Limits the rate of offers. */
   offeredAt: number;
+  /** Since when entries are committed that are not on the leader's own disk yet. */
+  behindFollowersSince: number | undefined;
   /** The pending leadership transfer. Proposals are refused meanwhile. */
   transfer: Transfer | undefined;
   /** Bytes of own proposals that are not committed yet. */
@@ -122,6 +130,8 @@ export class Server {
   readonly log: RaftLog;
   readonly durability: Durability;
   readonly pace: Pace;
+  readonly backoff: ElectionBackoff;
+  readonly disk: DiskSpeed;
   readonly configurations: ConfigurationHistory;
   /** The caller's monotonic milliseconds at the latest input. */
   now = 0;
@@ -168,6 +178,8 @@ export class Server {
     this.options = options;
     [this.minTimeoutMs, this.maxTimeoutMs] = options.timing.electionTimeoutMs;
     this.pace = new Pace(options.timing);
+    this.backoff = new ElectionBackoff(this.minTimeoutMs);
+    this.disk = new DiskSpeed(options.timing);
     this.term = restored.hardState.term;
     this.votedFor = restored.hardState.votedFor;
     this.log = new RaftLog(restored.log);
@@ -261,13 +273,14 @@ export class Server {
     const since = this.durability.waitingSince;
     return since === undefined
       ? Number.POSITIVE_INFINITY
-      : since + this.options.timing.diskStallMs + this.extensionMs;
+      : since + this.disk.stallMs + this.extensionMs;
   }
 
   /** The time that is added to timeouts now. There is none after the leader's connection has closed, or between pre-votes. */
   get extensionMs(): number {
     const { role, pace, now } = this;
     if (role.name === "preCandidate") return 0;
+    if (role.name === "leader") return pace.extensionMs(now) + this.backoff.longestMs;
     if (role.name !== "follower" || role.leaderId === undefined) return pace.extensionMs(now);
     return pace.isDisconnected ? 0 : pace.graceMs + pace.extensionMs(now);
   }
@@ -304,9 +317,8 @@ export class Server {
 
   /** Restarts the election timer with a new random timeout, and returns its deadline. Thesis 3.4. */
   restartElectionTimer(): number {
-    const [min, max] = this.options.timing.electionTimeoutMs;
     this.electionTimerStarted = this.now;
-    this.electionDeadline = this.now + min + this.options.random() * (max - min) + this.extensionMs;
+    this.electionDeadline = this.now + drawElectionTimeout(this);
     return this.electionDeadline;
   }
 

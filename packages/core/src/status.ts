@@ -19,6 +19,8 @@ export type PeerStatus = {
   readonly inflightBytes: number;
   /** Milliseconds since the peer's last response. */
   readonly lastContactMs: number;
+  /** The duration of the peer's latest writes in milliseconds; undefined unless they are slow. */
+  readonly slowWriteMs: number | undefined;
   /** The unexpected incarnation from which the peer responds. Its responses do not count until it is readmitted. */
   readonly mismatchedIncarnation: string | undefined;
 };
@@ -53,6 +55,10 @@ export type RaftStatus = {
   readonly stateAgeMs: number | undefined;
   /** Milliseconds without contact after which a leader or a peer counts as silent: the maximum election timeout as extended now. */
   readonly contactTimeoutMs: number;
+  /** Milliseconds that a candidate adds to its timeout because votes were slow; 0 after a commit. */
+  readonly electionBackoffMs: number;
+  /** The duration of this server's latest writes in milliseconds; undefined unless they are slow. */
+  readonly slowWriteMs: number | undefined;
   /** Only while leading: the target of a leadership transfer. */
   readonly transferringTo: NodeId | undefined;
   /** Only while leading: every other member. */
@@ -81,15 +87,17 @@ export function statusOf(server: Server): RaftStatus {
     stateAgeMs:
       role.name === "leader" ? server.now - quorumContact(server, role) : leaderHeardMsAgo(server),
     contactTimeoutMs: contactTimeoutOf(server),
+    electionBackoffMs: server.backoff.ms,
+    slowWriteMs: server.disk.slowWriteMs(server.now),
     transferringTo: role.name === "leader" ? role.transfer?.to : undefined,
     peers: role.name === "leader" ? peersOf(server, role) : [],
   };
 }
 
-function contactTimeoutOf({ role, pace, now, maxTimeoutMs, extensionMs }: Server): number {
+function contactTimeoutOf({ role, now, maxTimeoutMs, extensionMs }: Server): number {
   const timeoutMs = Math.ceil(maxTimeoutMs + extensionMs);
-  const wasIdle = role.name === "leader" && now < role.idleAt + pace.idleMs + timeoutMs;
-  return wasIdle ? timeoutMs + pace.idleMs : timeoutMs;
+  const wasIdle = role.name === "leader" && now < role.idleAt + role.restMs + timeoutMs;
+  return wasIdle ? timeoutMs + role.restMs : timeoutMs;
 }
 
 function leaderHeardMsAgo({ role, now, leaderContactAt = now }: Server): number | undefined {
@@ -104,6 +112,7 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
     mode: progress.mode,
     matchIndex: progress.matchIndex,
     nextIndex: progress.nextIndex,
+    slowWriteMs: progress.slowWriteMs,
     inflightMessages: progress.inflightMessages,
     inflightBytes: progress.inflightBytes,
     lastContactMs: server.now - progress.lastContact,

@@ -1,12 +1,14 @@
 // Leadership transfer: the leader stops accepting proposals, brings the target up to date, and tells it to start an election.
 // If that fails, the leader continues after one election timeout. Thesis 3.10.
-// A leader also transfers to an up-to-date voter of higher priority. Elections ignore priorities, so these do not affect safety.
+// A leader also transfers to an up-to-date voter of higher priority, or if its own disk is slow.
+// Elections ignore priorities and disks, so these transfers do not affect safety.
 
 import { priorityOf } from "./configuration.ts";
 import { moveToTerm, startElection } from "./election.ts";
 import type { TimeoutNow } from "./message.ts";
 import type { IgnoredReason, TransferResult } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
+import { isHeldUpByOwnDisk } from "./slow-disk.ts";
 import type { NodeId } from "./types.ts";
 
 /** Starts a transfer to `to`, or to the most up-to-date voter. */
@@ -70,11 +72,11 @@ const TIMEOUTS_BETWEEN_OFFERS = 10;
 /** The wait doubles with each failed offer, at most this many times. */
 const MAX_DOUBLINGS = 6;
 
-/** Starts a transfer to the voter of highest priority if that is another server; called once per turn. */
+/** Starts a transfer if another voter should lead; called once per turn. */
 export function offerLeadership(server: Server, leader: Leader): void {
-  const isTooEarly = server.now < leader.offeredAt + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs;
-  if (isTooEarly || (server.configuration.records ?? []).length === 0) return;
-  const better = betterLeader(server, leader);
+  const isHeldUp = isHeldUpByOwnDisk(server, leader);
+  if (server.now < leader.offeredAt + TIMEOUTS_BETWEEN_OFFERS * server.maxTimeoutMs) return;
+  const better = isHeldUp ? fasterLeader(server, leader) : preferredLeader(server, leader);
   if (better === undefined) return;
   leader.offeredAt = server.now;
   expectFailure(server, better);
@@ -94,13 +96,38 @@ function expectFailure(server: Server, to: NodeId): void {
   server.failedOffers.set(to, { count, retryAt, configurationIndex });
 }
 
-function betterLeader(server: Server, leader: Leader): NodeId | undefined {
+/** Returns a ready voter whose priority exceeds that of this server. */
+function preferredLeader(server: Server, leader: Leader): NodeId | undefined {
   const { configuration } = server;
+  if ((configuration.records ?? []).length === 0) return undefined;
   const own = priorityOf(configuration, server.id);
-  const better = configuration.voters.filter(
+  const preferred = configuration.voters.filter(
     (voter) => priorityOf(configuration, voter) > own && isReady(server, leader, voter),
   );
-  return better.toSorted((a, b) => priorityOf(configuration, b) - priorityOf(configuration, a))[0];
+  // A voter with a slower disk would pass leadership on again, and receive it again, for ever.
+  const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
+  const fastEnough = preferred.filter((voter) => slowWriteMsOf(leader, voter) <= 2 * ownWriteMs);
+  return withHighestPriority(server, fastEnough);
+}
+
+/** Returns a ready voter whose disk is at least twice as fast as that of this server. */
+function fasterLeader(server: Server, leader: Leader): NodeId | undefined {
+  const ownWriteMs = server.disk.slowWriteMs(server.now) ?? 0;
+  const faster = server.configuration.voters.filter(
+    (voter) => isReady(server, leader, voter) && 2 * slowWriteMsOf(leader, voter) < ownWriteMs,
+  );
+  return withHighestPriority(server, faster);
+}
+
+function withHighestPriority(
+  { configuration }: Server,
+  voters: readonly NodeId[],
+): NodeId | undefined {
+  return voters.toSorted((a, b) => priorityOf(configuration, b) - priorityOf(configuration, a))[0];
+}
+
+function slowWriteMsOf(leader: Leader, voter: NodeId): number {
+  return leader.peers.get(voter)?.slowWriteMs ?? 0;
 }
 
 /** True if the voter responded recently and is nearly up to date, so that the transfer hardly delays writes. */

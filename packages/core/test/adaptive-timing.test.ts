@@ -1,6 +1,6 @@
 // Adaptive timing of one server. Its random election timeout is always 225 ms.
 import { describe, expect, test } from "vitest";
-import { bytes, LoneServer } from "./support/lone-server.ts";
+import { bytes, logOf, LoneServer } from "./support/lone-server.ts";
 
 type Options = ConstructorParameters<typeof LoneServer>[0];
 
@@ -11,6 +11,7 @@ const heartbeat = {
   term: 1,
   commitIndex: 0,
   round: 1,
+  nextWithinMs: 50,
 } as const;
 const preVote = {
   type: "preVoteRequest",
@@ -33,29 +34,30 @@ function follower(gapsMs: readonly number[], options: Options = {}): LoneServer 
 
 const timeoutOf = (server: LoneServer) => server.raft.nextDeadline() - server.now;
 
-/** Runs a leader whose `peers` respond at once. Returns the grace of each heartbeat to n2. */
+/** Runs a leader whose `peers` respond at once. Returns what each heartbeat to n2 announces. */
 function lead(
   server: LoneServer,
   ms: number,
   peers = ["n2", "n3"],
 ): readonly (number | undefined)[] {
-  const graces = [];
+  const announcedMs = [];
   for (let passed = 0; passed < ms; passed++) {
     for (const message of server.wait(1)) {
-      if (message.type !== "heartbeatRequest" || message.round === 0 || !peers.includes(message.to))
-        continue;
-      const header = { from: message.to, term: 1 };
-      if (message.to === "n2") graces.push(message.graceMs);
+      if (message.type !== "heartbeatRequest" || !peers.includes(message.to)) continue;
+      const { to, round, nextWithinMs } = message;
+      if (to === "n2" && nextWithinMs !== undefined) announcedMs.push(nextWithinMs);
+      if (round === 0) continue;
+      const header = { from: to, term: 1 };
       server.tell({
         type: "appendResponse",
         ...header,
         accepted: true,
         matchIndex: server.disk.length,
       });
-      server.tell({ type: "heartbeatResponse", ...header, round: message.round });
+      server.tell({ type: "heartbeatResponse", ...header, round, promiseMs: 150 });
     }
   }
-  return graces;
+  return announcedMs;
 }
 
 function idleLeader(options: Options = {}): LoneServer {
@@ -91,15 +93,40 @@ describe("a follower", () => {
 
   test("refuses pre-votes between the heartbeats of an idle leader", () => {
     const server = follower([]);
-    server.tell({ ...heartbeat, graceMs: 500 });
+    server.tell({ ...heartbeat, nextWithinMs: 550 });
     expect(server.wait(600)).toEqual([]);
     expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
   });
 
+  test.each([
+    ["n1", 360],
+    ["n3", 410],
+  ])(
+    "%s waits %i ms for an idle leader, so that the followers campaign in turn",
+    (id, expected) => {
+      const server = follower([], { id });
+      server.tell({ ...heartbeat, nextWithinMs: 250 });
+      expect(timeoutOf(server)).toBe(expected);
+    },
+  );
+
+  test("does not hold up another candidate because of its own delays", () => {
+    const server = follower([150, 150]);
+    server.wait(150);
+    expect(server.tell(preVote)).toMatchObject([{ granted: true }]);
+  });
+
+  test("ends its extension if a candidate with a shorter log misses the leader too", () => {
+    const server = follower([150, 150], { term: 1, log: logOf(1) });
+    server.wait(200);
+    server.tell({ ...preVote, lastLogIndex: 0, lastLogTerm: 0 });
+    expect(timeoutOf(server)).toBe(100);
+  });
+
   test("limits the grace that a leader requests", () => {
     const server = follower([]);
-    server.tell({ ...heartbeat, graceMs: 1e9 });
-    expect(timeoutOf(server)).toBe(2725);
+    server.tell({ ...heartbeat, nextWithinMs: 1e9 });
+    expect(timeoutOf(server)).toBe(60_160);
   });
 
   test("that was paused waits once more for its leader, but only once", () => {
@@ -140,8 +167,15 @@ describe("a closed connection", () => {
 });
 
 describe("an idle leader", () => {
-  test("sends two heartbeats a second", () => {
-    expect(lead(idleLeader(), 2000)).toEqual([500, 500, 500, 500]);
+  test("sends four heartbeats a second", () => {
+    expect(lead(idleLeader(), 1000)).toEqual([250, 250, 250, 250]);
+  });
+
+  test("requests a response to one heartbeat of four", () => {
+    const rounds = idleLeader()
+      .wait(600)
+      .flatMap((message) => (message.type === "heartbeatRequest" ? [message.round > 0] : []));
+    expect(rounds).toEqual([false, false, false, false, true, true]);
   });
 
   test.each([{ reads: { lease: true } }, { timing: {} }])("keeps its rate with %j", (options) => {
@@ -149,7 +183,7 @@ describe("an idle leader", () => {
   });
 
   test("repeats heartbeats that a peer has not answered", () => {
-    expect(lead(idleLeader(), 1000, ["n2"]).length).toBeGreaterThan(10);
+    expect(lead(idleLeader(), 1500, ["n2"]).length).toBeGreaterThan(10);
   });
 
   test.each<[string, (server: LoneServer) => unknown]>([
@@ -161,7 +195,7 @@ describe("an idle leader", () => {
     const server = idleLeader();
     server.raft.tick(server.now);
     act(server);
-    expect(lead(server, 60)).toEqual([undefined, undefined]);
+    expect(lead(server, 60)).toEqual([50, 50]);
   });
 
   test("counts its peers as live between two heartbeats", () => {
@@ -174,7 +208,7 @@ describe("an idle leader", () => {
 
   test("steps down without a majority", () => {
     const server = idleLeader();
-    server.wait(500);
+    server.wait(1000);
     expect(server.raft.isLeader).toBe(false);
   });
 });
@@ -182,9 +216,9 @@ describe("an idle leader", () => {
 test("a leader that is paused repeatedly stays the leader and requests a grace, but its lease is not extended", () => {
   const server = idleLeader({ reads: { lease: true } });
   server.now += 400;
-  expect(lead(server, 1)).toEqual([undefined]);
+  expect(lead(server, 1)).toEqual([50]);
   server.now += 400;
-  expect(lead(server, 1)).toEqual([2000]);
+  expect(lead(server, 1)).toEqual([2050]);
   expect([134, 135].map((ms) => server.raft.leaseReadIndex(server.now + ms))).toEqual([
     1,
     undefined,

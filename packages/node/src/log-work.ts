@@ -52,7 +52,7 @@ export class LogWork {
   }
 
   onPersisted(sequence: number): void {
-    this.#loop.raft.persisted(sequence);
+    this.#loop.raft.persisted(sequence, this.#loop.clock.now());
     this.#writesInFlight -= 1;
   }
 

@@ -44,6 +44,9 @@ export type Loop = {
   readonly publish: (event: NodeEvent) => void;
 };
 
+/** A timer that would fire earlier than this is moved, so that an idle process sleeps on. */
+const MAX_EARLY_MS = 150;
+
 /** Schedules turns: soon after an input, or at the next deadline. Uses one timer and one deferred call. */
 export class Turns {
   readonly #loop: Loop;
@@ -72,9 +75,11 @@ export class Turns {
   /** A turn at `dueMs` or a little earlier; Infinity for none. */
   at(dueMs: number): void {
     // A timer that fires early costs one idle turn; moving it at every turn would cost more.
-    if (this.#isStopped || this.#timerDueMs <= dueMs) return;
+    const isCloseEnough = this.#timerDueMs <= dueMs && dueMs <= this.#timerDueMs + MAX_EARLY_MS;
+    if (this.#isStopped || isCloseEnough) return;
     this.#cancelTimer();
     this.#timerDueMs = dueMs;
+    if (dueMs === Number.POSITIVE_INFINITY) return;
     this.#cancelTimer = this.#loop.clock.schedule(dueMs, () => this.#onTimer());
   }
 

@@ -19,6 +19,7 @@ import type { RaftNodeOptions } from "./api.ts";
 import { storeOutdated } from "./errors.ts";
 import { readSnapshot } from "./snapshot-bytes.ts";
 import { type StoreNotes, withNewRun } from "./store-history.ts";
+import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** Where a node goes on. */
 export type Recovered = {
@@ -47,7 +48,8 @@ export async function recover(options: Options): Promise<Recovered> {
     stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes);
   if (previous?.refusedBy !== undefined)
     throw storeOutdated({ nodeId: identity.nodeId, peer: previous.refusedBy });
-  const notes = withNewRun(previous, random);
+  const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
+  const notes = { ...withNewRun(previous, random), promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
   if (snapshot === undefined || snapshots === undefined) {

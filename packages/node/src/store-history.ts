@@ -33,6 +33,8 @@ export type StoreNotes = {
   readonly peers: readonly KnownStore[];
   /** The peer that recognised this store as an older copy. No node starts from such a store again. */
   readonly refusedBy?: NodeId;
+  /** The time for which the latest run promises not to vote; see vote-promise.ts. */
+  readonly promiseMs?: number;
 };
 
 /** A peer that had no contact with a store during so many starts may no longer recognise it as an older copy. */

@@ -2,11 +2,11 @@
 import { expect, test } from "vitest";
 import { rejectionOf, TestCluster } from "./support/cluster.ts";
 
-/** A cluster that n1 leads, 400 ms after a heartbeat. */
+/** A cluster that n1 leads, 200 ms after a heartbeat. */
 async function idleCluster(): Promise<TestCluster> {
   const cluster = await TestCluster.started(3);
-  await cluster.clock.run(920);
-  expect(cluster.node("n2").currentStatus().stateAgeMs).toBeGreaterThan(350);
+  await cluster.clock.run(970);
+  expect(cluster.node("n2").currentStatus().stateAgeMs).toBeGreaterThan(200);
   return cluster;
 }
 

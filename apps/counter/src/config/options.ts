@@ -93,7 +93,7 @@ const raft = {
   leaseReads: withDefault(
     false,
     boolean,
-    "answer lease reads without contacting a majority; same value on every node",
+    "answer lease reads without contacting a majority, if a majority has this option",
   ),
   maxClockDrift: withDefault(
     0.1,

@@ -13,7 +13,7 @@ function leader(): LoneServer {
   const server = new LoneServer({ reads });
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
+  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
   return server;
 }
 
@@ -24,7 +24,7 @@ describe("P67 the lease", () => {
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
     const sentAt = server.now;
     server.wait(40);
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
     expect(server.raft.leaseReadIndex(sentAt + leaseMs - 1)).toBe(1);
     expect(server.raft.leaseReadIndex(sentAt + leaseMs)).toBeUndefined();
   });
@@ -42,7 +42,7 @@ describe("P67 the lease", () => {
     const server = leader();
     for (let round = 2; round < 20; round++) {
       server.wait(50);
-      server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round });
+      server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round, promiseMs: 150 });
       expect(server.raft.leaseReadIndex(server.now)).toBe(1);
     }
   });
@@ -66,8 +66,36 @@ describe("P67 the lease", () => {
   test("P64 and is of no use before the leader has committed an entry of its own term", () => {
     const server = new LoneServer({ reads, term: 1, log: logOf(1, 1) });
     server.elect();
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 2, round: 1 });
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 2, round: 1, promiseMs: 150 });
     expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
+  });
+});
+
+describe("with different settings on the members", () => {
+  const timing = { electionTimeoutMs: [1000, 2000] } as const;
+
+  test.each([
+    { promise: { promiseMs: 150 }, lastsMs: 135 },
+    { promise: { promiseMs: 5000 }, lastsMs: 900 },
+    { promise: {}, lastsMs: 0 },
+  ])("the lease lasts $lastsMs ms after the promise $promise", ({ promise, lastsMs }) => {
+    const server = new LoneServer({ reads, timing });
+    server.elect();
+    server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, ...promise });
+    const valid = Array.from({ length: 2000 }, (_, ms) => server.now + ms).filter(
+      (now) => server.raft.leaseReadIndex(now) !== undefined,
+    );
+    expect(valid).toHaveLength(lastsMs);
+  });
+
+  test.each([
+    { options: { reads, timing }, promiseMs: 1000 },
+    { options: { timing }, promiseMs: undefined },
+  ])("a follower states a promise of $promiseMs ms", ({ options, promiseMs }) => {
+    const heartbeat = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
+    const [response] = new LoneServer(options).tell({ ...heartbeat, round: 1 });
+    expect(response?.type === "heartbeatResponse" && response.promiseMs).toBe(promiseMs);
   });
 });
 
@@ -78,7 +106,7 @@ test("P68 a leader that has told somebody to campaign has no lease for the rest 
   expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
   for (let round = 2; round < 12; round++) {
     server.wait(50);
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round });
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round, promiseMs: 150 });
   }
   expect(server.raft.status(), "the transfer was given up").toMatchObject({
     role: "leader",
@@ -114,7 +142,7 @@ test("lease reads are off unless asked for, and refused without the leader lease
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
-  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
+  server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
   expect(server.raft.leaseReadIndex(server.now)).toBeUndefined();
 
   const options = {

@@ -239,7 +239,7 @@ describe("6.4 read-only queries", () => {
     const server = new LoneServer({ reads: { lease: true, maxClockDrift: 0.1 } });
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
-    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1 });
+    server.tell({ type: "heartbeatResponse", from: "n2", term: 1, round: 1, promiseMs: 150 });
     expect(server.raft.leaseReadIndex(server.now + 134)).toBe(1);
     expect(server.raft.leaseReadIndex(server.now + 135)).toBeUndefined();
     expect(server.messages()).toEqual([]);

@@ -1,0 +1,74 @@
+// Disks that are slow or have stopped, which the thesis does not treat. A leader applies only
+// entries that are on its own disk, so its disk delays every client even if the followers are fast.
+// Heartbeats need no disk, so no follower would ever replace such a leader.
+
+import type { TimingOptions } from "./options.ts";
+import type { Leader, Server } from "./server.ts";
+
+/** A disk is slow if this many writes in a row have each taken a heartbeat interval or longer. */
+const SLOW_WRITES = 3;
+/** Without further writes, a disk counts as slow for this long. */
+const SLOW_FOR_MS = 60_000;
+/** A leader keeps its role through slow writes for this many maximum election timeouts. */
+const TOLERATED_TIMEOUTS = 5;
+
+/** The duration of the latest writes of one server. */
+export class DiskSpeed {
+  readonly #timing: TimingOptions;
+  /** The durations of the latest writes, oldest first. Empty after a fast write. */
+  #slowWritesMs: readonly number[] = [];
+  #slowSince = 0;
+  #measuredAt = 0;
+
+  constructor(timing: TimingOptions) {
+    this.#timing = timing;
+  }
+
+  /**
+   * The time after which a pending write counts as stalled. With adaptive timing, a disk that is
+   * always slow has not stalled: if all disks are like that, every leader would step down.
+   */
+  get stallMs(): number {
+    const { adaptive, diskStallMs } = this.#timing;
+    return adaptive ? Math.max(diskStallMs, 2 * (this.#slowWritesMs.at(-1) ?? 0)) : diskStallMs;
+  }
+
+  /** Records a write that the disk began at `startedAt` and has completed at `now`. */
+  onWritten(startedAt: number, now: number): void {
+    const wasSlow = this.#slowWritesMs.length > 0;
+    if (now - startedAt < this.#timing.heartbeatMs) {
+      if (wasSlow) this.#slowWritesMs = [];
+      return;
+    }
+    if (!wasSlow) this.#slowSince = startedAt;
+    this.#slowWritesMs = [...this.#slowWritesMs, now - startedAt].slice(-SLOW_WRITES);
+    this.#measuredAt = now;
+  }
+
+  /** Returns the shortest of the latest writes in whole ms if the disk is slow, else undefined. */
+  slowWriteMs(now: number): number | undefined {
+    const isSlow = this.#slowWritesMs.length === SLOW_WRITES;
+    if (!isSlow || now - this.#measuredAt >= SLOW_FOR_MS) return undefined;
+    return Math.round(Math.min(...this.#slowWritesMs));
+  }
+
+  /** Returns the time for which the disk has been slow; 0 if it is not slow. */
+  slowForMs(now: number): number {
+    return this.slowWriteMs(now) === undefined ? 0 : now - this.#slowSince;
+  }
+}
+
+/**
+ * Returns true if clients would be served faster by another leader: this leader's disk stays slow,
+ * and a majority has stored entries long before it. Called once per turn.
+ */
+export function isHeldUpByOwnDisk(server: Server, leader: Leader): boolean {
+  const { now, commitIndex, durability, disk } = server;
+  if (commitIndex <= durability.durableIndex) {
+    leader.behindFollowersSince = undefined;
+    return false;
+  }
+  leader.behindFollowersSince ??= now;
+  const isFarBehind = now - leader.behindFollowersSince >= server.options.timing.heartbeatMs;
+  return isFarBehind && disk.slowForMs(now) >= TOLERATED_TIMEOUTS * server.maxTimeoutMs;
+}
