@@ -37,6 +37,7 @@ import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { StateComparison } from "./divergence.ts";
 import { busy, stopped } from "./errors.ts";
+import { LeaderChanges } from "./leader-changes.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./new-cluster.ts";
@@ -109,6 +110,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Recent events, connection errors and measurements. See also `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
   readonly #reports: LeaderReports;
+  readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
   readonly #comparison: StateComparison;
   /** The session of this member, in which its calls are numbered. */
@@ -122,6 +124,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.#parts = parts;
     this.#comparison = new StateComparison(parts);
     this.#reports = new LeaderReports(parts);
+    const unsubscribe = parts.monitor.history.subscribe((event) => {
+      if (event.type !== "leaderChanged" || event.leaderId === undefined) return;
+      this.#leaderChanges.onNewLeader();
+    });
+    parts.ending.signal.addEventListener("abort", unsubscribe);
     this.monitor = parts.monitor;
     this.id = parts.id;
     this.cluster = parts.cluster;
@@ -288,7 +295,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** The session, unless it was idle for so long that the cluster may have ended it. */
   #openedSession(): CallerSession | undefined {
     const now = this.#parts.clock.now();
-    if (now - this.#usedAt > this.machine.limits.sessionTimeoutMs / 2) this.#session = undefined;
+    if (now - this.#usedAt > this.machine.limitsInForce.sessionTimeoutMs / 2)
+      this.#session = undefined;
     this.#usedAt = now;
     return this.#session;
   }
@@ -296,7 +304,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #openSession(options: CallOptions): Promise<CallerSession> {
     const open = async (attempt: CallOptions): Promise<CallerSession> => {
       const result = await this.#deliver(encodeOpenSession(), attempt);
-      this.#session = new CallerSession(Number(answerOf(result)), this.machine.limits.maxInFlight);
+      this.#session = new CallerSession(
+        Number(answerOf(result)),
+        this.machine.limitsInForce.maxInFlight,
+      );
       return this.#session;
     };
     try {
@@ -317,9 +328,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #deliver(data: Uint8Array, options: CallOptions): Promise<CallResult> {
     const leader = this.#parts.leadership.leaderId ?? this.id;
     // Without another leader, and after its end, this node reports the reason.
-    if (leader === this.id || this.signal.aborted)
-      return (await this.propose(data, options)).result;
-    return decodeResult(await this.#parts.peers.call(leader, data, options));
+    if (leader === this.id || this.signal.aborted) {
+      return (await this.#leaderChanges.during(this.propose(data, options))).result;
+    }
+    const answer = await this.#leaderChanges.during(this.#parts.peers.call(leader, data, options));
+    return decodeResult(answer);
   }
 
   /** Proposes the time and the rules, if they are due. */
@@ -367,9 +380,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
-    return repeat(
-      { ...options, clock: this.#parts.clock, isOpen: () => !this.signal.aborted },
-      attempt,
-    );
+    const { clock } = this.#parts;
+    const isOpen = () => !this.signal.aborted;
+    return repeat({ ...options, clock, isOpen, leaderChanges: this.#leaderChanges }, attempt);
   }
 }

@@ -3,6 +3,7 @@
 import { type Clock, isQuorateError, type Outcome } from "@quorate/contracts";
 import type { CallOptions } from "./api.ts";
 import { aborted, outcomeUnknown } from "./errors.ts";
+import type { LeaderChanges } from "./leader-changes.ts";
 import type { Operation } from "./monitor/measurements.ts";
 
 /** Default timeout of calls. */
@@ -64,14 +65,18 @@ const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
 
 /** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
-type RepeatOptions = CallOptions & { readonly clock: Clock; readonly isOpen: () => boolean };
+type RepeatOptions = CallOptions & {
+  readonly clock: Clock;
+  readonly isOpen: () => boolean;
+  readonly leaderChanges: LeaderChanges;
+};
 
 /**
  * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the time is over. Rejects with the last
  * error; if an earlier attempt may have taken effect, its outcome is unknown.
  */
 export async function repeat<T>(
-  { clock, isOpen, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
+  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
   attempt: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
   const deadlineMs = clock.now() + timeoutMs;
@@ -79,13 +84,15 @@ export async function repeat<T>(
   for (let tries = 0; ; tries += 1) {
     // The deadline may have passed while the process was stalled.
     const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), FIRST_ATTEMPT_MS * 2 ** tries);
+    const leadersBefore = leaderChanges.count;
     try {
       return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
     } catch (error) {
       if (!isQuorateError(error)) throw error;
       mayHaveEffect ||= error.outcome === "unknown";
       // The first refusal may name the leader, which can be asked at once.
-      const pauseMs = tries === 0 ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS);
+      const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
+      const pauseMs = hasNewLeader ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS);
       const isLast =
         !error.retryable ||
         !isOpen() ||
@@ -93,7 +100,7 @@ export async function repeat<T>(
         clock.now() + pauseMs >= deadlineMs;
       if (isLast)
         throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
-      await new Promise<void>((resolve) => void clock.schedule(clock.now() + pauseMs, resolve));
+      await leaderChanges.pause(clock, pauseMs);
     }
   }
 }

@@ -1,10 +1,11 @@
 // What a caller learns when attempts are repeated.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { expect, test } from "vitest";
+import { LeaderChanges } from "../src/leader-changes.ts";
 import { repeat } from "../src/waiting.ts";
 import { rejectionOf } from "./support/cluster.ts";
 
-const options = { clock: systemClock, isOpen: () => true };
+const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };
 
 function failure(outcome: "none" | "unknown", retryable: boolean): QuorateError {
   return new QuorateError({
