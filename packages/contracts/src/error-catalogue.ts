@@ -267,6 +267,22 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "No majority stores new entries",
     "Check the disks and the network of the voters.",
   ),
+  QUORATE_DISK_SLOW: retryable(
+    "A disk needs a long time for every write",
+    "Check whether the volume is throttled or shared, or move the data to a faster disk.",
+  ),
+  QUORATE_LINK_SLOW: retryable(
+    "A round trip to a member takes longer than the election timeout",
+    "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
+  ),
+  QUORATE_LOOP_SLOW: retryable(
+    "The event loop of a node stalls repeatedly",
+    "Check the CPU limit, the memory, and long synchronous work in the process.",
+  ),
+  QUORATE_ELECTION_SLOW: retryable(
+    "Votes take longer than the election timeout",
+    "Wait: the timeouts grow until a leader is elected. Check disks, network and CPU load.",
+  ),
   QUORATE_MEMBER_BEHIND: retryable(
     "A member has not caught up",
     "Wait. If it lasts, check its disk and its network.",

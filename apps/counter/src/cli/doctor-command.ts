@@ -88,7 +88,16 @@ function causeOf({
     const empty = names(({ lastIndex }) => lastIndex === 0);
     return `${needed} with their data, and the disk of ${empty} is empty. Start a voter that has its data, or see quorate recover --help.`;
   }
+  const slow = running.flatMap(({ problems }) => problems.filter(isAboutSpeed));
+  if (slow.length > 0) {
+    const details = [...new Set(slow.map(({ detail }) => detail))].join("; ");
+    return `The election is slow: ${details}. The timeouts grow until it succeeds.`;
+  }
   return "Enough voters run, but their votes do not arrive in time. If this lasts, check for packet loss, slow disks and CPU load.";
+}
+
+function isAboutSpeed({ code }: { readonly code: string }): boolean {
+  return ["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"].includes(code);
 }
 
 function findingsOf(

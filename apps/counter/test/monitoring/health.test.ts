@@ -125,6 +125,13 @@ test.each<Fault>([
     (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2"), c.kill("n3")]),
     "Start n3.",
   ],
+  [
+    "the event loops stall",
+    async (c) => {
+      for (let count = 0; count < 3; count += 1) await c.clock.jump(1000);
+    },
+    "the event loop of n1 is slow",
+  ],
   ["messages vanish", () => {}, "votes do not arrive"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {
   await using cluster = await VirtualCluster.start();

@@ -6,6 +6,7 @@ import type { ReplicatedState } from "@quorate/state";
 import type { NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
+import { slownessProblems } from "./slowness.ts";
 
 /** A node of `startNode`, or a `RaftNode` with the monitor that it was started with. */
 export type MonitoredNode = {
@@ -68,7 +69,11 @@ export function healthOf(node: MonitoredNode): Health {
     (Math.floor(ids.length / 2) + 1);
   return {
     members,
-    problems: [...ownProblems(node, status), ...members.flatMap(memberProblems)],
+    problems: [
+      ...ownProblems(node, status),
+      ...members.flatMap(memberProblems),
+      ...slownessProblems(status, node.monitor),
+    ],
     tolerates:
       status.role === "leader" ? Math.max(0, Math.min(spare(voters), spare(outgoing))) : undefined,
   };

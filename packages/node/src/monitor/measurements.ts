@@ -12,6 +12,9 @@ const SIZES_BYTES = [256, 1024, 4096, 16_384, 65_536, 262_144, 1_048_576, 4_194_
 const MAX_CODES = 32;
 /** A heartbeat without a response for this long counts as lost. */
 const MAX_ROUND_TRIP_MS = 5000;
+/** So many slow round trips in a row, or stalls within the window, are no longer an accident. */
+const REPETITIONS = 3;
+const STALL_WINDOW_MS = 10_000;
 
 /** Counts values by their inclusive upper bounds. The last count is that of larger values. */
 export class Histogram {
@@ -78,6 +81,8 @@ export function measure<T>(
 type RoundTrips = {
   readonly durationsMs: Histogram;
   lastMs?: number;
+  /** The latest round trips, oldest first. */
+  latestMs: readonly number[];
   round: number | undefined;
   sentMs: number;
 };
@@ -97,8 +102,12 @@ export class Measurements {
   readonly writes: Map<number, number> = new Map();
   leaderChanges = 0;
   stalledMs = 0;
+  readonly #clock: Clock;
+  /** The latest stalls of the event loop, oldest first. */
+  #stalls: readonly { readonly ms: number; readonly atMs: number }[] = [];
 
   constructor(clock: Clock) {
+    this.#clock = clock;
     const next = () => new Operation(clock);
     this.operations = {
       write: next(),
@@ -110,12 +119,28 @@ export class Measurements {
     };
   }
 
+  /** Returns the shortest of the latest round trips to a peer; 0 if too few were measured. */
+  lastingRoundTripMs(peer: NodeId): number {
+    const { latestMs = [] } = this.roundTrips.get(peer) ?? {};
+    return latestMs.length < REPETITIONS ? 0 : Math.min(...latestMs);
+  }
+
+  /** Returns the shortest of the latest stalls of the event loop; 0 unless they are frequent. */
+  repeatedStallMs(): number {
+    const recent = this.#stalls.filter(({ atMs }) => this.#clock.now() - atMs < STALL_WINDOW_MS);
+    return recent.length < REPETITIONS ? 0 : Math.min(...recent.map(({ ms }) => ms));
+  }
+
   onEvent(event: NodeEvent): void {
     const { stepDowns, droppedMessages } = this;
     if (event.type === "steppedDown") stepDowns[event.reason] = (stepDowns[event.reason] ?? 0) + 1;
     if (event.type === "messagesDropped")
       droppedMessages[event.reason] = (droppedMessages[event.reason] ?? 0) + event.count;
-    if (event.type === "loopStalled") this.stalledMs += event.stalledMs;
+    if (event.type === "loopStalled") {
+      this.stalledMs += event.stalledMs;
+      const stall = { ms: event.stalledMs, atMs: this.#clock.now() };
+      this.#stalls = [...this.#stalls, stall].slice(-REPETITIONS);
+    }
     if (event.type === "leaderChanged" && event.leaderId !== undefined) this.leaderChanges += 1;
     // Each term numbers its heartbeats anew.
     if (event.type === "steppedDown")
@@ -138,6 +163,7 @@ export class Measurements {
     if (message.type !== "heartbeatRequest" || message.round === 0) return;
     const trips = this.roundTrips.get(message.to) ?? {
       durationsMs: new Histogram(),
+      latestMs: [],
       round: undefined,
       sentMs: 0,
     };
@@ -154,6 +180,7 @@ export class Measurements {
     if (message.round === trips.round) {
       trips.lastMs = Math.round(1000 * (nowMs - trips.sentMs)) / 1000;
       trips.durationsMs.add(trips.lastMs);
+      trips.latestMs = [...trips.latestMs, trips.lastMs].slice(-REPETITIONS);
     }
     trips.round = undefined;
   }

@@ -1,0 +1,33 @@
+// Names the part of a cluster that stays slow: a disk, a link or the event loop. Longer timeouts keep
+// such a cluster working, so without these problems an operator would see only slow calls.
+
+import type { NodeStatus } from "../api.ts";
+import type { Problem } from "./health.ts";
+import type { NodeMonitor } from "./monitor.ts";
+
+/** Returns the problems of speed that this node measures, or that its followers report. */
+export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Generator<Problem> {
+  const { id, leaderId, electionBackoffMs } = status;
+  const { heartbeatMs, electionTimeoutMs } = monitor.timing;
+  const [minTimeoutMs] = electionTimeoutMs;
+  for (const { id: member, slowWriteMs = 0 } of [status, ...status.peers]) {
+    if (slowWriteMs < 2 * heartbeatMs) continue;
+    const detail = `the disk of ${member} is slow: each write takes ${slowWriteMs} ms or more`;
+    yield { code: "QUORATE_DISK_SLOW", detail, ...(member !== id && { peer: member }) };
+  }
+  for (const { id: peer } of status.peers) {
+    const roundTripMs = Math.round(monitor.measurements.lastingRoundTripMs(peer));
+    if (roundTripMs < minTimeoutMs) continue;
+    const detail = `the link to ${peer} is slow: each round trip takes ${roundTripMs} ms or more`;
+    yield { code: "QUORATE_LINK_SLOW", detail, peer };
+  }
+  const stallMs = monitor.measurements.repeatedStallMs();
+  if (stallMs > 0) {
+    const detail = `the event loop of ${id} is slow: it stalls repeatedly for ${stallMs} ms or more`;
+    yield { code: "QUORATE_LOOP_SLOW", detail };
+  }
+  if (leaderId === undefined && electionBackoffMs > 0) {
+    const detail = `votes are slow: ${id} has extended its timeout by ${electionBackoffMs} ms`;
+    yield { code: "QUORATE_ELECTION_SLOW", detail };
+  }
+}
