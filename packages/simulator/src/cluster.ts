@@ -7,7 +7,7 @@ import { Inspector, type Report } from "./checkers/inspector.ts";
 import { Machine } from "./machine.ts";
 import type { Settings } from "./options.ts";
 import { Network } from "./ports/network.ts";
-import { countLeaderships, countLogChanges, countReads } from "./reached.ts";
+import { countLeaderships, countLogChanges, countReads, countSettings } from "./reached.ts";
 import type { AnyStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "./world/random.ts";
 import { World } from "./world/world.ts";
@@ -36,11 +36,7 @@ export class Cluster {
   constructor(settings: Settings, code: Code, random: SeededRandom) {
     const { world } = this;
     const { nodes, spares, faults, raft } = settings;
-    const {
-      leaderLease = true,
-      leaseReads = false,
-      electionTimeoutMs: [minMs, maxMs] = [150, 300],
-    } = raft;
+    const [, maxMs] = raft.electionTimeoutMs ?? [150, 300];
     const ids = Array.from({ length: nodes + spares }, (_, position) => `n${position + 1}`);
     world.faults = faults;
     this.settings = settings;
@@ -49,21 +45,17 @@ export class Cluster {
     this.rollout = new Rollout(code.builds, world.reached);
     this.founders = { voters: ids.slice(0, nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));
-    // A clock that runs fast shortens a promise.
-    const promises = {
-      lastMs: leaderLease ? minMs / (1 + faults.clockDrift) : 0,
-      outliveProcesses: leaseReads,
-    };
     const facts = {
       nodes: this.machines,
       founders: this.founders,
       nowMs: () => world.nowMs,
-      promises,
+      fastestClockRate: 1 + faults.clockDrift,
     };
     const counters = [
       countLeaderships(world.reached),
       countLogChanges(world.reached),
       countReads(world.reached, facts),
+      countSettings(world.reached),
     ];
     this.inspector = new Inspector(facts, this.report, [...counters, this.rollout]);
   }

@@ -10,6 +10,7 @@ export type { ReachedCounters } from "./reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options.ts";
 export type { NodeView, SimulationStep, StepEvent } from "./step.ts";
 export type { Action, LinkName, TimedAction } from "./faults/action.ts";
+export type { LastingDelay } from "./faults/lasting-delay.ts";
 export { describeClasses, faultClasses } from "./faults/fault-classes.ts";
 export type { CounterName, Counts, FaultClass } from "./faults/fault-classes.ts";
 export { allFaults, faultKinds, noFaults } from "./faults/fault-options.ts";

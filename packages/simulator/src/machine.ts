@@ -5,6 +5,7 @@ import type { NodeStatus, RaftNodeOptions } from "@quorate/node";
 import type { SimulatedNode } from "./builds/build.ts";
 import type { ObservedNode } from "./checkers/checker.ts";
 import type { Cluster } from "./cluster.ts";
+import { type MemberSettings, settingsOfNextStart } from "./member-settings.ts";
 import { ProcessClock } from "./ports/clock.ts";
 import { Disk } from "./ports/disk.ts";
 import type { DiskOperation, LogImage } from "./ports/log-image.ts";
@@ -39,6 +40,10 @@ export class Machine implements ObservedNode {
   stateMachine: WatchedStateMachine | undefined;
   /** It has been taken away for good. */
   isRetired = false;
+  /** The settings of the latest process; undefined before the first start. */
+  settings: MemberSettings | undefined;
+  /** The time by which every turn of the node is late in addition, in ms. */
+  turnDelayMs = 0;
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   #boots = 0;
@@ -127,6 +132,7 @@ export class Machine implements ObservedNode {
     const boot = this.#newBoot(clusterName);
     this.#boot = boot;
     this.#boots += 1;
+    this.settings = settingsOfNextStart(this.#cluster.settings, this.#random, this.settings);
     this.status = undefined;
     this.stateMachine = boot.stateMachine;
     this.disk.open();
@@ -189,7 +195,9 @@ export class Machine implements ObservedNode {
     const random = this.#random;
     const process = new Process(world, {
       afterTurn: () => this.#afterTurn(boot),
-      delayMs: () => (world.faults.slowLoop > 0 ? random.between(0, world.faults.slowLoop) : 0),
+      delayMs: () =>
+        this.turnDelayMs +
+        (world.faults.slowLoop > 0 ? random.between(0, world.faults.slowLoop) : 0),
     });
     if (world.faults.slowLoop > 0 && this.#boots === 0) world.injected.slowLoop += 1;
     if (world.faults.clockDrift > 0) world.injected.clockDrift += 1;
@@ -217,7 +225,7 @@ export class Machine implements ObservedNode {
   #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
     const { clusterName, process, clock, stateMachine } = boot;
     const { world, network, founders, rollout, settings, inspector } = this.#cluster;
-    const { raft, snapshots, maxMessageBytes } = settings;
+    const { snapshots, maxMessageBytes } = settings;
     const onSubmit = (operation: DiskOperation): void => {
       if (operation.kind === "write") inspector.notify("onWrite", this, operation.write);
       if (operation.kind === "compact") inspector.notify("onCompact", this, operation.base);
@@ -248,7 +256,7 @@ export class Machine implements ObservedNode {
         snapshots: { store: simulatedSnapshots(handle), ...snapshots },
       }),
       random: this.#random.next,
-      raft: { adaptive: false, ...raft },
+      ...this.settings,
       onEvent: (event) => {
         const isRefusedCopy = event.type === "failed" && event.code === "QUORATE_STORE_OUTDATED";
         if (!isRefusedCopy || !process.isAlive || !this.disk.isOutdated) return;

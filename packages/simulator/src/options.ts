@@ -2,6 +2,7 @@
 
 import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
+import { check } from "@quorate/contracts/adapter-kit";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
 import {
@@ -11,7 +12,9 @@ import {
   type FaultOptions,
   isRate,
 } from "./faults/fault-options.ts";
+import { drawLastingDelay, type LastingDelay, lastingDelayShape } from "./faults/lasting-delay.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
+import { drawTuning } from "./member-settings.ts";
 import type { SimulationStep } from "./step.ts";
 import type { Workload } from "./workload/operation.ts";
 import type { SeededRandom } from "./world/random.ts";
@@ -37,6 +40,16 @@ export type SimulationOptions<Query, Answer, Result> = {
   readonly stretch?: number;
   /** Protocol options of all nodes; timing is fixed unless `adaptive` is set. Default: the seed chooses that and the protections. */
   readonly raft?: RaftTuning;
+  /**
+   * Replaces `raft` by random timeouts, protections and limits for each member, which also change
+   * at restarts. Default: false if `raft` is given or `faults` is not `swarm`, else the seed chooses.
+   */
+  readonly mixedSettings?: boolean;
+  /**
+   * A delay that begins after the recovery, and under which the cluster must replace its leader
+   * within 60 s; `false` for none. Default: the seed chooses if `faults` is `swarm`, else none.
+   */
+  readonly lastingDelay?: LastingDelay | false;
   /** How often snapshots are taken; `false` for never. Default: chosen by the seed, much more often than in production. */
   readonly snapshots?: SnapshotSettings | false;
   /** Maximum number of runs for shrinking a failed one; 0 disables shrinking. Default 60. */
@@ -84,7 +97,9 @@ type Sizes =
   | "maxMessageBytes";
 
 /** The serializable options of a run, with their defaults filled in. */
-export type Settings = Required<Pick<AnyOptions, Sizes | "raft" | "snapshots">> &
+export type Settings = Required<
+  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay">
+> &
   Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };
 
 /** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` with the invalid option. */
@@ -95,9 +110,8 @@ export function expandOptions(
   // Separate random sources: an explicit value for one option does not change the random values of the others.
   const [faultSource, tuningSource, snapshotSource] = [random.fork(), random.fork(), random.fork()];
   const faults = expandFaults(options.faults ?? "swarm", faultSource);
-  const protection = drawTuning(tuningSource, faults);
+  const drawnRaft = drawTuning(tuningSource, faults);
   const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
-  const drawnRaft = { ...protection, ...(tuningSource.chance(0.4) && { adaptive: true }) };
   const drawnSnapshots = drawSnapshots(snapshotSource);
   const { raft = drawnRaft, spares = drawnSpares, snapshots = drawnSnapshots.snapshots } = options;
   const {
@@ -129,6 +143,7 @@ export function expandOptions(
     recoveryMs,
     faults,
     raft,
+    ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
     snapshots,
     clients,
     thinkMs,
@@ -139,6 +154,26 @@ export function expandOptions(
     ...(stretch !== undefined && { stretch }),
     ...(script && { script }),
   };
+}
+
+/** Fills in whether the members differ, and the delay that lasts. */
+function expandVariety(
+  options: Pick<AnyOptions, "faults" | "raft" | "mixedSettings" | "lastingDelay">,
+  random: SeededRandom,
+  mayMix: boolean,
+): Pick<Settings, "mixedSettings" | "lastingDelay"> {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const drawsMixed = random.chance(0.4) && isSwarm && mayMix;
+  const drawsDelay = random.chance(0.3) && isSwarm;
+  const { mixedSettings = drawsMixed } = options;
+  const isAdaptive = !mixedSettings && options.raft?.adaptive === true;
+  const { lastingDelay = drawsDelay && drawLastingDelay(random, isAdaptive) } = options;
+  if (typeof mixedSettings !== "boolean") throw invalidOption("mixedSettings is not a boolean");
+  if (lastingDelay !== false) {
+    const hint = "correct this option of simulate";
+    check(lastingDelayShape, { name: "lastingDelay", value: lastingDelay, hint });
+  }
+  return { mixedSettings, lastingDelay };
 }
 
 /** Validates a script, which may come from a file or a link. */
@@ -153,25 +188,6 @@ function checkScript(script: unknown): void {
         `script has ${JSON.stringify(action)}: give actions with a fault and atMs`,
       );
   }
-}
-
-/**
- * Chooses the protocol options. CheckQuorum is always on: without it, a leader that receives nothing is never replaced. Lease
- * reads require the leader lease and a bound on the clock drift.
- */
-function drawTuning(random: SeededRandom, { clockDrift }: FaultOptions): RaftTuning {
-  const protection = {
-    preVote: random.chance(0.7),
-    leaderLease: random.chance(0.7),
-    checkQuorum: true,
-  };
-  const leaseReads = random.chance(0.4) && protection.leaderLease;
-  // One clock may be fast by this factor while the other is slow by it.
-  const apart = 1 - 1 / (1 + clockDrift) ** 2;
-  return {
-    ...protection,
-    ...(leaseReads && { leaseReads, maxClockDrift: Math.min(0.99, apart + 0.001) }),
-  };
 }
 
 /** The smaller of the two message sizes. Half of it is for a snapshot chunk. */

@@ -1,7 +1,12 @@
 // Counts rare situations, in which defects usually appear. They show how much a run has covered.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { isElected, type Observer, type Surroundings } from "./checkers/checker.ts";
+import {
+  isElected,
+  leaderLeaseMsOf,
+  type Observer,
+  type Surroundings,
+} from "./checkers/checker.ts";
 import { isMember } from "./checkers/configurations.ts";
 
 /** Every rare situation, with a count of 0. */
@@ -100,6 +105,10 @@ export const nothingReached = {
   definiteRefusals: 0,
   /** A server went to a later term, without a leader or a vote there, while an earlier leader could count on its lease. */
   termsPastPromises: 0,
+  /** A node restarted with other settings. */
+  settingsChanged: 0,
+  /** The leader crashed while disks, links or event loops stayed slow. */
+  lastingDelays: 0,
 };
 
 /** How often each rare situation occurred. */
@@ -198,10 +207,22 @@ export function countLogChanges(reached: ReachedCounters): Observer {
   };
 }
 
+/** Counts the restarts with other settings. */
+export function countSettings(reached: ReachedCounters): Observer {
+  const latest = new Map<NodeId, string>();
+  return {
+    onStart: ({ id, settings }) => {
+      const text = JSON.stringify(settings);
+      if ((latest.get(id) ?? text) !== text) reached.settingsChanged += 1;
+      latest.set(id, text);
+    },
+  };
+}
+
 /** Counts the situations of reads, and of the leases that they may rely on. */
 export function countReads(
   reached: ReachedCounters,
-  { nowMs, promises }: Pick<Surroundings, "nowMs" | "promises">,
+  { nowMs }: Pick<Surroundings, "nowMs">,
 ): Observer {
   /** When each server last answered a leader's heartbeat. */
   const answeredMs = new Map<NodeId, number>();
@@ -209,7 +230,8 @@ export function countReads(
     onSend: ({ id }, message) => {
       if (message.type === "heartbeatResponse" && message.round > 0) answeredMs.set(id, nowMs());
     },
-    onTurn: ({ id, status: before }, { term, leaderId, votedFor }) => {
+    onTurn: (node, { term, leaderId, votedFor }) => {
+      const { id, status: before } = node;
       if (
         before === undefined ||
         term <= before.term ||
@@ -217,7 +239,7 @@ export function countReads(
         votedFor !== undefined
       )
         return;
-      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < promises.lastMs)
+      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < leaderLeaseMsOf(node))
         reached.termsPastPromises += 1;
     },
     onRead: ({ status }, { isForwarded, consistency }) => {

@@ -8,6 +8,7 @@ import type { Cluster } from "./cluster.ts";
 import { SimulationFailure } from "./failure.ts";
 import type { TimedAction } from "./faults/action.ts";
 import type { FaultKind } from "./faults/fault-options.ts";
+import { beginLastingDelay, SLOW_ELECTION_MS } from "./faults/lasting-delay.ts";
 import type { Nemesis } from "./faults/nemesis.ts";
 import type { Machine } from "./machine.ts";
 import type { Settings } from "./options.ts";
@@ -27,6 +28,8 @@ export type SimulationResult = {
   readonly simulatedMs: number;
   /** From the last fault until clients were served again, in ms. */
   readonly recoveryMs: number;
+  /** With `lastingDelay`: from the crash until another term has committed an entry, in ms. */
+  readonly slowElectionMs: number | undefined;
   /** Number of events in virtual time. */
   readonly events: number;
   /** Hash of all events and their times; equal for equal runs. */
@@ -80,6 +83,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
     () => clients.areIdle && isConverged(cluster),
     "the replicas did not become equal",
   );
+  const slowElectionMs = await electUnderLastingDelay(run);
   compareReplicas(cluster);
   failOnViolation(run);
 
@@ -88,6 +92,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
     settings,
     simulatedMs: world.nowMs,
     recoveryMs,
+    slowElectionMs,
     events: world.events,
     traceHash: world.trace.hash(),
     committed: cluster.inspector.lastCommitted,
@@ -99,17 +104,46 @@ export async function execute(run: Run): Promise<SimulationResult> {
   };
 }
 
-async function recoverUntil(run: Run, condition: () => boolean, complaint: string): Promise<void> {
-  const { world, machines, settings, report } = run.cluster;
-  for (const endMs = world.nowMs + settings.recoveryMs; world.nowMs < endMs; ) {
+/** Requires a new leader while the delay lasts, and equal replicas afterwards. Returns the time. */
+async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
+  const { cluster } = run;
+  const { world, settings, inspector } = cluster;
+  if (settings.lastingDelay === false) return undefined;
+  const beganMs = world.nowMs;
+  const { lastCommitted } = inspector;
+  const endDelay = beginLastingDelay(cluster, settings.lastingDelay);
+  const limitMs = SLOW_ELECTION_MS * (settings.stretch ?? 1);
+  await runUntil(run, () => inspector.lastCommitted > lastCommitted, {
+    limitMs,
+    finding: `no leader committed within ${limitMs} ms under a lasting delay`,
+  });
+  const electionMs = world.nowMs - beganMs;
+  endDelay();
+  await recoverUntil(run, () => isConverged(cluster), "the replicas did not become equal");
+  return electionMs;
+}
+
+function recoverUntil(run: Run, condition: () => boolean, complaint: string): Promise<void> {
+  const limitMs = run.cluster.settings.recoveryMs;
+  const finding = `${complaint} within ${limitMs} ms after the last fault`;
+  return runUntil(run, condition, { limitMs, finding });
+}
+
+/** Runs until the condition holds. Fails with `finding` if that takes longer than `limitMs`. */
+async function runUntil(
+  run: Run,
+  condition: () => boolean,
+  { limitMs, finding }: { readonly limitMs: number; readonly finding: string },
+): Promise<void> {
+  const { world, machines, report } = run.cluster;
+  for (const endMs = world.nowMs + limitMs; world.nowMs < endMs; ) {
     if (condition()) return;
     await world.run(world.nowMs + LOOK_MS);
     failOnViolation(run);
     for (const machine of machines) machine.inspect();
     retireOutsiders(run.cluster);
   }
-  if (!condition())
-    report("liveness", `${complaint} within ${settings.recoveryMs} ms after the last fault`);
+  if (!condition()) report("liveness", finding);
   failOnViolation(run);
 }
 
@@ -136,9 +170,8 @@ function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] 
  * A removed server that does not know of its removal may start elections forever. Without pre-vote and leader lease, the
  * operator must stop it (thesis 4.2.3). With either protection, it must not disturb the cluster.
  */
-function retireOutsiders({ machines, leader, settings }: Cluster): void {
-  const { preVote = true, leaderLease = true } = settings.raft;
-  if (preVote || leaderLease) return;
+function retireOutsiders({ machines, leader }: Cluster): void {
+  if (machines.every(({ settings }) => settings?.raft.leaderLease !== false)) return;
   const present = machines.filter(({ isLost }) => !isLost);
   // Until a change is committed, removed members are still needed, possibly the leader itself.
   const isSettled =
@@ -146,6 +179,7 @@ function retireOutsiders({ machines, leader, settings }: Cluster): void {
   const configurations = (isSettled ? [leader] : present).map(({ configuration }) => configuration);
   for (const machine of present) {
     if (configurations.some((configuration) => isMember(configuration, machine.id))) continue;
+    if (machine.settings?.raft.preVote !== false) continue;
     machine.isRetired = true;
     machine.crash();
   }

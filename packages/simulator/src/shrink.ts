@@ -44,6 +44,8 @@ export async function shrink(
     if (best.faults[kind] > 0) await attempt({ faults: { ...best.faults, [kind]: 0 } });
   for (const clients of [0, 1, 2])
     if (clients < best.clients && (await attempt({ clients }))) break;
+  if (best.lastingDelay !== false) await attempt({ lastingDelay: false });
+  if (best.mixedSettings) await attempt({ mixedSettings: false });
   if (best.snapshots !== false) await attempt({ snapshots: false });
   await shortenScript();
   return best;

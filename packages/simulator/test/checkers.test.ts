@@ -39,7 +39,7 @@ function findingOf(story: (stage: Stage) => void): string | undefined {
     nodes,
     founders,
     nowMs: () => nowMs,
-    promises: { lastMs: 150, outliveProcesses: true },
+    fastestClockRate: 1,
   };
   const { notify } = new Inspector(facts, (property) => properties.push(property));
   for (const node of nodes) notify("onStart", node);
@@ -124,6 +124,18 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
       notify("onSend", n3, following("n3", "n1", 1));
       n3.store({ hardState: { term: 2, votedFor: "n3" }, entries: [] });
       notify("onSend", n3, voteRequest("n3", "n2", 2));
+    },
+  },
+  {
+    property: "leader lease",
+    story: ({ notify, n3, pass }) => {
+      const header = { from: "n3", to: "n1", term: 1 };
+      notify("onReceive", n3, heartbeat("n1", "n3", 1));
+      notify("onSend", n3, { type: "heartbeatResponse", ...header, round: 1, promiseMs: 1000 });
+      notify("onStart", n3);
+      pass(999);
+      n3.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
+      notify("onSend", n3, vote("n3", "n2", 2));
     },
   },
   {

@@ -11,6 +11,7 @@ import type {
   NodeId,
 } from "@quorate/contracts";
 import type { Consistency, NodeStatus } from "@quorate/node";
+import type { MemberSettings } from "../member-settings.ts";
 import type { LogImage, SnapshotImage } from "../ports/log-image.ts";
 import type { Repeatable } from "../workload/operation.ts";
 
@@ -31,6 +32,8 @@ export type ObservedNode = {
   readonly configurationBefore: Configuration;
   /** Names the disk: another one after it was replaced by an empty one. Undefined before the node has named it. */
   readonly incarnation: string | undefined;
+  /** The settings of the latest process; undefined before the first start. */
+  readonly settings: MemberSettings | undefined;
 };
 
 /** An entry that a node considers committed, and the lowest term in which a node reported that. */
@@ -74,8 +77,8 @@ export type Surroundings = {
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
   readonly nowMs: () => number;
-  /** A server that answered a leader does not vote for `lastMs`; 0 without the leader lease. That may outlive a restart. */
-  readonly promises: { readonly lastMs: number; readonly outliveProcesses: boolean };
+  /** The most milliseconds that a node's clock counts in one millisecond of virtual time. */
+  readonly fastestClockRate: number;
   /** Reports a violation of the checker's property. */
   readonly report: (message: string) => void;
 };
@@ -128,6 +131,12 @@ export function isElected({ status: before }: ObservedNode, { role, term }: Node
 export function candidateOf(sender: NodeId, message: Message): NodeId | undefined {
   if (message.type === "voteRequest") return sender;
   return message.type === "voteResponse" && message.granted ? message.to : undefined;
+}
+
+/** Returns the time after a heartbeat for which a node's settings forbid a vote, in its own ms. */
+export function leaderLeaseMsOf({ settings }: ObservedNode): number {
+  const { leaderLease = true, electionTimeoutMs = [150, 300] } = settings?.raft ?? {};
+  return leaderLease ? electionTimeoutMs[0] : 0;
 }
 
 /** Returns the value of a key. Stores `value` first if the key has none. */

@@ -143,6 +143,27 @@ export const clientCheckers: Checkers = {
     };
   },
 
+  // A leader answers a lease read only while a majority has promised not to vote. A stale answer also
+  // needs an election and a write in the remaining time, which is too rare to wait for. Thesis 6.4.1.
+  "promised leases": ({ nowMs, fastestClockRate, report }) => {
+    /** The end of the latest promise, by the leader and the voter. */
+    const promisedUntilMs = new Map<string, number>();
+    return {
+      onSend: ({ id }, message) => {
+        if (message.type !== "heartbeatResponse" || message.promiseMs === undefined) return;
+        const key = `${message.to} ${id}`;
+        const untilMs = nowMs() + message.promiseMs / fastestClockRate;
+        promisedUntilMs.set(key, Math.max(untilMs, promisedUntilMs.get(key) ?? 0));
+      },
+      onRead: ({ id, configuration }, { consistency, arrivedMs }) => {
+        const hasPromised = (voter: NodeId): boolean =>
+          voter === id || arrivedMs <= (promisedUntilMs.get(`${id} ${voter}`) ?? 0);
+        if (consistency !== "lease" || isQuorum(configuration, hasPromised)) return;
+        report(`${id} answered a lease read while a majority was free to vote`);
+      },
+    };
+  },
+
   // Every server computes the same result from the same command. It fails when a state machine depends on anything besides its
   // state and the command: a clock, chance, the order of a set.
   "same results": ({ report }) => {

@@ -1,11 +1,25 @@
 // The properties of elections: who may vote for whom, and who may lead.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { candidateOf, type Checkers, getOrInsert } from "./checker.ts";
+import type { HeartbeatResponse } from "@quorate/core";
+import {
+  candidateOf,
+  type Checkers,
+  getOrInsert,
+  leaderLeaseMsOf,
+  type ObservedNode,
+} from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
 /** The sums behind points of time are rounded. */
 const ROUNDING_MS = 1e-3;
+
+/** A heartbeat that a server has answered, and the time for which it must not vote afterwards. */
+type VotePromise = {
+  readonly term: number;
+  readonly arrivedMs: number;
+  readonly untilMs: number;
+};
 
 export const electionCheckers: Checkers = {
   // At most one leader can be elected in a given term, and servers follow only that one in it. Thesis figure 3.2. Checked in
@@ -109,44 +123,49 @@ export const electionCheckers: Checkers = {
     };
   },
 
-  // A server that has answered a leader's heartbeat does not vote for the minimum election timeout after it arrived, whatever
-  // its role and term are by then: the leader may count on that for lease reads. Exempt are candidates to which a leader hands
-  // over. Thesis 4.2.3, 6.4.1.
-  "leader lease": ({ nowMs, promises, report }) => {
+  // A server that has answered a leader's heartbeat does not vote for the minimum election timeout
+  // after it arrived, whatever its role and term are by then. A promise in the answer also binds the
+  // server after a restart with other settings: the leader counts on it for lease reads. Exempt are
+  // candidates to which a leader hands over. Thesis 4.2.3, 6.4.1.
+  "leader lease": ({ nowMs, fastestClockRate, report }) => {
     /** The times at which the heartbeats of one term arrived at each server, by their round. */
     const heartbeats = new Map<
       NodeId,
       { readonly term: number; readonly arrivals: Map<number, number> }
     >();
-    /** Term and time of the latest heartbeat that each server has answered. */
-    const answered = new Map<NodeId, { readonly term: number; readonly arrivedMs: number }>();
+    /** The promise of each server that ends last: by its settings, and as stated in an answer. */
+    const implied = new Map<NodeId, VotePromise>();
+    const stated = new Map<NodeId, VotePromise>();
     const transfers = new Set<string>();
-    const answer = (id: NodeId, { term, round }: { term: number; round: number }): void => {
-      const known = heartbeats.get(id);
+    const answer = (
+      node: ObservedNode,
+      { term, round, promiseMs = 0 }: HeartbeatResponse,
+    ): void => {
+      const known = heartbeats.get(node.id);
       const arrivedMs = known?.term === term ? known.arrivals.get(round) : undefined;
-      if (arrivedMs === undefined || arrivedMs <= (answered.get(id)?.arrivedMs ?? -Infinity))
-        return;
-      answered.set(id, { term, arrivedMs });
+      if (arrivedMs === undefined) return;
+      const keep = (promises: Map<NodeId, VotePromise>, ms: number): void => {
+        const untilMs = arrivedMs + ms / fastestClockRate;
+        if (untilMs <= (promises.get(node.id)?.untilMs ?? -Infinity)) return;
+        promises.set(node.id, { term, arrivedMs, untilMs });
+      };
+      keep(implied, leaderLeaseMsOf(node));
+      keep(stated, promiseMs);
     };
     const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
-      const heartbeat = answered.get(voter);
-      // A vote that waited for the disk may leave after the heartbeat of that term's leader was answered.
-      if (
-        heartbeat === undefined ||
-        heartbeat.term >= term ||
-        transfers.has(`${candidate} ${term}`)
-      )
-        return;
-      const sinceMs = nowMs() - heartbeat.arrivedMs;
-      if (sinceMs >= promises.lastMs - ROUNDING_MS) return;
-      const when = `${Math.round(sinceMs)} ms after a heartbeat of term ${heartbeat.term} that it answered`;
-      report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+      if (transfers.has(`${candidate} ${term}`)) return;
+      for (const promise of [implied.get(voter), stated.get(voter)]) {
+        // A vote that waited for the disk may leave after a heartbeat of its term was answered.
+        if (promise === undefined || promise.term >= term) continue;
+        if (nowMs() >= promise.untilMs - ROUNDING_MS) continue;
+        const sinceMs = Math.round(nowMs() - promise.arrivedMs);
+        const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it answered`;
+        return report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+      }
     };
     return {
-      onStart: ({ id }) => {
-        if (!promises.outliveProcesses) answered.delete(id);
-      },
-      onWipe: ({ id }) => answered.delete(id),
+      onStart: ({ id }) => implied.delete(id),
+      onWipe: ({ id }) => stated.delete(id),
       onReceive: ({ id }, message) => {
         if (message.type !== "heartbeatRequest") return;
         const known = heartbeats.get(id);
@@ -155,8 +174,9 @@ export const electionCheckers: Checkers = {
         heartbeats.set(id, latest);
         getOrInsert(latest.arrivals, message.round, nowMs());
       },
-      onSend: ({ id }, message) => {
-        if (message.type === "heartbeatResponse" && message.round > 0) answer(id, message);
+      onSend: (node, message) => {
+        const { id } = node;
+        if (message.type === "heartbeatResponse" && message.round > 0) answer(node, message);
         if (message.type === "voteRequest" && message.isTransfer)
           transfers.add(`${id} ${message.term}`);
         const candidate = candidateOf(id, message);

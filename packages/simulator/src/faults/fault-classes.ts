@@ -57,6 +57,7 @@ export const faultClasses: readonly FaultClass[] = [
     "a record is written where another one belongs": ["misdirectedWrite"],
     "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
+    "disks, links or event loops stay slow while a leader is elected": ["lastingDelays"],
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
     "pieces of snapshots are lost, repeated, or mixed with another's": [
@@ -90,6 +91,7 @@ export const faultClasses: readonly FaultClass[] = [
   }),
   ...classesOf("operator", {
     "a node is started under the name of another cluster": ["wrongCluster", "identityRefused"],
+    "members have different settings, and restart with others": ["settingsChanged"],
     "leadership is handed over": ["transfer", "transfers"],
     "nodes run different versions, and roll on and back": [
       "upgrade",

@@ -33,6 +33,8 @@ export class Disk {
   failure: QuorateError | undefined;
   /** Nothing becomes durable before this time. */
   stalledUntilMs = 0;
+  /** The time that every flush takes in addition, in ms. */
+  flushDelayMs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
   /** In order of arrival. */
@@ -116,7 +118,7 @@ export class Disk {
     const durationMs = this.#world.strikes("slowFlush", this.#random)
       ? this.#random.between(MAX_FLUSH_MS, MAX_SLOW_FLUSH_MS)
       : this.#random.between(MIN_FLUSH_MS, MAX_FLUSH_MS);
-    this.#flush = this.#world.after(durationMs, () => this.#onFlushed(count));
+    this.#flush = this.#world.after(durationMs + this.flushDelayMs, () => this.#onFlushed(count));
   }
 
   /** Completes the first `count` operations. */

@@ -55,6 +55,8 @@ export class Network {
   /** By type, so that the rare ones come again as often as the heartbeats. */
   readonly #remembered = new Map<string, Sent[]>();
   readonly #holds = new Set<Hold>();
+  /** The time that every message from or to a node takes in addition, in ms. */
+  readonly #latenciesMs = new Map<NodeId, number>();
   #sent = 0;
   #failures = 0;
 
@@ -114,6 +116,11 @@ export class Network {
   /** Links take so long for each message from now on; 0 makes them fast again. */
   slow(names: readonly LinkName[], messageMs: number): void {
     for (const name of names) this.#link(...endsOf(name)).messageMs = messageMs;
+  }
+
+  /** Delays every message from or to a node by `delayMs`, without limiting their rate. */
+  setLatency(nodeId: NodeId, delayMs: number): void {
+    this.#latenciesMs.set(nodeId, delayMs);
   }
 
   /**
@@ -192,7 +199,9 @@ export class Network {
     const delayMs = this.#world.strikes("delay", this.#random)
       ? this.#random.heavyTail(20, this.#longestDelayMs)
       : this.#random.between(MIN_DELAY_MS, MAX_DELAY_MS);
-    this.#world.after(delayMs + queueMs, () => this.#arrive(sent, link, nowMs));
+    const { from, to } = sent.message;
+    const latencyMs = Math.max(this.#latenciesMs.get(from) ?? 0, this.#latenciesMs.get(to) ?? 0);
+    this.#world.after(delayMs + queueMs + latencyMs, () => this.#arrive(sent, link, nowMs));
   }
 
   #arrive(sent: Sent, link: Link, sentMs: number): void {

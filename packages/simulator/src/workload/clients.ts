@@ -162,7 +162,7 @@ export class Clients {
 
   /** The request is at the node. */
   #serve(target: Machine, attempt: Attempt): void {
-    const { world, inspector, settings } = this.#cluster;
+    const { world, inspector } = this.#cluster;
     const { call, command, answer } = attempt;
     const { operation, seenBefore } = call;
     if (target.running?.node === undefined) return this.#refuse(attempt);
@@ -191,7 +191,7 @@ export class Clients {
     };
     // Where lease reads are on, half of the reads trust the clock.
     const consistency =
-      settings.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
+      target.settings?.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
     const options = { consistency, forward: read.isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
     process.reply(node.query(operation.query, options), onAnswer, onError);
   }

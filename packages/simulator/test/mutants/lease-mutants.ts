@@ -7,11 +7,10 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         file: "election.ts",
-        find: 'if (server.role.name !== "leader") return server.now < promiseEnd(server) + extensionMs;',
-        replace: `if (server.role.name !== "leader") {
-    const hasJustStarted = server.options.reads.lease && server.now < (server.startedAt ?? 0) + server.options.timing.electionTimeoutMs[0];
-    return hasJustStarted || (server.leaderId !== undefined && server.now < promiseEnd(server));
-  }`,
+        find: "return now < promiseEnd(server) + graceMs;",
+        replace: `const startEnd = (server.startedAt ?? 0) + server.minTimeoutMs;
+  const hasJustStarted = server.options.reads.lease && now < startEnd;
+  return hasJustStarted || (server.leaderId !== undefined && now < promiseEnd(server) + graceMs);`,
       },
       {
         file: "raft.ts",
@@ -22,6 +21,27 @@ export const leaseMutants: readonly Mutant[] = [
         file: "server.ts",
         find: "  leaderContactAt: number | undefined;",
         replace: "  leaderContactAt: number | undefined;\n  startedAt: number | undefined;",
+      },
+    ],
+  },
+  {
+    name: "takes its own election timeout for the promise of a follower",
+    edits: [
+      {
+        file: "lease.ts",
+        find: "const { from, round, promiseMs } = response;",
+        replace: "const { from, round } = response;\nconst promiseMs = promiseMsOf(this.options);",
+      },
+    ],
+  },
+  {
+    name: "forgets a promise when it restarts with a shorter timeout",
+    edits: [
+      {
+        package: "node",
+        file: "vote-promise.ts",
+        find: "if (earlierPromiseMs > promiseMs) {",
+        replace: "if (false) {",
       },
     ],
   },

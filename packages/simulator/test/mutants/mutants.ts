@@ -4,6 +4,7 @@ import type { FaultOptions } from "../../src/index.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
 import { stateMutants } from "./state-mutants.ts";
+import { timingMutants } from "./timing-mutants.ts";
 
 /** One replacement; `find` must occur exactly once in the file. */
 export type Edit = {
@@ -298,8 +299,8 @@ const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "follower.ts",
-        find: "const answered = refusal === undefined ? round : 0;",
-        replace: "const answered = round;",
+        find: "refusal === undefined ? round : 0",
+        replace: "round",
       },
     ],
   },
@@ -318,6 +319,7 @@ const coreMutants: readonly Mutant[] = [
 export const mutants: readonly Mutant[] = [
   ...coreMutants,
   ...leaseMutants,
+  ...timingMutants,
   ...membershipMutants,
   ...stateMutants,
 ];

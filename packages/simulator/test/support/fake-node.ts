@@ -10,6 +10,7 @@ export const founders: Configuration = { voters: ["n1", "n2", "n3"], learners: [
 export class FakeNode implements ObservedNode {
   readonly id: string;
   readonly incarnation = "first";
+  readonly settings = undefined;
   readonly log: LogImage = new LogImage();
   readonly durable: LogImage = new LogImage();
   status: NodeStatus | undefined;

@@ -1,0 +1,68 @@
+// The settings of single members. Every change of a setting is rolled out member by member, so a
+// cluster must be safe and make progress while its members differ.
+
+import type { NodeLimits, RaftTuning } from "@quorate/node";
+import type { FaultOptions } from "./faults/fault-options.ts";
+import type { Settings } from "./options.ts";
+import type { SeededRandom } from "./world/random.ts";
+
+/** The options of a node that may differ between members, and between two starts of a member. */
+export type MemberSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };
+
+/** The share of clusters, or of members, with adaptive timing. It is the default of a node. */
+const ADAPTIVE_SHARE = 0.75;
+
+const timeouts: readonly RaftTuning[] = [
+  { electionTimeoutMs: [60, 120], heartbeatMs: 20 },
+  { electionTimeoutMs: [150, 300], heartbeatMs: 50 },
+  { electionTimeoutMs: [150, 300], heartbeatMs: 50 },
+  { electionTimeoutMs: [400, 500], heartbeatMs: 30 },
+  { electionTimeoutMs: [1000, 1500], heartbeatMs: 300 },
+];
+
+/** Returns the settings for the next start of a member. `previous`: those of its last start. */
+export function settingsOfNextStart(
+  { raft, mixedSettings, faults }: Settings,
+  random: SeededRandom,
+  previous: MemberSettings | undefined,
+): MemberSettings {
+  if (!mixedSettings) return { raft: { adaptive: false, ...raft } };
+  if (previous !== undefined && random.chance(0.5)) return previous;
+  const tuning = {
+    ...drawTuning(random, faults, 0.9),
+    ...random.pick(timeouts),
+    checkQuorum: random.chance(0.8),
+    diskStallMs: random.pick([1000, 3000]),
+  };
+  const limits = {
+    maxInflightMessages: random.pick([1, 4, 64]),
+    maxInflightBytes: random.pick([256, 2 ** 23]),
+    maxPendingReads: random.pick([2, 10_000]),
+    maxPromotionLag: random.pick([1, 1000]),
+  };
+  return { raft: tuning, limits };
+}
+
+/**
+ * Chooses the protections and the kind of timing. Lease reads require the leader lease and a bound
+ * on the clock drift; `leaseShare` is their probability then.
+ */
+export function drawTuning(
+  random: SeededRandom,
+  { clockDrift }: FaultOptions,
+  leaseShare = 0.4,
+): RaftTuning {
+  const preVote = random.chance(0.7);
+  const leaderLease = random.chance(0.7);
+  const leaseReads = random.chance(leaseShare) && leaderLease;
+  // One clock may be fast by this factor while the other is slow by it.
+  const neededDrift = 1 - 1 / (1 + clockDrift) ** 2;
+  const maxClockDrift = Math.min(0.99, neededDrift + random.pick([0.001, 0.001, 0.2]));
+  return {
+    preVote,
+    leaderLease,
+    checkQuorum: true,
+    adaptive: random.chance(ADAPTIVE_SHARE),
+    ...(leaseReads && { leaseReads, maxClockDrift }),
+  };
+}

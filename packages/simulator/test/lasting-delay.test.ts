@@ -1,0 +1,49 @@
+// Clusters whose disks, links or event loops stay slow replace their leader. The time counts from
+// the crash until the successor has committed an entry.
+import { expect, test } from "vitest";
+import { type LastingDelay, registers, simulate } from "../src/index.ts";
+
+const calm = { faults: "none", clients: 0, durationMs: 400, snapshots: false } as const;
+
+type Case = Partial<LastingDelay> &
+  Pick<LastingDelay, "of" | "delayMs"> & { readonly nodes: number; readonly adaptive?: boolean };
+
+/** Returns the times of the seeds 1 to `seeds`, ascending. A run fails if it takes 60 s. */
+async function electionTimes(given: Case, seeds: number): Promise<readonly number[]> {
+  const { nodes, adaptive = true, ...delay } = given;
+  const lastingDelay = { members: "all", crash: "leader", ...delay } as const;
+  const timesMs: number[] = [];
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    const options = { ...calm, seed, nodes, raft: { adaptive }, lastingDelay, shrinkRuns: 0 };
+    const { slowElectionMs = Infinity } = await simulate({ ...options, ...registers() });
+    timesMs.push(slowElectionMs);
+  }
+  return timesMs.toSorted((a, b) => a - b);
+}
+
+test.each<Case>([
+  { of: "disk", delayMs: 200, nodes: 3 },
+  { of: "disk", delayMs: 900, nodes: 3 },
+  { of: "disk", delayMs: 900, nodes: 5 },
+  { of: "disk", delayMs: 900, nodes: 3, members: "one" },
+  { of: "disk", delayMs: 900, nodes: 3, crash: "all" },
+  { of: "disk", delayMs: 400, nodes: 3, adaptive: false },
+  { of: "link", delayMs: 70, nodes: 3 },
+  { of: "link", delayMs: 900, nodes: 3 },
+  { of: "link", delayMs: 400, nodes: 5 },
+  { of: "link", delayMs: 400, nodes: 3, crash: "all" },
+  { of: "link", delayMs: 400, nodes: 3, adaptive: false },
+])("95 of 100 seeds elect within 30 times the delay: %j", async (given) => {
+  const timesMs = await electionTimes(given, 100);
+  expect(timesMs[94]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
+});
+
+test.each<Case>([
+  { of: "loop", delayMs: 900, nodes: 3 },
+  { of: "loop", delayMs: 400, nodes: 5, crash: "all" },
+  { of: "disk", delayMs: 2000, nodes: 3 },
+  { of: "link", delayMs: 2000, nodes: 3 },
+])("every seed elects within 60 s: %j", async (given) => {
+  const timesMs = await electionTimes(given, 10);
+  expect(timesMs.at(-1)).toBeLessThan(60_000);
+});
