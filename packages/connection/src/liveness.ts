@@ -43,6 +43,7 @@ export class Liveness {
   #cancel: () => void;
   #isStopped = false;
   #heardMs = 0;
+  #minIdleMs = 0;
   #frame: { readonly number: number; readonly sinceMs: number } | undefined;
 
   constructor(parts: LivenessParts) {
@@ -54,8 +55,12 @@ export class Liveness {
     );
   }
 
-  /** The handshake is complete. */
-  opened(): void {
+  /**
+   * Reports that the handshake is complete. If the other end has stated the interval of its pings
+   * in ms, it may be silent for three such intervals, even if that exceeds `idleMs`.
+   */
+  opened(pingIntervalMs = 0): void {
+    this.#minIdleMs = 3 * pingIntervalMs;
     this.#cancel();
     this.#heardMs = this.#parts.clock.now();
     if (!this.#isStopped) this.#checkLater();
@@ -86,7 +91,8 @@ export class Liveness {
     const nowMs = this.#parts.clock.now();
     // This process was paused itself: bytes that arrived meanwhile are still to be read, so silence proves nothing.
     if (nowMs - dueMs > keepAliveMs) this.#heardMs = nowMs;
-    if (nowMs - this.#heardMs >= idleMs) return this.#parts.onOverdue("silence");
+    if (nowMs - this.#heardMs >= Math.max(idleMs, this.#minIdleMs))
+      return this.#parts.onOverdue("silence");
     if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs)
       return this.#parts.onOverdue("frame");
     this.#parts.onCheck();

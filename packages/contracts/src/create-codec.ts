@@ -9,8 +9,9 @@ import { check, checkArgument, object, optional, port, type Shape, wholeNumber }
 /** Options of every codec made by `createCodec`. */
 export type CodecOptions = {
   /**
-   * The largest envelope in bytes, for both directions. Default 8 MiB, like the limit of the transports; at least 1 KiB. All
-   * servers of a cluster must agree on it, or the smallest one rejects what the others send.
+   * The largest envelope in bytes, for both directions. Default 8 MiB, like the limit of the
+   * transports; at least 1 KiB. It must not be below the limit of the transport on any server, or
+   * this one rejects what that sends.
    */
   readonly maxBytes?: number;
 };

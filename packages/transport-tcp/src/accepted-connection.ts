@@ -98,9 +98,10 @@ export class AcceptedConnection {
     const failure = this.#listener.admit(this, hello);
     if (failure !== undefined) return this.#refuseHello(hello, failure);
     this.#hello = hello;
-    this.#reader.limits = { message: maxBytesOn(hello.lane, settings), ping: 0 };
+    const { maxMessageBytes = settings.limits.maxMessageBytes } = hello;
+    this.#reader.limits = { message: maxBytesOn(hello.lane, maxMessageBytes), ping: 0 };
     certificates?.watched.set(this.#socket, { nodeId, onUntrusted });
-    this.#liveness.opened();
+    this.#liveness.opened(hello.keepAliveMs);
     this.#answeredMs = settings.clock.now();
     this.#socket.write(handshakeFrame("welcome", { ...identity, version: protocolVersion }));
     links.get(nodeId)?.dial();
@@ -129,7 +130,8 @@ export class AcceptedConnection {
   #answerAlive(): void {
     const { clock, timeouts } = this.#context.settings;
     const nowMs = clock.now();
-    if (this.#isEnded || nowMs - this.#answeredMs < timeouts.keepAliveMs / 2) return;
+    const keepAliveMs = this.#hello?.keepAliveMs ?? timeouts.keepAliveMs;
+    if (this.#isEnded || nowMs - this.#answeredMs < keepAliveMs / 2) return;
     this.#answeredMs = nowMs;
     // Bounds the memory for a peer that sends but never reads.
     if (this.#socket.writableLength === 0) this.#socket.write(frameOf("alive"));

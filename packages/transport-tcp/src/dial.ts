@@ -125,6 +125,8 @@ export class DialledConnection {
     this.#state = "greeting";
     const codec = { name: settings.codec.name, version: settings.codec.version };
     const hello = {
+      maxMessageBytes: settings.limits.maxMessageBytes,
+      keepAliveMs: settings.timeouts.keepAliveMs,
       ...identity,
       expects: peer,
       lane,

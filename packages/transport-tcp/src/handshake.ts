@@ -4,6 +4,9 @@ import { readHandshake } from "@quorate/connection";
 import { codeOf, type Lane, type PeerFailure, type TransportIdentity } from "@quorate/contracts";
 import { lanes, messageOf, printable, shape } from "@quorate/contracts/adapter-kit";
 
+/** The upper bound of the option `maxMessageBytes`. */
+export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
+
 /** The dialler's first frame. */
 export type Hello = TransportIdentity & {
   /** The node id that the dialler's settings give for this address. */
@@ -14,6 +17,9 @@ export type Hello = TransportIdentity & {
   readonly codec: { readonly name: string; readonly version: number };
   /** The latest term that the dialler has sent messages in; absent before the first one. */
   readonly term?: number;
+  /** The dialler's settings, which apply to this connection: those of the servers may differ. */
+  readonly maxMessageBytes?: number;
+  readonly keepAliveMs?: number;
 };
 
 /** The answer that accepts a hello. `version` is one of the hello's. */
@@ -36,7 +42,7 @@ export const codes = {
   certificateRefused: "QUORATE_CERTIFICATE_REFUSED",
 } as const;
 
-const { count, listOf, object, oneOf, optional, string } = shape;
+const { count, listOf, object, oneOf, optional, string, wholeNumber } = shape;
 const identity = { clusterName: string, nodeId: string, incarnation: string };
 
 /** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
@@ -48,6 +54,8 @@ export function readHello(payload: Uint8Array): Hello {
     versions: listOf(count),
     codec: object({ name: string, version: count }),
     term: optional(count),
+    maxMessageBytes: optional(wholeNumber({ from: 1, to: LARGEST_MESSAGE_BYTES })),
+    keepAliveMs: optional(wholeNumber({ from: 1 })),
   });
 }
 

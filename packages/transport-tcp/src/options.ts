@@ -12,7 +12,7 @@ import {
 } from "@quorate/contracts";
 import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
-import { codes } from "./handshake.ts";
+import { codes, LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 
 /** Where a server listens or is dialled. Ports are 1 to 65535; 0 in `listen` lets the system choose, see `TcpTransport.address`. */
 export type TcpAddress = Address;
@@ -28,7 +28,7 @@ export type TcpPeers =
 
 /** Bounds of what the transport holds. */
 export type TcpLimits = {
-  /** Largest encoded message in bytes, 64 KiB to 64 MiB. Default 8 MiB. The same on all servers. */
+  /** Largest encoded message that this server sends, in bytes: 64 KiB to 64 MiB. Default 8 MiB. */
   readonly maxMessageBytes?: number;
   /** Bytes waiting per peer on the control lane; more are dropped. At least 64 KiB. Default 1 MiB. */
   readonly controlQueueBytes?: number;
@@ -148,8 +148,8 @@ export function readOptions(options: TcpTransportOptions): Settings {
 }
 
 /** Returns the size of the largest message on a lane. */
-export function maxBytesOn(lane: Lane, { limits }: Settings): number {
-  return lane === "control" ? maxControlBytes : limits.maxMessageBytes;
+export function maxBytesOn(lane: Lane, maxMessageBytes: number): number {
+  return lane === "control" ? maxControlBytes : maxMessageBytes;
 }
 
 /** Parses `HOST:PORT`, or `[HOST]:PORT` for IPv6. Returns undefined if it is not a valid address. */
@@ -189,7 +189,10 @@ function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {
 
 function readLimits(given: TcpLimits = {}): Required<TcpLimits> {
   const read = wholeNumbersOf("limits", given, hint);
-  const maxMessageBytes = read("maxMessageBytes", 8 * MiB, { from: maxControlBytes, to: 64 * MiB });
+  const maxMessageBytes = read("maxMessageBytes", 8 * MiB, {
+    from: maxControlBytes,
+    to: LARGEST_MESSAGE_BYTES,
+  });
   return {
     maxMessageBytes,
     controlQueueBytes: read("controlQueueBytes", MiB, { from: maxControlBytes }),

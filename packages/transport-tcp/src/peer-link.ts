@@ -52,7 +52,8 @@ export class PeerLink {
     } catch (error) {
       return this.#drop(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
     }
-    if (payload.length > maxBytesOn(lane, settings)) this.#drop(lane, "tooLarge");
+    if (payload.length > maxBytesOn(lane, settings.limits.maxMessageBytes))
+      this.#drop(lane, "tooLarge");
     else if (!this.#lanes[lane].send(payload)) this.#drop(lane, "queueFull");
   }
 
