@@ -2,8 +2,8 @@
 // vote takes far less time than the election timeout (thesis 3.9). On slow disks or links, every
 // candidate would give up before its votes arrive, and no leader would ever be elected.
 //
-// Only a response that arrives late increases the backoff. A missing response does not, so the first
-// election after a partition is as fast as any other. The backoff ends with the first commit.
+// Only a response that arrives late increases the backoff. A missing response does not, so the
+// first election after a partition is as fast as any other. The backoff ends with the first commit.
 
 /** The backoff covers this many times the duration of a vote. */
 const SAFETY_FACTOR = 1.5;
@@ -25,12 +25,17 @@ export class ElectionBackoff {
     this.#minTimeoutMs = minTimeoutMs;
   }
 
-  /** The least time that a candidate waits for votes beyond its election timeout; whole milliseconds. */
+  /**
+   * The least time that a candidate waits for votes beyond its election timeout; whole
+   * milliseconds.
+   */
   get ms(): number {
     return this.#ms;
   }
 
-  /** The longest random backoff of a candidate. The winner waits as long for its first responses. */
+  /**
+   * The longest random backoff of a candidate. The winner waits as long for its first responses.
+   */
   get longestMs(): number {
     return 1.5 * this.#ms;
   }

@@ -1,6 +1,6 @@
-// The length of the election timeout. The thesis chooses it at random from a fixed range (3.4). This
-// file adds the time that pace.ts and election-backoff.ts have measured, and removes it again when
-// there is evidence that the leader has failed.
+// The length of the election timeout. The thesis chooses it at random from a fixed range (3.4).
+// This file adds the time that pace.ts and election-backoff.ts have measured, and removes it again
+// when there is evidence that the leader has failed.
 
 import { votersOf } from "./configuration.ts";
 import type { VoteRequest } from "./message.ts";

@@ -55,9 +55,13 @@ export type RaftStatus = {
   readonly stateAgeMs: number | undefined;
   /** Milliseconds without contact after which a leader or a peer counts as silent: the maximum election timeout as extended now. */
   readonly contactTimeoutMs: number;
-  /** Milliseconds that a candidate adds to its timeout because votes were slow; 0 after a commit. */
+  /**
+   * Milliseconds that a candidate adds to its timeout because votes were slow; 0 after a commit.
+   */
   readonly electionBackoffMs: number;
-  /** The duration of this server's latest writes in milliseconds; undefined unless they are slow. */
+  /**
+   * The duration of this server's latest writes in milliseconds; undefined unless they are slow.
+   */
   readonly slowWriteMs: number | undefined;
   /** Only while leading: the target of a leadership transfer. */
   readonly transferringTo: NodeId | undefined;

@@ -1,5 +1,6 @@
-// Ends the waits of calls when a new leader is known. A call that was sent to a leader whose machine
-// has vanished gets no error, and would otherwise wait for its timeout before it is repeated.
+// Ends the waits of calls when a new leader is known. A call that was sent to a leader whose
+// machine has vanished gets no error, and would otherwise wait for its timeout before it is
+// repeated.
 
 import type { Clock } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
@@ -23,7 +24,9 @@ export class LeaderChanges {
     this.#waits.clear();
   }
 
-  /** Settles like `attempt`, or rejects with an unknown outcome when a new leader is known first. */
+  /**
+   * Settles like `attempt`, or rejects with an unknown outcome when a new leader is known first.
+   */
   async during<T>(attempt: Promise<T>): Promise<T> {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const key = this.#nextKey++;

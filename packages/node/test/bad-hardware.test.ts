@@ -1,5 +1,5 @@
-// Whole nodes on slow disks and links, with different settings, and with leaders that vanish without
-// closing connections.
+// Whole nodes on slow disks and links, with different settings, and with leaders that vanish
+// without closing connections.
 import type { LogStorage } from "@quorate/contracts";
 import { faultyNetwork, memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
@@ -14,12 +14,16 @@ class SlowCluster extends Cluster {
 
   static async start(raft: RaftTuning = {}): Promise<SlowCluster> {
     const cluster = new SlowCluster();
-    for (const id of members) await cluster.restart(id, { adaptive: true, ...raft });
-    onTestFinished(async () => {
-      for (const node of cluster.nodes.values()) await cluster.settle(node.close());
-    });
+    await cluster.startAll(raft);
     await cluster.write("b");
     return cluster;
+  }
+
+  async startAll(raft: RaftTuning = {}): Promise<void> {
+    for (const id of members) await this.restart(id, { adaptive: true, ...raft });
+    onTestFinished(async () => {
+      for (const node of this.nodes.values()) await this.settle(node.close());
+    });
   }
 
   async restart(id: string, raft: RaftTuning): Promise<void> {
@@ -66,6 +70,24 @@ test("slow disks are named, a successor is elected, and fast timeouts return", a
   await cluster.write("b");
   const status = cluster.node("b").raft.currentStatus();
   expect(status).toMatchObject({ electionBackoffMs: 0, slowWriteMs: undefined });
+});
+
+test("a leader names the limit that keeps it from sending an entry", async () => {
+  const cluster = await SlowCluster.start();
+  cluster.silence("c");
+  await cluster.write("a");
+  const drop = { peer: "c", lane: "append", count: 1, reason: "tooLarge" } as const;
+  cluster.node("a").monitor.onEvent({ type: "messagesDropped", ...drop });
+  expect(cluster.problemsOf("a")).toEqual(["QUORATE_TOO_LARGE c"]);
+});
+
+test.each(["disks", "links"])("a new cluster forms on %s of 900 ms", async (part) => {
+  const cluster = new SlowCluster();
+  if (part === "links") cluster.links.set({}, { delayMs: [900, 900] });
+  else for (const id of members) cluster.writeMs.set(id, 900);
+  await cluster.startAll();
+  await cluster.clock.run(30 * 900);
+  expect(cluster.node("b").raft.currentStatus().commitIndex).toBeGreaterThan(0);
 });
 
 test("slow links are named, and a follower still answers linearizable reads", async () => {

@@ -42,7 +42,8 @@ export type SimulationOptions<Query, Answer, Result> = {
   readonly raft?: RaftTuning;
   /**
    * Replaces `raft` by random timeouts, protections and limits for each member, which also change
-   * at restarts. Default: false if `raft` is given or `faults` is not `swarm`, else the seed chooses.
+   * at restarts. Default: false if `raft` is given or `faults` is not `swarm`, else the seed
+   * chooses.
    */
   readonly mixedSettings?: boolean;
   /**

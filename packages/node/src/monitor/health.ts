@@ -150,6 +150,13 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
       `no entry was committed for ${monitor.commitWaitMs} ms`,
     );
   }
+  for (const { id: peer, matchIndex } of status.peers) {
+    if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;
+    const detail =
+      `${id} cannot send an entry to ${peer}: ` +
+      `raise limits.maxMessageBytes of its transport to the value of the other members`;
+    yield { code: "QUORATE_TOO_LARGE", detail, peer };
+  }
   const limit = machine?.reachedLimit(monitor.wallClock());
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";

@@ -39,6 +39,8 @@ type Peer = { lastError?: LinkError };
 /** Bounds the table of peers: remote hosts choose the ids of refused ones. */
 const MAX_PEERS = 256;
 const SETTLE_MS = 1000;
+/** Transports report repeated drops at intervals, so one report counts for this long. */
+const DROP_COUNTS_MS = 60_000;
 
 /** The recent events, connection errors and measurements of one node. `startNode` creates one: `node.monitor`. */
 export class NodeMonitor {
@@ -48,6 +50,8 @@ export class NodeMonitor {
   readonly peers: Map<NodeId, Peer> = new Map();
   /** The certificates by their use. The transport's is `peer`; programs may add theirs. */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
+  /** When the transport last dropped a message to each peer because of its size; monotonic ms. */
+  readonly #tooLargeAtMs = new Map<NodeId, number>();
   readonly wallClock: () => number;
   broker: BrokerStatus | undefined;
   lastElection: ElectionCompleted | undefined;
@@ -105,6 +109,11 @@ export class NodeMonitor {
   get commitWaitMs(): number {
     const { waitsSinceMs } = this.#written;
     return waitsSinceMs === undefined ? 0 : Math.round(this.#clock.now() - waitsSinceMs);
+  }
+
+  /** True if the transport has recently dropped a message to this peer because of its size. */
+  hasDroppedLargeMessage(peer: NodeId): boolean {
+    return this.#clock.now() - (this.#tooLargeAtMs.get(peer) ?? -Infinity) < DROP_COUNTS_MS;
   }
 
   /** Returns the numbers of waiting calls. */
@@ -193,6 +202,8 @@ export class NodeMonitor {
         return;
       // Any host can claim this id, so the refusal does not mark the connection as broken.
       this.peers.set(event.peer, { lastError: { ...this.#linkError(event), current: false } });
+    } else if (event.type === "messagesDropped" && event.reason === "tooLarge") {
+      if (event.lane === "append") this.#tooLargeAtMs.set(event.peer, this.#clock.now());
     } else if (event.type === "brokerConnected") {
       const last = this.broker?.lastError;
       this.broker = {
@@ -209,7 +220,7 @@ export class NodeMonitor {
     } else if (event.type === "configurationChanged") {
       const { voters, learners, outgoing = [] } = event.configuration;
       const members = new Set([...voters, ...learners, ...outgoing]);
-      for (const table of [this.peers, this.measurements.roundTrips]) {
+      for (const table of [this.peers, this.measurements.roundTrips, this.#tooLargeAtMs]) {
         for (const id of table.keys()) if (!members.has(id)) table.delete(id);
       }
     }

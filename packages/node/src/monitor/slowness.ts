@@ -1,5 +1,5 @@
-// Names the part of a cluster that stays slow: a disk, a link or the event loop. Longer timeouts keep
-// such a cluster working, so without these problems an operator would see only slow calls.
+// Names the part of a cluster that stays slow: a disk, a link or the event loop. Longer timeouts
+// keep such a cluster working, so without these problems an operator would see only slow calls.
 
 import type { NodeStatus } from "../api.ts";
 import type { Problem } from "./health.ts";

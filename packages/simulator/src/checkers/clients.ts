@@ -143,8 +143,9 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A leader answers a lease read only while a majority has promised not to vote. A stale answer also
-  // needs an election and a write in the remaining time, which is too rare to wait for. Thesis 6.4.1.
+  // A leader answers a lease read only while a majority has promised not to vote. A stale answer
+  // also needs an election and a write in the remaining time, which is too rare to wait for. Thesis
+  // 6.4.1.
   "promised leases": ({ nowMs, fastestClockRate, report }) => {
     /** The end of the latest promise, by the leader and the voter. */
     const promisedUntilMs = new Map<string, number>();

@@ -124,9 +124,9 @@ export const electionCheckers: Checkers = {
   },
 
   // A server that has answered a leader's heartbeat does not vote for the minimum election timeout
-  // after it arrived, whatever its role and term are by then. A promise in the answer also binds the
-  // server after a restart with other settings: the leader counts on it for lease reads. Exempt are
-  // candidates to which a leader hands over. Thesis 4.2.3, 6.4.1.
+  // after it arrived, whatever its role and term are by then. A promise in the answer also binds
+  // the server after a restart with other settings: the leader counts on it for lease reads. Exempt
+  // are candidates to which a leader hands over. Thesis 4.2.3, 6.4.1.
   "leader lease": ({ nowMs, fastestClockRate, report }) => {
     /** The times at which the heartbeats of one term arrived at each server, by their round. */
     const heartbeats = new Map<
