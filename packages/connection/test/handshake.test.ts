@@ -22,7 +22,7 @@ test("a refusal is read as it was sent, with a long reason cut and without contr
 
 test("names that are too long for a handshake are refused before anything is sent", () => {
   expect(() => handshakeFrame("hello", { clusterName: "c".repeat(1024) })).toThrow(
-    /a hello takes 1040 of 1024 bytes/,
+    /a hello takes 1042 of 1024 bytes/,
   );
 });
 
