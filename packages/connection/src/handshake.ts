@@ -20,8 +20,6 @@ export type Refusal = {
   /** The server that refuses. */
   readonly clusterName: string;
   readonly nodeId: string;
-  /** Between servers: the log index as of which the other one is not a member. */
-  readonly configurationIndex?: number;
 };
 
 /** A frame of the handshake. @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long. */
@@ -70,20 +68,14 @@ export function readHandshake<Content>(
 
 /** Reads a refusal, with texts that are fit for a log. Throws as `readHandshake`. */
 export function readRefusal(payload: Uint8Array): Refusal {
-  const { code, detail, clusterName, nodeId, configurationIndex } = readHandshake<Refusal>(
-    "refusal",
-    payload,
-    {
-      code: shape.string,
-      detail: shape.string,
-      clusterName: shape.string,
-      nodeId: shape.string,
-      configurationIndex: shape.optional(shape.count),
-    },
-  );
+  const { code, detail, clusterName, nodeId } = readHandshake<Refusal>("refusal", payload, {
+    code: shape.string,
+    detail: shape.string,
+    clusterName: shape.string,
+    nodeId: shape.string,
+  });
   const sender = { clusterName: printable(clusterName), nodeId: printable(nodeId) };
-  const refusal = { code: printable(code), detail: printable(detail), ...sender };
-  return configurationIndex === undefined ? refusal : { ...refusal, configurationIndex };
+  return { code: printable(code), detail: printable(detail), ...sender };
 }
 
 /** The highest version that both sides support, or undefined. */

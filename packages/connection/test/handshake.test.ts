@@ -42,7 +42,7 @@ test.each([
 });
 
 test("unknown fields of a refusal are skipped", () => {
-  const refusal = { ...node, code: "QUORATE_PEER_UNKNOWN", detail: "", configurationIndex: 0 };
+  const refusal = { ...node, code: "QUORATE_PEER_MISMATCH", detail: "" };
   expect(readRefusal(encode(JSON.stringify({ ...refusal, later: 1 })))).toStrictEqual(refusal);
 });
 

@@ -83,10 +83,6 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "An address cannot be used",
     "Listen on an address of this machine.",
   ),
-  QUORATE_PEER_UNKNOWN: permanent(
-    "A node is not a member of the cluster",
-    "Add it to the members. If it was removed, stop it.",
-  ),
   QUORATE_PEER_UNREACHABLE: retryable(
     "A peer does not respond",
     "Check that it runs, and that its address is correct.",

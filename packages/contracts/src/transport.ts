@@ -45,11 +45,6 @@ export type PeerFailure = {
   readonly peer: string;
   readonly code: string;
   readonly detail: string;
-  /**
-   * With `QUORATE_PEER_UNKNOWN`, if the peer refuses this server: the `configurationIndex` that the peer's transport received with
-   * a set of peers without this server. A server that was removed while it was away learns of it from this.
-   */
-  readonly configurationIndex?: number;
 };
 
 /** A certificate that a server presents. */
@@ -66,13 +61,18 @@ export type LoadedCertificate = {
 
 /** The events that a transport reports. One event for each change of state, not for each attempt. */
 export type TransportEvent =
+  /**
+   * A link to a peer is established: the first one, and each one after a disconnect or a change of
+   * address. Earlier messages may be lost, so the node introduces itself again.
+   */
   | { readonly type: "peerConnected"; readonly peer: string }
   | ({ readonly type: "peerDisconnected" } & PeerFailure)
   /** A connection attempt failed or a message was refused: timed out, name not found, wrong cluster, wrong node id … */
   | ({ readonly type: "peerUnreachable" } & PeerFailure)
   /**
-   * The connection to the broker is open. Reported by transports that send all messages through a broker. Such transports
-   * cannot detect which peers are connected, so they report no `peerConnected`.
+   * The connection to the broker is open: the first one, and each one after a disconnect. Reported
+   * by transports that send all messages through a broker. Such transports cannot detect which
+   * peers are connected, so they report no `peerConnected`.
    */
   | { readonly type: "brokerConnected"; readonly broker: string }
   | {
@@ -104,11 +104,6 @@ export type TransportEvent =
       readonly from: string;
       readonly code: string;
       readonly detail: string;
-      /**
-       * With `QUORATE_PEER_UNKNOWN`: the latest term in messages of the remote server, if known. Above 0, that server belongs to a
-       * formed cluster.
-       */
-      readonly term?: number;
     }
   /** The certificate that this server presents from now on. Its remaining validity is a useful metric. */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
@@ -141,8 +136,9 @@ export type TransportReceiver = {
 };
 
 /**
- * The peers that a transport may exchange messages with: node ids and the addresses (`host:port`) at which they listen for
- * peers. The address is undefined if the transport's options contain it or the transport needs none.
+ * The address book of a transport: the node ids to which it sends, and the addresses (`host:port`)
+ * at which they listen. An address is undefined if the transport's options contain it or the
+ * transport needs none.
  */
 export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 
@@ -152,6 +148,10 @@ export type PeerDirectory = ReadonlyMap<string, string | undefined>;
  * - Delivery is at most once; loss, reordering and (after reconnects) duplication are allowed, corruption is not.
  * - `send` never blocks, never throws and never queues without bound: over the limit, messages are dropped and counted.
  * - Messages of one turn of the event loop to one peer should leave in one write.
+ * - Messages from every server with the same cluster name are delivered, even if it is not a peer.
+ *   The state for such servers is bounded, and they never displace a peer.
+ * - If two processes use one node id, the messages of both are delivered. The transport cannot
+ *   know which process is the member, so preferring one of them could lock the member out.
  */
 export type Transport = {
   /** The largest encoded message that `send` can carry. */
@@ -159,21 +159,17 @@ export type Transport = {
   /** Starts listening and delivering. Rejects if the address cannot be used (`QUORATE_ADDRESS_IN_USE` …). Called once. */
   start(receiver: TransportReceiver): Promise<void>;
   /**
-   * Replaces the set of peers. Messages from other servers are rejected, messages to them are dropped, and connections with
-   * them are closed. Before the first call, the transport's options define the peers. May be called at any time, also before
-   * `start`, and never throws; an invalid address is reported as the event `peerUnreachable`. The server itself may be
-   * included and is ignored.
+   * Replaces the address book. Messages to servers that are not in it are dropped. It has no effect
+   * on receiving: connections from a removed server stay open.
    *
-   * The set must contain at least the members of the latest configuration in the log and the servers of the initial
-   * configuration. A leader may contact a lagging server whose log does not include that leader yet (thesis 4.1). The
-   * transport then reports `peerRefused` with `QUORATE_PEER_UNKNOWN`, and the server must learn about the new member from a
-   * known peer.
+   * A message that is sent directly after its peer was added or has moved is delivered if the peer
+   * is reachable. Earlier failed attempts to connect do not delay it.
    *
-   * `configurationIndex` is the log index as of which `peers` contains all members of the committed configuration. A transport
-   * returns it to servers that it refuses because they are not in `peers`. These report it in `peerUnreachable` or
-   * `peerDisconnected`, once for each change.
+   * Before the first call, the transport's options define the peers. May be called at any time,
+   * even before `start` or during a delivery, and never throws; an invalid address is reported as
+   * the event `peerUnreachable`. The server itself may be included and is ignored.
    */
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void;
+  setPeers(peers: PeerDirectory): void;
   /**
    * Sends to `message.to`; the message is never delivered during this call. Does nothing before `start`, after `close`, or if
    * the message is addressed to the server itself.

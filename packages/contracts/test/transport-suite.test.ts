@@ -29,11 +29,13 @@ type Mistake =
   | "delivers to itself"
   | "keeps everything for a peer that is down"
   | "mixes clusters"
-  | "accepts messages of removed peers"
+  | "refuses servers that are not peers"
+  | "uses a new peer only after a pause"
+  | "keeps only the latest process of an id"
+  | "reports only the first link"
   | "sends to removed peers"
   | "never accepts a peer again"
   | "forgets the peers at start"
-  | "does not report refusals"
   | "does not report dropped messages"
   | "keeps whatever is sent"
   | "delivers invalid data"
@@ -45,7 +47,8 @@ type Member = {
   isOpen: boolean;
   /** Undefined: every server is a peer. */
   peers: Set<string> | undefined;
-  configurationIndex: number | undefined;
+  /** Called when a server starts. */
+  readonly onStart: (nodeId: string) => void;
 };
 type Network = {
   readonly members: Map<string, Member>;
@@ -67,8 +70,8 @@ class HandOver implements Transport {
   readonly #early: Message[] = [];
   #self: Member | undefined;
   #peers: Set<string> | undefined;
-  #configurationIndex: number | undefined;
-  #refusedAsOf: number | undefined;
+  #isPausing = false;
+  #hasConnected = false;
   #isBusy = false;
   #closes = 0;
 
@@ -96,30 +99,33 @@ class HandOver implements Transport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     openCount += 1;
-    const peers = this.#mistake === "forgets the peers at start" ? undefined : this.#peers;
-    this.#self = { receiver, isOpen: true, peers, configurationIndex: this.#configurationIndex };
+    if (this.#mistake === "forgets the peers at start") this.#peers = undefined;
+    const onStart = (nodeId: string) => this.#reportLink(nodeId);
+    this.#self = { receiver, isOpen: true, peers: this.#peers, onStart };
     const { members, kept } = this.#network;
     if (!members.has(this.#nodeId) || this.#mistake !== "does not notice a restart") {
       members.set(this.#nodeId, this.#self);
     }
+    for (const member of members.values()) member.onStart(this.#nodeId);
     for (const message of this.#early.splice(0)) this.send(message);
     for (const message of kept.splice(0)) this.#hand(message);
   }
 
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
-    this.#configurationIndex = configurationIndex;
+  setPeers(peers: PeerDirectory): void {
     const forgives = this.#mistake !== "never accepts a peer again";
     this.#peers = new Set(
       [...peers.keys()].filter((peer) => forgives || this.#peers?.has(peer) !== false),
     );
-    if (this.#self !== undefined)
-      Object.assign(this.#self, { peers: this.#peers, configurationIndex });
+    if (this.#self !== undefined) this.#self.peers = this.#peers;
+    for (const peer of this.#peers) this.#reportLink(peer);
+    this.#isPausing = this.#mistake === "uses a new peer only after a pause";
+    setImmediate(() => (this.#isPausing = false));
   }
 
   send(message: Message): void {
     if (this.#self === undefined && this.#mistake === "keeps what is sent before start")
       this.#early.push(message);
-    if (this.#self?.isOpen !== true) return;
+    if (this.#self?.isOpen !== true || this.#isPausing) return;
     if (message.to === this.#nodeId && this.#mistake !== "delivers to itself") return;
     this.#network.count += 1;
     const bytes = message.type === "appendRequest" ? (message.entries[0]?.data.length ?? 0) : 0;
@@ -191,30 +197,21 @@ class HandOver implements Transport {
     });
   }
 
-  #tellRefusal(peer: string, configurationIndex: number | undefined): void {
-    if (configurationIndex === undefined || this.#refusedAsOf === configurationIndex) return;
-    this.#refusedAsOf = configurationIndex;
-    if (this.#mistake === "does not report refusals") return;
-    const failure = {
-      peer,
-      code: "QUORATE_PEER_UNKNOWN",
-      detail: "not a peer",
-      configurationIndex,
-    };
-    this.#self?.receiver.onEvent({ type: "peerUnreachable", ...failure });
+  #reportLink(peer: string): void {
+    if (this.#self?.isOpen !== true || this.#peers?.has(peer) !== true) return;
+    if (this.#hasConnected && this.#mistake === "reports only the first link") return;
+    this.#hasConnected = true;
+    this.#self.receiver.onEvent({ type: "peerConnected", peer });
   }
 
   #mayTalk(target: Member): boolean {
     const [self, other] = [this.#nodeId, target.receiver.identity.nodeId];
     if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers")
       return false;
-    if (
-      target.peers?.has(self) === false &&
-      this.#mistake !== "accepts messages of removed peers"
-    ) {
-      this.#tellRefusal(other, target.configurationIndex);
-      return false;
-    }
+    const isUnknown = target.peers?.has(self) === false;
+    if (isUnknown && this.#mistake === "refuses servers that are not peers") return false;
+    const isReplaced = this.#network.members.get(self) !== this.#self;
+    if (isReplaced && this.#mistake === "keeps only the latest process of an id") return false;
     const isSame =
       target.receiver.identity.clusterName === this.#self?.receiver.identity.clusterName;
     return isSame || this.#mistake === "mixes clusters";
@@ -264,26 +261,35 @@ const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
   },
 ];
 
-const membershipMistakes: readonly { mistake: Mistake; law: string }[] = [
+const addressBookMistakes: readonly { mistake: Mistake; law: string }[] = [
   {
-    mistake: "accepts messages of removed peers",
-    law: "delivers no messages of a removed peer until it is added again",
+    mistake: "refuses servers that are not peers",
+    law: "delivers messages of a server that was never a peer",
+  },
+  {
+    mistake: "refuses servers that are not peers",
+    law: "loses no message of a peer that is removed",
   },
   {
     mistake: "never accepts a peer again",
-    law: "delivers no messages of a removed peer until it is added again",
+    law: "sends no messages to a removed peer until it is added again",
   },
   {
     mistake: "sends to removed peers",
     law: "sends no messages to a removed peer until it is added again",
   },
+  { mistake: "forgets the peers at start", law: "uses the peers that were set before start" },
   {
-    mistake: "forgets the peers at start",
-    law: "uses the peers that were set before start, and accepts a new one later",
+    mistake: "uses a new peer only after a pause",
+    law: "delivers a message that is sent directly after its peer was added",
   },
   {
-    mistake: "does not report refusals",
-    law: "reports to a refused server the index as of which it is not a peer",
+    mistake: "keeps only the latest process of an id",
+    law: "delivers the messages of two processes with one id and one store",
+  },
+  {
+    mistake: "reports only the first link",
+    law: "reports peerConnected for every new link to a peer",
   },
 ];
 
@@ -352,7 +358,7 @@ describe("the transport suite", () => {
 
   test.concurrent.each<{ mistake: Mistake; law: string }>([
     ...basicMistakes,
-    ...membershipMistakes,
+    ...addressBookMistakes,
     ...stressMistakes,
   ])("catches a transport that $mistake: it $law", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);

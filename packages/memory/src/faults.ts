@@ -164,8 +164,8 @@ class FaultyTransport implements Transport {
     this.#isOpen = true;
   }
 
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
-    this.#inner.setPeers(peers, configurationIndex);
+  setPeers(peers: PeerDirectory): void {
+    this.#inner.setPeers(peers);
   }
 
   send(message: Message): void {

@@ -1,7 +1,13 @@
 // Delivers messages between servers of one process by reference. A short, correct transport to copy, with links that tests
 // can cut.
 
-import type { Message, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
+import type {
+  Message,
+  PeerDirectory,
+  Transport,
+  TransportEvent,
+  TransportReceiver,
+} from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
 import { check, laneOf, shape } from "@quorate/contracts/adapter-kit";
 
@@ -9,7 +15,10 @@ import { check, laneOf, shape } from "@quorate/contracts/adapter-kit";
 export type MemoryNetworkOptions = {
   /** Runs a delivery soon, never inside the call. Default `queueMicrotask`; a test may collect and order deliveries. */
   readonly defer?: (deliver: () => void) => void;
-  /** Messages under way to one server; more are dropped. Default 10,000, at least 1. */
+  /**
+   * Messages in flight to one server from its peers; more are dropped. All other senders share a
+   * second limit of this size. Default 10,000, at least 1.
+   */
   readonly maxInFlight?: number;
 };
 
@@ -32,10 +41,16 @@ type Wires = Required<MemoryNetworkOptions> & {
   readonly cutLinks: Set<string>;
 };
 
-/** The arguments of the latest `setPeers`. Before the first call, every server is a peer. */
-type Peers = { ids?: ReadonlySet<string>; configurationIndex?: number | undefined };
-
-type Member = { readonly receiver: TransportReceiver; readonly peers: Peers; inFlight: number };
+/** A started transport. */
+type Member = {
+  readonly receiver: TransportReceiver;
+  /** The argument of the latest `setPeers`. Before the first call, every server is a peer. */
+  peers: PeerDirectory | undefined;
+  /** The established links that were reported, by peer. */
+  links: Map<string, { readonly target: Member; readonly address: string | undefined }>;
+  /** Counted separately, so that other senders cannot take the room of the peers. */
+  readonly inFlight: { fromPeers: number; fromOthers: number };
+};
 
 const networkOptions = shape.object<MemoryNetworkOptions>({
   defer: shape.optional(shape.callback),
@@ -56,68 +71,53 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   const wires: Wires = { members: new Map(), cutLinks: new Set(), defer, maxInFlight };
   return {
     transport: (nodeId) => memoryTransport(nodeId, wires),
-    cut: (link) => wires.cutLinks.add(linkKey(link)),
-    heal: () => wires.cutLinks.clear(),
+    cut(link) {
+      wires.cutLinks.add(linkKey(link));
+      updateLinks(wires);
+    },
+    heal() {
+      wires.cutLinks.clear();
+      updateLinks(wires);
+    },
   };
 }
 
-function memoryTransport(
-  nodeId: string,
-  { members, cutLinks, defer, maxInFlight }: Wires,
-): Transport {
+function memoryTransport(nodeId: string, wires: Wires): Transport {
   check(shape.text, {
     name: "nodeId",
     value: nodeId,
     hint: "Give the id of the node that will use the transport.",
   });
-  const peers: Peers = {};
-  /** The reported refusals: the configuration index by peer. */
-  const refusals = new Map<string, number>();
+  const { members, cutLinks, defer, maxInFlight } = wires;
+  let peers: PeerDirectory | undefined;
   let self: Member | undefined;
-
-  const onRefused = (peer: string, { configurationIndex }: Peers): void => {
-    const isCut = cutLinks.has(linkKey({ from: peer, to: nodeId }));
-    if (isCut || configurationIndex === undefined || refusals.get(peer) === configurationIndex)
-      return;
-    refusals.set(peer, configurationIndex);
-    const detail = `${nodeId} is not among the peers of ${peer}`;
-    self?.receiver.onEvent({
-      type: "peerUnreachable",
-      peer,
-      code: "QUORATE_PEER_UNKNOWN",
-      detail,
-      configurationIndex,
-    });
-  };
 
   return {
     maxMessageBytes: Number.MAX_SAFE_INTEGER,
     async start(receiver) {
       if (receiver.identity.nodeId !== nodeId) throw otherNode(nodeId, receiver.identity.nodeId);
-      self = { receiver, peers, inFlight: 0 };
+      self = { receiver, peers, links: new Map(), inFlight: { fromPeers: 0, fromOthers: 0 } };
       members.set(nodeId, self);
+      updateLinks(wires);
     },
-    setPeers(directory, configurationIndex) {
-      peers.ids = new Set(directory.keys());
-      peers.configurationIndex = configurationIndex;
+    setPeers(directory) {
+      peers = new Map(directory);
+      if (self === undefined) return;
+      self.peers = peers;
+      updateLinks(wires);
     },
     send(message) {
       const target = members.get(message.to);
-      if (self === undefined || target === undefined || message.to === nodeId) return;
-      const { clusterName, incarnation } = self.receiver.identity;
-      if (
-        peers.ids?.has(message.to) === false ||
-        clusterName !== target.receiver.identity.clusterName
-      )
-        return;
-      if (target.inFlight >= maxInFlight) return self.receiver.onEvent(queueFull(message));
-      target.inFlight += 1;
+      if (self === undefined || target === undefined || !maySend(self, target)) return;
+      const { incarnation } = self.receiver.identity;
+      const share = target.peers?.has(nodeId) === false ? "fromOthers" : "fromPeers";
+      if (target.inFlight[share] >= maxInFlight) return self.receiver.onEvent(queueFull(message));
+      target.inFlight[share] += 1;
       defer(() => {
-        target.inFlight -= 1;
-        // The receiver may have been closed or replaced since: then it is no longer the member of that name.
+        target.inFlight[share] -= 1;
+        // The receiver may have been closed or replaced since the message was sent.
         if (cutLinks.has(linkKey(message)) || members.get(message.to) !== target) return;
-        if (target.peers.ids?.has(message.from) === false) onRefused(message.to, target.peers);
-        else target.receiver.onMessage(message, incarnation);
+        target.receiver.onMessage(message, incarnation);
       });
     },
     async close() {
@@ -125,6 +125,33 @@ function memoryTransport(
       self = undefined;
     },
   };
+}
+
+function maySend(sender: Member, target: Member): boolean {
+  const from = sender.receiver.identity;
+  const to = target.receiver.identity;
+  const isPeer = sender.peers?.has(to.nodeId) ?? true;
+  return isPeer && from.nodeId !== to.nodeId && from.clusterName === to.clusterName;
+}
+
+/** Reports `peerConnected` for each link that is new, was cut, or has another target or address. */
+function updateLinks({ members, cutLinks, defer }: Wires): void {
+  for (const [from, member] of members) {
+    const before = member.links;
+    member.links = new Map();
+    for (const [to, address] of member.peers ?? []) {
+      const target = members.get(to);
+      if (target === undefined || !maySend(member, target)) continue;
+      if (cutLinks.has(linkKey({ from, to }))) continue;
+      member.links.set(to, { target, address });
+      const known = before.get(to);
+      if (known?.target === target && known.address === address) continue;
+      defer(() => {
+        if (members.get(from) !== member) return;
+        member.receiver.onEvent({ type: "peerConnected", peer: to });
+      });
+    }
+  }
 }
 
 function linkKey({ from, to }: MemoryLink): string {

@@ -90,6 +90,35 @@ describe("links in memory", () => {
     expect(stage.deliverAll()).toEqual(["n1 to n2"]);
   });
 
+  test("unknown senders have a limit of their own, and leave room for peers", async () => {
+    const stage = new Stage(1);
+    const [n1, n2, n3] = [
+      await stage.start("n1"),
+      await stage.start("n2"),
+      await stage.start("n3"),
+    ];
+    n1.setPeers(new Map([["n2", undefined]]));
+    stage.deliverAll();
+    n3.send(beat("n3", "n1"));
+    n3.send(beat("n3", "n1"));
+    n2.send(beat("n2", "n1"));
+    expect(stage.deliverAll()).toEqual(["messagesDropped", "n3 to n1", "n2 to n1"]);
+  });
+
+  test("a link is reported once, and again when it is healed or has moved", async () => {
+    const stage = new Stage();
+    const [n1] = [await stage.start("n1"), await stage.start("n2")];
+    n1.setPeers(new Map([["n2", "here"]]));
+    n1.setPeers(new Map([["n2", "here"]]));
+    expect(stage.deliverAll()).toEqual(["peerConnected"]);
+    stage.network.cut({ from: "n1", to: "n2" });
+    expect(stage.deliverAll()).toEqual([]);
+    stage.network.heal();
+    expect(stage.deliverAll()).toEqual(["peerConnected"]);
+    n1.setPeers(new Map([["n2", "there"]]));
+    expect(stage.deliverAll()).toEqual(["peerConnected"]);
+  });
+
   test("messages are delivered by reference", async () => {
     const network = memoryNetwork();
     const received: Message[] = [];

@@ -106,8 +106,8 @@ export class PeerCalls implements Transport {
     this.#parts.transport.send(message);
   }
 
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
-    this.#parts.transport.setPeers(peers, configurationIndex);
+  setPeers(peers: PeerDirectory): void {
+    this.#parts.transport.setPeers(peers);
   }
 
   close(): Promise<void> {

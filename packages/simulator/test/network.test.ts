@@ -1,8 +1,12 @@
 // What the simulated network says about itself: which messages it has lost, repeated and mixed up.
 import type { Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
+import { Network } from "../src/ports/network.ts";
+import { Process } from "../src/ports/process.ts";
 import { ChunkWatch, received } from "../src/ports/wire.ts";
 import { nothingReached } from "../src/reached.ts";
+import { SeededRandom } from "../src/world/random.ts";
+import { World } from "../src/world/world.ts";
 import { jsonCodec } from "./support/json-codec.ts";
 
 const nothing = new Uint8Array(0);
@@ -18,6 +22,59 @@ function chunk(lastIncludedIndex: number, offsetBytes: number): Message {
   };
   return { ...header, ...snapshot, offsetBytes, data: new Uint8Array(10) };
 }
+
+/** Starts n1 and n2. `drain` returns the messages and new links that they have received since. */
+async function startPair() {
+  const world = new World();
+  const network = new Network(world, new SeededRandom(1), 100);
+  const log: string[] = [];
+  const start = async (nodeId: string) => {
+    const transport = network.transport(nodeId, {
+      process: new Process(world, { afterTurn: () => {}, delayMs: () => 0 }),
+      maxMessageBytes: 1000,
+      codec: undefined,
+      onReceive: () => {},
+      onSend: () => {},
+    });
+    await transport.start({
+      identity: { clusterName: "c", nodeId, incarnation: "i" },
+      onMessage: ({ from }) => log.push(`${from} to ${nodeId}`),
+      onEvent: ({ type }) => void (type === "peerConnected" && log.push(`${nodeId} connected`)),
+    });
+    return transport;
+  };
+  const drain = async () => {
+    await world.run(world.nowMs + 10);
+    return log.splice(0);
+  };
+  return { network, start, drain, n1: await start("n1"), n2: await start("n2") };
+}
+
+describe("the address book", () => {
+  test("limits sending, but not receiving", async () => {
+    const { n1, n2, drain } = await startPair();
+    n1.setPeers(new Map());
+    n1.send({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
+    n2.send({ type: "timeoutNow", from: "n2", to: "n1", term: 1 });
+    expect(await drain()).toEqual(["n2 to n1"]);
+  });
+
+  test("gets a new link after a cut, a restart and a change of address", async () => {
+    const { network, n1, n2, start, drain } = await startPair();
+    n1.setPeers(new Map([["n2", "here"]]));
+    n1.setPeers(new Map([["n2", "here"]]));
+    expect(await drain()).toEqual(["n1 connected"]);
+    const restore = network.cut(["n2>n1"]);
+    expect(await drain()).toEqual([]);
+    restore();
+    expect(await drain()).toEqual(["n1 connected"]);
+    await n2.close();
+    await start("n2");
+    expect(await drain()).toEqual(["n1 connected"]);
+    n1.setPeers(new Map([["n2", "there"]]));
+    expect(await drain()).toEqual(["n1 connected"]);
+  });
+});
 
 describe("pieces of snapshots are counted", () => {
   test("when they are lost, and other messages are not", () => {

@@ -5,10 +5,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import {
   connect,
   type ConnectionOptions,
-  headers,
   type Msg,
   type NatsConnection,
-  type PublishOptions,
   type Subscription,
 } from "@nats-io/transport-node";
 import type { TransportEvent } from "@quorate/contracts";
@@ -28,12 +26,7 @@ type LinkOwner = {
   /** The broker discarded something that was published. */
   onPublishRefused(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
-  /** A server refuses the messages of this one: see {@link BrokerLink.publishRefusal}. */
-  onRefusal(subject: string, configurationIndex: number): void;
 };
-
-/** Marks a refusal. Its value is the log index as of which the receiver is not a member. */
-const refusalHeader = "Quorate-Not-Member-As-Of";
 
 /** Why the link is not up, and the error behind it if there is one. */
 type Obstacle = { readonly failure: Failure; readonly cause?: unknown };
@@ -77,19 +70,12 @@ export class BrokerLink {
   }
 
   /** Hands a message to the connection. Only while the link is up; the bytes must not be changed afterwards. */
-  publish(subject: string, bytes: Uint8Array, options?: PublishOptions): void {
+  publish(subject: string, bytes: Uint8Array): void {
     try {
-      this.#connection?.publish(subject, bytes, options);
+      this.#connection?.publish(subject, bytes);
     } catch {
       // Its owner is draining it, or the broker has just lowered its limit: lost like anything else on the way.
     }
-  }
-
-  /** Tells another server that its messages are refused, because it is not a member as of this log index. */
-  publishRefusal(subject: string, configurationIndex: number): void {
-    const marked = headers();
-    marked.set(refusalHeader, String(configurationIndex));
-    this.publish(subject, new Uint8Array(0), { headers: marked });
   }
 
   /** Resolves when the broker has taken everything published so far; rejects if the connection is lost before. */
@@ -184,7 +170,9 @@ export class BrokerLink {
     return connection.subscribe(inbox, {
       callback: (error: Error | null, message: Msg) => {
         if (this.#isClosed) return;
-        if (error === null) return OwnedSockets.outside(() => this.#onMessage(message));
+        if (error === null) {
+          return OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
+        }
         const failure = this.#notPermitted(`subscribe to ${inbox}`);
         this.#refusal = { failure, cause: error };
         this.#subscription = undefined;
@@ -194,12 +182,6 @@ export class BrokerLink {
         void this.#settle(connection);
       },
     });
-  }
-
-  #onMessage({ subject, data, headers: given }: Msg): void {
-    const index = given?.has(refusalHeader) === true ? Number(given.get(refusalHeader)) : undefined;
-    if (index === undefined) this.#owner.onMessage(subject, data);
-    else if (Number.isSafeInteger(index)) this.#owner.onRefusal(subject, index);
   }
 
   #onError(error: Error): void {

@@ -1,5 +1,5 @@
 // Authenticates the sender of a message. The broker has checked who may publish on a subject; this file compares the
-// sender in the envelope with the one in the subject, and with the store of its earlier messages.
+// sender in the envelope with the one in the subject.
 
 import { type Codec, codeOf, type Envelope, type TransportIdentity } from "@quorate/contracts";
 import { messageOf, printable } from "@quorate/contracts/adapter-kit";
@@ -34,30 +34,4 @@ export function readArrival(
 
 function garbage(code: string, detail: string): Failure {
   return { code, detail: printable(detail) };
-}
-
-/** Longer than any pause of a live server, short enough for a server whose disk was replaced. */
-const keepMs = 6000;
-/** Bounds the memory if the broker does not check who publishes. */
-const maxNames = 1024;
-
-/**
- * Two servers that run under one name, each with its own store, would vote twice. The broker cannot distinguish them, but
- * their messages carry the incarnation of the store: after a message, other incarnations are rejected for a few seconds.
- */
-export class Incarnations {
-  readonly #live: Map<string, { readonly incarnation: string; heardMs: number }> = new Map();
-
-  /** Returns false if a message of another incarnation of this server arrived within the last seconds. */
-  admit(nodeId: string, incarnation: string, nowMs: number): boolean {
-    const live = this.#live.get(nodeId);
-    if (live?.incarnation === incarnation) {
-      live.heardMs = nowMs;
-      return true;
-    }
-    if (live !== undefined && nowMs - live.heardMs < keepMs) return false;
-    if (live === undefined && this.#live.size >= maxNames) return false;
-    this.#live.set(nodeId, { incarnation, heardMs: nowMs });
-    return true;
-  }
 }

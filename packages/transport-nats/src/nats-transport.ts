@@ -14,7 +14,7 @@ import {
 import { laneOf, notStartable, printable, Reports } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
 import type { Failure } from "./failure.ts";
-import { Incarnations, readArrival } from "./inbox.ts";
+import { readArrival } from "./inbox.ts";
 import {
   maxControlBytes,
   type NatsTransportOptions,
@@ -22,7 +22,7 @@ import {
   type Settings,
 } from "./options.ts";
 import { Outflow } from "./outflow.ts";
-import { Subjects, tokenOf } from "./subjects.ts";
+import { Subjects } from "./subjects.ts";
 
 /** A transport over NATS. `await using` closes it. */
 export type NatsTransport = Transport & {
@@ -59,14 +59,12 @@ class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
   readonly #reports = new Reports(systemClock);
-  readonly #incarnations = new Incarnations();
+  /** Separate, because unknown senders can fill it and would then suppress the other reports. */
+  readonly #garbageReports = new Reports(systemClock);
   /** Subjects by peer; a name that cannot be part of one is remembered as undefined. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
-  /** Undefined until the members are known; until then the broker's permissions alone decide. */
+  /** The servers to which messages are sent. Before the first `setPeers`, all servers. */
   #peers: ReadonlySet<string> | undefined;
-  #configurationIndex: number | undefined;
-  /** The reported refusals: the configuration index by peer. */
-  readonly #refusals: Map<string, number> = new Map();
   #parts: Parts | undefined;
   #closing: Promise<void> | undefined;
 
@@ -95,8 +93,6 @@ class RunningTransport implements NatsTransport {
       },
       onPublishRefused: (subject, failure) => this.#reportPublishRefused(subject, failure),
       onMessage: (subject, data) => this.#onArrival(parts, subject, data),
-      onRefusal: (subject, configurationIndex) =>
-        this.#onRefusal(subjects.senderToken(subject), configurationIndex),
     });
     const outflow = new Outflow({
       link,
@@ -114,9 +110,8 @@ class RunningTransport implements NatsTransport {
     if (this.#closing !== undefined) throw notStartable("natsTransport");
   }
 
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
+  setPeers(peers: PeerDirectory): void {
     this.#peers = new Set(peers.keys());
-    this.#configurationIndex = configurationIndex;
     for (const peer of this.#outboxes.keys()) {
       if (this.#peers.has(peer)) continue;
       this.#outboxes.delete(peer);
@@ -164,6 +159,7 @@ class RunningTransport implements NatsTransport {
 
   async #closeParts(): Promise<void> {
     this.#reports.close();
+    this.#garbageReports.close();
     this.#parts?.outflow.clear();
     await this.#parts?.link.close();
   }
@@ -177,56 +173,13 @@ class RunningTransport implements NatsTransport {
       this.#settings.codec,
     );
     if (!("message" in found)) return this.#reportGarbage(printable(subject), found);
-    const { message, incarnation } = found;
-    if (this.#peers?.has(message.from) === false)
-      return this.#refuseUnknown(parts, message, subject);
-    if (this.#incarnations.admit(message.from, incarnation, performance.now()))
-      receiver.onMessage(message, incarnation);
-    else this.#reportDuplicate(message.from, subject);
+    receiver.onMessage(found.message, found.incarnation);
   }
 
   #reportGarbage(from: string, { code, detail }: Failure): void {
-    this.#reports.add(`garbage ${from} ${code}`, (count) => {
+    this.#garbageReports.add(`${from} ${code}`, (count) => {
       const text = count === 1 ? detail : `${detail} (${count} such messages)`;
       this.#emit({ type: "garbageReceived", from, code, detail: text });
-    });
-  }
-
-  #refuseUnknown({ link, subjects }: Parts, { from: peer, term }: Message, from: string): void {
-    this.#reports.add(`unknown ${peer}`, (count) => {
-      const detail = `${count} messages of ${printable(peer)}, which is not among the peers`;
-      this.#emit({
-        type: "peerRefused",
-        peer: printable(peer),
-        from,
-        code: "QUORATE_PEER_UNKNOWN",
-        detail,
-        term,
-      });
-      const subject = subjects.outbox(peer);
-      if (subject === undefined || this.#configurationIndex === undefined || !link.isUp) return;
-      link.publishRefusal(subject, this.#configurationIndex);
-    });
-  }
-
-  #onRefusal(token: string, configurationIndex: number): void {
-    const peer = [...(this.#peers ?? [])].find((each) => tokenOf(each) === token);
-    if (peer === undefined || this.#refusals.get(peer) === configurationIndex) return;
-    this.#refusals.set(peer, configurationIndex);
-    const detail = `${peer} refuses this server: it is not a member as of index ${configurationIndex}`;
-    this.#emit({
-      type: "peerUnreachable",
-      peer,
-      code: "QUORATE_PEER_UNKNOWN",
-      detail,
-      configurationIndex,
-    });
-  }
-
-  #reportDuplicate(peer: string, from: string): void {
-    this.#reports.add(`duplicate ${peer}`, (count) => {
-      const detail = `${count} messages of another ${peer}, on another store than the one that was active last`;
-      this.#emit({ type: "peerRefused", peer, from, code: "QUORATE_DUPLICATE_ID", detail });
     });
   }
 

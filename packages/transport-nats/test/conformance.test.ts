@@ -19,6 +19,8 @@ async function sendNoise({ nodeId }: TestServer, bytes: Uint8Array): Promise<voi
   await stranger.drain();
 }
 
+const hasNoPeerLinks = "all messages pass through the broker";
+
 const openHandles = () =>
   process.getActiveResourcesInfo().filter((kind) => kind.startsWith("TCP")).length;
 
@@ -34,6 +36,7 @@ transportConformance(
         close: () => server.close(),
       };
     },
+    hasNoPeerLinks,
     sendNoise,
     openHandles,
   },
@@ -58,6 +61,7 @@ transportConformance(
   {
     name: "transport-nats with a given connection",
     newNetwork: sharedConnection,
+    hasNoPeerLinks,
     sendNoise,
     openHandles,
   },

@@ -3,7 +3,6 @@
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
-import { Incarnations } from "../src/inbox.ts";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
 
@@ -70,37 +69,32 @@ test.each([
   expect(plainRoundsOf(n2)).toEqual([]);
 });
 
-test("of two servers under one name and on two stores, the one that was heard keeps the name", async () => {
+test("thousands of unknown senders do not keep a peer out", async () => {
+  await using stage = await Stage.open();
+  const n2 = await stage.start("n2");
+  await using stranger = await strangerAt(stage);
+  for (let count = 0; count < 2000; count += 1) {
+    stranger.publish(`raft.c-1.n2.s${count}`, bytesOf(beat(`s${count}`, "n2", 1)));
+  }
+  await eventually(() => expect(n2.messages).toHaveLength(2000));
+  n2.transport.setPeers(new Map([["n1", undefined]]));
+  await stage.untilDelivered(await stage.start("n1"), n2);
+});
+
+test("noise of many unknown senders does not suppress the reports about peers", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
+  await using stranger = await strangerAt(stage);
+  // After the first report, the next ones are collected for a second.
+  stranger.publish("raft.c-1.n2.first", Uint8Array.of(1));
+  await eventually(() => expect(eventsOf(n2, "garbageReceived")).toHaveLength(1));
+  for (let count = 0; count < 300; count += 1) {
+    stranger.publish(`raft.c-1.n2.s${count}`, Uint8Array.of(1));
+  }
+  await stranger.flush();
   await stage.untilDelivered(n1, n2);
-  const twin = await stage.start("n1", { identity: { incarnation: "another-i" } });
-  twin.transport.send(beat("n1", "n2", 1));
-  await eventually(() =>
-    expect(eventsOf(n2, "peerRefused")).toMatchObject([
-      { peer: "n1", from: "raft.c-1.n2.n1", code: "QUORATE_DUPLICATE_ID" },
-    ]),
-  );
-  await stage.untilDelivered(n1, n2);
-  expect(plainRoundsOf(n2)).toEqual([]);
-});
-
-test("a name is free for another store when its owner was silent for six seconds", () => {
-  const incarnations = new Incarnations();
-  expect(incarnations.admit("n1", "a", 0)).toBe(true);
-  expect(incarnations.admit("n1", "b", 5999)).toBe(false);
-  expect(incarnations.admit("n1", "a", 5999)).toBe(true);
-  expect(incarnations.admit("n1", "b", 11_998)).toBe(false);
-  expect(incarnations.admit("n1", "b", 11_999)).toBe(true);
-  expect(incarnations.admit("n1", "a", 12_000)).toBe(false);
-});
-
-test("the list of names has an end", () => {
-  const incarnations = new Incarnations();
-  const admitted = Array.from({ length: 2000 }, (_value, count) =>
-    incarnations.admit(`n${count}`, "a", 0),
-  );
-  expect(admitted.filter(Boolean)).toHaveLength(1024);
+  n2.transport.send(beat("n2", "", 1));
+  await eventually(() => expect(eventsOf(n2, "messagesDropped")).toHaveLength(1));
 });
 
 test("a flood of noise becomes few events", async () => {

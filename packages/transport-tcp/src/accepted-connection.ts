@@ -19,7 +19,7 @@ import type { Listener } from "./listener.ts";
 import { maxBytesOn } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
 
-/** Receives from one peer on one lane. */
+/** Receives from one server on one lane. */
 export class AcceptedConnection {
   readonly #context: Context;
   readonly #listener: Listener;
@@ -56,9 +56,9 @@ export class AcceptedConnection {
     socket.on("close", () => this.#onClose());
   }
 
-  /** False until the hello was accepted. */
-  get isIdentified(): boolean {
-    return this.#hello !== undefined;
+  /** Undefined until the hello was accepted. */
+  get hello(): Hello | undefined {
+    return this.#hello;
   }
 
   /** Ends the connection without an event. */
@@ -68,7 +68,7 @@ export class AcceptedConnection {
   }
 
   /** Sends the reason and closes the connection. The other side reports it and tries again. */
-  refuse(failure: Failure): void {
+  #refuse(failure: Failure): void {
     const { clusterName, nodeId } = this.#context.identity;
     this.#stop();
     this.#socket.write(refusalFrame({ ...failure, clusterName, nodeId }));
@@ -84,7 +84,7 @@ export class AcceptedConnection {
       return this.#refuseGarbage(failureOf(error));
     }
     this.#liveness.heard();
-    if (this.isIdentified) this.#answerAlive();
+    if (this.#hello !== undefined) this.#answerAlive();
   }
 
   #onHello(hello: Hello): void {
@@ -95,7 +95,7 @@ export class AcceptedConnection {
     // Check the certificate first: an unauthenticated server must not learn anything about the peers.
     const untrusted = certificates?.refusalOf(this.#socket, nodeId);
     if (untrusted !== undefined) return onUntrusted(untrusted);
-    const failure = this.#listener.admit(this, hello);
+    const failure = this.#listener.admit(hello);
     if (failure !== undefined) return this.#refuseHello(hello, failure);
     this.#hello = hello;
     const { maxMessageBytes = settings.limits.maxMessageBytes } = hello;
@@ -150,7 +150,7 @@ export class AcceptedConnection {
   #refuseHello(hello: Hello, reason: Failure): void {
     // The text contains names from an unauthenticated server.
     const failure = { ...reason, detail: printable(reason.detail) };
-    this.refuse(failure);
+    this.#refuse(failure);
     this.#listener.reportRefusal(hello, this.#remote, failure);
   }
 
@@ -158,12 +158,12 @@ export class AcceptedConnection {
     if (this.#isEnded) return;
     const from =
       this.#hello === undefined ? this.#remote : `${this.#hello.nodeId} (${this.#remote})`;
-    this.refuse(failure);
+    this.#refuse(failure);
     this.#context.emit({ type: "garbageReceived", from: printable(from), ...failure });
   }
 
   #onClose(): void {
-    const isCutOff = !this.#isEnded && !this.isIdentified && this.#hasReceived;
+    const isCutOff = !this.#isEnded && this.#hello === undefined && this.#hasReceived;
     this.#stop();
     const detail = "it ended in the middle of the handshake";
     if (isCutOff)
@@ -180,7 +180,6 @@ export class AcceptedConnection {
     this.#liveness.stop();
     this.#reader.stop();
     this.#context.certificates?.watched.delete(this.#socket);
-    this.#context.admitted.delete(this);
   }
 }
 

@@ -16,7 +16,6 @@ import {
 import { codeOf, type Lane } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
-import { findDuplicate } from "./listener.ts";
 import { checkPlainText, type TcpAddress } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
 
@@ -118,7 +117,7 @@ export class DialledConnection {
   /** Sends `hello`, but only to a server whose certificate belongs to the peer. */
   #sendHello(): void {
     if (this.#state !== "connecting") return;
-    const { identity, settings, certificates, term } = this.#context;
+    const { identity, settings, certificates } = this.#context;
     const { peer, lane } = this.#route;
     const untrusted = certificates?.refusalOf(this.#socket, peer);
     if (untrusted !== undefined) return this.#onUntrusted(untrusted);
@@ -132,7 +131,6 @@ export class DialledConnection {
       lane,
       versions: [protocolVersion],
       codec,
-      ...(term > 0 && { term }),
     };
     try {
       this.#socket.write(handshakeFrame("hello", hello));
@@ -159,7 +157,7 @@ export class DialledConnection {
     this.#openedMs = settings.clock.now();
     const onUntrusted = (untrusted: Failure): void => this.#onUntrusted(untrusted);
     certificates?.watched.set(this.#socket, { nodeId: this.#route.peer, onUntrusted });
-    // A refusal may still come: membership changes while connections are open.
+    // A refusal may still come: a certificate can expire while its connection is open.
     this.#reader.limits = { alive: 0, refusal: maxHandshakeBytes };
     this.#liveness.opened();
     this.#events.onOpen();
@@ -180,21 +178,15 @@ export class DialledConnection {
     if (welcome.clusterName !== this.#context.identity.clusterName)
       return this.#otherCluster(welcome.clusterName);
     if (welcome.nodeId !== this.#route.peer) return this.#otherNode(welcome.nodeId);
-    return findDuplicate(this.#context, welcome);
+    return undefined;
   }
 
-  #describeRefusal({
-    code,
-    clusterName,
-    nodeId,
-    configurationIndex,
-    detail: reason,
-  }: Refusal): Failure {
+  #describeRefusal({ code, clusterName, nodeId, detail: reason }: Refusal): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
     if (code === codes.peerMismatch) return this.#otherNode(nodeId);
     const detail = `${this.#name} refuses this server: ${reason}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
-    return { code, detail, ...(configurationIndex !== undefined && { configurationIndex }) };
+    return { code, detail };
   }
 
   #otherCluster(clusterName: string): Failure {

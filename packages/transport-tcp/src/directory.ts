@@ -1,4 +1,4 @@
-// The peers and their addresses: initially from the options, later from the cluster's configuration.
+// The address book for sending: initially from the options, later from `setPeers`.
 
 import { describeAddress } from "@quorate/connection";
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
@@ -10,7 +10,6 @@ export class Directory {
   readonly #option: TcpPeers;
   readonly #initialPeers: readonly string[];
   #peers: PeerDirectory | undefined;
-  #configurationIndex: number | undefined;
 
   constructor(option: TcpPeers) {
     this.#option = option;
@@ -18,24 +17,13 @@ export class Directory {
   }
 
   /** From now on these are the peers. Undefined addresses are looked up in the options. */
-  replace(peers: PeerDirectory, configurationIndex: number | undefined): void {
+  replace(peers: PeerDirectory): void {
     this.#peers = new Map(peers);
-    this.#configurationIndex = configurationIndex;
   }
 
   /** The peers to dial without being asked; others are dialled when something is sent to them. */
   get standing(): readonly string[] {
     return this.#peers === undefined ? this.#initialPeers : [...this.#peers.keys()];
-  }
-
-  /** Whether this server talks to that one: it is a peer, and there is an address at which it can be answered. */
-  isKnown(nodeId: string): boolean {
-    return this.isAllowed(nodeId) && this.#find(nodeId) !== undefined;
-  }
-
-  /** The log index as of which a server is not a member; undefined for a peer, or if the index is not known. */
-  removalIndex(nodeId: string): number | undefined {
-    return this.isAllowed(nodeId) ? undefined : this.#configurationIndex;
   }
 
   /** Where a peer is looked for, for comparison: undefined if nowhere. */

@@ -15,8 +15,6 @@ export type Hello = TransportIdentity & {
   /** The protocol versions that the dialler supports. */
   readonly versions: readonly number[];
   readonly codec: { readonly name: string; readonly version: number };
-  /** The latest term that the dialler has sent messages in; absent before the first one. */
-  readonly term?: number;
   /** The dialler's settings, which apply to this connection: those of the servers may differ. */
   readonly maxMessageBytes?: number;
   readonly keepAliveMs?: number;
@@ -31,7 +29,6 @@ export type Failure = Omit<PeerFailure, "peer">;
 /** The error codes of this transport. */
 export const codes = {
   unreachable: "QUORATE_PEER_UNREACHABLE",
-  unknownPeer: "QUORATE_PEER_UNKNOWN",
   clusterMismatch: "QUORATE_CLUSTER_MISMATCH",
   peerMismatch: "QUORATE_PEER_MISMATCH",
   versionMismatch: "QUORATE_VERSION_MISMATCH",
@@ -53,7 +50,6 @@ export function readHello(payload: Uint8Array): Hello {
     expects: string,
     versions: listOf(count),
     codec: object({ name: string, version: count }),
-    term: optional(count),
     maxMessageBytes: optional(wholeNumber({ from: 1, to: LARGEST_MESSAGE_BYTES })),
     keepAliveMs: optional(wholeNumber({ from: 1 })),
   });

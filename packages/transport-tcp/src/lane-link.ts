@@ -85,7 +85,7 @@ export class LaneLink {
     const address = this.#context.directory.lookUp(peer);
     if (address === undefined)
       return this.#retryLater({
-        code: codes.unknownPeer,
+        code: codes.unreachable,
         detail: `no address is known for ${peer}`,
       });
     const target = { peer, lane, address };

@@ -2,9 +2,10 @@
 
 import { createServer, type Server, type Socket } from "node:net";
 import { chooseVersion, listenError } from "@quorate/connection";
-import { codeOf, type TransportIdentity } from "@quorate/contracts";
+import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
+import { chooseEviction } from "./eviction.ts";
 import { codes, type Failure, type Hello } from "./handshake.ts";
 import type { TcpAddress } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
@@ -55,44 +56,26 @@ export class Listener {
     return closed;
   }
 
-  /** Accepts the connection in place of an earlier one of the same peer and lane, or returns why its hello is refused. */
-  admit(connection: AcceptedConnection, hello: Hello): Failure | undefined {
+  /**
+   * Returns why a hello is refused, or undefined if it is accepted.
+   *
+   * Earlier connections with the same node id stay open. They may belong to another live process,
+   * and the two would close each other's connections for ever. Dead ones end after `idleMs`.
+   */
+  admit(hello: Hello): Failure | undefined {
     const failure = this.#refusalOf(hello);
-    if (failure !== undefined) return failure;
-    const { admitted } = this.#context;
-    for (const [earlier, { nodeId, lane }] of admitted) {
-      if (nodeId === hello.nodeId && lane === hello.lane) earlier.close();
-    }
-    admitted.set(connection, hello);
-    this.#refusals.forget(hello.nodeId);
-    return undefined;
-  }
-
-  /** Closes the connections of servers that are no longer peers. */
-  disconnectUnknownPeers(): void {
-    const { admitted, directory } = this.#context;
-    for (const [connection, { nodeId }] of admitted) {
-      if (!directory.isKnown(nodeId)) connection.refuse(this.#unknown(nodeId));
-    }
+    if (failure === undefined) this.#refusals.forget(hello.nodeId);
+    return failure;
   }
 
   reportRefusal(hello: Hello, from: string, failure: Failure): void {
-    const { code, detail } = failure;
     const peer = printable(hello.nodeId);
-    const term = code === codes.unknownPeer ? hello.term : undefined;
-    if (!this.#refusals.isNew(peer, failure, term)) return;
-    this.#context.emit({
-      type: "peerRefused",
-      peer,
-      from,
-      code,
-      detail,
-      ...(term !== undefined && { term }),
-    });
+    if (!this.#refusals.isNew(peer, failure)) return;
+    this.#context.emit({ type: "peerRefused", peer, from, ...failure });
   }
 
   #refusalOf(hello: Hello): Failure | undefined {
-    const { identity, settings, directory } = this.#context;
+    const { identity, settings } = this.#context;
     const { clusterName, nodeId } = identity;
     const peer = hello.nodeId;
     if (chooseVersion(hello.versions) === undefined) {
@@ -115,26 +98,13 @@ export class Listener {
     }
     if (peer === nodeId)
       return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
-    if (!directory.isKnown(peer)) return this.#unknown(peer);
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
       const theirs = `${hello.codec.name} ${hello.codec.version}`;
       const detail = `${peer} writes messages as ${theirs}, but only ${name} up to ${version} is understood`;
       return { code: codes.versionMismatch, detail };
     }
-    return findDuplicate(this.#context, hello);
-  }
-
-  #unknown(nodeId: string): Failure {
-    const detail = `${nodeId} is not among the peers of ${this.#context.identity.nodeId}`;
-    const configurationIndex = this.#context.directory.removalIndex(nodeId);
-    if (configurationIndex === undefined) return { code: codes.unknownPeer, detail };
-    // With the index in the text, a refusal because of another configuration is reported as a new one.
-    return {
-      code: codes.unknownPeer,
-      detail: `${detail} as of index ${configurationIndex}`,
-      configurationIndex,
-    };
+    return undefined;
   }
 
   #onConnection(socket: Socket): void {
@@ -176,28 +146,21 @@ export class Listener {
     });
   }
 
-  /** At the limit, closes a connection without a handshake, so that idle connections cannot block peers. */
+  /** At the limit, closes another connection. Returns false if all connections are protected. */
   #makeRoom(): boolean {
-    if (this.#incoming.size < this.#context.settings.limits.maxConnections) return true;
-    for (const [key, incoming] of this.#incoming) {
-      if (incoming.connection?.isIdentified === true) continue;
-      this.#incoming.delete(key);
-      drop(incoming);
-      return true;
-    }
-    return false;
+    const { settings, directory } = this.#context;
+    if (this.#incoming.size < settings.limits.maxConnections) return true;
+    const candidates = [...this.#incoming].map(([key, incoming]) => ({
+      key,
+      incoming,
+      hello: incoming.connection?.hello,
+    }));
+    const evicted = chooseEviction(candidates, directory);
+    if (evicted === undefined) return false;
+    this.#incoming.delete(evicted.key);
+    drop(evicted.incoming);
+    return true;
   }
-}
-
-/** Detects two stores with the same id, by the open connections of that peer. The second may be a copy or a mistake. */
-export function findDuplicate(
-  { admitted }: Context,
-  { nodeId, incarnation }: TransportIdentity,
-): Failure | undefined {
-  const live = [...admitted.values()].find((hello) => hello.nodeId === nodeId)?.incarnation;
-  if (live === undefined || live === incarnation) return undefined;
-  const detail = `two servers have the name ${nodeId}: incarnations ${live} and ${printable(incarnation)}`;
-  return { code: codes.duplicateId, detail };
 }
 
 function drop({ socket, connection }: Incoming): void {
@@ -209,12 +172,9 @@ function drop({ socket, connection }: Incoming): void {
 export class RefusalLog {
   readonly #reported: Map<string, string> = new Map();
 
-  /**
-   * True the first time a peer is refused for this reason, and again after it was refused for another one, or when it has
-   * reached its first term.
-   */
-  isNew(peer: string, { code, detail }: Failure, term = 0): boolean {
-    const reason = `${code} ${term > 0} ${detail}`;
+  /** True the first time a peer is refused for this reason, and again after another reason. */
+  isNew(peer: string, { code, detail }: Failure): boolean {
+    const reason = `${code} ${detail}`;
     if (this.#reported.get(peer) === reason) return false;
     this.#reported.delete(peer);
     this.#reported.set(peer, reason);

@@ -18,9 +18,9 @@ import { codes, LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 export type TcpAddress = Address;
 
 /**
- * The addresses of the other servers: a record, or a function that is called before every attempt to connect. Servers without an
- * address are refused. An address for the server itself is ignored. After `setPeers`, this option is used only for peers that have
- * no address there.
+ * The addresses of the other servers: a record, or a function that is called before every attempt
+ * to connect. An address for the server itself is ignored. After `setPeers`, this option is used
+ * only for peers that have no address there.
  */
 export type TcpPeers =
   | Readonly<Record<string, TcpAddress>>

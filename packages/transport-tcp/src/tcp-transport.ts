@@ -13,10 +13,9 @@ import {
   type TransportReceiver,
 } from "@quorate/contracts";
 import { checkArgument, notStartable, printable, shape } from "@quorate/contracts/adapter-kit";
-import type { AcceptedConnection } from "./accepted-connection.ts";
 import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
-import { codes, type Hello } from "./handshake.ts";
+import { codes } from "./handshake.ts";
 import { Listener } from "./listener.ts";
 import {
   parseAddress,
@@ -94,12 +93,8 @@ export type Context = {
   readonly certificates: Certificates | undefined;
   /** The outgoing links, by peer. */
   readonly links: Map<string, PeerLink>;
-  /** The open incoming connections whose hello was accepted: at most one per peer and lane. */
-  readonly admitted: Map<AcceptedConnection, Hello>;
   /** One promise for every dialled socket that is not gone yet. */
   readonly closings: Set<Promise<void>>;
-  /** The latest term of a message to any peer; 0 before the first one. */
-  term: number;
   readonly deliver: (envelope: Envelope) => void;
   readonly emit: (event: TransportEvent) => void;
 };
@@ -134,12 +129,7 @@ class RunningTransport implements TcpTransport {
       throw notStartable("tcpTransport");
     const { identity } = receiver;
     // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
-    const longest = {
-      lane: "snapshot",
-      versions: [1],
-      codec: this.#settings.codec,
-      term: Number.MAX_SAFE_INTEGER,
-    };
+    const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec };
     handshakeFrame("hello", { ...identity, expects: identity.nodeId, ...longest });
     const context = this.#makeContext(receiver);
     this.#context = context;
@@ -151,34 +141,37 @@ class RunningTransport implements TcpTransport {
     this.#dialStanding();
   }
 
-  setPeers(peers: PeerDirectory, configurationIndex?: number): void {
+  setPeers(peers: PeerDirectory): void {
     if (this.#closing !== undefined) return;
-    const links = this.#context?.links;
-    const places = [...(links?.keys() ?? [])].map(
-      (peer) => [peer, this.#directory.whereabouts(peer)] as const,
-    );
-    this.#directory.replace(peers, configurationIndex);
-    for (const [peer, place] of places) {
-      const next = this.#directory.whereabouts(peer);
-      if (next === place) continue;
-      const link = links?.get(peer);
-      links?.delete(peer);
-      if (next === undefined)
-        link?.retire({ code: codes.unknownPeer, detail: `${peer} is no longer a peer` });
-      else
-        link?.retire({
-          code: codes.unreachable,
-          detail: `${peer} has the address ${printable(next)} now`,
-        });
+    const directory = this.#directory;
+    const links = this.#context?.links ?? new Map<string, PeerLink>();
+    const before = [...links].map(([peer, link]) => ({
+      peer,
+      link,
+      address: directory.whereabouts(peer),
+      wasListed: directory.standing.includes(peer),
+    }));
+    directory.replace(peers);
+    for (const { peer, link, address, wasListed } of before) {
+      // The receiver of an earlier event of this loop may have called `setPeers` again.
+      if (links.get(peer) !== link) continue;
+      const next = directory.whereabouts(peer);
+      if (directory.isAllowed(peer) && next === address) {
+        // The next message to a new peer must not wait for the pause after an earlier attempt.
+        if (!wasListed) link.dial();
+        continue;
+      }
+      links.delete(peer);
+      const change =
+        next === undefined ? "is no longer a peer" : `has the address ${printable(next)} now`;
+      link.retire({ code: codes.unreachable, detail: `${peer} ${change}` });
     }
-    this.#listener?.disconnectUnknownPeers();
     if (this.#address !== undefined) this.#dialStanding();
   }
 
   send(message: Message): void {
     if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined)
       return;
-    this.#context.term = Math.max(this.#context.term, message.term);
     if (this.#directory.isAllowed(message.to)) this.#link(message.to)?.send(message);
   }
 
@@ -207,9 +200,7 @@ class RunningTransport implements TcpTransport {
       directory: this.#directory,
       certificates: settings.tls && new Certificates(settings.tls, { identity, settings, emit }),
       links: new Map(),
-      admitted: new Map(),
       closings: new Set(),
-      term: 0,
       deliver: ({ message, incarnation }) => {
         if (this.#closing === undefined) receiver.onMessage(message, incarnation);
       },

@@ -51,18 +51,15 @@ const helloOn = (lane: Lane) => ({
 /** The length of each frame, as the servers of this file write them. */
 const sizes = {
   hello: (lane: Lane) => handshakeFrame("hello", helloOn(lane)).length,
-  /** Of a server that has sent a message before. */
-  laterHello: (lane: Lane) =>
-    handshakeFrame("hello", { ...helloOn(lane), term: messages[lane].term }).length,
   message: (lane: Lane) =>
     headerBytes +
     codec.encode({ clusterName: "c-1", groupId: 0, incarnation: "n1-i", message: messages[lane] })
       .length,
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   refusal: refusalFrame({
-    code: "QUORATE_PEER_UNKNOWN",
-    detail: "n1 is not among the peers of n2",
-    clusterName: "c-1",
+    code: "QUORATE_CLUSTER_MISMATCH",
+    detail: "n1 is in cluster c-1, not c-2",
+    clusterName: "c-2",
     nodeId: "n2",
   }).length,
   ping: headerBytes,
@@ -77,7 +74,7 @@ async function wired(
   stage: Stage,
   settings: {
     readonly isEncrypted?: boolean;
-    readonly isStrange?: boolean;
+    readonly clusterOfN2?: string;
     readonly keepAliveMs?: number;
   } = {},
 ) {
@@ -87,8 +84,8 @@ async function wired(
   };
   const timeouts = { keepAliveMs: settings.keepAliveMs ?? 10, idleMs: 60_000 };
   const nowhere = { host: "127.0.0.1", port: 1 };
-  const peersOfN2 = () => (settings.isStrange === true ? undefined : nowhere);
-  const n2 = await stage.start("n2", { ...tlsOf("n2"), timeouts, peers: peersOfN2 });
+  const identity = { clusterName: settings.clusterOfN2 ?? "c-1" };
+  const n2 = await stage.start("n2", { ...tlsOf("n2"), identity, timeouts, peers: () => nowhere });
   const cutter = await Cutter.between(addressOf(n2));
   const begin = (nodeId = "n1") => {
     const peers = { n2: cutter.address };
@@ -151,7 +148,7 @@ describe("connections that are reset after any byte of", () => {
     const { n2, cutter, begin } = wire;
     const actors: Actor[] = [];
     const send = (lane: Lane) => actors[0]?.transport.send(messages[lane]);
-    const range: Range = (lane) => [1, sizes.laterHello(lane) + sizes.message(lane) - 1];
+    const range: Range = (lane) => [1, sizes.hello(lane) + sizes.message(lane) - 1];
     const { scissors, total } = everyByte("dialler", range, send);
     cutter.scissors = scissors;
     const n1 = await begin();
@@ -160,7 +157,7 @@ describe("connections that are reset after any byte of", () => {
     await expectWhole(n1, n2);
     // As many as bytes of a hello: so each of them did arrive before its connection was reset.
     const unfinished = n2.events.filter(({ type }) => type === "garbageReceived").length;
-    expect(unfinished).toBe(lanes.reduce((sum, lane) => sum + sizes.laterHello(lane) - 1, 0));
+    expect(unfinished).toBe(lanes.reduce((sum, lane) => sum + sizes.hello(lane) - 1, 0));
   });
 
   test("a ping are made anew", async () => {
@@ -190,18 +187,19 @@ describe("connections that are reset after any byte of", () => {
 
   test("a refusal are made anew until it is understood, and after it until the other side relents", async () => {
     await using stage = new Stage();
-    await using wire = await wired(stage, { isStrange: true });
+    await using wire = await wired(stage, { clusterOfN2: "c-2" });
     const { n2, cutter, begin } = wire;
     const { scissors, total } = everyByte("acceptor", () => [1, sizes.refusal - 1]);
     cutter.scissors = scissors;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
     await vi.waitFor(
-      () => expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_PEER_UNKNOWN" }),
+      () => expect(n1.events.at(-1)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" }),
       deadline,
     );
-    n2.transport.setPeers(new Map([["n1", "127.0.0.1:1"]]));
-    await expectWhole(n1, n2);
+    await n2.transport.close();
+    const corrected = await stage.start("n2", { listen: addressOf(n2), peers: {} });
+    await expectWhole(n1, corrected);
   });
 
   test("a TLS handshake, or the records behind it, are made anew, and what arrives is what was sent", async () => {

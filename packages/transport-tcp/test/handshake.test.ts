@@ -77,19 +77,6 @@ test.each([
   expect(eventOf(n2, "peerRefused")?.detail).toMatch(detail);
 });
 
-test("a peer that is not configured here is refused", async () => {
-  await using stage = new Stage();
-  const n1 = await stage.start("n1");
-  const n2 = await stage.start("n2", { peers: {} });
-  n1.transport.send(beat("n1", "n2"));
-  await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-  expect(eventOf(n1, "peerUnreachable")).toMatchObject({
-    code: "QUORATE_PEER_UNKNOWN",
-    detail: expect.stringContaining("n1 is not among the peers of n2"),
-  });
-  expect(eventOf(n2, "peerRefused")?.code).toBe("QUORATE_PEER_UNKNOWN");
-});
-
 test.each([
   ["another protocol version", { versions: [9] }, "QUORATE_VERSION_MISMATCH"],
   ["another cluster", { clusterName: "other" }, "QUORATE_CLUSTER_MISMATCH"],
@@ -137,43 +124,17 @@ test.each([
   });
 });
 
-test("a peer that dials as one incarnation and answers as another is told", async () => {
+test("a peer is reached while another process with its id is connected", async () => {
   await using stage = new Stage();
-  await using peer = await RawServer.listen("n2");
-  const n1 = await stage.start("n1", { peers: { n2: peer.address } });
-  await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
-  const raw = await RawPeer.dial(addressOf(n1));
-  raw.socket.write(helloBytes({ incarnation: "another" }));
-  await eventually(() => expect(raw.count("welcome")).toBe(1));
-  for (const { socket } of peer.connections) socket.destroy();
-  await eventually(() => expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_DUPLICATE_ID"));
+  const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
+  const namesake = await RawPeer.dial(addressOf(n1));
+  namesake.socket.write(helloBytes({ incarnation: "another" }));
+  await eventually(() => expect(namesake.count("welcome")).toBe(1));
+  n1.transport.send(beat("n1", "n2"));
+  await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
 });
 
-test("a second server under a connected peer's name is refused as long as the first is there", async () => {
-  await using stage = new Stage();
-  const n1 = await stage.start("n1");
-  stage.tell("n2", addressOf(n1));
-  const first = await RawPeer.dial(addressOf(n1));
-  first.socket.write(helloBytes());
-  await eventually(() => expect(first.count("welcome")).toBe(1));
-  const second = await RawPeer.dial(addressOf(n1));
-  second.socket.write(helloBytes({ incarnation: "another" }));
-  await second.closed;
-  expect(eventOf(n1, "peerRefused")).toMatchObject({
-    code: "QUORATE_DUPLICATE_ID",
-    detail: "two servers have the name n2: incarnations n2-i and another",
-  });
-  expect(first.isClosed).toBe(false);
-  first.socket.destroy();
-  await eventually(async () => {
-    const third = await RawPeer.dial(addressOf(n1));
-    third.socket.write(helloBytes({ incarnation: "another" }));
-    await eventually(() => expect(third.frames.length).toBeGreaterThan(0));
-    expect(third.count("welcome")).toBe(1);
-  });
-});
-
-test("a peer that comes back before its old connection was missed takes its place", async () => {
+test("a peer that comes back before its old connection was missed is let in", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   stage.tell("n2", addressOf(n1));
@@ -182,7 +143,6 @@ test("a peer that comes back before its old connection was missed takes its plac
   await eventually(() => expect(old.count("welcome")).toBe(1));
   const fresh = await RawPeer.dial(addressOf(n1));
   fresh.socket.write(Buffer.concat([helloBytes(), messageBytes(beat("n2", "n1", 5))]));
-  await old.closed;
   await eventually(() => expect(n1.messages).toEqual([beat("n2", "n1", 5)]));
 });
 

@@ -171,6 +171,47 @@ test("peers that fill every place keep strangers out", async () => {
   expect(eventOf(n2, "peerDisconnected")).toBeUndefined();
 });
 
+/** Opens a connection on the control lane of n1, and waits until its hello is accepted. */
+async function greet(n1: Actor, nodeId: string): Promise<RawPeer> {
+  const raw = await RawPeer.dial(addressOf(n1));
+  raw.socket.write(helloBytes({ nodeId }));
+  await eventually(() => expect(raw.count("welcome")).toBe(1));
+  return raw;
+}
+
+test.each([
+  ["unknown senders", (count: number) => `x${count}`],
+  ["processes with the id of one peer", () => "n4"],
+])("%s are limited, and neither displace a peer nor keep one out", async (_who, idOf) => {
+  await using stage = new Stage();
+  const n1 = await stage.start("n1", { limits: { maxConnections: 12 } });
+  const [n2, n3] = [await stage.start("n2"), await stage.start("n3")];
+  n1.transport.setPeers(new Map(["n2", "n3", "n4"].map((peer) => [peer, "127.0.0.1:1"])));
+  n2.transport.send(beat("n2", "n1"));
+  await eventually(() => expect(eventOf(n2, "peerConnected")).toBeDefined());
+  const others: RawPeer[] = [];
+  for (let count = 0; count < 20; count += 1) {
+    others.push(await greet(n1, idOf(count)));
+  }
+  await eventually(() => expect(others.filter((other) => !other.isClosed)).toHaveLength(9));
+  n3.transport.send(beat("n3", "n1"));
+  await eventually(() => expect(n1.messages).toContainEqual(beat("n3", "n1")));
+  expect(eventOf(n2, "peerDisconnected")).toBeUndefined();
+  expect(eventOf(n3, "peerUnreachable")).toBeUndefined();
+});
+
+test("idle connections do not displace a server that is not a peer yet", async () => {
+  await using stage = new Stage();
+  const n1 = await stage.start("n1", { limits: { maxConnections: 8 } });
+  const joining = await greet(n1, "n2");
+  const idle: RawPeer[] = [];
+  for (let count = 0; count < 12; count += 1) {
+    idle.push(await RawPeer.dial(addressOf(n1)));
+  }
+  await eventually(() => expect(idle.filter((each) => each.isClosed)).toHaveLength(5));
+  expect(joining.isClosed).toBe(false);
+});
+
 test("a dialler that never reads its answers does not make memory grow", async () => {
   await using stage = new Stage();
   const { n1, target } = await attackedServer(stage);

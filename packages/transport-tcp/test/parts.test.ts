@@ -35,7 +35,7 @@ describe("outbox", () => {
 });
 
 describe("refusal log", () => {
-  const failure = { code: "QUORATE_PEER_UNKNOWN", detail: "who?" };
+  const failure = { code: "QUORATE_PEER_MISMATCH", detail: "who?" };
 
   test("finds a refusal new once per peer and reason, and again after the peer was let in", () => {
     const log = new RefusalLog();

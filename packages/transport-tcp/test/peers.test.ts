@@ -1,13 +1,18 @@
-// Members come and go while servers run: who is told to be a peer is dialled and let in, and nobody else.
+// The address book changes while servers run: its peers are dialled, and every server is let in.
 
 import { describe, expect, test } from "vitest";
 import { describeAddress } from "@quorate/connection";
 import { parseAddress } from "../src/options.ts";
 import { eventually } from "./eventually.ts";
+import { RawServer } from "./raw-peer.ts";
 import { type Actor, addressOf, beat, eventOf, Stage } from "./stage.ts";
 
 /** Servers that know nobody to begin with. */
 const alone = { peers: {} } as const;
+
+/** Servers whose pause after a failed attempt outlasts the test. */
+const patient = { backoff: { minMs: 600_000, maxMs: 600_000 } } as const;
+const nowhere = { host: "127.0.0.1", port: 1 } as const;
 
 /** What `setPeers` takes for these servers. */
 function peersOf(...actors: readonly Actor[]): ReadonlyMap<string, string> {
@@ -26,30 +31,32 @@ describe("a server that becomes a peer", () => {
     await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
   });
 
-  test("is refused until it is known here too, and keeps trying", async () => {
+  test("receives the next message, even if attempts to reach it failed before", async () => {
     await using stage = new Stage();
-    const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
-    n2.transport.setPeers(peersOf(n1));
-    await eventually(() => expect(eventOf(n1, "peerRefused")?.code).toBe("QUORATE_PEER_UNKNOWN"));
-    await eventually(() =>
-      expect(eventOf(n2, "peerUnreachable")?.code).toBe("QUORATE_PEER_UNKNOWN"),
-    );
-    expect(eventOf(n2, "peerUnreachable")?.detail).toMatch(
-      /refuses this server: n2 is not among the peers of n1/,
-    );
+    const n1 = await stage.start("n1", patient);
+    stage.tell("n2", nowhere);
+    n1.transport.send(beat("n1", "n2"));
+    await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
+    const n2 = await stage.start("n2");
     n1.transport.setPeers(peersOf(n2));
-    await eventually(() => expect(eventOf(n2, "peerConnected")).toBeDefined());
+    n1.transport.send(beat("n1", "n2", 2));
+    await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2", 2)]));
   });
 
-  test("is reported again with its term once it has sent a message in one", async () => {
+  test("receives the next message at the address at which an earlier attempt failed", async () => {
     await using stage = new Stage();
-    const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
-    n2.transport.setPeers(peersOf(n1));
-    await eventually(() => expect(eventOf(n1, "peerRefused")).toBeDefined());
-    expect(eventOf(n1, "peerRefused")).not.toHaveProperty("term");
-    n2.transport.send(beat("n2", "n1"));
-    const later = { type: "peerRefused", code: "QUORATE_PEER_UNKNOWN", term: 1 };
-    await eventually(() => expect(n1.events).toContainEqual(expect.objectContaining(later)));
+    await using n2 = await RawServer.listen("n2");
+    const welcome = n2.answer;
+    n2.answer = ({ socket }) => socket.destroy();
+    const n1 = await stage.start("n1", { ...patient, peers: () => n2.address });
+    n1.transport.send(beat("n1", "n2"));
+    await eventually(() => expect(n2.connections.filter((raw) => raw.isClosed)).toHaveLength(3));
+    await eventually(() => expect(n1.transport.queuedBytes("n2")).toBe(0));
+    n2.connections.splice(0);
+    n2.answer = welcome;
+    n1.transport.setPeers(new Map([["n2", undefined]]));
+    n1.transport.send(beat("n1", "n2"));
+    await eventually(() => expect(n2.lane("control")?.count("message")).toBe(1));
   });
 
   test("is told to be unreachable if its address is none", async () => {
@@ -64,7 +71,7 @@ describe("a server that becomes a peer", () => {
 });
 
 describe("a peer", () => {
-  test("that is none any more loses its connections at once, and hears why", async () => {
+  test("that is removed keeps only the connections that it opened", async () => {
     await using stage = new Stage();
     const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
     for (const actor of [n1, n2]) actor.transport.setPeers(peersOf(n1, n2));
@@ -75,24 +82,35 @@ describe("a peer", () => {
       type: "peerDisconnected",
       detail: "n2 is no longer a peer",
     });
-    await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
-    expect(eventOf(n2, "peerDisconnected")?.code).toBe("QUORATE_PEER_UNKNOWN");
+    n2.transport.send(beat("n2", "n1"));
+    await eventually(() => expect(n1.messages).toEqual([beat("n2", "n1")]));
+    expect(eventOf(n2, "peerDisconnected")).toBeUndefined();
     expect(n1.transport.queuedBytes("n2")).toBe(0);
   });
 
-  test("that has moved is dialled at its new address", async () => {
+  test("that has moved receives the next message, and is reported as connected again", async () => {
     await using stage = new Stage();
-    const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
-    for (const actor of [n1, n2]) actor.transport.setPeers(peersOf(n1, n2));
+    const n1 = await stage.start("n1", { ...alone, ...patient });
+    const n2 = await stage.start("n2", alone);
+    n1.transport.setPeers(peersOf(n2));
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
     await n2.transport.close();
+    await eventually(() => expect(eventOf(n1, "peerDisconnected")).toBeDefined());
     const moved = await stage.start("n2", alone);
-    moved.transport.setPeers(peersOf(n1));
     n1.transport.setPeers(peersOf(moved));
-    await eventually(() => {
-      n1.transport.send(beat("n1", "n2"));
-      expect(moved.messages.length).toBeGreaterThan(0);
-    });
+    n1.transport.send(beat("n1", "n2"));
+    await eventually(() => expect(moved.messages).toEqual([beat("n1", "n2")]));
+    await eventually(() => expect(n1.events.at(-1)?.type).toBe("peerConnected"));
+  });
+
+  test("that connects is dialled without waiting for the end of a pause", async () => {
+    await using stage = new Stage();
+    const n1 = await stage.start("n1", patient);
+    n1.transport.setPeers(new Map([["n2", undefined]]));
+    expect(eventOf(n1, "peerUnreachable")).toBeDefined();
+    const n2 = await stage.start("n2");
+    n2.transport.send(beat("n2", "n1"));
+    await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   });
 
   test("that stays where it is keeps its connections", async () => {

@@ -104,7 +104,7 @@ describe("dialling", () => {
     const n1 = await stage.start("n1");
     for (let round = 0; round < 10; round += 1) n1.transport.send(beat("n1", "n2", round));
     expect(n1.events).toMatchObject([
-      { code: "QUORATE_PEER_UNKNOWN", detail: "no address is known for n2" },
+      { code: "QUORATE_PEER_UNREACHABLE", detail: "no address is known for n2" },
     ]);
   });
 });

@@ -202,13 +202,13 @@ describe("a server is refused", () => {
     await eventually(() => expect(eventOf(n2, "peerUnreachable")).toBeDefined());
     expect([...n1.messages, ...n2.messages]).toEqual([]);
   });
+});
 
-  test("that is no member, however good its certificate is", async () => {
-    await using stage = new Stage();
-    const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: {} });
-    await using caller = await Caller.dial(n1, filesOf({ nodeId: "n2" }));
-    await eventually(() => expect(caller.heard).toContain("QUORATE_PEER_UNKNOWN"));
-  });
+test("a server with a valid certificate is let in, even if it is not a peer", async () => {
+  await using stage = new Stage();
+  const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: {} });
+  await using caller = await Caller.dial(n1, filesOf({ nodeId: "n2" }));
+  await eventually(() => expect(caller.heard).toContain('"incarnation":"n1-i"'));
 });
 
 describe("a server does not start", () => {

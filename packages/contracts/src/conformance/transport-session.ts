@@ -6,7 +6,10 @@ import { assertThat, type Check, eventually } from "./harness.ts";
 
 /** A network in which transports find each other by node id. */
 export type TransportNetwork = {
-  /** Creates a transport without starting it. Called again for the same node id after the previous transport was closed. */
+  /**
+   * Creates a transport without starting it. May be called again for the same node id, even while
+   * the previous transport runs. Messages to that id must then reach the new transport.
+   */
   transport(nodeId: string): Transport;
   /** Called after each test, when all its transports are closed. */
   close?(): Promise<void>;
@@ -21,8 +24,8 @@ export type TransportConformance = {
   readonly largestDataBytes?: number;
   /** Set, with the reason, if the size of messages is not limited. The tests of the limit are then skipped. */
   readonly hasNoSizeLimit?: string;
-  /** Set, with the reason, if servers that are refused are not told. A server that was removed while it was away then cannot learn of it. */
-  readonly hasNoRefusals?: string;
+  /** Set, with the reason, if there are no connections to peers, and so no `peerConnected`. */
+  readonly hasNoPeerLinks?: string;
   /** Sends arbitrary bytes to the address at which a started server listens. */
   readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
   /** Counts the open handles of transports, for example sockets. */
@@ -81,11 +84,8 @@ export class TestServer {
     );
   }
 
-  setPeers(nodeIds: readonly string[], configurationIndex?: number): void {
-    this.transport.setPeers(
-      new Map(nodeIds.map((nodeId) => [nodeId, undefined])),
-      configurationIndex,
-    );
+  setPeers(nodeIds: readonly string[]): void {
+    this.transport.setPeers(new Map(nodeIds.map((nodeId) => [nodeId, undefined])));
   }
 
   /** Sends a message on the control lane for each round. */

@@ -13,6 +13,7 @@ import {
   withDeadline,
 } from "./harness.ts";
 import type { Check, Suite, TestFramework } from "./harness.ts";
+import { declareAddressBook } from "./transport-address-book.ts";
 import { assertOnlyMarkers, heartbeat, withNetwork } from "./transport-session.ts";
 import type { TestServer, TransportConformance, TransportSession } from "./transport-session.ts";
 
@@ -41,7 +42,7 @@ export function transportConformance(
     framework.describe("lifetime", () => declareLifetime(suite));
     framework.describe("peers", () => declarePeers(suite));
     framework.describe("stress", () => declareStress(suite));
-    framework.describe("membership", () => declareMembership(suite));
+    framework.describe("address book", () => declareAddressBook(suite));
   });
 }
 
@@ -320,60 +321,6 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   });
 }
 
-function declareMembership({ law, lawUnless, options }: TransportSuite): void {
-  law("delivers no messages of a removed peer until it is added again", async ({ start }) => {
-    const [n1, n2, n3] = [await start("n1"), await start("n2"), await start("n3")];
-    await n2.reach(n1);
-    n1.setPeers(["n3"]);
-    await assertBlocked(n2, n1, () => n3.reach(n1));
-    n1.setPeers(["n2", "n3"]);
-    await n2.reach(n1);
-  });
-
-  law("sends no messages to a removed peer until it is added again", async ({ connect, start }) => {
-    const [n1, n2] = await connect();
-    const n3 = await start("n3");
-    n1.setPeers(["n3"]);
-    await assertBlocked(n1, n2, () => n1.reach(n3));
-    n1.setPeers(["n2", "n3"]);
-    await n1.reach(n2);
-  });
-
-  law(
-    "uses the peers that were set before start, and accepts a new one later",
-    async ({ add, start }) => {
-      const [n2, n3, n1] = [await start("n2"), await start("n3"), add("n1")];
-      n1.setPeers(["n1", "n3"]);
-      await n1.start();
-      await assertBlocked(n2, n1, () => n3.reach(n1));
-      n1.setPeers(["n1", "n2", "n3"]);
-      await reachEachOther(n2, n1);
-    },
-  );
-
-  const refusalLaw = lawUnless(options.hasNoRefusals);
-  refusalLaw(
-    "reports to a refused server the index as of which it is not a peer",
-    async ({ start }) => {
-      const [n1, n2] = [await start("n1"), await start("n2")];
-      n2.setPeers(["n1", "n2"], 3);
-      await n2.reach(n1);
-      for (const index of [9, 12]) {
-        n1.setPeers(["n1", "n3"], index);
-        await eventually(() => {
-          n2.sendHeartbeats("n1", ...range(1, 20));
-          return refusalsOf(n2).includes(index);
-        }, `an event with configurationIndex ${index}`);
-      }
-      // The end of a connection and the first failed attempt after it are two changes.
-      assertThat(
-        refusalsOf(n2).length <= 4,
-        "a refusal is reported once for each change, not for each message",
-      );
-    },
-  );
-}
-
 async function reachEachOther(one: TestServer, other: TestServer): Promise<void> {
   await one.reach(other);
   await other.reach(one);
@@ -389,35 +336,10 @@ async function openAppendLane(n1: TestServer, n2: TestServer): Promise<void> {
   }, "a message on the append lane from n1 to n2");
 }
 
-/** Fails if one of 20 messages arrives. After each, `detour` waits for a message on another way. */
-async function assertBlocked(
-  from: TestServer,
-  to: TestServer,
-  detour: () => Promise<void>,
-): Promise<void> {
-  for (const round of range(1, 20)) {
-    from.sendHeartbeats(to.nodeId, round);
-    await detour();
-  }
-  assertOnlyMarkers(
-    to,
-    `nothing is delivered from ${from.nodeId} to ${to.nodeId} while they are not peers`,
-  );
-}
-
 function untilDropped({ events }: TestServer, reason: DropReason): Promise<void> {
   const isReported = () =>
     events.some((one) => one.type === "messagesDropped" && one.reason === reason && one.count > 0);
   return eventually(isReported, `an event messagesDropped with the reason ${reason}`);
-}
-
-/** Returns the indexes as of which n1 has refused this server. */
-function refusalsOf({ events }: TestServer): readonly number[] {
-  return events.flatMap((event) => {
-    const isFailure = event.type === "peerUnreachable" || event.type === "peerDisconnected";
-    if (!isFailure || event.peer !== "n1" || event.code !== "QUORATE_PEER_UNKNOWN") return [];
-    return event.configurationIndex ?? [];
-  });
 }
 
 /** Finds a received message by its type and size: the small entries that opened a lane may still arrive. */

@@ -7,6 +7,7 @@ import { getOrInsert } from "../checkers/checker.ts";
 import type { ActionOf, LinkName } from "../faults/action.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
+import { AddressBook } from "./address-book.ts";
 import type { Process } from "./process.ts";
 import { ChunkWatch, received, type Sent } from "./wire.ts";
 
@@ -30,6 +31,9 @@ type Endpoint = {
   readonly onSend: (message: Message) => void;
 };
 
+/** An endpoint whose transport is open. */
+type Listener = Endpoint & { readonly receiver: TransportReceiver; readonly book: AddressBook };
+
 type Link = {
   cuts: number;
   lastArrivalSentMs: number;
@@ -49,7 +53,7 @@ export class Network {
   readonly #chunks: ChunkWatch;
   /** By sender and receiver, so that no name is built for each message. */
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
-  readonly #listeners = new Map<NodeId, Endpoint & { readonly receiver: TransportReceiver }>();
+  readonly #listeners = new Map<NodeId, Listener>();
   /** The store that each server has used last. */
   readonly #incarnations = new Map<NodeId, string>();
   /** By type, so that the rare ones come again as often as the heartbeats. */
@@ -72,17 +76,22 @@ export class Network {
     const { process, maxMessageBytes, codec, onSend } = endpoint;
     /** Undefined while the transport is not open. */
     let identity: TransportReceiver["identity"] | undefined;
+    const book = new AddressBook();
     return {
       maxMessageBytes,
       start: async (receiver) => {
         identity = receiver.identity;
-        this.#listeners.set(nodeId, { ...endpoint, receiver });
+        this.#listeners.set(nodeId, { ...endpoint, receiver, book });
         this.#incarnations.set(nodeId, identity.incarnation);
+        this.#connect();
       },
-      // Every simulated server is reachable, and the core decides whose messages it accepts.
-      setPeers: () => undefined,
+      setPeers: (peers) => {
+        book.replace(peers);
+        this.#connect();
+      },
       send: (message) => {
-        if (identity === undefined || message.to === nodeId || !process.mayAct()) return;
+        if (identity === undefined || message.to === nodeId || !book.allows(message.to)) return;
+        if (!process.mayAct()) return;
         onSend(message);
         this.#send({
           message,
@@ -110,7 +119,10 @@ export class Network {
     this.#disconnect(names);
     const links = names.map((name) => this.#link(...endsOf(name)));
     for (const link of links) link.cuts += 1;
-    return () => links.forEach((link) => (link.cuts -= 1));
+    return () => {
+      for (const link of links) link.cuts -= 1;
+      this.#connect();
+    };
   }
 
   /** Links take so long for each message from now on; 0 makes them fast again. */
@@ -146,6 +158,7 @@ export class Network {
     for (const links of this.#links.values())
       links.forEach((link) => Object.assign(link, { cuts: 0, messageMs: 0 }));
     for (const hold of this.#holds) this.#release(hold);
+    this.#connect();
   }
 
   #release(hold: Hold): void {
@@ -153,8 +166,25 @@ export class Network {
     if (this.#holds.delete(hold) && hold.arrive) this.#world.after(0, hold.arrive);
   }
 
+  /** Establishes and reports the missing links. A link needs both directions, as with TCP. */
+  #connect(): void {
+    for (const [id, { book, process, receiver }] of this.#listeners) {
+      const isReachable = (peer: NodeId): boolean => {
+        if (peer === id || !this.#listeners.has(peer)) return false;
+        return this.#link(id, peer).cuts <= 0 && this.#link(peer, id).cuts <= 0;
+      };
+      for (const peer of book.connect(isReachable)) {
+        process.post(MAX_DELAY_MS, () => receiver.onEvent({ type: "peerConnected", peer }));
+      }
+    }
+  }
+
   /** Every second failure closes the connections. The others are silent, like a loss of power. */
   #disconnect(names: readonly LinkName[]): void {
+    for (const [from, to] of names.map(endsOf)) {
+      this.#listeners.get(from)?.book.disconnect(to);
+      this.#listeners.get(to)?.book.disconnect(from);
+    }
     this.#failures += 1;
     if (this.#failures % 2 === 0) return;
     for (const name of names) {

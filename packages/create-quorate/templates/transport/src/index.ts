@@ -99,10 +99,8 @@ class PacketTransport implements UdpTransport {
     try {
       const { clusterName, incarnation, message } = this.#codec.decode(bytes);
       const { identity } = receiver;
-      const isOurs =
-        clusterName === identity.clusterName &&
-        message.to === identity.nodeId &&
-        this.#isPeer(message.from);
+      // The sender need not be a peer: a server that joins is not in the address book yet.
+      const isOurs = clusterName === identity.clusterName && message.to === identity.nodeId;
       if (isOurs) receiver.onMessage(message, incarnation);
     } catch (error) {
       const code = "QUORATE_DECODE_FAILED";

@@ -12,7 +12,7 @@ transportConformance(
   { describe, test },
   {
     name: "udpTransport",
-    hasNoRefusals: "packets of unknown servers are discarded without an answer",
+    hasNoPeerLinks: "UDP has no connections",
     newNetwork: () => {
       running = new Map();
       const transport = (nodeId: string): UdpTransport => {
