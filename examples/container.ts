@@ -28,7 +28,7 @@ const place = {
 const node = await startNode({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
 // The deploy must not stop the next instance before this one votes again.
-await node.voting();
+await node.ready();
 const starts = await node.call.counters.add({ name: "starts", by: 1 }, { timeoutMs: 60_000 });
 const stopping = new AbortController();
 process.once("SIGTERM", () => stopping.abort());

@@ -98,7 +98,6 @@ function nodeOptionsOf({
   id,
   members,
   join,
-  addresses,
   raft,
   limits: { maxStateBytes, ...limits },
 }: Config) {
@@ -109,7 +108,6 @@ function nodeOptionsOf({
       Object.entries(members).map(([name, member]) => [name, addressOf(member)]),
     ),
     joins: join,
-    addressesFrom: addresses === "log" ? "log" : "options",
     raft,
     limits,
     ...(maxStateBytes !== undefined && { stateLimits: { maxStateBytes } }),

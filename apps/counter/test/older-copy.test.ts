@@ -25,7 +25,12 @@ async function refusedDirectory(type: StorageType): Promise<string> {
   await startOn(data, { type });
   await using stores = storesIn(type, data);
   const { notes = "" } = await stores.storage.load();
-  void stores.storage.writeNotes(JSON.stringify({ ...JSON.parse(notes), refusedBy: "n2" }));
+  void stores.storage.writeNotes(
+    JSON.stringify({
+      ...JSON.parse(notes),
+      refusal: { nodeId: "n1", peer: "n2", writesMayBeLost: false },
+    }),
+  );
   return data;
 }
 

@@ -28,7 +28,7 @@ type AppendEnvelope = Envelope & {
 const data = Uint8Array.of(1, 2, 3);
 
 const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envelope } = {
-  fields: ["c", 0, "i", 6, "n1", "n2", 7, 40, 12, null],
+  fields: ["c", 0, "i", 6, "n1", "n2", 7, null, 40, 12, null],
   envelope: {
     clusterName: "c",
     groupId: 0,
@@ -52,7 +52,7 @@ const append: {
   readonly envelope: AppendEnvelope;
 } = {
   fields: {
-    before: ["c", 0, "i", 4, "n1", "n2", 7, 41, 6, 40],
+    before: ["c", 0, "i", 4, "n1", "n2", 7, null, 41, 6, 40],
     entries: [
       [42, 6, 1, data],
       [43, 7, 1, data],

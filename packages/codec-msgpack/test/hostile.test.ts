@@ -113,12 +113,18 @@ describe("shape", () => {
   });
 
   test("refuses a granted vote that carries a reason for refusal", () => {
-    const error = catchDecodeError(codec, envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, true, 1]));
+    const error = catchDecodeError(
+      codec,
+      envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, true, 1]),
+    );
     expect(error.message).toMatch(/the vote is granted/);
   });
 
   test("refuses a reason that nobody knows", () => {
-    const error = catchDecodeError(codec, envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, false, 9]));
+    const error = catchDecodeError(
+      codec,
+      envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, false, 9]),
+    );
     expect(error.details["field"]).toBe("reason");
   });
 });

@@ -2,9 +2,9 @@
 
 // Codecs
 export { createCodec, decodeFailed, type CodecOptions, type Format } from "./create-codec.ts";
-export { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
+export { entryKinds, visitFields, voteRefusals } from "@quorate/core/message-fields";
 export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/message-fields";
-export { envelopeFields, isRaftMessage, messageFields } from "./message.ts";
+export { envelopeFields, headerFields, isRaftMessage, messageFields } from "./message.ts";
 
 // Storages
 export { createLogStorage, type LogDisk } from "./create-log-storage.ts";

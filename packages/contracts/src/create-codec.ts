@@ -1,9 +1,15 @@
 // Makes a codec from a format: adds the limit on sizes, the validation of everything that was decoded, and errors with codes.
 
-import { findMismatch, headerFields } from "@quorate/core/message-fields";
+import { findMismatch } from "@quorate/core/message-fields";
 import type { Codec } from "./codec.ts";
 import { codeOf, messageOf, QuorateError } from "./errors.ts";
-import { type Envelope, envelopeFields, findMalformed, messageFields } from "./message.ts";
+import {
+  type Envelope,
+  envelopeFields,
+  findMalformed,
+  headerFields,
+  messageFields,
+} from "./message.ts";
 import { check, checkArgument, object, optional, port, type Shape, wholeNumber } from "./shape.ts";
 
 /** Options of every codec made by `createCodec`. */

@@ -287,9 +287,9 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A member has another disk",
     "Wait, or readmit it if readmission is manual.",
   ),
-  QUORATE_CLUSTER_EXISTS: permanent(
-    "Another cluster of the same name exists",
-    "Join the existing cluster. If all initial members lost their disks, start them with empty directories as new members.",
+  QUORATE_NOT_FORMED: permanent(
+    "The node has no data and forms no cluster",
+    "Start the members that have the data. For a new cluster, give all founders the same members.",
   ),
   QUORATE_CLUSTER_MISMATCH: permanent(
     "The data belongs to another cluster",
@@ -299,9 +299,9 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The data belongs to another node",
     "Give each node its own data directory and transport.",
   ),
-  QUORATE_MEMBERS_MISMATCH: permanent(
-    "The cluster was formed with other members",
-    "Use the same members as at the first start.",
+  QUORATE_MEMBERS_OUTDATED: permanent(
+    "A member lists too few of the voters",
+    "Restart that member with all members in its list, or with a formUntil that has passed.",
   ),
   QUORATE_NO_SNAPSHOTS: permanent("The log grows without limit", "Configure a snapshot store."),
   QUORATE_APPLY_FAILED: permanent(
@@ -315,6 +315,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   QUORATE_STORE_OUTDATED: permanent(
     "The data directory is an older copy",
     "Start the node with an empty directory: the other servers send it their data.",
+  ),
+  QUORATE_WRITES_LOST: permanent(
+    "The leader lacks committed entries",
+    "A member probably ran on an older copy of its disk. Keep this data directory: it has the lost writes. To rejoin without them, start with an empty one.",
   ),
   QUORATE_SIMULATION_FAILED: permanent(
     "A simulated cluster broke a guarantee",

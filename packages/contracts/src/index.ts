@@ -27,10 +27,9 @@ export type {
   CallRequest,
   CallResponse,
   Envelope,
+  Hello,
   Message,
   MessageType,
-  StoreCheckRequest,
-  StoreCheckResponse,
 } from "./message.ts";
 export * from "./log-storage.ts";
 export type * from "./snapshot-store.ts";

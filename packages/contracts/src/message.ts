@@ -1,5 +1,6 @@
-// Everything that servers send to each other: the messages of Raft, calls, which a follower passes on to its leader, and checks of
-// stores, which find older copies. The core receives only the messages of Raft: the driver handles the others.
+// Everything that servers send to each other: the messages of Raft, calls that a follower passes on
+// to its leader, and hellos. The core receives only the messages of Raft. The driver handles the
+// others.
 
 import type { Message as RaftMessage } from "@quorate/core";
 import {
@@ -7,6 +8,7 @@ import {
   type FieldsOf,
   findMalformedField,
   findMismatch,
+  headerFields as raftHeaderFields,
   type Malformed,
   raftMessageFields,
 } from "@quorate/core/message-fields";
@@ -28,30 +30,28 @@ export type CallResponse = Header & {
   readonly data: Uint8Array;
 };
 
-/** Asks whether the sender's store continues what the receiver knows of it. Drivers exchange this before any message of Raft. */
-export type StoreCheckRequest = Header & {
-  readonly type: "storeCheckRequest";
-  /** The history of the sender's store, as its driver writes it. */
-  readonly history: Uint8Array;
+/**
+ * Introduces the sender: its cluster id, its store and its addresses. A driver accepts other messages
+ * only from a sender whose hello it has checked.
+ */
+export type Hello = Header & {
+  readonly type: "hello";
+  /** As the driver encodes it. */
+  readonly data: Uint8Array;
 };
 
-/** The answer to a check. A confirmation leaves only when the receiver has stored what it confirms. */
-export type StoreCheckResponse = Header & {
-  readonly type: "storeCheckResponse";
-  /** The generation and the run that the request named. */
-  readonly generation: number;
-  readonly run: number;
-  /** False: the store lacks something that the receiver knows of it, so it is an older copy. */
-  readonly isContinued: boolean;
+type Stamped = {
+  /**
+   * Links a message to a hello of its sender. It differs between processes, and between the
+   * generations of a store. Drivers set it; transports and codecs only carry it.
+   */
+  readonly stamp?: number | undefined;
 };
+
+type UnstampedMessage = RaftMessage | CallRequest | CallResponse | Hello;
 
 /** Everything that a server can receive from another one. */
-export type Message =
-  | RaftMessage
-  | CallRequest
-  | CallResponse
-  | StoreCheckRequest
-  | StoreCheckResponse;
+export type Message = UnstampedMessage & Stamped;
 
 /** The discriminator of `Message`. */
 export type MessageType = Message["type"];
@@ -68,13 +68,18 @@ export type Envelope = {
   readonly message: Message;
 };
 
+/** The fields of every message besides `type`. */
+export const headerFields: FieldsOf<Header & Stamped, never> = {
+  ...raftHeaderFields,
+  stamp: "count?",
+};
+
 /** The fields of every type of message, in the order of the binary format. */
-export const messageFields: FieldsByType<Message> = {
+export const messageFields: FieldsByType<UnstampedMessage> = {
   ...raftMessageFields,
   callRequest: { requestId: "count", data: "bytes" },
   callResponse: { requestId: "count", data: "bytes" },
-  storeCheckRequest: { history: "bytes" },
-  storeCheckResponse: { generation: "count", run: "count", isContinued: "flag" },
+  hello: { data: "bytes" },
 };
 
 /** The fields of an envelope besides its message. */
@@ -93,10 +98,12 @@ export function findMalformed(envelope: unknown): Malformed | undefined {
   const { message } = values;
   if (typeof message !== "object" || message === null)
     return { field: "message", problem: "is not an object" };
-  return findMismatch(values, envelopeFields) ?? findMalformedField(message, messageFields);
+  return (
+    findMismatch(values, envelopeFields) ?? findMalformedField(message, messageFields, headerFields)
+  );
 }
 
-/** Returns true for a message that the core takes: everything but calls and checks of stores. */
+/** Returns true for a message that the core takes: everything but calls and hellos. */
 export function isRaftMessage(message: Message): message is RaftMessage {
   return Object.hasOwn(raftMessageFields, message.type);
 }

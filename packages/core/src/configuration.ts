@@ -196,12 +196,12 @@ export class ConfigurationHistory {
   /** Returns all configurations that any server may still use: the newest committed one and those after it. */
   since(commitIndex: number): readonly PlacedConfiguration[] {
     const committed = this.asOf(commitIndex);
-    return this.#placed.filter(({ index }) => index >= committed.index);
+    return this.#ofCluster.filter(({ index }) => index >= committed.index);
   }
 
   /** True if the configurations up to `commitIndex` contain a member, but the latest of them does not. */
   hasRemoved(id: NodeId, commitIndex: number): boolean {
-    const committed = this.#placed.filter(({ index }) => index <= commitIndex);
+    const committed = this.#ofCluster.filter(({ index }) => index <= commitIndex);
     const last = committed.findLastIndex(({ configuration }) =>
       membersOf(configuration).includes(id),
     );
@@ -210,7 +210,7 @@ export class ConfigurationHistory {
 
   /** Returns the index of the latest configuration with this member; undefined if there is none. */
   lastIndexWith(id: NodeId): number | undefined {
-    return this.#placed.findLast(({ configuration }) => membersOf(configuration).includes(id))
+    return this.#ofCluster.findLast(({ configuration }) => membersOf(configuration).includes(id))
       ?.index;
   }
 
@@ -230,6 +230,15 @@ export class ConfigurationHistory {
   /** Removes the configurations from `index` on. */
   truncateFrom(index: number): void {
     this.#placed = this.#placed.filter((each) => each.index < index);
+  }
+
+  /**
+   * The configurations that the cluster has had. If the first entry names the founders, the initial
+   * configuration of this server is not among them. A server that was added later may list itself
+   * there, and would then take itself for a voter, or for a removed founder.
+   */
+  get #ofCluster(): readonly PlacedConfiguration[] {
+    return this.#placed[1]?.index === 1 ? this.#placed.slice(1) : this.#placed;
   }
 }
 

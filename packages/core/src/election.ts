@@ -206,15 +206,11 @@ function verdict(reason: VoteRefusal | undefined): Pick<VoteResponse, "granted" 
   return reason === undefined ? { granted: true } : { granted: false, reason };
 }
 
-/**
- * Refuses a candidate whose log is less up-to-date than this server's. Thesis 3.6.1. Refuses every candidate if a cluster exists
- * already: that cluster would not count the vote of an empty server, so only a new cluster could be the result.
- */
+/** Refuses a candidate whose log is less up-to-date than this server's. Thesis 3.6.1. */
 function logRefusal(
   server: Server,
   message: PreVoteRequest | VoteRequest,
 ): VoteRefusal | undefined {
-  if (server.isPreventedFromForming) return "logBehind";
   const candidateLog = { index: message.lastLogIndex, term: message.lastLogTerm };
   return server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind";
 }
@@ -279,11 +275,10 @@ function countVotes(server: Server): void {
 }
 
 /**
- * Counts the votes: a majority wins, but forming a cluster requires all voters. Two of three empty stores may belong to
- * servers that lost their disks, and only the third one has the log. If a later member has the log, no votes are enough.
+ * Counts the votes: a majority wins, but forming a cluster requires all voters. Two of three empty
+ * stores may belong to servers that lost their disks, and only the third one has the log.
  */
 export function electionTally(server: Server, votes: ReadonlyMap<string, boolean>): Tally {
-  if (server.isPreventedFromForming) return "lost";
   return server.isForming
     ? tallyOfAll(server.configuration, votes)
     : tally(server.configuration, votes);

@@ -1,18 +1,12 @@
-// Raft assumes that a server never loses its persistent state. A server that does gets a new incarnation, and its responses must
-// not be combined with earlier ones. The first entry of a cluster records the incarnations of all initial members. Servers that lost
-// their disks look like new ones, so a member of an existing cluster of the same name prevents them from forming another.
+// Raft assumes that a server never loses its persistent state. A server that does gets a new
+// incarnation, and its responses must not be combined with earlier ones. The first entry of a
+// cluster records the incarnations of all initial members.
 
-import {
-  encodeConfiguration,
-  incarnationOf,
-  isCurrentIncarnation,
-  withRecord,
-} from "./configuration.ts";
+import { incarnationOf, isCurrentIncarnation } from "./configuration.ts";
 import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "./message.ts";
 import { Progress } from "./progress.ts";
 import type { IgnoredReason } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
-import type { Configuration, NodeId } from "./types.ts";
 
 export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
 
@@ -86,39 +80,4 @@ function recordMismatch(
     incarnation,
     expected: incarnationOf(server.configuration, peer),
   });
-}
-
-/** The data of the first entry: the initial configuration with the incarnations of the servers that voted for it. */
-export function formedConfiguration(
-  configuration: Configuration,
-  incarnations: ReadonlyMap<NodeId, string>,
-): Uint8Array {
-  let formed = configuration;
-  for (const [id, incarnation] of incarnations) formed = withRecord(formed, { id, incarnation });
-  return encodeConfiguration(formed);
-}
-
-/** Handles the report that `member` belongs to an existing cluster. Returns what it changed, or undefined. */
-export function reportExistingCluster(
-  server: Server,
-  member: NodeId,
-): "prevented" | "tooLate" | undefined {
-  if (server.existingMember !== undefined) return undefined;
-  // This cluster has removed it.
-  if (server.configurations.lastIndexWith(member) !== undefined) return undefined;
-  const { role } = server;
-  const isUnused = server.isUnused && server.mayCampaign;
-  // A follower's log may lack the newest members, but a leader knows them all.
-  const isOther = role.name === "leader" && server.configurations.current.index === 1;
-  if (!isUnused && !isOther) return undefined;
-  server.existingMember = member;
-  if (!isUnused) return "tooLate";
-  if (role.name === "leader") {
-    server.stepDown(
-      role,
-      "clusterExists",
-      `${member} is a member of an existing cluster of the same name`,
-    );
-  }
-  return "prevented";
 }

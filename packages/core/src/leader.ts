@@ -1,7 +1,7 @@
 // The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
 
+import { formedConfiguration } from "./forming.ts";
 import { planNextHeartbeat, restIfConfirmed, sendIdleHeartbeats, wake } from "./idle-leader.ts";
-import { formedConfiguration } from "./incarnation.ts";
 import { ReadLease } from "./lease.ts";
 import type { HeartbeatResponse } from "./message.ts";
 import { Progress } from "./progress.ts";

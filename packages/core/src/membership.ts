@@ -15,6 +15,7 @@ import {
   withoutStaleRecords,
   withRecord,
 } from "./configuration.ts";
+import { findShortList } from "./forming.ts";
 import { Progress } from "./progress.ts";
 import { majorityOf } from "./quorum.ts";
 import type { ChangeResult, InvalidChangeReason } from "./ready.ts";
@@ -83,6 +84,10 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     lastIncarnationOf(server, leader, id),
   );
   if ("invalid" in target) return refuse(target.invalid, target.id);
+  // A readmission only takes a vote that no longer counts, and is the way back to the old voters.
+  const isReadmission = request.changes.every(({ type }) => type === "readmit");
+  const shortList = isReadmission ? undefined : findShortList(server, target);
+  if (shortList !== undefined) return refuse("listsTooFew", shortList);
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
     if (lagging !== undefined) return refuse("notCaughtUp", lagging);

@@ -138,18 +138,19 @@ const expectations: Readonly<Record<FieldKind, string>> = {
 
 /**
  * Returns the first field of a message that no correct server sends, or undefined if there is none. Never throws, whatever the
- * message contains. `table` has the known types of messages.
+ * message contains. `table` has the known types of messages, `header` the fields that all of them have.
  */
 export function findMalformedField(
   message: object,
   table: Readonly<Record<string, Fields>>,
+  header: Fields = headerFields,
 ): Malformed | undefined {
   // Any object can be read as a record of unknown values.
   const values = message as Readonly<Record<string, unknown>>;
   const { type } = values;
   const fields = typeof type === "string" && Object.hasOwn(table, type) ? table[type] : undefined;
   if (fields === undefined) return { field: "type", problem: "is not a known type of message" };
-  const wrong = findMismatch(values, headerFields) ?? findMismatch(values, fields);
+  const wrong = findMismatch(values, header) ?? findMismatch(values, fields);
   if (wrong !== undefined) return wrong;
   // The fields have just been found to be those of these types.
   if (type === "appendRequest") return findMalformedEntry(message as AppendRequest);

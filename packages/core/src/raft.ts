@@ -7,8 +7,8 @@ import { dispatch } from "./dispatch.ts";
 import { campaignEarly, onCandidateDurable, onElectionTimer, onVoteStored } from "./election.ts";
 import { onLeaderDisconnected } from "./election-timer.ts";
 import { invalid } from "./errors.ts";
+import { allowForming, shortLists } from "./forming.ts";
 import { wake } from "./idle-leader.ts";
-import { reportExistingCluster } from "./incarnation.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
 import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads } from "./leader.ts";
 import { promiseMsOf } from "./lease.ts";
@@ -153,17 +153,36 @@ export class Raft {
   }
 
   /**
-   * Reports that `member`, which this server does not know, belongs to a formed cluster of the same name. Returns `prevented` if
-   * this server was about to form another one, or has formed one that has no data yet. Returns `tooLate` if it leads another
-   * cluster that has data, and undefined otherwise. Only the first such report has an effect.
+   * Allows or forbids the first election of a cluster. While it is forbidden, this server does not
+   * campaign with an empty log. It still votes and follows a leader. Default: allowed.
    */
-  reportExistingCluster(member: NodeId): "prevented" | "tooLate" | undefined {
-    return this.#input(undefined, (server) => reportExistingCluster(server, member));
+  allowForming(isAllowed: boolean): void {
+    this.#input(undefined, (server) => allowForming(server, isAllowed));
   }
 
   /**
-   * Reports that a peer refuses this server, because the committed configuration as of `index` does not contain it. If no leader
-   * contacts this server either, its status says that it was removed. It still campaigns: elections do not depend on such reports.
+   * Reports with which `founders` the server `id` would form a cluster if it lost its disk, or that
+   * it would form none (undefined). `id` may be this server. A leader refuses a change of voters
+   * after which the founders of a member would be less than a majority (`listsTooFew`).
+   */
+  reportFounders(id: NodeId, founders: readonly NodeId[] | undefined): void {
+    const { foundersByMember } = this.#server;
+    if (founders === undefined) foundersByMember.delete(id);
+    else foundersByMember.set(id, founders);
+  }
+
+  /**
+   * The members whose reported founders are less than a majority of the voters. Learners that wait
+   * for a promotion count as voters here: such a member prevents their promotion.
+   */
+  get membersThatListTooFew(): readonly NodeId[] {
+    return shortLists(this.#server);
+  }
+
+  /**
+   * Reports that the committed configuration of a peer, as of `index`, does not contain this server.
+   * If no leader contacts this server either, its status says that it was removed. It still
+   * campaigns: elections do not depend on such reports.
    */
   reportRemoval(index: number): void {
     this.#input(undefined, (server) => {

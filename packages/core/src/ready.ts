@@ -100,6 +100,8 @@ type ChangeRefusal =
   | "wouldLoseQuorum"
   /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
   | "readmitAlone"
+  /** The member `id` could form a second cluster after the change; see `Raft.reportFounders`. */
+  | "listsTooFew"
   | InvalidChangeReason;
 
 /** The result of a leadership transfer request. An accepted one ends with a new leader or `transferAborted`. */
@@ -140,9 +142,7 @@ export type StepDownReason =
   /** The disk has not completed a write for `diskStallMs`. Heartbeats alone must not keep such a leader in its role. */
   | "diskStalled"
   /** A committed configuration no longer contains this server. Thesis 4.2.2. */
-  | "removed"
-  /** A cluster of the same name exists already, and this new one has no data yet. */
-  | "clusterExists";
+  | "removed";
 
 /** Why a message from a peer was ignored. */
 export type IgnoredReason =

@@ -144,10 +144,10 @@ export class Server {
   votedFor: NodeId | undefined;
   /** Incarnation of the candidate in `votedFor`. Used only while a cluster is formed, so it is not persisted. */
   votedForIncarnation: string | undefined;
-  /** True if this server started with an empty log to form a cluster, and no command has reached it since. */
-  isUnused: boolean;
-  /** A member of another cluster of the same name, which prevents this server from forming a new one. */
-  existingMember: NodeId | undefined;
+  /** False while this server must not campaign with an empty log; see forming.ts. */
+  mayForm = true;
+  /** The founders with which each member would form a cluster if it lost its disk. */
+  readonly foundersByMember: Map<NodeId, readonly NodeId[]> = new Map();
   role: RoleState = { name: "follower", leaderId: undefined };
   /** When the election timeout expires; undefined before the first `tick`. */
   electionDeadline: number | undefined;
@@ -195,7 +195,6 @@ export class Server {
     this.removal = this.configurations.hasRemoved(this.id, this.commitIndex)
       ? "committed"
       : undefined;
-    this.isUnused = this.isForming;
   }
 
   /** The leader of the current term as far as this server knows. */
@@ -218,13 +217,6 @@ export class Server {
     );
   }
 
-  /** True if the new cluster must not go on without a member of an existing one. Its configuration may still arrive. */
-  get isPreventedFromForming(): boolean {
-    const { existingMember, configurations } = this;
-    if (!this.isUnused || existingMember === undefined) return false;
-    return configurations.lastIndexWith(existingMember) === undefined;
-  }
-
   /** False if the configuration contains another incarnation of this server, whose votes and entries are lost. */
   get hasCurrentIncarnation(): boolean {
     return isCurrentIncarnation(this.configuration, this.id, this.options.incarnation);
@@ -236,6 +228,7 @@ export class Server {
    */
   get mayCampaign(): boolean {
     if (!this.hasCurrentIncarnation) return false;
+    if (this.log.lastIndex === 0 && !this.mayForm) return false;
     const inUse = this.configurations.since(this.commitIndex);
     return inUse.some(({ configuration }) => votersOf(configuration).includes(this.id));
   }
@@ -253,7 +246,6 @@ export class Server {
   /** Appends entries to the log, and uses configurations among them at once. Thesis 4.1. */
   append(entries: readonly Entry[]): void {
     this.log.append(entries);
-    if (this.isUnused) this.isUnused = entries.every(({ kind }) => kind !== "command");
     for (const entry of entries)
       if (entry.kind === "configuration") this.configurations.append(entry);
     this.#reportConfiguration(entries.some(({ kind }) => kind === "configuration"));

@@ -65,7 +65,6 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   server.lastApplied = position.index;
   server.handedOver = position.index;
   server.fetchedForApply = [];
-  server.isUnused = false;
   // A campaign counts votes by the configuration that was just replaced. In the new one, even its own may not count.
   const { name } = server.role;
   if (name === "candidate" || name === "preCandidate") server.becomeFollower(undefined);

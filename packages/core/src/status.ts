@@ -126,12 +126,6 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
 
 /** Explains why there is no leader, or why the commit index does not advance; one sentence per line. */
 export function explain(server: Server): string {
-  if (server.isPreventedFromForming) {
-    return [
-      `${server.id} has no data, but ${server.existingMember} is a member of an existing cluster of the same name.`,
-      `${server.id} does not form a new one. If no leader contacts it, restart it as a server that joins.`,
-    ].join("\n");
-  }
   if (server.isRemoved)
     return `${server.id} was removed from the cluster. Stop it, or add it again.`;
   switch (server.role.name) {

@@ -13,7 +13,7 @@ test.each([1, 2, 3])("two deploys on empty disks keep data and votes (seed %i)",
     const { node } = all[position] ?? a;
     await settle(node.close());
     const member = await settle(startMember(node.id));
-    await settle(member.node.voting());
+    await settle(member.node.ready());
     all[position] = member;
   }
   expect(await settle(all[0].locks.runOnce("job", run, work))).toBe(false);
@@ -31,7 +31,7 @@ test.each(["a", "b"] as const)(
     const succeeded = vi.fn<() => void>();
     void Promise.any([
       survivor.locks.acquire("y"),
-      ...empty.flatMap(({ node, locks }) => [node.voting(), locks.acquire("x")]),
+      ...empty.flatMap(({ node, locks }) => [node.ready(), locks.acquire("x")]),
     ]).then(succeeded);
     await pass(20_000);
     expect(lock.signal.aborted).toBe(true);

@@ -27,10 +27,7 @@ export const addressShape: shape.Shape = shape.object<MemberAddress>({
 export function encodeAddress(address: MemberAddress): string {
   const hint = 'pass some of { peer: "HOST:PORT", http: "http://HOST:PORT", client: "HOST:PORT" }';
   check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
-  return textOf(address);
-}
-
-function textOf({ peer, http, client }: MemberAddress): string {
+  const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });
 }
 
@@ -49,10 +46,10 @@ export function decodeAddress(text: string): MemberAddress | undefined {
 }
 
 type AddressSources = {
+  /** The id of this node. */
+  readonly id: NodeId;
   /** The members that the options of this node name. */
   readonly members: ReadonlyMap<NodeId, MemberAddress>;
-  /** False if the options take precedence over the log. */
-  readonly trustsLog: boolean;
   readonly configuration: () => Configuration;
 };
 
@@ -63,7 +60,7 @@ export class AddressBook {
   constructor(known: AddressSources) {
     const expected = shape.object({
       members: shape.anyObject,
-      trustsLog: shape.flag,
+      id: shape.text,
       configuration: shape.callback,
     });
     checkArgument(expected, "known", known);
@@ -73,29 +70,8 @@ export class AddressBook {
   /** Returns the addresses of a member, or of a server that the options name; undefined if they are unknown. */
   of(id: NodeId): MemberAddress | undefined {
     const given = this.#known.members.get(id);
-    return this.#known.trustsLog ? (this.#inLog(id) ?? given) : (given ?? this.#inLog(id));
-  }
-
-  /** Returns both addresses of a member if the log and the options differ. */
-  differenceOf(
-    id: NodeId,
-  ): { readonly given: MemberAddress; readonly inLog: MemberAddress } | undefined {
-    const given = this.#known.members.get(id);
-    const inLog = this.#inLog(id);
-    if (given === undefined || inLog === undefined || textOf(given) === textOf(inLog))
-      return undefined;
-    return { given, inLog };
-  }
-
-  /** Returns the members of the latest configuration and all others that the options name, with their addresses. */
-  all(): ReadonlyMap<NodeId, MemberAddress> {
-    const { voters, learners, outgoing = [] } = this.#known.configuration();
-    const all = new Map<NodeId, MemberAddress>();
-    for (const id of [...voters, ...learners, ...outgoing, ...this.#known.members.keys()]) {
-      const address = this.of(id);
-      if (address !== undefined) all.set(id, address);
-    }
-    return all;
+    // A node that has moved knows its address before the leader has written it to the log.
+    return id === this.#known.id ? (given ?? this.#inLog(id)) : (this.#inLog(id) ?? given);
   }
 
   #inLog(id: NodeId): MemberAddress | undefined {

@@ -41,18 +41,21 @@ export type NodeLimits = Partial<
 
 /** Everything a node is made of. */
 export type RaftNodeOptions<Query, Answer, Result> = {
+  /** A label. Servers with another name are refused, and so are servers with another cluster id. */
   readonly clusterName: string;
   readonly nodeId: NodeId;
   /**
-   * Who forms the cluster at its first start, all of them together; later starts must name the same servers, or those of
-   * the latest configuration. A node that is to be added to a running cluster names that cluster's members, not itself.
+   * The servers that this node contacts at its start, with their addresses in `records`. The list may
+   * change at any start. If all of its voters are empty and list the same voters, they form a cluster.
+   * From then on, the log decides who is a member.
    */
   readonly configuration: Configuration;
   /**
-   * True for a node that will be added to an existing cluster. `configuration` is then used only until the log contains one,
-   * and may differ at later starts. Default false.
+   * Lets empty nodes form a cluster only in the 24 hours before this time, such as
+   * `"2027-01-15T12:00Z"`. Set it in production: lost volumes look like a first start. It may stay in
+   * the options for ever. Default: empty nodes may always form a cluster.
    */
-  readonly joins?: boolean;
+  readonly formUntil?: string | undefined;
   readonly storage: LogStorage;
   readonly transport: Transport;
   readonly stateMachine: StateMachine<Query, Answer, Result>;
@@ -71,7 +74,11 @@ export type RaftNodeOptions<Query, Answer, Result> = {
   readonly limits?: NodeLimits;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
-  /** Default: `Math.random`. */
+  /** Milliseconds since 1970, for `formUntil`. Default: the wall time of `clock`. */
+  readonly wallClock?: () => number;
+  /** Answers the calls that other members make with `peerCalls`. Must not reject. Default: none. */
+  readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
+  /** The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids. */
   readonly random?: Random;
 };
 
@@ -173,11 +180,15 @@ export type NodeEvent =
   | NodeFailed;
 
 /** The node works, but not for long or not as it should. */
-export type NodeWarning = {
-  readonly type: "nodeWarning";
+export type NodeWarning = { readonly type: "nodeWarning" } & MemberWarning;
+
+/** A problem that needs an operator: a `QUORATE_…` code, what is wrong, and what to do. */
+export type MemberWarning = {
   readonly code: string;
   readonly detail: string;
   readonly hint: string;
+  /** The server that the problem concerns, if there is one. */
+  readonly peer?: NodeId;
 };
 
 /**
@@ -198,6 +209,10 @@ export type NodeFailed = {
 /** The core's picture plus the driver's. */
 export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
+  /** The random id of the cluster; undefined while the store is empty. It never changes afterwards. */
+  readonly clusterId: string | undefined;
+  /** The lasting problems of the membership. Each is also reported once, as `nodeWarning`. */
+  readonly warnings: readonly MemberWarning[];
   readonly incarnation: string;
   /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
   readonly state: "running" | "failed" | "closed";

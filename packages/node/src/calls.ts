@@ -179,6 +179,11 @@ const changeRefusals: Readonly<
     "bring the other servers back first, or force the change if they are gone for good",
     "QUORATE_WOULD_LOSE_QUORUM",
   ],
+  listsTooFew: [
+    "would list less than a majority of the voters, and could form a second cluster if it lost its disk",
+    "restart that member with all members in its list, or with a formUntil that has passed",
+    "QUORATE_MEMBERS_OUTDATED",
+  ],
   alreadyMember: ["is a member already"],
   contradictory: ["is named by changes that contradict each other"],
   unknownServer: ["is not a member"],

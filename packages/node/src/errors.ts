@@ -87,10 +87,13 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
   });
 }
 
-/** A law of Raft does not hold between two servers. */
-export function contradiction(from: NodeId): QuorateError {
-  const message = `${from} offers entries that contradict what is committed here`;
-  return new QuorateError({ code: "QUORATE_INVARIANT_VIOLATED", message });
+/** A leader lacks entries that are committed here. Raft excludes that unless a store was set back. */
+export function contradiction(leaderId: NodeId, { id, commitIndex }: RaftStatus): QuorateError {
+  const message =
+    `acknowledged writes are lost: ${id} has committed the log up to index ${commitIndex}, ` +
+    `but the leader ${leaderId} has other entries there`;
+  const details = { leaderId, commitIndex };
+  return new QuorateError({ code: "QUORATE_WRITES_LOST", message, details });
 }
 
 /** The storage has lost what this node had acknowledged. Voting or acknowledging with the rest could lose committed writes. */
@@ -103,12 +106,21 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
   });
 }
 
-/** A peer has recognised the store of this node as an older copy. */
-export function storeOutdated(details: {
+/** The peer `peer` has recognised the store of `nodeId` as an older copy. */
+export type OlderCopy = {
   readonly nodeId: NodeId;
   readonly peer: NodeId;
-}): QuorateError {
-  const message = `the store of ${details.nodeId} is an older copy of itself: ${details.peer} has stored a later state of it`;
+  /** True if the copy may have voted or acknowledged entries before it was recognised. */
+  readonly writesMayBeLost: boolean;
+};
+
+export function storeOutdated(details: OlderCopy): QuorateError {
+  const { nodeId, peer, writesMayBeLost } = details;
+  const fact = `the store of ${nodeId} is an older copy of itself: ${peer} has stored a later state of it`;
+  const loss =
+    `. ${nodeId} has exchanged votes or entries with other members: if it did so as a copy, ` +
+    "acknowledged writes may be lost";
+  const message = writesMayBeLost ? fact + loss : fact;
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
 

@@ -5,6 +5,7 @@ export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from ".
 export type * from "./api.ts";
 export { beginFromSnapshot, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
+export type { PeerCalls } from "./peer-calls.ts";
 export { RaftNode } from "./raft-node.ts";
 export { startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";

@@ -9,7 +9,7 @@ import type {
 } from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "./api.ts";
-import type { KnownStore, StoreHistory } from "./store-history.ts";
+import type { Notes } from "./members/notes.ts";
 
 /** Everything that happens to a node besides the calls of its methods. `RaftNode` handles one input at a time. */
 export type Input =
@@ -25,8 +25,7 @@ export type Input =
       readonly snapshot: StoredSnapshot;
       readonly content: Uint8Array;
     }
-  /** A new generation of this node's store, or the report of a peer's store, is durable. */
-  | { readonly type: "noteStored"; readonly note: StoreHistory | KnownStore }
+  | { readonly type: "notesStored"; readonly notes: Notes }
   | { readonly type: "storageFailed"; readonly error: unknown };
 
 /** The loop as the parts of a node use it. */
@@ -34,7 +33,10 @@ export type Loop = {
   readonly raft: Raft;
   readonly clock: Clock;
   readonly storage: LogStorage;
+  /** Only for `Members` and for its limit of message sizes. Other parts use `send`. */
   readonly transport: Transport;
+  /** Sends a message with the stamp that its receiver requires. */
+  readonly send: (message: RaftMessage) => void;
   /** Handles an input, unless the node has stopped. */
   readonly input: (input: Input) => void;
   /** Makes the error of a store an input. */

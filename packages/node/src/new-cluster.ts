@@ -15,8 +15,11 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
 import { encodeRestore } from "@quorate/state";
+import type { Notes } from "./members/notes.ts";
+import { randomId, secureRandom } from "./members/random-id.ts";
+import { withNewRun } from "./members/store-history.ts";
 import { configurationShape, storesShape } from "./options.ts";
-import { logBehind, newIncarnation, refuseGap, termAt } from "./recovery.ts";
+import { logBehind, refuseGap, termAt } from "./recovery.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 
 /** Log and snapshots of one server. The caller opens and closes both. */
@@ -45,13 +48,14 @@ export type Beginning = {
 
 /** Who the only member of a new cluster is. */
 export type Founder = {
+  /** May be the name of the old cluster. The new cluster has a new id in any case. */
   readonly clusterName: string;
   readonly nodeId: NodeId;
   /** Where it is reached, as the log keeps it. */
   readonly address?: string;
   /** The first commands of the new cluster. Default: the entry that runs `onRestore` of a state. Pass `[]` for another state machine. */
   readonly commands?: readonly Uint8Array[];
-  /** Default: `Math.random`. */
+  /** The source of the new cluster id. Default: `crypto`. */
   readonly random?: Random;
 };
 
@@ -116,9 +120,9 @@ export async function writeNewCluster(
     nodeId,
     address,
     commands = [encodeRestore(Date.now())],
-    random = Math.random,
+    random = secureRandom,
   } = founder;
-  const incarnation = newIncarnation(random);
+  const incarnation = randomId(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const identity = {
@@ -127,6 +131,8 @@ export async function writeNewCluster(
     incarnation,
     configuration: { voters: [nodeId], learners: [] },
   };
+  const history = withNewRun(undefined, random);
+  const notes: Notes = { clusterId: randomId(random), history, peers: [] };
   await initialise(stores, identity, beginning.source);
   if (beginning.base.index > 0) await storage.compact(beginning.base);
   // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
@@ -144,6 +150,8 @@ export async function writeNewCluster(
     (data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }),
   );
   await storage.write({ hardState, entries: [founding, ...first] });
+  // No node starts from data without a cluster id, so a store that is written in part is refused.
+  await storage.writeNotes(JSON.stringify(notes));
   return { index, term };
 }
 

@@ -10,6 +10,7 @@ import {
 } from "@quorate/core";
 import { addressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
+import { formUntilShape } from "./members/form-until.ts";
 
 const {
   callback,
@@ -88,7 +89,8 @@ const limits = object<api.NodeLimits>({
 const transport = port("a transport", "start", "setPeers", "send", "close");
 
 const commonOptions = {
-  joins: optional(flag),
+  formUntil: optional(formUntilShape),
+  wallClock: optional(callback),
   storage,
   snapshots: optional(snapshots),
   onEvent: optional(callback),
@@ -107,6 +109,7 @@ const nodeOptions = object<api.RaftNodeOptions<unknown, unknown, unknown>>({
   transport,
   stateMachine: port("a state machine", "apply", "query", "snapshot", "restore"),
   peerAddress: optional(callback),
+  onCall: optional(callback),
 });
 
 const startOptions = object({
@@ -118,10 +121,8 @@ const startOptions = object({
   ...commonOptions,
   transport: (value: unknown, path: string) =>
     typeof value === "function" ? undefined : transport(value, path),
-  addressesFrom: optional(oneOf("log", "options")),
   stateLimits: optional(object({})),
   onCommandFailed: optional(callback),
-  wallClock: optional(callback),
   startRaft: optional(callback),
 });
 

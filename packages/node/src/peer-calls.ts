@@ -1,14 +1,7 @@
 // Calls between members: a follower sends to its leader what only the leader can do. They are messages like those of Raft,
 // so a call or its answer may be lost.
 
-import type {
-  CallRequest,
-  Clock,
-  PeerDirectory,
-  Random,
-  Transport,
-  TransportReceiver,
-} from "@quorate/contracts";
+import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
 import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "./api.ts";
@@ -17,11 +10,12 @@ import { decodeJson, encodeJson } from "./json.ts";
 import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
-  readonly transport: Transport;
+  readonly nodeId: NodeId;
+  readonly send: (message: CallRequest | CallResponse) => void;
   readonly clock: Clock;
   readonly random: Random;
   /** Answers the call of another member. Must not reject: errors are answers too. */
-  readonly onCall: (data: Uint8Array) => Promise<Uint8Array>;
+  readonly onCall: ((data: Uint8Array) => Promise<Uint8Array>) | undefined;
 };
 
 type Question = {
@@ -42,11 +36,10 @@ export const callTypes = {
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
 
-/** A transport that carries calls besides the messages of a node. */
-export class PeerCalls implements Transport {
+/** The calls between one node and the other members of its cluster. */
+export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
-  #nodeId = "";
   #nextId: number;
   #serving = 0;
 
@@ -56,21 +49,17 @@ export class PeerCalls implements Transport {
     this.#nextId = Math.floor(parts.random() * 2 ** 40);
   }
 
-  get maxMessageBytes(): number {
-    return this.#parts.transport.maxMessageBytes;
-  }
-
   /** Sends a call to another member. Rejects with an unknown outcome if no answer arrives in time. */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));
-    const { clock, transport } = this.#parts;
+    const { clock, nodeId, send } = this.#parts;
     const requestId = this.#nextId++;
     const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
     const cancel = clock.schedule(caller.deadlineMs, () => {
       caller.reject(outcomeUnknown(`${to} did not answer a call within ${caller.timeoutMs} ms`));
     });
     this.#waiting.set(requestId, caller);
-    transport.send({ type: "callRequest", from: this.#nodeId, to, term: 0, requestId, data });
+    send({ type: "callRequest", from: nodeId, to, term: 0, requestId, data });
     return caller.promise.finally(() => {
       cancel();
       this.#waiting.delete(requestId);
@@ -88,46 +77,25 @@ export class PeerCalls implements Transport {
     return answer && (decodeJson(answer, expected) as Answer | undefined);
   }
 
-  start(receiver: TransportReceiver): Promise<void> {
-    this.#nodeId = receiver.identity.nodeId;
-    return this.#parts.transport.start({
-      identity: receiver.identity,
-      onMessage: (message, incarnation) => {
-        if (message.type === "callRequest") void this.#serve(message);
-        else if (message.type === "callResponse")
-          this.#waiting.get(message.requestId)?.resolve(message.data);
-        else receiver.onMessage(message, incarnation);
-      },
-      onEvent: (event) => receiver.onEvent(event),
-    });
+  /** Called by the node. */
+  receive(message: CallRequest | CallResponse): void {
+    if (message.type === "callRequest") void this.#serve(message);
+    else this.#waiting.get(message.requestId)?.resolve(message.data);
   }
 
-  send(message: Parameters<Transport["send"]>[0]): void {
-    this.#parts.transport.send(message);
-  }
-
-  setPeers(peers: PeerDirectory): void {
-    this.#parts.transport.setPeers(peers);
-  }
-
-  close(): Promise<void> {
-    for (const caller of this.#waiting.values()) caller.reject(stopped(this.#nodeId, "unknown"));
-    return this.#parts.transport.close();
+  /** Called by the node when it stops. */
+  rejectAll(): void {
+    const { nodeId } = this.#parts;
+    for (const caller of this.#waiting.values()) caller.reject(stopped(nodeId, "unknown"));
   }
 
   async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
+    const { nodeId, send, onCall } = this.#parts;
     // Dropped like a message for which there is no room: the caller repeats it.
-    if (this.#serving >= MAX_CALLS) return;
+    if (onCall === undefined || this.#serving >= MAX_CALLS) return;
     this.#serving += 1;
-    const data = await this.#parts.onCall(request);
+    const data = await onCall(request);
     this.#serving -= 1;
-    this.#parts.transport.send({
-      type: "callResponse",
-      from: this.#nodeId,
-      to: from,
-      term: 0,
-      requestId,
-      data,
-    });
+    send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
   }
 }

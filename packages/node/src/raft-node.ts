@@ -3,13 +3,12 @@
 // next batch, so throughput rises with load and a single write is not delayed.
 
 import {
-  type PeerDirectory,
   type QuorateError,
   rootCauseOf,
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/adapter-kit";
 import { type Entry, type MembershipChange, type NodeId, Raft, type Ready } from "@quorate/core";
 import type {
   CallOptions,
@@ -34,6 +33,9 @@ import {
 import { Broadcast, endlessLog, printProblem } from "./events.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
+import { parseFormUntil } from "./members/form-until.ts";
+import { Members } from "./members/members.ts";
+import { secureRandom } from "./members/random-id.ts";
 import { measure, type Measurements } from "./monitor/measurements.ts";
 import {
   changesShape,
@@ -43,17 +45,18 @@ import {
   coreOptions,
   optionsOf,
 } from "./options.ts";
-import { PeerBook } from "./peer-book.ts";
+import { PeerCalls } from "./peer-calls.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "./snapshots.ts";
 import { reportedStatus, StatusFeed } from "./status.ts";
-import { StoreCheck } from "./store-check.ts";
 import { Waiting } from "./waiting.ts";
 
 /** A running member of a cluster: a core, its storage, its transport and a state machine. */
 export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
+  /** Calls to other members, for programs around a node. The option `onCall` answers them. */
+  readonly peerCalls: PeerCalls;
   readonly #options: RaftNodeOptions<Query, Answer, Result>;
   readonly #identity: StoreIdentity;
   readonly #events = new Broadcast<NodeEvent>();
@@ -63,10 +66,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #turns: Turns;
   readonly #replica: Replica<Query, Answer, Result>;
   readonly #calls: PendingCalls<Query, Answer, Result>;
-  readonly #peers: PeerBook;
+  readonly #members: Members;
   readonly #log: LogWork;
   readonly #snapshots: SnapshotWork | undefined;
-  readonly #storeCheck: StoreCheck;
   readonly #operations: Measurements["operations"] | undefined;
   /** Committed entries that are applied before the next input. */
   #committed: readonly Entry[] = [];
@@ -84,14 +86,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       monitor,
       onEvent = printProblem,
       clock = systemClock,
+      random = secureRandom,
     } = options;
-    const { identity, restored, lastApplied, snapshotBytes } = recovered;
+    const { identity, restored, lastApplied, snapshotBytes, notes } = recovered;
     const replica = new Replica(options.stateMachine, lastApplied);
     const loop: Loop = {
       raft: new Raft(coreOptions(options, identity.incarnation), restored),
       clock,
       storage,
       transport,
+      send: (message) => this.#members.send(message),
       input: (input) => this.#input(input),
       onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),
       scheduleTurn: () => this.#turns.scheduleTurn(),
@@ -108,11 +112,24 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
     this.#replica = replica;
     this.#calls = new PendingCalls(loop, replica);
-    this.#peers = new PeerBook(loop, options.peerAddress);
+    this.#members = new Members(loop, {
+      incarnation: identity.incarnation,
+      notes,
+      formUntilMs: parseFormUntil(options.formUntil),
+      peerAddress: options.peerAddress,
+      wallClock: options.wallClock ?? (() => clock.wallTime()),
+      random,
+    });
+    this.peerCalls = new PeerCalls({
+      nodeId: identity.nodeId,
+      send: (message) => this.#members.send(message),
+      onCall: options.onCall,
+      clock,
+      random,
+    });
     this.#log = new LogWork(loop);
     this.#snapshots =
       snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
-    this.#storeCheck = new StoreCheck(loop, this.#peers, recovered);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
   }
 
@@ -121,7 +138,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * `transport`: `close()` closes them, and so does a failed start. If that closing fails too, the error of the start has the
    * others as `suppressed`. Options of a wrong type are refused before anything is opened.
    *
-   * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_MEMBERS_MISMATCH`, `QUORATE_LOG_CORRUPT`,
+   * Rejects with `QUORATE_CLUSTER_MISMATCH`, `QUORATE_NODE_MISMATCH`, `QUORATE_LOG_CORRUPT`,
    * `QUORATE_STORE_OUTDATED`, `QUORATE_TIMEOUTS_UNSAFE`, `QUORATE_OPTIONS_INVALID`, or what the storage or transport rejects with.
    */
   static async start<Query, Answer, Result>(
@@ -227,14 +244,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return measure(this.#operations?.transfer, () => this.#calls.transferLeadership(to, options));
   }
 
-  /**
-   * Adds members that the node's log may not contain yet, with their peer addresses. Such a member may contact a node that
-   * was offline (`peerRefused` with `QUORATE_PEER_UNKNOWN`). Forgotten when the log has another configuration.
-   */
-  introduce(peers: PeerDirectory): void {
-    const directory = shape.is("a Map from node ids to addresses", (value) => value instanceof Map);
-    checkArgument(directory, "peers", peers);
-    if (this.#state === "running") this.#peers.introduce(peers);
+  /** The random id of the cluster; undefined while the store is empty. It never changes afterwards. */
+  get clusterId(): string | undefined {
+    return this.#members.clusterId;
   }
 
   /** The state of this moment. Works in every state, also after a failure. */
@@ -250,6 +262,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return {
       ...status,
       clusterName,
+      clusterId: this.#members.clusterId,
+      warnings: this.#members.warnings,
       incarnation,
       state,
       isShortOfSpace,
@@ -274,7 +288,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   explain(): string {
     if (this.#state !== "running")
       return stopped(this.#identity.nodeId, "none", this.#failure).message;
-    const explanation = this.#raft.explain(this.#loop.clock.now());
+    const { obstacle, warnings } = this.#members;
+    if (obstacle !== undefined) return `${obstacle.detail}.\nTo do: ${obstacle.hint}.`;
+    const lines = [this.#raft.explain(this.#loop.clock.now())];
+    for (const { detail } of warnings) lines.push(`${detail}.`);
+    const explanation = lines.join("\n");
     return this.#log.isShortOfSpace
       ? `${explanation}; ${storageFull(this.#identity.nodeId).message}`
       : explanation;
@@ -316,10 +334,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   async #join(): Promise<void> {
     const { clusterName, nodeId, incarnation } = this.#identity;
     const { storage, transport, snapshots } = this.#options;
-    this.#peers.update();
+    this.#members.start(this.#loop.clock.now());
     await transport.start({
       identity: { clusterName, nodeId, incarnation },
-      onMessage: (message, sender) => this.#storeCheck.receive(message, sender),
+      onMessage: (message, sender) => this.#members.receive(message, sender),
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });
     const { term, lastIndex } = this.#raft.status();
@@ -341,7 +359,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "message": {
         const result = this.#raft.step(input.message, input.now);
         if (result.handled) return;
-        if (result.reason === "contradictsCommitted") throw contradiction(input.message.from);
+        if (result.reason === "contradictsCommitted")
+          throw contradiction(input.message.from, this.#raft.status());
         if (result.reason === "lostEntries")
           throw lostEntries(input.message.from, this.#raft.status());
         return;
@@ -355,10 +374,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
         return this.#snapshots?.onStored(input.index);
       case "snapshotReceived":
         return this.#snapshots?.onReceived(input.snapshot, input.content);
-      case "noteStored":
-        return this.#storeCheck.onStored(input.note);
+      case "notesStored":
+        return this.#members.onNotesStored(input.notes);
       case "transportEvent":
-        return this.#peers.onTransportEvent(input.event);
+        return this.#members.onTransportEvent(input.event, this.#loop.clock.now());
       case "storageFailed":
         return this.fail(failureOf(input.error, "QUORATE_STORAGE_FAILED"));
     }
@@ -368,19 +387,20 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #turn(): void {
     const now = this.#loop.clock.now();
     this.#calls.proposals.onTurn();
-    for (const message of this.#storeCheck.takeReceived())
-      this.#handle({ type: "message", message, now });
-    this.#peers.reportDisconnects(now);
+    for (const message of this.#members.takeAdmitted(now)) {
+      if (isRaftMessage(message)) this.#handle({ type: "message", message, now });
+      else this.peerCalls.receive(message);
+    }
+    this.#members.tick(now);
     if (now >= this.#raft.nextDeadline()) this.#raft.tick(now);
     this.#log.checkSpace(now);
-    this.#storeCheck.tick(now);
     this.#perform(this.#raft.ready(now), now);
     this.#calls.expire(now);
     const resendAtMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     const deadline = Math.min(
       this.#raft.nextDeadline(),
       this.#calls.nextDeadline(),
-      this.#storeCheck.nextDeadline(),
+      this.#members.nextDeadline(),
     );
     this.#turns.at(Math.min(deadline, resendAtMs));
   }
@@ -388,8 +408,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #perform(ready: Ready, now: number): void {
     this.#options.monitor?.onReady(ready, now);
     this.#log.perform(ready);
-    this.#peers.perform(ready, now);
-    for (const message of ready.messages) this.#storeCheck.send(message);
+    this.#members.perform(ready, now);
+    for (const message of ready.messages) this.#members.send(message);
     for (const event of ready.events) this.#loop.publish(event);
     this.#calls.perform(ready, now);
     this.#committed = ready.committed;
@@ -443,6 +463,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#state = state;
     this.#turns.stop();
     this.#statuses.close();
+    this.peerCalls.rejectAll();
     this.#calls.rejectAll((outcome) => stopped(this.#identity.nodeId, outcome, this.#failure));
   }
 }

@@ -8,17 +8,13 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import {
-  type Configuration,
-  decodeConfiguration,
-  type EntryId,
-  type LogSummary,
-  type RestoredState,
-} from "@quorate/core";
+import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
 import { storeOutdated } from "./errors.ts";
+import { type Notes, parseNotes } from "./members/notes.ts";
+import { randomId, secureRandom } from "./members/random-id.ts";
+import { withNewRun } from "./members/store-history.ts";
 import { readSnapshot } from "./snapshot-bytes.ts";
-import { type StoreNotes, withNewRun } from "./store-history.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** Where a node goes on. */
@@ -29,35 +25,33 @@ export type Recovered = {
   readonly lastApplied: EntryId;
   /** Size of the latest snapshot; 0 without one. */
   readonly snapshotBytes: number;
-  /** Those of this start, durable. */
-  readonly notes: StoreNotes;
+  /** The notes, including the run that this start added. Already on disk. */
+  readonly notes: Notes;
 };
 
 type Options = RaftNodeOptions<never, unknown, unknown>;
 
 /** Reads log and snapshot, checks whose they are and that they fit together, and restores the state machine. */
 export async function recover(options: Options): Promise<Recovered> {
-  const { storage, snapshots, stateMachine, random = Math.random } = options;
+  const { storage, snapshots, stateMachine, random = secureRandom } = options;
   const stored = await storage.load();
   const { hardState, configurations } = stored;
   refuseForgottenTerm(stored);
   const snapshot = await snapshots?.store.load();
   const identity = await claimIdentity(stored, snapshot, options);
-  // The storage vouches that the notes are those that a node wrote.
-  const previous =
-    stored.notes === undefined ? undefined : (JSON.parse(stored.notes) as StoreNotes);
-  if (previous?.refusedBy !== undefined)
-    throw storeOutdated({ nodeId: identity.nodeId, peer: previous.refusedBy });
+  const hasData = stored.log.lastIndex > 0 || snapshot !== undefined;
+  const previous = parseNotes(stored.notes);
+  const ofNewRun = notesOfNewRun(previous, { hasData, random });
   const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
-  const notes = { ...withNewRun(previous, random), promiseMs };
-  // The new run is durable before peers learn of it, so that they can distinguish it from a start on an older copy of the store.
+  const notes = { ...ofNewRun, promiseMs };
+  // The new run is durable before peers learn of it, so that they can distinguish it from a start
+  // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
   if (snapshot === undefined || snapshots === undefined) {
     refuseGap(stored.log.base.index, 0);
     const restored = {
       hardState,
       log: stored.log,
-      configuration: identity.configuration,
       configurations,
       applied: 0,
     };
@@ -85,6 +79,23 @@ export async function recover(options: Options): Promise<Recovered> {
     applied: index,
   };
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
+}
+
+/** Throws if the store is a recognised older copy, or has lost its cluster id. */
+function notesOfNewRun(
+  previous: Notes | undefined,
+  { hasData, random }: { readonly hasData: boolean; readonly random: Random },
+): Notes {
+  if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
+  // An empty store may have adopted the id of a cluster that is gone, or may be a clone. If it
+  // formed a cluster with that id, two clusters would have one id.
+  const clusterId = hasData ? previous?.clusterId : randomId(random);
+  if (clusterId === undefined) {
+    const message = "corrupt store: it has data, but its notes with the cluster id are missing";
+    throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
+  }
+  const history = withNewRun(previous?.history, random);
+  return { clusterId, history, peers: previous?.peers ?? [] };
 }
 
 /** A snapshot that the log does not reach replaces the log: the node stopped between storing it and cutting the log. */
@@ -134,25 +145,15 @@ async function claimIdentity(
   snapshot: StoredSnapshot | undefined,
   options: Options,
 ) {
-  const { clusterName, nodeId, configuration, storage, random = Math.random } = options;
+  const { clusterName, nodeId, configuration, storage, random = secureRandom } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
-    const identity = { clusterName, nodeId, configuration, incarnation: newIncarnation(random) };
+    const identity = { clusterName, nodeId, configuration, incarnation: randomId(random) };
     await storage.initialise(identity);
     return identity;
   }
   checkIdentity(stored.identity, options);
-  const lastEntry = stored.configurations.at(-1);
-  const latest = lastEntry === undefined ? snapshot?.configuration : decodeConfiguration(lastEntry);
-  if (options.joins !== true)
-    checkMembers({ founders: stored.identity.configuration, latest }, configuration);
   return stored.identity;
-}
-
-/** A name for a store that no other store has. */
-export function newIncarnation(random: Random): string {
-  const hex = (value: number) => value.toString(16).padStart(8, "0");
-  return hex(Math.floor(random() * 2 ** 32)) + hex(Math.floor(random() * 2 ** 32));
 }
 
 function checkIdentity(stored: StoreIdentity, claimed: Options): void {
@@ -172,27 +173,6 @@ function checkIdentity(stored: StoreIdentity, claimed: Options): void {
       details: { stored: stored.nodeId, configured: claimed.nodeId },
     });
   }
-}
-
-/** The options may name the founders, as ever, or the members that the log has come to. */
-function checkMembers(
-  stored: { founders: Configuration; latest: Configuration | undefined },
-  named: Configuration,
-) {
-  const { founders, latest = founders } = stored;
-  if (members(named) === members(founders) || members(named) === members(latest)) return;
-  const now = members(latest) === members(founders) ? "" : ` and has ${members(latest)} now`;
-  throw new QuorateError({
-    code: "QUORATE_MEMBERS_MISMATCH",
-    message: `the cluster was formed with ${members(founders)}${now}, but the configuration names ${members(named)}`,
-    hint: "name the same members as at the first start: those of a running cluster are changed through its leader, not here",
-    details: { stored: founders, configured: named },
-  });
-}
-
-function members({ voters, learners }: Configuration): string {
-  const list = (ids: readonly string[]) => ids.toSorted().join(", ");
-  return learners.length === 0 ? list(voters) : `${list(voters)} and learners ${list(learners)}`;
 }
 
 /** Throws unless a store without identity is empty: the origin of its entries would be unknown. */

@@ -111,7 +111,7 @@ export class SnapshotSender {
   }
 
   async #sendChunk(peer: NodeId, transfer: Transfer): Promise<void> {
-    const { raft, clock, transport, onStorageFailed } = this.#loop;
+    const { raft, clock, send, onStorageFailed } = this.#loop;
     transfer.resendAtMs = clock.now() + RESEND_MS;
     if (transfer.isReading) return;
     transfer.isReading = true;
@@ -123,7 +123,7 @@ export class SnapshotSender {
       const header = { from: raft.options.id, to: peer, term: raft.status().term };
       const place = { lastIncludedIndex: index, lastIncludedTerm: term };
       const whole = { configuration: encodeConfiguration(configuration), sizeBytes, checksum };
-      transport.send({ ...header, type: "snapshotRequest", ...place, ...whole, offsetBytes, data });
+      send({ ...header, type: "snapshotRequest", ...place, ...whole, offsetBytes, data });
     } catch (error) {
       // A reader that was closed because the transfer has ended may refuse what was asked of it before.
       if (this.#transfers.get(peer) === transfer) onStorageFailed(error);
@@ -187,7 +187,7 @@ export class SnapshotReceiver {
   }
 
   async #write(chunk: SnapshotRequest): Promise<void> {
-    const { raft, transport, input } = this.#loop;
+    const { raft, send, input } = this.#loop;
     const { from, lastIncludedIndex, sizeBytes, checksum, offsetBytes, data } = chunk;
     const writer = await this.#writerFor(chunk);
     if (writer === undefined) return;
@@ -196,7 +196,7 @@ export class SnapshotReceiver {
     this.latest = { index: lastIncludedIndex, receivedBytes, sizeBytes };
     if (receivedBytes < sizeBytes) {
       const header = { from: raft.options.id, to: from, term: raft.status().term };
-      return transport.send({
+      return send({
         type: "snapshotResponse",
         ...header,
         lastIncludedIndex,

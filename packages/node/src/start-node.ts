@@ -4,40 +4,39 @@ import { QuorateError, systemClock, type Transport } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { type CommandFailure, ReplicatedState, type State, type StateLimits } from "@quorate/state";
 import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
-import type { NodeEvent, RaftNodeOptions } from "./api.ts";
+import type { RaftNodeOptions } from "./api.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions } from "./options.ts";
-import { PeerCalls } from "./peer-calls.ts";
 import { RaftNode } from "./raft-node.ts";
 import { type Member, StateNode } from "./state-node.ts";
 
-type SharedOption = "storage" | "snapshots" | "limits" | "raft" | "onEvent" | "clock" | "random";
+type SharedOption =
+  | "formUntil"
+  | "storage"
+  | "snapshots"
+  | "limits"
+  | "raft"
+  | "onEvent"
+  | "clock"
+  | "random";
 
 /** The options of `startNode`. */
 export type StartNodeOptions<S extends State> = Pick<
   RaftNodeOptions<never, unknown, unknown>,
   SharedOption
 > & {
-  /** The name of the cluster. Members of other clusters are refused. */
+  /** A label. Servers with another name are refused, and so are servers with another cluster id. */
   readonly cluster: string;
   /** The name of this member. */
   readonly id: NodeId;
   /**
-   * The members that form the cluster at its first start, with their addresses: a text is the address for the other members. Later
-   * starts name the same members. Once the cluster runs, the log contains its members and their addresses.
+   * This member and the others, with their addresses. A string is the address for the other members.
+   * If all of them are empty and list the same members, they form a cluster. From then on, the log
+   * decides who is a member, and the list may change at any start. A member that is to be added
+   * (`raft.changeMembership`) lists itself and the members of the running cluster.
    */
   readonly members: Readonly<Record<NodeId, string | MemberAddress>>;
-  /**
-   * True for a member that is added to a running cluster (`raft.changeMembership`) and waits until then. `members` names the
-   * cluster's members and, for its own addresses, this one. Default false.
-   */
-  readonly joins?: boolean;
-  /**
-   * Which addresses take precedence. Use `options` after all members have moved at once, when none could store its new address in
-   * the log. Default `log`.
-   */
-  readonly addressesFrom?: "log" | "options";
   /** The definitions by name. All members have the same ones, except while they are being updated. */
   readonly state: S;
   /** A transport, or a function that makes one from this member's address. */
@@ -51,7 +50,7 @@ export type StartNodeOptions<S extends State> = Pick<
   readonly onCommandFailed?: (failure: CommandFailure) => void;
   /** Records events and measurements. Pass one to subscribe to it before the start. Default: a new one. */
   readonly monitor?: NodeMonitor;
-  /** Milliseconds since 1970, for the time that commands see. Default `Date.now`. */
+  /** Milliseconds since 1970, for the time that commands see and for `formUntil`. Default `Date.now`. */
   readonly wallClock?: () => number;
   /** Starts the node underneath, so that a simulator can observe it. Default `RaftNode.start`. */
   readonly startRaft?: typeof RaftNode.start;
@@ -72,62 +71,31 @@ export async function startNode<S extends State>(
   options: StartNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkStartOptions(options);
-  const {
-    cluster,
-    id,
-    members,
-    state,
-    storage,
-    stateLimits,
-    snapshots,
-    limits,
-    raft: tuning,
-  } = options;
-  const { joins = false, addressesFrom = "log" } = options;
-  const {
-    onEvent = printProblem,
-    clock = systemClock,
-    random = Math.random,
-    wallClock = Date.now,
-  } = options;
+  const { cluster, id, state, stateLimits, snapshots } = options;
+  const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
   const machine = new ReplicatedState(state, {
     ...(stateLimits !== undefined && { limits: stateLimits }),
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
   });
+  const listed = new Map(
+    Object.entries(options.members).map(([member, address]) => [member, recordOf(address)]),
+  );
   // Members may call before the node is there to answer.
   const started = Promise.withResolvers<StateNode<S>>();
-  const onCall = async (data: Uint8Array) => (await started.promise).answer(data);
-  const known = new Map(
-    Object.entries(members).map(([member, address]) => [member, recordOf(address)]),
-  );
-  const trustsLog = addressesFrom === "log";
-  const transport =
-    typeof options.transport === "function"
-      ? options.transport(known.get(id)?.peer ?? "")
-      : options.transport;
-  const peers = new PeerCalls({ transport, clock, random, onCall });
   const ending = new AbortController();
   const leadership: Member["leadership"] = {};
   const raft = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
-    clusterName: cluster,
-    nodeId: id,
-    configuration: founding([...known].filter(([member]) => !joins || member !== id)),
-    joins,
-    // Without addresses from the log, the transport uses those that it was made with.
-    peerAddress: (address) => (trustsLog ? decodeAddress(address)?.peer : undefined),
-    storage,
-    transport: peers,
+    ...raftOptionsOf(options, listed),
     stateMachine: machine,
     monitor,
     clock,
-    random,
-    ...(snapshots !== undefined && { snapshots }),
-    ...(limits !== undefined && { limits }),
-    ...(tuning !== undefined && { raft: tuning }),
+    wallClock,
+    onCall: async (data) => (await started.promise).answer(data),
     onEvent: (event) => {
-      if (event.type === "failed")
+      if (event.type === "failed") {
         ending.abort(new QuorateError({ ...event, message: event.detail }));
+      }
       if (event.type === "leaderChanged") leadership.leaderId = event.leaderId;
       if (event.type === "roleChanged") {
         leadership.sinceMs = event.role === "leader" ? clock.now() : undefined;
@@ -137,35 +105,54 @@ export async function startNode<S extends State>(
     },
   });
   const configuration = () => raft.currentStatus().configuration;
-  const addresses = new AddressBook({ members: known, trustsLog, configuration });
-  const onWarning = (warning: NodeEvent): void => {
-    monitor.onEvent(warning);
-    onEvent(warning);
-  };
-  const parts = {
+  const stateNode = new StateNode(state, {
     id,
     cluster,
     machine,
     raft,
-    addresses,
+    addresses: new AddressBook({ id, members: listed, configuration }),
     monitor,
-    peers,
+    peers: raft.peerCalls,
     clock,
     wallClock,
     leadership,
     ending,
-  };
-  const stateNode = new StateNode(state, { ...parts, snapshots: snapshots?.store, onWarning });
+    snapshots: snapshots?.store,
+    onWarning: (warning) => {
+      monitor.onEvent(warning);
+      onEvent(warning);
+    },
+  });
   started.resolve(stateNode);
   return stateNode;
+}
+
+/** Returns the options of `RaftNode.start` that follow directly from those of `startNode`. */
+function raftOptionsOf<S extends State>(
+  options: StartNodeOptions<S>,
+  listed: ReadonlyMap<NodeId, MemberAddress>,
+) {
+  const { id, transport, formUntil, storage, snapshots, limits, raft, random } = options;
+  return {
+    clusterName: options.cluster,
+    nodeId: id,
+    configuration: configurationOf([...listed]),
+    formUntil,
+    peerAddress: (address: string) => decodeAddress(address)?.peer,
+    storage,
+    transport: typeof transport === "function" ? transport(listed.get(id)?.peer ?? "") : transport,
+    ...(snapshots !== undefined && { snapshots }),
+    ...(limits !== undefined && { limits }),
+    ...(raft !== undefined && { raft }),
+    ...(random !== undefined && { random }),
+  };
 }
 
 function recordOf(address: string | MemberAddress): MemberAddress {
   return typeof address === "string" ? { peer: address } : address;
 }
 
-/** The first entry of the log contains the members and their addresses. */
-function founding(members: readonly (readonly [NodeId, MemberAddress])[]): Configuration {
+function configurationOf(members: readonly (readonly [NodeId, MemberAddress])[]): Configuration {
   return {
     voters: members.map(([id]) => id),
     learners: [],

@@ -36,7 +36,7 @@ import {
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { StateComparison } from "./divergence.ts";
-import { busy, stopped } from "./errors.ts";
+import { busy } from "./errors.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
@@ -44,6 +44,7 @@ import type { SnapshotSource } from "./new-cluster.ts";
 import { checkCommand, optionsOf } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
+import { untilInPlace } from "./readiness.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 import { respondingVoters } from "./status.ts";
 import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
@@ -159,40 +160,26 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.#parts.ending.signal;
   }
 
-  /** Resolves when the cluster takes calls from this member. Waits without limit, unless `timeoutMs` is given. */
+  /**
+   * Resolves when the cluster takes calls from this member, and the member has its place in it. After
+   * a start on an empty disk, that is when it has caught up and its vote counts again. In a rolling
+   * update, wait for it before the next member stops.
+   *
+   * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
+   * `QUORATE_MEMBER_BEHIND` after that time, and with the cause if the node stops.
+   */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
-    await this.#openSession({ timeoutMs: Number.POSITIVE_INFINITY, ...options });
+    const { clock } = this.#parts;
+    const { timeoutMs = Number.POSITIVE_INFINITY } = options;
+    const deadlineMs = clock.now() + timeoutMs;
+    await this.#openSession({ ...options, timeoutMs });
+    await untilInPlace({ raft: this.raft, clock, deadlineMs, signal: options.signal });
   }
 
   /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
   async writeRefusals(): Promise<readonly string[] | undefined> {
     return (await this.#reports.request())?.refusals;
-  }
-
-  /**
-   * Resolves when the vote of this member counts: after a start on an empty disk, when it has caught up and was readmitted. In a
-   * rolling update, wait for it before the next member stops. Waits without limit; rejects if the node stops.
-   */
-  async voting(): Promise<void> {
-    await this.ready();
-    for await (const {
-      configuration,
-      configurationIndex,
-      commitIndex,
-      incarnation,
-    } of this.raft.status()) {
-      const isOwnDisk = configuration.records?.some(
-        (each) => each.id === this.id && each.incarnation === incarnation,
-      );
-      if (
-        isOwnDisk === true &&
-        configuration.voters.includes(this.id) &&
-        configurationIndex <= commitIndex
-      )
-        return;
-    }
-    throw stopped(this.id, "none");
   }
 
   /** Answers a call of another member. Does not reject: errors are answers too. */

@@ -221,7 +221,7 @@ describe("a node for replicated state", () => {
     [{ members: { a: "a".repeat(2000) } }, "1024"],
     [{ state: empty }, "state.tables.tables must be an object"],
     [{ transport: undefined }, "transport must be a transport"],
-    [{ addressesFrom: "logs" }, 'addressesFrom must be "log" or "options"'],
+    [{ formUntil: "tomorrow" }, "formUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);

@@ -86,16 +86,15 @@ describe("a store belongs to one node of one cluster", () => {
     await expect(swapped).rejects.toMatchObject({ code: "QUORATE_NODE_MISMATCH" });
   });
 
-  test("other members are refused, in any order the same ones are not", async () => {
-    await leaderWith(3);
+  test("a store with data but without its cluster id is refused", async () => {
+    await leaderWith(1, "a");
     await cluster.node("n1").close();
-    const others = { voters: ["n1", "n2", "n4"], learners: [] };
-    await expect(cluster.start("n1", { configuration: others })).rejects.toMatchObject({
-      code: "QUORATE_MEMBERS_MISMATCH",
-      message: "the cluster was formed with n1, n2, n3, but the configuration names n1, n2, n4",
+    const disk = cluster.disks.get("n1");
+    if (disk !== undefined) disk.notes = undefined;
+    await expect(cluster.start("n1")).rejects.toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      message: expect.stringContaining("cluster id"),
     });
-    await cluster.start("n1", { configuration: { voters: ["n3", "n2", "n1"], learners: [] } });
-    expect(cluster.node("n1").currentStatus().state).toBe("running");
   });
 
   test("a log without an identity is refused", async () => {

@@ -189,7 +189,7 @@ test("a member joins a running cluster, and takes the addresses of the others fr
     c: "c",
     d: { peer: "d", http: "http://d.test" },
   };
-  const joining = await cluster.start("d", counters, { joins: true, members: given });
+  const joining = await cluster.start("d", counters, { members: given });
   const changes = [{ type: "addLearner", id: "d", address: encodeAddress(given.d) }] as const;
   await cluster.settle(cluster.node(leader).raft.changeMembership(changes));
   await cluster.settle(joining.ready());

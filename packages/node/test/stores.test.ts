@@ -61,22 +61,21 @@ test("P12 a node whose storage lost acknowledged entries stops with a clear text
   expect(cluster.node(victim).currentStatus().state).toBe("failed");
 });
 
-test("a node may be started with the members of today instead of the founders", async () => {
-  const { leaderId } = await withWords([]);
-  const removed = cluster.ids.filter((id) => id !== leaderId)[0] ?? "";
-  const changed = cluster.node(leaderId).changeMembership([{ type: "remove", id: removed }]);
-  await cluster.clock.run(100);
-  await changed;
-  await cluster.node(leaderId).close();
-  const today = { voters: cluster.ids.filter((id) => id !== removed), learners: [] };
-  await cluster.start(leaderId, { configuration: today });
-  await cluster.node(leaderId).close();
-  const wrong = cluster.start(leaderId, { configuration: { voters: ["n1", "n9"], learners: [] } });
-  expect(await rejectionOf(wrong)).toMatchObject({
-    code: "QUORATE_MEMBERS_MISMATCH",
-    message: expect.stringContaining(
-      `formed with n1, n2, n3 and has ${today.voters.join(", ")} now`,
-    ),
+test.each([
+  ["fewer members", ["n1"]],
+  ["other members", ["n1", "n9"]],
+  ["only other servers", ["n8", "n9"]],
+])("a member may restart with a list of %s, and keeps its cluster", async (_title, voters) => {
+  await withWords(["a"]);
+  const { clusterId } = cluster.node("n1");
+  await cluster.node("n1").close();
+  const machine = new WordList();
+  await cluster.start("n1", { configuration: { voters, learners: [] }, stateMachine: machine });
+  await cluster.clock.run(2_000);
+  expect(machine.words).toEqual(["a"]);
+  expect(cluster.node("n1").currentStatus()).toMatchObject({
+    clusterId,
+    configuration: { voters: cluster.ids },
   });
 });
 

@@ -52,22 +52,20 @@ const handOverMs = 1000;
 export function nodeService<S extends State>(
   node: StateNode<S>,
   options: AnswerOptions<S>,
-  { fetch, ...http }: Omit<HttpOptions, "routes"> & { readonly fetch: FetchFunction },
+  http: Omit<HttpOptions, "routes">,
 ): NodeService {
-  const { id: nodeId, cluster: clusterName, raft, machine, addresses } = node;
+  const { id: nodeId, raft, machine, addresses } = node;
   const { routes: declare = () => {}, onDefect = printDefect, joins = false } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
   const membership = new MembershipMonitor({
-    clusterName,
     nodeId,
     node: raft,
     addresses,
     joins,
     clock,
-    fetch,
     onNotice,
   });
   membership.follow(raft.events()).catch(onDefect);

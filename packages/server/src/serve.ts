@@ -116,9 +116,7 @@ export async function serve<S extends State>(
     ports,
   });
   let httpTls = http?.tls;
-  const fetch = (url: string, init: RequestInit): Promise<Response> =>
-    memberFetch({ access: access.access, tls: httpTls, fetch: options.fetch })(url, init);
-  const service = nodeService(node, options, { fetch, hostRules, access, limits });
+  const service = nodeService(node, options, { hostRules, access, limits });
   let requests: HttpListener | undefined;
   let clients: ClientListener | undefined;
   try {

@@ -46,10 +46,8 @@ function whatItSays(message: Message): string {
     case "callRequest":
     case "callResponse":
       return `${message.type} ${message.requestId}: ${message.data.byteLength} bytes`;
-    case "storeCheckRequest":
-      return "storeCheckRequest: is my store an older copy?";
-    case "storeCheckResponse":
-      return `storeCheckResponse for generation ${message.generation}: ${message.isContinued ? "it is not" : "it is an older copy"}`;
+    case "hello":
+      return "hello: my cluster id, my store and my address";
   }
 }
 

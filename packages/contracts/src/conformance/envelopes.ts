@@ -2,11 +2,12 @@
 // ones.
 
 import type { Entry, EntryKind } from "@quorate/core";
-import { entryKinds, headerFields, visitFields, voteRefusals } from "@quorate/core/message-fields";
+import { entryKinds, visitFields, voteRefusals } from "@quorate/core/message-fields";
 import type { FieldKind, Fields } from "@quorate/core/message-fields";
 import {
   type Envelope,
   envelopeFields,
+  headerFields,
   type Message,
   messageFields,
   type MessageType,

@@ -5,13 +5,7 @@ import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node. `detail` is its sentence. */
 export type Notice = {
-  readonly type:
-    | "joining"
-    | "joined"
-    | "addressDiffers"
-    | "noLeader"
-    | "removed"
-    | "membersDiscovered";
+  readonly type: "joining" | "joined" | "noLeader" | "removed";
   readonly detail: string;
 };
 
@@ -153,8 +147,6 @@ const kinds: {
   failed: ["error", "always", (e) => `the node has stopped: ${coded(e)}`],
   joining: ["info", "always", detail],
   joined: ["info", "always", detail],
-  membersDiscovered: ["info", "always", detail],
-  addressDiffers: ["warn", "always", detail],
   noLeader: ["warn", "always", detail],
 };
 

@@ -143,6 +143,9 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
     yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
   else if (status.leaderId === undefined)
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
+  for (const { hint, detail, ...warning } of status.warnings) {
+    yield { ...warning, detail: `${detail}. To do: ${hint}` };
+  }
   if (status.isShortOfSpace) yield refusing("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
     yield refusing(

@@ -1,7 +1,7 @@
-// Monitors the membership of this node and reports changes: it waits to be added, it was removed, or there is no leader
-// and why. When the node and its peers do not accept each other, or without a leader for long, it requests the current
-// members from other nodes, because some transports do not report the cause.
+// Monitors the membership of this node and reports changes: it waits to be added, it was removed,
+// or there is no leader and why.
 
+import type { Clock } from "@quorate/contracts";
 import type {
   AddressBook,
   MemberAddress,
@@ -11,16 +11,17 @@ import type {
   RaftNode,
 } from "@quorate/node";
 import { CommitHistory } from "./commit-history.ts";
-import { MemberDiscovery, type DiscoveryParts, type MemberReport } from "./member-discovery.ts";
 
-export type MonitorParts = Pick<DiscoveryParts, "clusterName" | "nodeId" | "clock" | "fetch"> & {
-  readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain" | "introduce">;
+export type MonitorParts = {
+  readonly nodeId: string;
+  readonly clock: Clock;
+  readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain">;
   readonly addresses: AddressBook;
   readonly joins: boolean;
   readonly onNotice: (notice: Notice) => void;
 };
 
-/** Time without a leader until it is reported and the members are requested, in ms. An election takes much less. */
+/** Time without a leader until it is reported, in ms. An election takes much less. */
 const leaderlessMs = 3000;
 const answersWithinMs = 100;
 /** Limit of different reasons to report while there is no leader. */
@@ -30,33 +31,21 @@ const maxReasons = 16;
 export class MembershipMonitor {
   readonly commits: CommitHistory = new CommitHistory();
   readonly #parts: MonitorParts;
-  readonly #discovery: MemberDiscovery;
   #leaderlessSinceMs: number;
-  #askedAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #reportedReasons = new Set<string>();
   #cancelTimer: (() => void) | undefined;
   #removed: string | undefined;
-  #lastDifference: string | undefined;
-  /** Index of the latest list of members that was reported. */
-  #reportedIndex = 0;
   #isWaiting: boolean;
   /** The newest configuration of the log does not contain this node; it may not be committed yet. */
   #isLeftOut: boolean;
 
   constructor(parts: MonitorParts) {
-    const { node, addresses } = parts;
+    const { node } = parts;
     this.#parts = parts;
     this.#leaderlessSinceMs = parts.clock.now();
-    this.#discovery = new MemberDiscovery({
-      ...parts,
-      addresses: () => addresses.all(),
-      ownIndex: () => node.currentStatus().configurationIndex,
-      onReport: (report) => this.#onReport(report),
-    });
     this.#isLeftOut = !isMember(node.currentStatus(), parts.nodeId);
     this.#isWaiting = parts.joins && this.#isLeftOut;
     if (this.#isWaiting) parts.onNotice({ type: "joining", detail: this.#howToAdd() });
-    this.#compareAddress();
   }
 
   /** Returns why this node is not part of the cluster, or why there is no leader; undefined without a problem. */
@@ -87,11 +76,8 @@ export class MembershipMonitor {
         return this.commits.forget();
       case "configurationChanged":
         return this.#onConfiguration();
-      case "peerRefused":
-      case "peerUnreachable":
-      case "peerDisconnected":
-        if (event.code === "QUORATE_PEER_UNKNOWN") this.#discovery.start();
-        return;
+      case "removed":
+        return this.#onRemoved(`as of index ${event.index}`);
       case "electionStarted":
         if (clock.now() - this.#leaderlessSinceMs < leaderlessMs) return;
         // A missing leader is reported with a delay in which the peers can respond.
@@ -103,7 +89,6 @@ export class MembershipMonitor {
   }
 
   close(): void {
-    this.#discovery.close();
     this.#cancelTimer?.();
   }
 
@@ -111,34 +96,12 @@ export class MembershipMonitor {
     this.#isLeftOut = !isMember(this.#parts.node.currentStatus(), this.#parts.nodeId);
     if (this.#isLeftOut) return this.#checkRemoval();
     this.#removed = undefined;
-    this.#compareAddress();
     if (!this.#isWaiting) return;
     this.#isWaiting = false;
     this.#parts.onNotice({
       type: "joined",
       detail: `${this.#parts.nodeId} is now a member of the cluster`,
     });
-  }
-
-  /** Returns false for a removal that is not committed yet, so that the members are requested again. */
-  #onReport(report: MemberReport): boolean {
-    const { node, nodeId, onNotice } = this.#parts;
-    const names = [...report.members.keys()].join(", ");
-    if (report.members.has(nodeId)) {
-      node.introduce(new Map([...report.members].map(([id, { peer }]) => [id, peer])));
-      if (report.index > this.#reportedIndex)
-        onNotice({
-          type: "membersDiscovered",
-          detail: `${report.from} reports that the members are now ${names}`,
-        });
-      this.#reportedIndex = Math.max(this.#reportedIndex, report.index);
-      return true;
-    }
-    if (!report.committed) return false;
-    this.#onRemoved(
-      `according to ${report.from}, its members are ${names} since index ${report.index}`,
-    );
-    return true;
   }
 
   /** Checks the log: it contains the removal if this node led the change or received it in time. */
@@ -159,13 +122,8 @@ export class MembershipMonitor {
   }
 
   #onNoLeader(): void {
-    const { node, onNotice, clock } = this.#parts;
+    const { node, onNotice } = this.#parts;
     if (node.currentStatus().leaderId !== undefined) return;
-    // Nodes that removed this one do not respond to it, and some transports do not report that.
-    if (this.#removed === undefined && clock.now() - this.#askedAtMs >= leaderlessMs) {
-      this.#askedAtMs = clock.now();
-      this.#discovery.start();
-    }
     // Report each reason once, not once for each election.
     const detail = node.explain();
     const reason = detail.replaceAll(/\d+ ms|term \d+/g, "");
@@ -178,17 +136,6 @@ export class MembershipMonitor {
     const { nodeId, addresses } = this.#parts;
     const options = optionsFor(addresses.of(nodeId) ?? { http: "ADDRESS" });
     return `${nodeId} waits to be added to the cluster: quorate members add ${nodeId} ${options}`;
-  }
-
-  /** Warns if the address in the log differs: the other nodes use that one, and cannot reach this node if it moved. */
-  #compareAddress(): void {
-    const { nodeId, addresses, onNotice } = this.#parts;
-    const difference = addresses.differenceOf(nodeId);
-    if (difference === undefined) return;
-    const { given, inLog } = difference;
-    const detail = `the log has other addresses for ${nodeId}: ${optionsFor(inLog)}. To change them: quorate members move ${nodeId} ${optionsFor(given)}`;
-    if (detail !== this.#lastDifference) onNotice({ type: "addressDiffers", detail });
-    this.#lastDifference = detail;
   }
 }
 

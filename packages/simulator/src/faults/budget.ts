@@ -52,7 +52,7 @@ export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolea
 export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
   return machines.every(({ id: other, durable, disk }) => {
     if (other === id) return true;
-    const needsWitness = disk.isOutdated && readNotes(durable.notes).refusedBy === undefined;
+    const needsWitness = disk.isOutdated && readNotes(durable.notes).refusal === undefined;
     if (copy === undefined) return !needsWitness;
     return knowsLater(durable, id, copy) && (!needsWitness || knowsLater(copy, other, durable));
   });

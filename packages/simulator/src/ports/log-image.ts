@@ -30,8 +30,8 @@ type StoreNotes = {
     readonly incarnation: string;
     readonly generation: number;
   }[];
-  /** The peer that recognised the store as an older copy. */
-  readonly refusedBy?: string;
+  /** Set if a peer has recognised the store as an older copy. */
+  readonly refusal?: object;
 };
 
 export class LogImage implements LogContent {

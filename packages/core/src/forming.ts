@@ -1,0 +1,68 @@
+// The first election of a cluster, which is not in the thesis. Servers that lost their disks look
+// like new ones, so the founders of a cluster can form a second cluster beside the first one. Three
+// rules prevent that:
+//
+// 1. The first election needs the votes of all founders. One founder with a log is enough to stop it.
+// 2. The caller can forbid the first election, for example because another server has a log.
+// 3. The founders that a member lists are a majority of the voters. If they all lose their disks and
+//    form a new cluster, the old cluster has no majority left, so only one of the two accepts writes.
+
+import { encodeConfiguration, membersOf, recordOf, withRecord } from "./configuration.ts";
+import { majorityOf } from "./quorum.ts";
+import type { Server } from "./server.ts";
+import type { Configuration, NodeId } from "./types.ts";
+
+/** Allows or forbids a server with an empty log to campaign. A campaign in progress ends. */
+export function allowForming(server: Server, isAllowed: boolean): void {
+  server.mayForm = isAllowed;
+  if (isAllowed || server.log.lastIndex > 0 || server.role.name === "follower") return;
+  server.becomeFollower(undefined);
+}
+
+/** Returns the data of the first entry: the founders, with the incarnations that voted. */
+export function formedConfiguration(
+  configuration: Configuration,
+  incarnations: ReadonlyMap<NodeId, string>,
+): Uint8Array {
+  let formed = configuration;
+  for (const [id, incarnation] of incarnations) formed = withRecord(formed, { id, incarnation });
+  return encodeConfiguration(formed);
+}
+
+/**
+ * Returns a member that could form a second cluster beside `target`, if a change to `target` changes
+ * the voters.
+ *
+ * Example: a starts alone and lists only itself. Then b and c become voters. If a loses its disk, it
+ * forms a new cluster alone, while b and c continue the old one. Both clusters grant the same lock.
+ */
+export function findShortList(server: Server, target: Configuration): NodeId | undefined {
+  const { voters } = server.configuration;
+  const keepsVoters =
+    target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
+  if (keepsVoters) return undefined;
+  // Voters that are readmitted are learners for a moment. They count here, because their promotions
+  // could otherwise wait for each other.
+  const eventualVoters = withPromisedVoters(target);
+  return membersOf(target).find(
+    (id) => listsTooFew(server, id, target.voters) && listsTooFew(server, id, eventualVoters),
+  );
+}
+
+/** Returns the members that list too few of the present voters and of those who wait for a vote. */
+export function shortLists(server: Server): readonly NodeId[] {
+  const eventualVoters = withPromisedVoters(server.configuration);
+  return membersOf(server.configuration).filter((id) => listsTooFew(server, id, eventualVoters));
+}
+
+function withPromisedVoters(configuration: Configuration): readonly NodeId[] {
+  const isPromised = (id: NodeId) => recordOf(configuration, id)?.promotes === true;
+  return [...configuration.voters, ...configuration.learners.filter(isPromised)];
+}
+
+function listsTooFew(server: Server, member: NodeId, voters: readonly NodeId[]): boolean {
+  const founders = server.foundersByMember.get(member);
+  if (founders === undefined) return false;
+  const listed = voters.filter((voter) => founders.includes(voter));
+  return listed.length < majorityOf(voters);
+}

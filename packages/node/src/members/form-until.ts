@@ -1,0 +1,41 @@
+// The permission to form a cluster. Empty nodes cannot distinguish a first start from lost volumes,
+// so that fact must come from the operator. A flag for it would stay set, and a command would be
+// automated. A date expires by itself, so it may stay in the configuration for ever.
+
+import { shape } from "@quorate/contracts/adapter-kit";
+
+/** The permission holds only for this long before its end, so that a distant date grants none. */
+const PERMISSION_MS = 24 * 60 * 60 * 1000;
+
+/** `later`: the 24 hours before `formUntil` have not begun. */
+export type Permission = "granted" | "later" | "expired";
+
+/** Returns the permission at a time of the wall clock. Without `formUntil`, it is always granted. */
+export function permissionAt(wallMs: number, formUntilMs: number | undefined): Permission {
+  if (formUntilMs === undefined) return "granted";
+  if (wallMs >= formUntilMs) return "expired";
+  return wallMs >= formUntilMs - PERMISSION_MS ? "granted" : "later";
+}
+
+const dateAndTime = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
+
+/** Returns milliseconds since 1970, or undefined if the value is not a valid time with a zone. */
+export function parseFormUntil(value: unknown): number | undefined {
+  const date = typeof value === "string" ? dateAndTime.exec(value)?.[1] : undefined;
+  if (date === undefined) return undefined;
+  // `Date.parse` turns February 30 into a day of March.
+  const isInCalendar = new Date(date).getUTCDate() === Number(date.slice(-2));
+  const ms = Date.parse(String(value));
+  return isInCalendar && Number.isFinite(ms) ? ms : undefined;
+}
+
+export const formUntilShape: shape.Shape = shape.is(
+  'a date and time with a zone, such as "2027-01-15T12:00Z"',
+  (value) => parseFormUntil(value) !== undefined,
+);
+
+/** Returns a value of `formUntil` that allows forming for the next two hours. */
+export function suggestFormUntil(wallMs: number): string {
+  const end = new Date(wallMs + PERMISSION_MS / 12);
+  return `${end.toISOString().slice(0, "2027-01-15T12:00".length)}Z`;
+}

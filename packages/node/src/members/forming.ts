@@ -1,0 +1,113 @@
+// The rules by which an empty store gets its cluster id.
+//
+// Every empty store draws an id. If all founders are empty, they hold the first election, and the id
+// of the winner becomes the id of the cluster. Every other empty store adopts the id from a node that
+// has data. A store with data never changes its id, so two histories never meet.
+//
+// An empty store has promised nothing but votes, and it keeps those. It can therefore change its id
+// as often as needed, and a first start that is interrupted leaves nothing to clean up.
+
+import type { NodeId } from "@quorate/core";
+import type { Contact } from "./contacts.ts";
+import type { Permission } from "./form-until.ts";
+
+/** The knowledge of a node whose store is empty. */
+export type EmptyNode = {
+  readonly id: NodeId;
+  readonly incarnation: string;
+  /** The voters that its options list. */
+  readonly founders: readonly NodeId[];
+  readonly permission: Permission;
+  /** The most recent contact of each node id. */
+  readonly contacts: readonly Contact[];
+  readonly startedAtMs: number;
+  readonly nowMs: number;
+};
+
+/** Why an empty node does not form a cluster. */
+export type Obstacle =
+  | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
+  | { readonly type: "dataExists"; readonly holder: Contact }
+  | { readonly type: "notAFounder" }
+  | { readonly type: "notPermitted" }
+  | { readonly type: "otherFounders"; readonly peer: NodeId; readonly founders: readonly NodeId[] }
+  | { readonly type: "peerWaits"; readonly peer: NodeId }
+  | { readonly type: "noAnswer"; readonly peers: readonly NodeId[] };
+
+/** An empty node asks every second. A process that has not answered for so long may have ended. */
+const CURRENT_MS = 5000;
+/** How long an empty node waits for all founders before it adopts the id of the only known leader. */
+const SURVEY_MS = 1000;
+
+/** Returns the id that an empty store must adopt now, if there is one. */
+export function clusterIdToAdopt(node: EmptyNode): string | undefined {
+  const current = holdersOf(node).filter((holder) => isCurrent(holder, node));
+  // This store has voted in that cluster's first election, or was readmitted to it. The cluster may
+  // need its vote to elect a leader at all.
+  const naming = current.filter(({ hello }) => hello.recordedIncarnation === node.incarnation);
+  if (naming.length > 0) return onlyClusterId(naming);
+  // The first leader to answer may belong to another cluster of the same name.
+  const hasSurveyed = silentFounders(node).length === 0 || node.nowMs >= surveyEndMs(node);
+  return hasSurveyed ? onlyClusterId(leadersOf(node)) : undefined;
+}
+
+export function surveyEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): number {
+  return startedAtMs + SURVEY_MS;
+}
+
+/** True if an adopted id is of no use: every founder is empty, and no known server has data. */
+export function isClusterGone(node: EmptyNode): boolean {
+  return holdersOf(node).length === 0 && silentFounders(node).length === 0;
+}
+
+/** Returns why this node must not even vote in a first election. */
+export function ownObstacle(node: EmptyNode): Obstacle | undefined {
+  const leaders = leadersOf(node);
+  const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
+  if (hasTwoLeaders) return { type: "twoClusters", leaders };
+  // A server that has stopped answering counts too: it still has its data.
+  const [holder] = holdersOf(node);
+  if (holder !== undefined) return { type: "dataExists", holder };
+  if (!node.founders.includes(node.id)) return { type: "notAFounder" };
+  return node.permission === "granted" ? undefined : { type: "notPermitted" };
+}
+
+/** Returns why the other founders are not ready for a first election. */
+export function obstacleOfFounders(node: EmptyNode): Obstacle | undefined {
+  for (const { nodeId: peer, hello } of node.contacts) {
+    if (!node.founders.includes(peer)) continue;
+    if (hello.stage !== "forming") return { type: "peerWaits", peer };
+    // With different lists, one founder could vote in the first elections of two clusters.
+    const { founders = [] } = hello;
+    if (!areSameFounders(founders, node.founders)) return { type: "otherFounders", peer, founders };
+  }
+  const peers = silentFounders(node);
+  return peers.length === 0 ? undefined : { type: "noAnswer", peers };
+}
+
+export function areSameFounders(one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));
+}
+
+function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
+  return contacts.filter(({ hello }) => hello.stage === "member");
+}
+
+function leadersOf(node: EmptyNode): readonly Contact[] {
+  return holdersOf(node).filter((holder) => holder.hello.isLeader && isCurrent(holder, node));
+}
+
+function silentFounders(node: EmptyNode): readonly NodeId[] {
+  const answered = node.contacts.filter((contact) => isCurrent(contact, node));
+  const isSilent = (id: NodeId) => id !== node.id && !answered.some(({ nodeId }) => nodeId === id);
+  return node.founders.filter(isSilent);
+}
+
+function isCurrent({ answeredAtMs }: Contact, { nowMs }: EmptyNode): boolean {
+  return nowMs - answeredAtMs < CURRENT_MS;
+}
+
+function onlyClusterId(contacts: readonly Contact[]): string | undefined {
+  const [first, second] = new Set(contacts.map(({ hello }) => hello.clusterId));
+  return second === undefined ? first : undefined;
+}

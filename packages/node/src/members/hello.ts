@@ -1,0 +1,90 @@
+// The content of a hello: everything that a node needs to know of another process before it accepts
+// messages from that process.
+
+import { shape } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import { decodeJson } from "../json.ts";
+import { historyShape, type StoreHistory, type StoreVersion } from "./store-history.ts";
+
+/**
+ * - `forming`: the store is empty, and the node takes part in the first election of a cluster.
+ * - `waiting`: the store is empty, and the node waits for a leader.
+ * - `member`: the store has data of the cluster `clusterId`.
+ */
+export type Stage = "forming" | "waiting" | "member";
+
+/** The facts that a node reports to all peers. It sends new hellos when they change. */
+export type Introduction = {
+  readonly clusterId: string;
+  readonly stage: Stage;
+  readonly history: StoreHistory;
+  /** The voters with which the sender would form a cluster on an empty disk; none if it may not. */
+  readonly founders?: readonly NodeId[] | undefined;
+  /** The index of the latest configuration in the sender's log. */
+  readonly configurationIndex: number;
+};
+
+export type Hello = Introduction & {
+  /** Grows with each hello of one process. */
+  readonly sequence: number;
+  /** True if the sender repeats this hello until it is answered. */
+  readonly isQuestion: boolean;
+  /** The sequence number of the question that this hello answers. */
+  readonly answers?: number | undefined;
+  readonly isLeader: boolean;
+  /** True if the sender stops, because its store is an older copy. */
+  readonly isOlderCopy: boolean;
+  /** The sender's own address, in the form that the log stores. */
+  readonly address?: string | undefined;
+  /** The other members, with the peer addresses that the sender uses. */
+  readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
+  /** The latest generations of the receiver's stores that the sender knows. */
+  readonly known: readonly StoreVersion[];
+  /** The incarnation that the sender's configuration records for the receiver. */
+  readonly recordedIncarnation?: string | undefined;
+  /** The index of the sender's committed configuration, if the receiver is not a member of it. */
+  readonly excludedAtIndex?: number | undefined;
+};
+
+/** The longest list of routes or of known stores in one hello. */
+export const MAX_LISTED = 32;
+
+const { count, flag, is, listOf, object, oneOf, optional } = shape;
+
+const textUpTo = (length: number): shape.Shape =>
+  is(
+    `1 to ${length} characters`,
+    (value) => typeof value === "string" && value !== "" && value.length <= length,
+  );
+const listUpTo = (length: number, element: shape.Shape): shape.Shape => {
+  const short = is("a short list", (value) => Array.isArray(value) && value.length <= length);
+  const elements = listOf(element);
+  return (value, path) => short(value, path) ?? elements(value, path);
+};
+const name = textUpTo(256);
+const address = textUpTo(1024);
+const version = object<StoreVersion>({ incarnation: name, generation: count, run: count });
+
+const helloShape = object<Hello>({
+  clusterId: name,
+  stage: oneOf("forming", "waiting", "member"),
+  history: historyShape,
+  founders: optional(listUpTo(256, name)),
+  configurationIndex: count,
+  sequence: count,
+  isQuestion: flag,
+  answers: optional(count),
+  isLeader: flag,
+  isOlderCopy: flag,
+  address: optional(address),
+  routes: listUpTo(MAX_LISTED, object({ id: name, address })),
+  known: listUpTo(MAX_LISTED, version),
+  recordedIncarnation: optional(name),
+  excludedAtIndex: optional(count),
+});
+
+/** Returns undefined if no correct node can have written these bytes. */
+export function decodeHello(data: Uint8Array): Hello | undefined {
+  // The shape was checked.
+  return decodeJson(data, helloShape) as Hello | undefined;
+}

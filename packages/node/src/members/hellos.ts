@@ -1,0 +1,205 @@
+// Sends the hellos of a node, and handles those that it receives.
+
+import type { Random } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import { storeOutdated } from "../errors.ts";
+import { encodeJson } from "../json.ts";
+import type { Loop } from "../loop.ts";
+import type { Contacts, ReceivedHello } from "./contacts.ts";
+import type { Duplicates } from "./duplicates.ts";
+import { decodeHello, type Hello, MAX_LISTED } from "./hello.ts";
+import type { Identity } from "./identity.ts";
+import { findKnownStore, type Notebook, withKnownStore } from "./notes.ts";
+import { isOfOtherCluster } from "./other-clusters.ts";
+import { addressIn, incarnationIn, type Peer, type PeerBook } from "./peer-book.ts";
+import { continues, currentRun } from "./store-history.ts";
+import type { Received } from "./waiting-messages.ts";
+import { peerWasOlderCopy } from "./warnings.ts";
+
+type Parts = {
+  readonly loop: Loop;
+  readonly incarnation: string;
+  readonly random: Random;
+  readonly identity: Identity;
+  readonly notebook: Notebook;
+  readonly contacts: Contacts;
+  readonly duplicates: Duplicates;
+  readonly peers: PeerBook;
+  /** The highest term that the core has sent. A term that is not durable must not be sent. */
+  readonly sentTerm: () => number;
+  /** True if this process has accepted a message of Raft. */
+  readonly hasTakenPart: () => boolean;
+};
+
+/** The hellos between one node and its peers. */
+export class Hellos {
+  readonly #parts: Parts;
+  /** Random, so that an answer to an earlier process of this node is not taken for a current one. */
+  readonly #firstSequence: number;
+  #nextSequence: number;
+  /** The latest question of each peer that is still to be answered. */
+  readonly #unanswered = new Map<NodeId, number>();
+  /** The introduction that the peers were last told, as JSON. */
+  #announced = "";
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#firstSequence = Math.floor(parts.random() * 2 ** 48);
+    this.#nextSequence = this.#firstSequence;
+  }
+
+  /** Throws `QUORATE_STORE_OUTDATED` if the sender knows that this store is an older copy. */
+  receive(message: Received & { readonly type: "hello" }, nowMs: number): void {
+    const { loop, identity, notebook, peers } = this.#parts;
+    const { from: nodeId, incarnation } = message;
+    const hello = decodeHello(message.data);
+    if (hello === undefined) {
+      const ignored = { from: nodeId, code: "QUORATE_DECODE_FAILED" };
+      const detail = "its hello is malformed, so it probably runs an incompatible version";
+      return loop.publish({ type: "garbageReceived", ...ignored, detail });
+    }
+    const peer = peers.keep(nodeId, nowMs);
+    if (peer === undefined) return;
+    const { answers = -1 } = hello;
+    const isAnswer = answers >= this.#firstSequence && answers < this.#nextSequence;
+    if (hello.isQuestion) this.#unanswered.set(nodeId, hello.sequence);
+    if (isAnswer) {
+      peer.question.onAnswer(answers, nowMs);
+      peer.route.onAnswer();
+    }
+    const received = { nodeId, incarnation, hello, isAnswer };
+    if (identity.hasData && isOfOtherCluster(hello, notebook.durable.clusterId)) {
+      return this.#onNamesake(peer, received, nowMs);
+    }
+    this.#checkOwnStore(message, hello, nowMs);
+    this.#onPeer(peer, received, nowMs);
+  }
+
+  /** Sends the hellos that are due: answers, repetitions, and news of this node. */
+  send(nowMs: number): void {
+    const { identity, peers } = this.#parts;
+    const introduction = JSON.stringify(identity.introduction());
+    const hasNews = introduction !== this.#announced;
+    this.#announced = introduction;
+    for (const { question, route } of peers.all()) {
+      if (hasNews) question.askNow(nowMs);
+      if (question.openSinceMs !== undefined) route.onSilence(question.openSinceMs, nowMs);
+    }
+    peers.updateTransport();
+    for (const peer of peers.all()) {
+      const isDue = nowMs >= peer.question.dueAtMs || this.#unanswered.has(peer.id);
+      if (isDue) this.#sendTo(peer, nowMs);
+    }
+    this.#unanswered.clear();
+  }
+
+  /** When {@link send} must be called next. */
+  nextDeadline(): number {
+    const dueTimes = [...this.#parts.peers.all()].map(({ question }) => question.dueAtMs);
+    return Math.min(...dueTimes);
+  }
+
+  /** A server of another cluster is answered and reported. Nothing else that it reports counts. */
+  #onNamesake({ route }: Peer, received: ReceivedHello, nowMs: number): void {
+    const { contacts, peers } = this.#parts;
+    contacts.record(received, nowMs);
+    if (peers.isMember(received.nodeId)) return;
+    route.learn("announced", peers.peerAddressOf(received.hello.address));
+  }
+
+  #checkOwnStore({ from: peer, term }: Received, { known }: Hello, nowMs: number): void {
+    const { loop, incarnation, notebook, peers, hasTakenPart } = this.#parts;
+    const version = known.find((each) => each.incarnation === incarnation);
+    if (version === undefined || continues(notebook.latest.history, version)) return;
+    // A later term means that this copy has helped to elect a leader, perhaps in an earlier process.
+    const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
+    const refusal = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
+    // A supervisor restarts this node, and no peer may recognise the copy then. Closing the storage
+    // waits for this write.
+    notebook.changeAtOnce({ ...notebook.latest, refusal });
+    for (const each of peers.all()) this.#sendTo(each, nowMs);
+    throw storeOutdated(refusal);
+  }
+
+  #onPeer(peer: Peer, received: ReceivedHello, nowMs: number): void {
+    const { loop, identity, notebook, contacts, duplicates } = this.#parts;
+    const { nodeId, incarnation, hello } = received;
+    const { history, founders } = hello;
+    if (hello.isOlderCopy)
+      return loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+    duplicates.onHello(nodeId, currentRun(history), nowMs);
+    this.#learnAddress(peer, received, nowMs);
+    const known = findKnownStore(notebook.latest, received);
+    // This hello is delayed, or comes from an older copy. No message with its stamp is accepted. The
+    // next hello to the sender names the later generation, and stops an older copy.
+    if (known !== undefined && !continues(history, known)) return peer.question.askSoon(nowMs);
+    const contact = contacts.record(received, nowMs);
+    if (contact === undefined) return;
+    // Shows whether the sender is at the address in use. An empty node acts only on answers.
+    const needsAnswer = identity.hasData
+      ? !Number.isFinite(contact.answeredAtMs)
+      : !received.isAnswer;
+    if (needsAnswer) peer.question.askSoon(nowMs);
+    const { generation } = history;
+    const store = { nodeId, incarnation, generation, run: currentRun(history), founders };
+    if (JSON.stringify(store) !== JSON.stringify(known)) {
+      notebook.change(withKnownStore(notebook.latest, store));
+    }
+    loop.raft.reportFounders(nodeId, founders);
+    if (hello.stage === "member") this.#learnMembers(hello, nowMs);
+  }
+
+  #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
+    const { contacts, peers } = this.#parts;
+    const run = currentRun(hello.history);
+    if (contacts.of(nodeId).some((contact) => currentRun(contact.hello.history) === run)) return;
+    peer.route.onStarted(peers.peerAddressOf(hello.address), nowMs);
+  }
+
+  /** Uses the members of a peer whose configuration is not older than this node's. */
+  #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
+    const { loop, peers } = this.#parts;
+    if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
+    const isNewer = configurationIndex > loop.raft.status().configurationIndex;
+    for (const { id, address } of routes) {
+      const peer = isNewer ? peers.keep(id, nowMs) : peers.get(id);
+      peer?.route.learn("reported", address);
+    }
+  }
+
+  #sendTo({ id: to, question }: Peer, nowMs: number): void {
+    const { loop, identity, notebook, peers, sentTerm } = this.#parts;
+    const { raft, transport } = loop;
+    const { id, configuration } = raft.status();
+    const hello: Hello = {
+      ...identity.introduction(),
+      sequence: this.#nextSequence++,
+      isQuestion: nowMs >= question.dueAtMs,
+      answers: this.#unanswered.get(to),
+      isLeader: raft.isLeader,
+      isOlderCopy: notebook.latest.refusal !== undefined,
+      address: addressIn(raft.options.configuration, id),
+      routes: this.#routesFor(to),
+      known: this.#storesOf(to),
+      recordedIncarnation: incarnationIn(configuration, to),
+      excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
+    };
+    if (hello.isQuestion) question.onSent(hello.sequence, nowMs);
+    transport.send({ type: "hello", from: id, to, term: sentTerm(), data: encodeJson(hello) });
+  }
+
+  #routesFor(receiver: NodeId): Hello["routes"] {
+    const { peers } = this.#parts;
+    const members = [...peers.all()].filter(({ id }) => id !== receiver && peers.isMember(id));
+    const routes = members.flatMap(({ id, route: { address } }) =>
+      address ? { id, address } : [],
+    );
+    return routes.slice(0, MAX_LISTED);
+  }
+
+  #storesOf(receiver: NodeId): Hello["known"] {
+    const stores = this.#parts.notebook.latest.peers.filter(({ nodeId }) => nodeId === receiver);
+    const latest = stores.slice(-MAX_LISTED);
+    return latest.map(({ incarnation, generation, run }) => ({ incarnation, generation, run }));
+  }
+}

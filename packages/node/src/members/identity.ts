@@ -1,0 +1,193 @@
+// The identity of a running node: its cluster id, and the generation of its store. It applies the
+// rules of forming.ts while the store is empty.
+
+import type { Random } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { MemberWarning } from "../api.ts";
+import type { Loop } from "../loop.ts";
+import type { Contacts } from "./contacts.ts";
+import { type Permission, permissionAt } from "./form-until.ts";
+import {
+  clusterIdToAdopt,
+  type EmptyNode,
+  isClusterGone,
+  type Obstacle,
+  obstacleOfFounders,
+  ownObstacle,
+  surveyEndMs,
+} from "./forming.ts";
+import type { Introduction, Stage } from "./hello.ts";
+import type { Notebook } from "./notes.ts";
+import { randomId } from "./random-id.ts";
+import { withNewGeneration } from "./store-history.ts";
+import { notFormed } from "./warnings.ts";
+
+export type IdentityOptions = {
+  readonly incarnation: string;
+  readonly formUntilMs: number | undefined;
+  /** Milliseconds since 1970. */
+  readonly wallClock: () => number;
+  readonly random: Random;
+};
+
+type Parts = IdentityOptions & {
+  readonly loop: Loop;
+  readonly notebook: Notebook;
+  readonly contacts: Contacts;
+};
+
+/** How often a running node begins a new generation. A copy that is older is recognised. */
+const GENERATION_MS = 60_000;
+/** The founders of a new cluster do not start at one moment, so an obstacle may last this long. */
+const PATIENCE_MS = 3000;
+
+/** Who one node is. */
+export class Identity {
+  readonly #parts: Parts;
+  readonly #startedAtMs: number;
+  #stage: Stage = "waiting";
+  #hasData = false;
+  /** True if the id came from another node. Otherwise this node has drawn it. */
+  #hasAdopted = false;
+  #hasBegunSnapshot = false;
+  #mayCampaign = false;
+  #obstacle: { readonly cause: Obstacle; readonly text: MemberWarning } | undefined;
+  #obstacleSinceMs = 0;
+  #nextGenerationMs: number;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#startedAtMs = parts.loop.clock.now();
+    this.#nextGenerationMs = this.#startedAtMs + GENERATION_MS;
+  }
+
+  get stage(): Stage {
+    return this.#stage;
+  }
+
+  /** True from the first entry on, even if it is not durable yet. The id never changes then. */
+  get hasData(): boolean {
+    this.#hasData ||= this.#parts.loop.raft.status().lastIndex > 0;
+    return this.#hasData;
+  }
+
+  /** The id of the cluster whose messages this node accepts; undefined while a change is stored. */
+  get clusterId(): string | undefined {
+    const { latest, durable } = this.#parts.notebook;
+    return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
+  }
+
+  /** The voters that the options of this node list. */
+  get listed(): readonly NodeId[] {
+    return this.#parts.loop.raft.options.configuration.voters;
+  }
+
+  /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
+  get obstacle(): MemberWarning | undefined {
+    return this.#obstacle?.text;
+  }
+
+  /** Returns the obstacle if it has lasted, and needs more than the start of another founder. */
+  warning(nowMs: number): MemberWarning | undefined {
+    const hasLasted = nowMs - this.#obstacleSinceMs >= PATIENCE_MS;
+    return hasLasted && this.#obstacle?.cause.type !== "noAnswer" ? this.obstacle : undefined;
+  }
+
+  introduction(): Introduction {
+    const { loop, notebook } = this.#parts;
+    const { clusterId, history } = notebook.durable;
+    const mayForm = this.#permission() !== "expired" && this.listed.includes(loop.raft.options.id);
+    const founders = mayForm ? this.listed : undefined;
+    const configurationIndex = loop.raft.configurationsInUse.at(-1)?.index ?? 0;
+    return { clusterId, stage: this.#stage, history, founders, configurationIndex };
+  }
+
+  /** A snapshot is stored beside the log. Once it arrives, the id must not change under it. */
+  onSnapshotChunk(): void {
+    this.#hasBegunSnapshot = true;
+  }
+
+  /** Must be called after the messages of a turn, because they may have filled the store. */
+  review(nowMs: number): void {
+    const { loop, notebook } = this.#parts;
+    if (nowMs >= this.#nextGenerationMs) {
+      this.#nextGenerationMs = nowMs + GENERATION_MS;
+      notebook.change({ ...notebook.latest, history: withNewGeneration(notebook.latest.history) });
+    }
+    if (!this.hasData) return this.#reviewEmptyStore(nowMs);
+    this.#obstacle = undefined;
+    // Other nodes adopt the id of a member. If the winner of the first election announced it before
+    // its first entry is durable, it could crash and help to form a second cluster.
+    if (loop.raft.status().durableIndex > 0) this.#stage = "member";
+  }
+
+  /** When {@link review} must be called next. */
+  nextDeadline(nowMs: number): number {
+    const { formUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#parts;
+    const expiryMs = nowMs + formUntilMs - wallClock();
+    const surveyEnd = surveyEndMs({ startedAtMs: this.#startedAtMs });
+    const future = [expiryMs, surveyEnd].filter((atMs) => atMs > nowMs);
+    return Math.min(this.#nextGenerationMs, ...future);
+  }
+
+  #reviewEmptyStore(nowMs: number): void {
+    const { loop, contacts, incarnation } = this.#parts;
+    const node: EmptyNode = {
+      id: loop.raft.options.id,
+      incarnation,
+      founders: this.listed,
+      permission: this.#permission(),
+      contacts: contacts.latest(),
+      startedAtMs: this.#startedAtMs,
+      nowMs,
+    };
+    const adopted = clusterIdToAdopt(node);
+    if (!this.#hasBegunSnapshot) this.#chooseClusterId(node, adopted);
+    const own = ownObstacle(node);
+    const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
+    const obstacle = own ?? obstacleOfFounders(node);
+    this.#stage = isForming ? "forming" : "waiting";
+    this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
+    this.#allowCampaign(isForming && obstacle === undefined, nowMs);
+  }
+
+  #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
+    if (adopted !== undefined) {
+      this.#hasAdopted = true;
+      this.#changeClusterId(adopted);
+    } else if (this.#hasAdopted && isClusterGone(node)) {
+      // Clients may know the id of the lost cluster, so a new cluster must not have it.
+      this.#hasAdopted = false;
+      this.#changeClusterId(randomId(this.#parts.random));
+    }
+  }
+
+  /** The new generation has a new stamp, so peers can tell for which cluster a message was meant. */
+  #changeClusterId(clusterId: string): void {
+    const { notebook } = this.#parts;
+    const notes = notebook.latest;
+    if (clusterId === notes.clusterId) return;
+    notebook.change({ ...notes, clusterId, history: withNewGeneration(notes.history) });
+  }
+
+  #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
+    if (cause?.type !== this.#obstacle?.cause.type) this.#obstacleSinceMs = node.nowMs;
+    this.#obstacle = cause && { cause, text: notFormed(node, cause, this.#parts.wallClock()) };
+  }
+
+  #allowCampaign(isAllowed: boolean, nowMs: number): void {
+    const { raft } = this.#parts.loop;
+    const wasAllowed = this.#mayCampaign;
+    this.#mayCampaign = isAllowed;
+    raft.allowForming(isAllowed);
+    // A new cluster has no leader to wait for, so one founder starts its first election at once.
+    const isFirstFounder = this.listed.toSorted()[0] === raft.options.id;
+    if (isAllowed && !wasAllowed && isFirstFounder && raft.options.timing.adaptive) {
+      raft.campaign(nowMs);
+    }
+  }
+
+  #permission(): Permission {
+    return permissionAt(this.#parts.wallClock(), this.#parts.formUntilMs);
+  }
+}

@@ -1,0 +1,286 @@
+// The layer between a node's core and its transport. It establishes who this node is, who its peers
+// are, and where they are. Only messages of the same cluster, and of current stores, pass it.
+//
+//   hello.ts, hellos.ts, question.ts    how nodes introduce themselves
+//   contacts.ts, admission.ts           whose messages are accepted
+//   identity.ts, forming.ts             how a store gets its cluster id
+//   other-clusters.ts, duplicates.ts    servers with the same name
+//   store-history.ts, notes.ts          older copies of a store
+//   peer-book.ts, route.ts, moves.ts    addresses
+
+import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
+import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
+import type { MemberWarning, PeerAddress } from "../api.ts";
+import type { Loop } from "../loop.ts";
+import { admissionOf, type Receiver } from "./admission.ts";
+import { Contacts } from "./contacts.ts";
+import { Duplicates } from "./duplicates.ts";
+import { Hellos } from "./hellos.ts";
+import { Identity, type IdentityOptions } from "./identity.ts";
+import { dueMoves } from "./moves.ts";
+import { Notebook, type Notes } from "./notes.ts";
+import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
+import { addressIn, PeerBook } from "./peer-book.ts";
+import { stampOf } from "./store-history.ts";
+import { type Received, WaitingMessages } from "./waiting-messages.ts";
+import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
+
+export type MembersOptions = IdentityOptions & {
+  /** The notes, including the run that this start added. Already on disk. */
+  readonly notes: Notes;
+  readonly peerAddress: PeerAddress | undefined;
+};
+
+/** A message for the core, or for the calls between members. */
+export type Admitted = RaftMessage | CallRequest | CallResponse;
+
+/** Between two reviews while the store is empty, a problem lasts or an address waits for the log. */
+const UNSETTLED_REVIEW_MS = 250;
+/** Over a broker, a namesake can answer just before the member of the same node id does. */
+const WRONG_DISK_MS = 1000;
+
+/** The membership of one node. */
+export class Members {
+  readonly #loop: Loop;
+  readonly #notebook: Notebook;
+  readonly #peers: PeerBook;
+  readonly #contacts: Contacts;
+  readonly #identity: Identity;
+  readonly #hellos: Hellos;
+  readonly #receiver: Receiver;
+  readonly #duplicates = new Duplicates();
+  readonly #waiting = new WaitingMessages();
+  readonly #disconnected = new Set<NodeId>();
+  #inbox: Received[] = [];
+  #admitted: Admitted[] = [];
+  #sentTerm: number;
+  #hasTakenPart = false;
+  #warnings: readonly MemberWarning[] = [];
+  #outvotedSinceMs: number | undefined;
+  #reviewAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(loop: Loop, options: MembersOptions) {
+    const notebook = new Notebook(loop, options.notes);
+    const peers = new PeerBook(loop, options.peerAddress);
+    const contacts = new Contacts((id) => peers.isMember(id));
+    const identity = new Identity({ ...options, loop, notebook, contacts });
+    this.#loop = loop;
+    this.#notebook = notebook;
+    this.#peers = peers;
+    this.#contacts = contacts;
+    this.#identity = identity;
+    this.#receiver = { identity, notebook, peers };
+    this.#sentTerm = loop.raft.status().term;
+    this.#hellos = new Hellos({
+      ...options,
+      ...this.#receiver,
+      loop,
+      contacts,
+      duplicates: this.#duplicates,
+      sentTerm: () => this.#sentTerm,
+      hasTakenPart: () => this.#hasTakenPart,
+    });
+    loop.raft.allowForming(false);
+    for (const { nodeId, founders } of options.notes.peers) {
+      loop.raft.reportFounders(nodeId, founders);
+    }
+  }
+
+  /** Undefined while the store is empty. It never changes afterwards. */
+  get clusterId(): string | undefined {
+    return this.#identity.hasData ? this.#identity.clusterId : undefined;
+  }
+
+  /** The problems that last at this moment. */
+  get warnings(): readonly MemberWarning[] {
+    return this.#warnings;
+  }
+
+  /** Why an empty node has no cluster. */
+  get obstacle(): MemberWarning | undefined {
+    return this.#identity.obstacle;
+  }
+
+  /** Gives the transport its first peers. */
+  start(nowMs: number): void {
+    this.#peers.followConfiguration(nowMs);
+    this.#peers.keepListed(nowMs);
+    this.#peers.updateTransport();
+  }
+
+  send(message: Admitted): void {
+    this.#sentTerm = Math.max(this.#sentTerm, message.term);
+    const stamp = stampOf(this.#notebook.durable.history);
+    this.#loop.transport.send({ ...message, stamp });
+  }
+
+  /** Keeps a message for the next turn. */
+  receive(message: Message, incarnation: string): void {
+    this.#inbox.push({ ...message, incarnation });
+    this.#loop.scheduleTurn();
+  }
+
+  /**
+   * Handles the received hellos, and returns the other messages that are accepted. Throws
+   * `QUORATE_STORE_OUTDATED` if a peer knows that this store is an older copy.
+   */
+  takeAdmitted(nowMs: number): readonly Admitted[] {
+    const inbox = this.#inbox;
+    this.#inbox = [];
+    for (const message of inbox) {
+      if (message.type === "hello") {
+        this.#hellos.receive(message, nowMs);
+        this.#reviewSoon();
+      }
+    }
+    const isReviewDue = nowMs >= this.#reviewAtMs;
+    if (isReviewDue) this.#waiting.retry(nowMs, (message) => this.#mustWait(message, nowMs));
+    for (const message of inbox) {
+      if (this.#mustWait(message, nowMs)) this.#waiting.add(message, nowMs);
+    }
+    const admitted = this.#admitted;
+    this.#admitted = [];
+    return admitted;
+  }
+
+  /**
+   * Called in each turn, after its messages. Throws `QUORATE_CLUSTER_MISMATCH` if this node runs on
+   * the disk of another cluster.
+   */
+  tick(nowMs: number): void {
+    // The peers sent their last messages before their connections closed.
+    for (const peer of this.#disconnected) this.#loop.raft.reportDisconnect(peer, nowMs);
+    this.#disconnected.clear();
+    if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
+  }
+
+  nextDeadline(): number {
+    return this.#reviewAtMs;
+  }
+
+  /** Follows the events of the core. Called before the messages of the same `Ready` are sent. */
+  perform({ events }: Ready, nowMs: number): void {
+    for (const { type } of events) {
+      if (type === "configurationChanged") {
+        this.#peers.followConfiguration(nowMs);
+        this.#peers.updateTransport();
+      }
+      if (type === "commitAdvanced" && this.#peers.onCommit(nowMs)) this.#reviewSoon();
+      if (type === "configurationChanged" || type === "leaderChanged") this.#reviewSoon();
+    }
+  }
+
+  onNotesStored(notes: Notes): void {
+    this.#notebook.onStored(notes);
+    this.#reviewSoon();
+  }
+
+  onTransportEvent(event: TransportEvent, nowMs: number): void {
+    const { raft, publish } = this.#loop;
+    // The transport also reports the connections that this node has closed itself.
+    if (event.type === "peerDisconnected" && this.#peers.get(event.peer) === undefined) return;
+    publish(event);
+    if (event.type === "peerConnected") {
+      // The process behind a new connection may be another one, or may have been set back.
+      this.#peers.get(event.peer)?.question.askNow(nowMs);
+    } else if (event.type === "brokerConnected") {
+      for (const { question } of this.#peers.all()) question.askNow(nowMs);
+    } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
+      this.#peers.get(event.peer)?.route.onFailure();
+      const hasEnded = event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive;
+      if (hasEnded) this.#disconnected.add(event.peer);
+    }
+    this.#reviewSoon();
+  }
+
+  /** Admits or drops a message. Returns true if it must wait for a hello or for the disk. */
+  #mustWait(message: Received, nowMs: number): boolean {
+    if (message.type === "hello") return false;
+    const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
+    const admission = admissionOf(message, sender, this.#receiver);
+    if (admission === "accept") {
+      if (message.type === "snapshotRequest") this.#identity.onSnapshotChunk();
+      // The sender may be a leader that this node's log does not contain yet.
+      if (!this.#peers.isMember(message.from)) this.#peers.keep(message.from, nowMs);
+      this.#hasTakenPart = true;
+      this.#admitted.push(message);
+    } else if (admission !== "hold") {
+      this.#peers.keep(message.from, nowMs)?.question.askSoon(nowMs);
+      this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+    }
+    return admission === "hold" || admission === "ask";
+  }
+
+  #reviewSoon(): void {
+    this.#reviewAtMs = Number.NEGATIVE_INFINITY;
+    this.#loop.scheduleTurn();
+  }
+
+  #review(nowMs: number): void {
+    const { raft } = this.#loop;
+    const identity = this.#identity;
+    this.#reviewAtMs = Number.POSITIVE_INFINITY;
+    identity.review(nowMs);
+    raft.reportFounders(raft.options.id, identity.introduction().founders);
+    if (raft.status().leaderId === undefined) this.#peers.keepListed(nowMs);
+    const ofOtherClusters = this.#watchOtherClusters(nowMs);
+    const ofEmptyStore = this.#watchEmptyStore(nowMs);
+    const ofLists = identity.hasData ? raft.membersThatListTooFew.map(listsTooFew) : [];
+    const ofDuplicates = this.#duplicates.find(nowMs).map(duplicate);
+    this.#setWarnings([...ofOtherClusters, ...ofEmptyStore, ...ofLists, ...ofDuplicates]);
+    this.#peers.expire(nowMs);
+    this.#hellos.send(nowMs);
+    const isMoving = this.#proposeMoves();
+    const isUnsettled =
+      !identity.hasData || ofOtherClusters.length + ofDuplicates.length > 0 || isMoving;
+    this.#reviewAtMs = Math.min(
+      this.#reviewAtMs,
+      isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
+      identity.nextDeadline(nowMs),
+      this.#peers.nextDeadline(),
+      this.#hellos.nextDeadline(),
+    );
+  }
+
+  /** An empty node asks all peers again and again, because it acts only on current answers. */
+  #watchEmptyStore(nowMs: number): readonly MemberWarning[] {
+    if (this.#identity.hasData) return [];
+    for (const { question } of this.#peers.all()) question.poll(nowMs);
+    const warning = this.#identity.warning(nowMs);
+    return warning === undefined ? [] : [warning];
+  }
+
+  #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
+    const { clusterId } = this;
+    if (clusterId === undefined) return [];
+    const own = { id: this.#loop.raft.options.id, clusterId };
+    const node = { clusterId, listed: this.#identity.listed, contacts: this.#contacts, nowMs };
+    const majority = majorityOfOtherCluster(node);
+    this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
+    const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
+    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) throw wrongDisk(own, majority);
+    const namesakes = namesakesOf(node);
+    for (const { nodeId } of namesakes) this.#peers.get(nodeId)?.question.poll(nowMs);
+    return namesakes.map((namesake) => otherCluster(own, namesake));
+  }
+
+  #setWarnings(warnings: readonly MemberWarning[]): void {
+    const known = new Set(this.#warnings.map(({ detail }) => detail));
+    this.#warnings = warnings;
+    for (const warning of warnings) {
+      if (!known.has(warning.detail)) this.#loop.publish({ type: "nodeWarning", ...warning });
+    }
+  }
+
+  /** Returns true while an address in the log is outdated. A refused change is proposed again. */
+  #proposeMoves(): boolean {
+    const { raft } = this.#loop;
+    const { clusterId } = this;
+    if (!raft.isLeader || clusterId === undefined) return false;
+    const address = addressIn(raft.options.configuration, raft.options.id);
+    const parts = { contacts: this.#contacts, peers: this.#peers };
+    const changes = dueMoves({ status: raft.status(), clusterId, address, ...parts });
+    if (changes.length > 0) raft.proposeConfiguration({ changes });
+    return changes.length > 0;
+  }
+}

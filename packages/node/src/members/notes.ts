@@ -1,0 +1,106 @@
+// The notes that a node keeps beside its log: its cluster id, the history of its store, and the
+// latest reports of its peers' stores.
+
+import { maxNotesBytes } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { OlderCopy } from "../errors.ts";
+import { encodeJson } from "../json.ts";
+import type { Loop } from "../loop.ts";
+import type { StoreHistory, StoreVersion } from "./store-history.ts";
+
+/** The latest report of a peer's store. */
+export type KnownStore = StoreVersion & {
+  readonly nodeId: NodeId;
+  /** See `Hello.founders`. A leader needs them even if that peer is down. */
+  readonly founders?: readonly NodeId[] | undefined;
+};
+
+export type Notes = {
+  /**
+   * The cluster that the entries of this store belong to. It is durable before the first entry, and
+   * never changes after it. In an empty store, it is the id that the first entry would have.
+   */
+  readonly clusterId: string;
+  readonly history: StoreHistory;
+  /** Oldest report first. */
+  readonly peers: readonly KnownStore[];
+  /** For how long the latest process refused votes after a message of its leader. */
+  readonly promiseMs?: number;
+  /** Set if a peer has recognised this store as an older copy. No node starts from it again. */
+  readonly refusal?: OlderCopy;
+};
+
+const MAX_KNOWN_STORES = 64;
+/** Leaves room for the other notes. */
+const MAX_KNOWN_STORES_BYTES = maxNotesBytes - 8 * 1024;
+
+export function parseNotes(text: string | undefined): Notes | undefined {
+  // The storage guarantees that the text is the one that a node wrote.
+  return text === undefined ? undefined : (JSON.parse(text) as Notes);
+}
+
+export function findKnownStore(
+  { peers }: Notes,
+  { nodeId, incarnation }: Pick<KnownStore, "nodeId" | "incarnation">,
+): KnownStore | undefined {
+  return peers.find((known) => known.nodeId === nodeId && known.incarnation === incarnation);
+}
+
+/** Returns the notes with this report in place of the previous report of the same store. */
+export function withKnownStore(notes: Notes, store: KnownStore): Notes {
+  const previous = findKnownStore(notes, store);
+  const others = notes.peers.filter((known) => known !== previous);
+  const peers = [...others, store].slice(-MAX_KNOWN_STORES);
+  while (encodeJson(peers).byteLength > MAX_KNOWN_STORES_BYTES) peers.shift();
+  return { ...notes, peers };
+}
+
+/** The notes of a running node. Changes that are made during a write share the next write. */
+export class Notebook {
+  readonly #loop: Loop;
+  #latest: Notes;
+  #durable: Notes;
+  #isWriting = false;
+
+  /** `notes` are already on disk. */
+  constructor(loop: Loop, notes: Notes) {
+    this.#loop = loop;
+    this.#latest = notes;
+    this.#durable = notes;
+  }
+
+  /** The notes with all changes. They may not be durable yet. */
+  get latest(): Notes {
+    return this.#latest;
+  }
+
+  /** The notes on disk. Only these may be reported to peers. */
+  get durable(): Notes {
+    return this.#durable;
+  }
+
+  change(notes: Notes): void {
+    this.#latest = notes;
+    if (!this.#isWriting) this.#write();
+  }
+
+  /** Writes without waiting for the write in progress, for a node that is about to stop. */
+  changeAtOnce(notes: Notes): void {
+    this.#latest = notes;
+    this.#write();
+  }
+
+  onStored(notes: Notes): void {
+    this.#durable = notes;
+    this.#isWriting = false;
+    if (this.#latest !== notes) this.#write();
+  }
+
+  #write(): void {
+    const { storage, input, onStorageFailed } = this.#loop;
+    const notes = this.#latest;
+    this.#isWriting = true;
+    const written = storage.writeNotes(JSON.stringify(notes));
+    written.then(() => input({ type: "notesStored", notes }), onStorageFailed);
+  }
+}

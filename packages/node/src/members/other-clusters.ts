@@ -1,0 +1,49 @@
+// Finds servers that have this cluster's name, but the data of another cluster. Staging and
+// production of one manifest are such namesakes, and so are a cluster and its restored backup. Their
+// logs can match by index and term, so no message of Raft passes between them.
+
+import type { NodeId } from "@quorate/core";
+import type { Contact, Contacts } from "./contacts.ts";
+import type { Hello } from "./hello.ts";
+
+/** The knowledge of a node whose store has data. */
+export type NodeWithData = {
+  readonly clusterId: string;
+  /** The voters that its options list. */
+  readonly listed: readonly NodeId[];
+  readonly contacts: Contacts;
+  readonly nowMs: number;
+};
+
+/** A node asks a server of another cluster every second. After so long without a hello, it is gone. */
+const CURRENT_MS = 5000;
+
+export function isOfOtherCluster(hello: Hello, clusterId: string): boolean {
+  return hello.stage === "member" && hello.clusterId !== clusterId;
+}
+
+/** Returns the running processes that have the data of another cluster. */
+export function namesakesOf({ clusterId, contacts, nowMs }: NodeWithData): readonly Contact[] {
+  const isRunning = ({ receivedAtMs }: Contact) => nowMs - receivedAtMs < CURRENT_MS;
+  return contacts
+    .all()
+    .filter((each) => isRunning(each) && isOfOtherCluster(each.hello, clusterId));
+}
+
+/**
+ * Returns the listed servers of one other cluster, if they are a majority of the list. This node was
+ * then started on the wrong disk, and must not answer clients from it.
+ *
+ * Only answers count. A namesake that dials this node by mistake must not be able to stop it.
+ */
+export function majorityOfOtherCluster(node: NodeWithData): readonly Contact[] | undefined {
+  const { clusterId, listed, contacts, nowMs } = node;
+  const isAnswering = ({ answeredAtMs }: Contact) => nowMs - answeredAtMs < CURRENT_MS;
+  const others = listed.flatMap((id) => {
+    const answering = contacts.of(id).filter(isAnswering);
+    const hasOwnMember = answering.some(({ hello }) => !isOfOtherCluster(hello, clusterId));
+    return hasOwnMember ? [] : answering.slice(0, 1);
+  });
+  const clusters = Map.groupBy(others, ({ hello }) => hello.clusterId);
+  return [...clusters.values()].find((members) => 2 * members.length > listed.length);
+}

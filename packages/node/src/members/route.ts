@@ -1,0 +1,80 @@
+// Chooses the address of one peer. Each source of an address can be outdated, so a node keeps the
+// address that works, and tries the others while the peer does not answer. A second process with the
+// same node id therefore cannot take the place of a member that still runs.
+
+/**
+ * The sources of an address, in the order in which they are tried: the peer's own hello, the options
+ * of this node, the log, the hello of another peer.
+ */
+const sources = ["announced", "configured", "logged", "reported"] as const;
+
+export type AddressSource = (typeof sources)[number];
+
+/** How long an address may give no answer. The time doubles with each change, for slow links. */
+const FIRST_PATIENCE_MS = 2000;
+const MAX_PATIENCE_MS = 32_000;
+
+/** The known addresses of one peer, and the address in use. */
+export class Route {
+  /** Undefined if no source has an address. The transport then uses its own options. */
+  #address: string | undefined;
+  readonly #known = new Map<AddressSource, string | undefined>();
+  /** Addresses that gave no answer. */
+  readonly #tried = new Set<string | undefined>();
+  #hasFailed = false;
+  #changedAtMs = Number.NEGATIVE_INFINITY;
+  #patienceMs = FIRST_PATIENCE_MS;
+
+  get address(): string | undefined {
+    return this.#address;
+  }
+
+  /** Records the address that a source has now. */
+  learn(source: AddressSource, address: string | undefined): void {
+    this.#known.set(source, address);
+    const candidates = this.#candidates();
+    if (!candidates.some((candidate) => candidate === this.#address)) this.#address = candidates[0];
+  }
+
+  /** Records the address of a process that has just started. It replaces a failed address at once. */
+  onStarted(address: string | undefined, nowMs: number): void {
+    if (address === undefined || address === this.#address) return;
+    this.learn("announced", address);
+    this.#tried.delete(address);
+    this.#patienceMs = FIRST_PATIENCE_MS;
+    if (this.#hasFailed) this.#use(address, nowMs);
+  }
+
+  /** Records that the transport cannot reach the address in use. */
+  onFailure(): void {
+    this.#hasFailed = true;
+  }
+
+  onAnswer(): void {
+    this.#hasFailed = false;
+    this.#tried.clear();
+    this.#patienceMs = FIRST_PATIENCE_MS;
+  }
+
+  /** Changes to the next address if a question has been without an answer for too long. */
+  onSilence(silentSinceMs: number, nowMs: number): void {
+    if (nowMs - Math.max(silentSinceMs, this.#changedAtMs) < this.#patienceMs) return;
+    const others = this.#candidates().filter((candidate) => candidate !== this.#address);
+    if (others.every((other) => this.#tried.has(other))) this.#tried.clear();
+    const next = others.find((other) => !this.#tried.has(other));
+    if (next === undefined) return;
+    this.#patienceMs = Math.min(2 * this.#patienceMs, MAX_PATIENCE_MS);
+    this.#use(next, nowMs);
+  }
+
+  #use(address: string, nowMs: number): void {
+    this.#tried.add(this.#address);
+    this.#address = address;
+    this.#hasFailed = false;
+    this.#changedAtMs = nowMs;
+  }
+
+  #candidates(): readonly string[] {
+    return sources.flatMap((source) => this.#known.get(source) ?? []);
+  }
+}

@@ -1,0 +1,80 @@
+// Detects a store that is an older copy of itself, such as a restored backup or a virtual machine
+// that was set back. An older copy has forgotten votes and entries that its node had acknowledged,
+// and nothing in it is damaged.
+//
+// Every store counts its generations: a new one at each start, and one every minute while the node
+// runs. Each start also draws a random run id. Peers store the last generation and run that a node
+// reported to them. A store continues what a peer knows only if the same generation belongs to the
+// same run in its history.
+//
+// A peer without a later generation accepts an older copy, and acknowledged writes can then be lost.
+// To prevent that, a restart would have to wait for more than a majority. "Restored backups of a
+// data directory" in apps/counter/MEMBERSHIP.md lists these cases.
+
+import type { Random } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+
+/** One start of a node: all generations from `firstGeneration` until the next run begins. */
+type StoreRun = { readonly firstGeneration: number; readonly id: number };
+
+/** The generations of one store. */
+export type StoreHistory = {
+  readonly generation: number;
+  /** The latest runs, ascending. The last run contains `generation`. */
+  readonly runs: readonly StoreRun[];
+};
+
+/** One generation of one store. */
+export type StoreVersion = {
+  readonly incarnation: string;
+  readonly generation: number;
+  readonly run: number;
+};
+
+/** A peer that had no contact during so many starts may no longer recognise an older copy. */
+const MAX_RUNS = 64;
+
+/** Returns the history with a new run. `history` is undefined for a store that was never used. */
+export function withNewRun(history: StoreHistory | undefined, random: Random): StoreHistory {
+  const generation = (history?.generation ?? 0) + 1;
+  const run = { firstGeneration: generation, id: Math.floor(random() * 2 ** 48) };
+  return { generation, runs: [...(history?.runs ?? []), run].slice(-MAX_RUNS) };
+}
+
+export function withNewGeneration(history: StoreHistory): StoreHistory {
+  return { ...history, generation: history.generation + 1 };
+}
+
+export function currentRun({ runs }: StoreHistory): number {
+  return runs.at(-1)?.id ?? 0;
+}
+
+/** Returns the number that a node puts on its messages during the current generation. */
+export function stampOf(history: StoreHistory): number {
+  return currentRun(history) + history.generation;
+}
+
+/** False if the store has forgotten the generation that a peer knows: then it is an older copy. */
+export function continues(history: StoreHistory, known: StoreVersion): boolean {
+  if (known.generation > history.generation) return false;
+  const run = history.runs.findLast(({ firstGeneration }) => firstGeneration <= known.generation);
+  // The generation is older than all runs that are kept, so it cannot be compared.
+  if (run === undefined) return true;
+  return run.id === known.run;
+}
+
+const bounded = shape.wholeNumber({ from: 0, to: 2 ** 48 });
+const runShape = shape.object<StoreRun>({ firstGeneration: bounded, id: bounded });
+const fields = shape.object<StoreHistory>({ generation: bounded, runs: shape.listOf(runShape) });
+// `historyShape` applies this shape only to values that have the fields.
+const ascending = shape.is("ascending runs", (value) => hasAscendingRuns(value as StoreHistory));
+
+/** Accepts only a history that a correct node can have written. */
+export const historyShape: shape.Shape = (value, path) =>
+  fields(value, path) ?? ascending(value, path);
+
+function hasAscendingRuns({ generation, runs }: StoreHistory): boolean {
+  if (runs.length === 0 || runs.length > MAX_RUNS) return false;
+  const starts = runs.map(({ firstGeneration }) => firstGeneration);
+  return starts.every((start, at) => start > (starts[at - 1] ?? 0) && start <= generation);
+}

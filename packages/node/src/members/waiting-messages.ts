@@ -1,0 +1,41 @@
+// Messages that arrived before the hello of their sender was checked. They use other lanes than the
+// hello and can overtake it. Dropping them would be safe, but would cost an election timeout.
+
+import type { Message } from "@quorate/contracts";
+
+/** A message with the incarnation from its envelope. */
+export type Received = Message & { readonly incarnation: string };
+
+const MAX_MESSAGES = 1024;
+const MAX_BYTES = 32 * 1024 * 1024;
+const MAX_WAIT_MS = 3000;
+
+type Waiting = { readonly message: Received; readonly sizeBytes: number; readonly sinceMs: number };
+
+/** A bounded queue that drops its oldest messages. */
+export class WaitingMessages {
+  #queue: Waiting[] = [];
+  #sizeBytes = 0;
+
+  add(message: Received, nowMs: number): void {
+    const sizeBytes = sizeOf(message);
+    this.#queue.push({ message, sizeBytes, sinceMs: nowMs });
+    this.#sizeBytes += sizeBytes;
+    while (this.#queue.length > MAX_MESSAGES || this.#sizeBytes > MAX_BYTES) {
+      this.#sizeBytes -= this.#queue.shift()?.sizeBytes ?? 0;
+    }
+  }
+
+  /** Passes each message that is not too old to `mustWait`, and keeps those for which it is true. */
+  retry(nowMs: number, mustWait: (message: Received) => boolean): void {
+    const recent = this.#queue.filter(({ sinceMs }) => nowMs - sinceMs < MAX_WAIT_MS);
+    this.#queue = recent.filter(({ message }) => mustWait(message));
+    this.#sizeBytes = this.#queue.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  }
+}
+
+function sizeOf(message: Message): number {
+  if ("data" in message) return message.data.byteLength;
+  if (message.type !== "appendRequest") return 0;
+  return message.entries.reduce((sum, { data }) => sum + data.byteLength, 0);
+}
