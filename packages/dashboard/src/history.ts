@@ -12,8 +12,23 @@ export class History {
   lanes: Picture["lanes"] = [];
   bars: Picture["bars"] = [];
   elections: Picture["elections"] = [];
+  /** The cluster that the node belonged to before its present one, if the page has shown both. */
+  formerClusterId: string | undefined;
+  #clusterId: string | undefined;
   #sampledAtMs = 0;
   #bar: { readonly atMs: number; readonly total: number } | undefined;
+
+  /** Discards the past if it is that of another cluster, whose terms would hide the new ones. */
+  enterCluster(clusterId: string | null): void {
+    if (clusterId === null || clusterId === this.#clusterId) return;
+    this.formerClusterId = this.#clusterId;
+    this.#clusterId = clusterId;
+    if (this.formerClusterId === undefined) return;
+    this.lanes = [];
+    this.bars = [];
+    this.elections = [];
+    this.#bar = undefined;
+  }
 
   /** Adds the members and the number of writes at a moment, and drops samples that are older than a minute. */
   sample(atMs: number, members: readonly Member[], total: number): void {

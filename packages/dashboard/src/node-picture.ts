@@ -10,6 +10,7 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
   const members = status.members
     .map((member) => memberOf(member, status))
     .toSorted((a, b) => a.id.localeCompare(b.id));
+  history.enterCluster(status.clusterId);
   history.sample(timeMs, members, commitIndex);
   if (lastElection !== undefined) history.addElection(lastElection);
   const silent = members.filter(({ role }) => role === "away");
@@ -17,12 +18,13 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
   const hasMajority = voters.filter(({ role }) => role !== "away").length > voters.length / 2;
   return {
     timeMs,
-    title: `${status.cluster} · ${countOf(members.length, "node")}`,
+    title: titleOf(status),
     viewer: id,
     members,
     links: silent.map((member) => ({ from: id, to: member.id, isCut: true, label: "no response" })),
     tolerates: status.tolerates ?? (hasMajority || status.leader !== null ? undefined : -1),
     problems: [
+      ...changeOf(status, history),
       ...status.problems,
       ...(status.diagnosis === undefined ? [] : [{ detail: status.diagnosis }]),
     ],
@@ -48,6 +50,19 @@ export function nodeOf({
       ? undefined
       : { elapsedMs: leaderContactMs, timeoutMs: electionTimeoutMs[1] };
   return { id, role: role === "follower" ? role : "candidate", term, follows: leader?.id, timer };
+}
+
+function titleOf({ cluster, clusterId, members }: NodeStatus): string {
+  const title = `${cluster} · ${countOf(members.length, "node")}`;
+  return clusterId === null ? title : `${title} · id ${clusterId}`;
+}
+
+function changeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {
+  if (formerClusterId === undefined) return [];
+  const detail =
+    `${id} belonged to the cluster ${formerClusterId} before: it was restored or replaced. ` +
+    "Its clients must connect anew. Reload the page to remove this note";
+  return [{ detail }];
 }
 
 function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Member {

@@ -105,6 +105,7 @@ export type Election = {
 /** The fields of `GET /v1/status` that the page reads. */
 export type NodeStatus = {
   readonly cluster: string;
+  readonly clusterId: string | null;
   readonly id: string;
   readonly timeMs: number;
   readonly role: string;

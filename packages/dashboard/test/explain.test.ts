@@ -24,6 +24,24 @@ test.each([
   expect(`${title}: ${detail}`).toBe(text);
 });
 
+test("the page discards the past of a cluster that was replaced, and names that cluster", () => {
+  const history = new History();
+  pictureOf(calm, history);
+  const first = { ...election, term: 1 };
+  const restored = { ...calm, clusterId: "00000000000000aa", term: 1, lastElection: first };
+  const picture = pictureOf(restored, history);
+  expect(picture.elections).toEqual([first]);
+  expect(picture.title).toContain("id 00000000000000aa");
+  expect(picture.problems[0]?.detail).toContain(`belonged to the cluster ${calm.clusterId}`);
+});
+
+test("a node that was empty for a while has not changed its cluster", () => {
+  const history = new History();
+  pictureOf(calm, history);
+  pictureOf({ ...electing, clusterId: null }, history);
+  expect(pictureOf(calm, history).problems).toEqual([]);
+});
+
 test("an election is a chain from the last message of the old leader to the first commit", () => {
   expect(stepsOf(election).map(({ atMs, text }) => `${atMs} ${text}`)).toEqual([
     "80000 The last message of n2 arrived",

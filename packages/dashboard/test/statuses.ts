@@ -29,6 +29,7 @@ export const membersOf = (
 
 export const calm: NodeStatus = {
   cluster: "shop",
+  clusterId: "5f0c2a9e41d7b386",
   id: "n3",
   timeMs: 100_000,
   role: "leader",

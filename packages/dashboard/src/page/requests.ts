@@ -30,6 +30,7 @@ async function request(path: string, method = "GET"): Promise<Response> {
 
 export async function readNode(): Promise<Picture> {
   const status: NodeStatus = await (await request("v1/status")).json();
+  history.enterCluster(status.clusterId);
   const isNew =
     status.lastElection !== undefined &&
     status.lastElection.term > (history.elections.at(-1)?.term ?? 0);
