@@ -652,6 +652,9 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../../tooling/certificates
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../locks
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory

@@ -1,4 +1,5 @@
-// What the calls and watches of a client share: the connections, the order in which nodes are asked, and one timer.
+// What the calls and watches of a client share: the id of their cluster, the connections, the order
+// in which nodes are asked, and one timer.
 
 import { type Clock, QuorateError, type Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
@@ -8,6 +9,7 @@ import { post } from "./links/http.ts";
 import { isClientPort, type Receiver, type Sent } from "./links/link.ts";
 import type { ConnectSettings } from "./options.ts";
 import type { CallKind, PendingCall } from "./pending-call.ts";
+import { clusterChanged } from "./protocol/cluster-changed.ts";
 import type { EncodedRequest } from "./protocol/requests.ts";
 
 /** The precision of deadlines and pauses, in ms. */
@@ -24,6 +26,10 @@ export class ClientCalls {
   readonly endpoints: Endpoints;
   /** The functions that end the open watches. Not `AbortSignal.any`: Node would keep a dropped client in memory. */
   readonly watches: Set<() => void> = new Set();
+  /** The cluster of the first result. Every later request requires it. */
+  clusterId: string | undefined;
+  /** `QUORATE_CLUSTER_CHANGED`, once the client has met another cluster. It then stays closed. */
+  failure: QuorateError | undefined;
   /** The highest index of the log in any result. */
   lastIndex = 0;
   /** The highest term in any result. */
@@ -32,6 +38,7 @@ export class ClientCalls {
   hasNewLeader = false;
   isClosed = false;
   readonly #settings: ConnectSettings;
+  readonly #closing = new AbortController();
   /** At most one to each client port, made when it is needed. */
   readonly #connections = new Map<string, Connection>();
   readonly #pending = new RecentMap<PendingCall>();
@@ -46,14 +53,20 @@ export class ClientCalls {
     this.random = settings.random;
     this.#settings = settings;
     this.endpoints = new Endpoints(settings.endpoints);
+    this.clusterId = settings.clusterId;
   }
 
-  /** Takes a call that begins, or ends it with `QUORATE_CLOSED` or `QUORATE_BUSY`. */
+  /** Aborted when the client is closed. Its reason is `failure`, if there is one. */
+  get signal(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** Takes a call that begins, or ends it if the client is closed or has too many calls. */
   add(call: PendingCall): void {
     call.number = this.#nextNumber;
     this.#nextNumber += 1;
     this.#pending.set(call.number, call);
-    if (this.isClosed) call.cancel("QUORATE_CLOSED");
+    if (this.isClosed) call.onClientClosed();
     else if (this.#pending.size > MAX_CALLS)
       call.end(tooManyCalls(`${MAX_CALLS} calls of this client are under way`));
     else this.#scheduleTick();
@@ -67,12 +80,39 @@ export class ClientCalls {
   send(endpoint: string, request: EncodedRequest, receiver: Receiver): Sent {
     const open = this.#connections.get(endpoint);
     if (open !== undefined) return open.send(request, receiver);
-    if (!isClientPort(endpoint)) return post(this.#settings, { endpoint, request, receiver });
+    const { clusterId } = this;
+    if (!isClientPort(endpoint)) {
+      return post(this.#settings, { endpoint, request, receiver, clusterId });
+    }
     const connection = new Connection(this.#settings, endpoint, () =>
       this.#connections.delete(endpoint),
     );
     this.#connections.set(endpoint, connection);
+    if (clusterId !== undefined) connection.requireCluster(clusterId);
     return connection.send(request, receiver);
+  }
+
+  /**
+   * Keeps the cluster id of the first result. Throws `QUORATE_CLUSTER_CHANGED` for a result of
+   * another cluster: requests that left before the first result arrived required no cluster.
+   */
+  checkCluster(clusterId: string | undefined, endpoint: string): void {
+    if (clusterId === undefined || clusterId === this.clusterId) return;
+    if (this.clusterId !== undefined) {
+      throw clusterChanged(endpoint, { clusterId, expectedClusterId: this.clusterId });
+    }
+    this.clusterId = clusterId;
+    for (const connection of this.#connections.values()) connection.requireCluster(clusterId);
+  }
+
+  /** Closes the client with this error, because the node at `endpoint` is of another cluster. */
+  onClusterChanged(error: QuorateError, endpoint: string): void {
+    if (this.isClosed) return;
+    this.failure = error;
+    this.isClosed = true;
+    // That node refuses all commands of its connection, so their outcome is known.
+    this.#connections.get(endpoint)?.abandon(error);
+    this.close();
   }
 
   onResult({ index, term }: CallResult, { effect }: CallKind): void {
@@ -88,10 +128,13 @@ export class ClientCalls {
 
   /** Ends all watches and calls, also later ones. */
   close(): void {
+    if (this.signal.aborted) return;
+    // Listeners may send a last request, such as the end of the session.
+    this.#closing.abort(this.failure);
     this.isClosed = true;
     for (const end of this.watches) end();
     for (const connection of this.#connections.values()) connection.close();
-    for (const call of this.#pending.values()) call.cancel("QUORATE_CLOSED");
+    for (const call of this.#pending.values()) call.onClientClosed();
     this.#cancelTick?.();
   }
 

@@ -1,7 +1,7 @@
 // The client of a replicated state: typed calls, queries and watches from outside the cluster.
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
-import { answerOf, batchCaller, encodeCall } from "@quorate/state";
+import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
 import type {
   Batch,
   Call,
@@ -23,6 +23,8 @@ import type {
   ConnectOptions,
 } from "./options.ts";
 import { type CallKind, PendingCall } from "./pending-call.ts";
+import { Prerequisite } from "./prerequisite.ts";
+import type { ClientRequest } from "./protocol/requests.ts";
 import type { ServerStatus, Transferred } from "./protocol/status.ts";
 import { QueryWatch } from "./watch-query.ts";
 
@@ -30,6 +32,7 @@ const STATUS_TIMEOUT_MS = 1000;
 /** How long a call with a random key is repeated: the servers recognise it for one minute by default. */
 const MAX_KEYED_MS = 30_000;
 const batching: CallKind = { name: "a batch", needsLeader: true, effect: "once" };
+const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
 const transferring: CallKind = {
   name: "the transfer of leadership",
   needsLeader: true,
@@ -49,7 +52,12 @@ export function connect<S>(options: ConnectOptions): StateClient<S> {
   return new StateClient<S>(options);
 }
 
-/** A client of a cluster with a replicated state. Made by `connect`. Calls may run concurrently. */
+/**
+ * A client of a cluster with a replicated state. Made by `connect`. Calls may run concurrently.
+ *
+ * A client belongs to the cluster of its first result. If it meets another cluster, such as a
+ * restored one, all its calls and watches end with `QUORATE_CLUSTER_CHANGED`, and so do later ones.
+ */
 export class StateClient<S> implements AsyncDisposable {
   /**
    * The commands of the state. A call resolves with the command's answer and takes effect once, also if the leader fails meanwhile.
@@ -70,7 +78,8 @@ export class StateClient<S> implements AsyncDisposable {
   readonly #calls: ClientCalls;
   /** Undefined over HTTP alone: pages come and go, and would leave their sessions behind. Their calls have random keys. */
   readonly #numbered: NumberedCalls | undefined;
-  readonly #closing = new AbortController();
+  /** Reads the cluster id from the leader, if the first command of the client has no session. */
+  readonly #identification: Prerequisite;
 
   /** Use `connect`. */
   constructor(options: ConnectOptions) {
@@ -80,6 +89,7 @@ export class StateClient<S> implements AsyncDisposable {
     this.#numbered = settings.endpoints.some(isClientPort)
       ? new NumberedCalls(this.#calls)
       : undefined;
+    this.#identification = new Prerequisite(this.#calls, { kind: identifying, request: emptyRead });
     // The compiler checks names and inputs, and so do the servers.
     this.call = namedFunctions((path) => this.#command(path)) as Calls<S, ClientCallOptions>;
     const planned = namedFunctions((path) => (input?: unknown) => ({
@@ -98,9 +108,14 @@ export class StateClient<S> implements AsyncDisposable {
     }) as Watches<S>;
   }
 
-  /** Aborted when the client is closed. */
+  /** Aborted when the client is closed, or with `QUORATE_CLUSTER_CHANGED` as its reason. */
   get signal(): AbortSignal {
-    return this.#closing.signal;
+    return this.#calls.signal;
+  }
+
+  /** The id of the cluster to which this client belongs; undefined until its first result. */
+  get clusterId(): string | undefined {
+    return this.#calls.clusterId;
   }
 
   /** The highest index of the log in any result. A stale read with this `minIndex` includes all earlier calls of this client. */
@@ -123,6 +138,7 @@ export class StateClient<S> implements AsyncDisposable {
       needsLeader: false,
       effect: "none",
       endpoints,
+      isForAnyCluster: true,
     };
     const result = await this.#begin(kind, options, STATUS_TIMEOUT_MS).send({ type: "status" });
     return answerOf(result) as ServerStatus; // made by `@quorate/server`
@@ -138,16 +154,13 @@ export class StateClient<S> implements AsyncDisposable {
   async transferLeadership(to?: string, options: ClientBounds = {}): Promise<Transferred> {
     checkArgument(argumentShapes.memberId, "to", to);
     checkArgument(argumentShapes.bounds, "options", options);
-    return answerOf(
-      await this.#begin(transferring, options).send({ type: "transfer", to }),
-    ) as Transferred; // the same
+    const pending = this.#begin(transferring, options);
+    this.#sendToOwnCluster(pending, { type: "transfer", to });
+    return answerOf(await pending.result) as Transferred; // made by `@quorate/server`
   }
 
   /** Ends all calls with `QUORATE_CLOSED`, and all watches. Idempotent. */
   async close(): Promise<void> {
-    if (this.#closing.signal.aborted) return;
-    this.#closing.abort();
-    this.#numbered?.close();
     this.#calls.close();
   }
 
@@ -173,7 +186,22 @@ export class StateClient<S> implements AsyncDisposable {
       return this.#numbered.submit(kind, call, { timeoutMs, signal });
     const entry = encodeCall(call, { key: idempotencyKey ?? randomKey() });
     const bounds = { timeoutMs: isKeyed ? timeoutMs : Math.min(timeoutMs, MAX_KEYED_MS), signal };
-    return new PendingCall(this.#calls, kind, bounds).send({ type: "entry", entry });
+    const pending = new PendingCall(this.#calls, kind, bounds);
+    this.#sendToOwnCluster(pending, { type: "entry", entry });
+    return pending.result;
+  }
+
+  /**
+   * Sends a request that has an effect, once the cluster id is known. Without the id, one cluster
+   * could execute the first attempt, and the cluster that replaces it the second.
+   */
+  #sendToOwnCluster(pending: PendingCall, request: ClientRequest): void {
+    if (pending.isOver) return;
+    if (this.#calls.clusterId !== undefined) {
+      void pending.send(request);
+      return;
+    }
+    this.#identification.wait(pending, () => this.#sendToOwnCluster(pending, request));
   }
 
   #query(path: string) {
@@ -210,6 +238,18 @@ export class StateClient<S> implements AsyncDisposable {
   ): PendingCall {
     return new PendingCall(this.#calls, kind, { timeoutMs: timeoutMs ?? defaultMs, signal });
   }
+}
+
+/** Returns a query that only a leader with a majority answers. */
+function emptyRead(timeoutMs: number): ClientRequest {
+  const conditions = {
+    consistency: "linearizable",
+    forward: false,
+    minIndex: 0,
+    maxAgeMs: Infinity,
+    timeoutMs,
+  } as const;
+  return { type: "query", call: encodeCall(emptyQuery), conditions };
 }
 
 /** Returns `call.counters.add` and the like. A client does not load the state, so each function is made when its name is used. */

@@ -2,7 +2,6 @@
 
 import { isQuorateError } from "@quorate/contracts";
 import {
-  answerOf,
   CallerSession,
   copyCallOrBatch,
   decodeCallOrBatch,
@@ -13,6 +12,7 @@ import {
 import type { Call, CallResult } from "@quorate/state";
 import { type ClientCalls, tooManyCalls } from "./calls.ts";
 import { type CallBounds, type CallKind, PendingCall } from "./pending-call.ts";
+import { Prerequisite } from "./prerequisite.ts";
 
 /** One command or a batch. */
 type Command = Call | readonly Call[];
@@ -31,15 +31,22 @@ const MAX_LOST_SESSIONS = 3;
 export class NumberedCalls {
   readonly #calls: ClientCalls;
   #session: Session | undefined;
-  #opening: PendingCall | undefined;
-  /** The calls that wait for the session, each with the function that sends it. */
-  readonly #waiting = new Map<PendingCall, () => void>();
+  readonly #opening: Prerequisite;
   /** Calls named so far: shows whether the session was idle. */
   #named = 0;
   #cancelAcknowledgement: (() => void) | undefined;
 
   constructor(calls: ClientCalls) {
     this.#calls = calls;
+    this.#opening = new Prerequisite(calls, {
+      kind: opening,
+      request: () => ({ type: "entry", entry: encodeOpenSession() }),
+      onAnswer: (answer) => {
+        const number = Number(answer);
+        this.#session = { number, caller: new CallerSession(number), underWay: 0 };
+      },
+    });
+    calls.signal.addEventListener("abort", () => this.#endSession());
   }
 
   /** Resolves with the result of a command, which takes effect once. Throws `QUORATE_DATA_INVALID`, or rejects as `PendingCall`. */
@@ -56,7 +63,7 @@ export class NumberedCalls {
     const send = (): void => {
       if (pending.isOver) return;
       const session = this.#session;
-      if (session === undefined) return this.#waitForSession(pending, send);
+      if (session === undefined) return this.#opening.wait(pending, send);
       const name = session.caller.next();
       if (name === undefined)
         return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
@@ -69,7 +76,7 @@ export class NumberedCalls {
         return this.submit(
           kind,
           decodeCallOrBatch(entry),
-          { ...bounds, ...this.#timeLeft(pending) },
+          { ...bounds, timeoutMs: pending.leftMs },
           lostSessions + 1,
         );
       };
@@ -86,8 +93,7 @@ export class NumberedCalls {
     return pending.result;
   }
 
-  /** Ends the session. */
-  close(): void {
+  #endSession(): void {
     this.#cancelAcknowledgement?.();
     if (this.#session !== undefined) this.#post(encodeCloseSession(this.#session.number));
     this.#session = undefined;
@@ -101,40 +107,6 @@ export class NumberedCalls {
     session.underWay -= 1;
     if (session === this.#session && session.underWay === 0) this.#acknowledgeLater(session);
     return isLost && error.outcome === "none";
-  }
-
-  #waitForSession(pending: PendingCall, send: () => void): void {
-    this.#waiting.set(pending, send);
-    if (this.#opening === undefined) {
-      this.#opening = new PendingCall(this.#calls, opening, this.#timeLeft(pending));
-      void this.#open(this.#opening);
-    }
-    pending.waitsFor = this.#opening;
-  }
-
-  async #open(call: PendingCall): Promise<void> {
-    let failure: unknown;
-    try {
-      const number = Number(
-        answerOf(await call.send({ type: "entry", entry: encodeOpenSession() })),
-      );
-      this.#session = { number, caller: new CallerSession(number), underWay: 0 };
-    } catch (error) {
-      failure = error;
-    }
-    const waiting = [...this.#waiting];
-    this.#waiting.clear();
-    this.#opening = undefined;
-    const hasTime = (each: PendingCall): boolean => this.#timeLeft(each).timeoutMs > 0;
-    for (const [pending, send] of waiting) {
-      // If the time was over, those that have more open another session.
-      if (failure === undefined || (hasTime(pending) && !hasTime(call))) send();
-      else pending.end(failure);
-    }
-  }
-
-  #timeLeft({ deadlineMs }: PendingCall): CallBounds {
-    return { timeoutMs: deadlineMs - this.#calls.clock.now() };
   }
 
   /** Each call acknowledges the answers before it. Without a next call, the last ones would be kept until the session ends. */

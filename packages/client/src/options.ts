@@ -16,6 +16,11 @@ export type ConnectOptions = Credentials & {
    * `https://…` where only HTTP is available, as in browsers.
    */
   readonly endpoints: readonly string[];
+  /**
+   * The only cluster that this client may use: the `clusterId` of an earlier client, whose indexes,
+   * revisions or idempotency keys this one uses. Default: the cluster of the first result.
+   */
+  readonly clusterId?: string | undefined;
   /** Time for a call with all its attempts, in ms. Default 10 000. */
   readonly timeoutMs?: number;
   /** Default: the global `fetch`. */
@@ -29,7 +34,8 @@ export type ConnectOptions = Credentials & {
 };
 
 /** Options of `connect` with their defaults. */
-export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials>> & {
+export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | "clusterId">> & {
+  readonly clusterId: string | undefined;
   readonly credentials: Credentials;
 };
 
@@ -71,6 +77,9 @@ const {
 const connectOptions = object<Omit<ConnectOptions, "token">>({
   insecure: optional(flag),
   endpoints: listOf(text),
+  clusterId: optional(
+    is("the id of a cluster", (id) => typeof id === "string" && /^[0-9a-f]{16,128}$/.test(id)),
+  ),
   timeoutMs: optional(duration),
   tls: optional(
     object<TlsOptions>({
@@ -123,6 +132,7 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
   for (const endpoint of endpoints) tokenFor(endpoint, options);
   return {
     endpoints,
+    clusterId: options.clusterId,
     timeoutMs,
     clock,
     random,

@@ -19,6 +19,8 @@ export type CallKind = {
   readonly effect: "none" | "once" | "each time";
   /** The nodes that can answer it. Default: those of the client. */
   readonly endpoints?: Endpoints;
+  /** True if nodes of any cluster answer it. Its result does not bind the client to a cluster. */
+  readonly isForAnyCluster?: boolean;
 };
 
 /** When a call gives up. */
@@ -111,6 +113,11 @@ export class PendingCall {
     return this.result;
   }
 
+  /** The time until the call gives up, in ms. */
+  get leftMs(): number {
+    return this.deadlineMs - this.#calls.clock.now();
+  }
+
   /** The time of `wakeAtMs` has come. */
   wake(nowMs: number): void {
     // The result or error of the call that it waits for is about to reach this one.
@@ -128,11 +135,18 @@ export class PendingCall {
 
   /** The signal was aborted: the call itself is its listener, which saves a function for each call. */
   handleEvent(): void {
-    this.cancel("QUORATE_ABORTED", this.#signal?.reason);
+    this.#cancel("QUORATE_ABORTED", this.#signal?.reason);
+  }
+
+  /** Ends the call because its client was closed, or has met another cluster. */
+  onClientClosed(): void {
+    const { failure } = this.#calls;
+    if (failure === undefined) this.#cancel("QUORATE_CLOSED");
+    else this.end(this.#isUnknown ? withUnknownOutcome(failure) : failure);
   }
 
   /** Ends the call because its caller does not wait any longer. */
-  cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
+  #cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
     const message = `${this.#kind.name} was ${code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted"}`;
     const hint = this.#isUnknown
       ? "it may still take effect: read back before you repeat it"
@@ -153,15 +167,16 @@ export class PendingCall {
     if (this.isOver) return;
     this.#release();
     const repeated = this.onEnd?.(error);
-    if (repeated === undefined) this.#reject?.(error);
-    else this.#resolve?.(repeated);
+    if (repeated !== undefined) this.#resolve?.(repeated);
+    else this.#reject?.(this.#attempts === 0 ? withoutEffect(error) : error);
   }
 
-  onAnswer(attempt: Attempt, answer: Uint8Array): void {
+  onAnswer(attempt: Attempt, answer: Uint8Array, clusterId: string | undefined): void {
     if (this.isOver) return;
     let result: CallResult;
     try {
       result = decodeResult(answer);
+      this.#checkCluster(clusterId, attempt.endpoint);
       if (result.type === "refused") this.#checkRefusal(result);
     } catch (error) {
       return this.onFailure(
@@ -186,6 +201,7 @@ export class PendingCall {
     (this.#failed ??= new Set()).add(endpoint);
     (this.#errors ??= new Map()).set(endpoint, error);
     if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
+    if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (this.#isFinal(error)) return this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
     if (overloaded.has(error.code)) {
       this.#quickRounds = 0;
@@ -276,6 +292,17 @@ export class PendingCall {
     this.#calls.remove(this);
   }
 
+  /** Throws for a result that is not from the client's cluster. */
+  #checkCluster(clusterId: string | undefined, endpoint: string): void {
+    const { needsLeader, isForAnyCluster = false } = this.#kind;
+    if (isForAnyCluster) return;
+    // A leader always has a cluster id. Without it, no command of this client would be protected.
+    if (needsLeader && (clusterId ?? this.#calls.clusterId) === undefined) {
+      throw withoutClusterId(endpoint);
+    }
+    this.#calls.checkCluster(clusterId, endpoint);
+  }
+
   /** Throws refusals that are temporary, and that of a lost session if the call certainly had no effect. */
   #checkRefusal(result: Extract<CallResult, { type: "refused" }>): void {
     if (overloaded.has(result.code)) answerOf(result);
@@ -315,8 +342,8 @@ class Attempt implements Receiver {
     this.endpoint = endpoint;
   }
 
-  onAnswer(answer: Uint8Array): void {
-    this.#call.onAnswer(this, answer);
+  onAnswer(answer: Uint8Array, clusterId: string | undefined): void {
+    this.#call.onAnswer(this, answer, clusterId);
   }
 
   onLost(error: QuorateError): void {
@@ -345,6 +372,13 @@ function withUnknownOutcome(cause: QuorateError): QuorateError {
   return new QuorateError({ code, message, hint, outcome: "unknown", details, cause });
 }
 
+/** The error for a call that was never sent. It may be the error of the call that it waited for. */
+function withoutEffect(cause: unknown): unknown {
+  if (!isQuorateError(cause) || cause.outcome === "none") return cause;
+  const { code, message, hint, retryable, details } = cause;
+  return new QuorateError({ code, message, hint, retryable, outcome: "none", details, cause });
+}
+
 function unreadable(endpoint: string, cause: unknown): QuorateError {
   const message = `the answer of ${endpoint} cannot be read`;
   const hint = "use a client and servers of compatible versions";
@@ -354,6 +388,16 @@ function unreadable(endpoint: string, cause: unknown): QuorateError {
     hint,
     outcome: "unknown",
     cause,
+  });
+}
+
+function withoutClusterId(endpoint: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ANSWER_INVALID",
+    message: `the answer of ${endpoint} does not contain the id of its cluster`,
+    hint: "let proxies pass the header Raft-Cluster-Id of requests and responses",
+    retryable: false,
+    outcome: "none",
   });
 }
 

@@ -37,7 +37,7 @@ export class QueryWatch implements Receiver {
   #cancelTimer = (): void => {};
   /** Undefined while a node answers. */
   #failing: { readonly sinceMs: number; rounds: number } | undefined;
-  readonly #stop = (): void => this.#end(undefined);
+  readonly #stop = (): void => this.#end(this.#calls.failure);
 
   constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
     this.#calls = calls;
@@ -47,11 +47,16 @@ export class QueryWatch implements Receiver {
     this.#index = calls.lastIndex;
   }
 
-  /** Yields the present answer, and every later one that differs. Ends when the signal is aborted or the client is closed. */
+  /**
+   * Yields the present answer, and every later one that differs. Ends when the signal is aborted or
+   * the client is closed. Throws `QUORATE_CLUSTER_CHANGED` when the client meets another cluster.
+   */
   async *answers(): AsyncGenerator {
     const { signal } = this.#bounds;
-    const { watches, clock, isClosed } = this.#calls;
-    if (isClosed || signal?.aborted === true) return;
+    const { watches, clock, isClosed, failure } = this.#calls;
+    if (signal?.aborted === true) return;
+    if (failure !== undefined) throw failure;
+    if (isClosed) return;
     watches.add(this.#stop);
     signal?.addEventListener("abort", this.#stop);
     this.#failing = { sinceMs: clock.now(), rounds: 0 };
@@ -69,9 +74,10 @@ export class QueryWatch implements Receiver {
     }
   }
 
-  onAnswer(bytes: Uint8Array): void {
+  onAnswer(bytes: Uint8Array, clusterId: string | undefined): void {
     try {
       const result = decodeResult(bytes);
+      this.#calls.checkCluster(clusterId, this.#endpoint);
       const answer = answerOf(result);
       this.#cancelTimer();
       this.#failing = undefined;
@@ -97,6 +103,9 @@ export class QueryWatch implements Receiver {
   /** Continues at the next node after a pause. */
   onLost(cause: QuorateError): void {
     if (this.#ending !== undefined) return;
+    if (cause.code === "QUORATE_CLUSTER_CHANGED") {
+      this.#calls.onClusterChanged(cause, this.#endpoint);
+    }
     if (!cause.retryable) return this.#end(cause);
     const { clock, endpoints, random } = this.#calls;
     const { timeoutMs } = this.#bounds;

@@ -55,6 +55,7 @@ test.each<[string, unknown, RegExp]>([
     { endpoints: ["tcp://a"] },
     /^the endpoint "tcp:\/\/a" has no port/,
   ],
+  ["a name as cluster id", { endpoints: ["tcp://a:1"], clusterId: "shop" }, /^clusterId must be /],
   ["a time of a wrong type", { endpoints: ["tcp://a:1"], timeoutMs: "1s" }, /^timeoutMs must be /],
 ])("%s: the options are refused with the remedy", (_, options, message) => {
   const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
@@ -164,14 +165,19 @@ test("a client does not keep a watch that was aborted between two answers", asyn
 });
 
 describe("over HTTP", () => {
-  const answering = (respond: () => Response) => {
+  const answering = (respond: () => Response, clusterId: string | null = "5f0c2a9e41d7b386") => {
     const clock = new VirtualClock();
     const requests: string[] = [];
     const fetch = async (url: string): Promise<Response> => {
       requests.push(url);
       return respond();
     };
-    const client = connect<Shop>({ endpoints: ["http://a"], fetch, clock });
+    const client = connect<Shop>({
+      endpoints: ["http://a"],
+      fetch,
+      clock,
+      clusterId: clusterId ?? undefined,
+    });
     onTestFinished(() => client.close());
     return { client, requests, clock };
   };
@@ -203,6 +209,30 @@ describe("over HTTP", () => {
     const call = clock.settle(client.call.counters.add({ name: "hits", by: 1 }));
     await expect(call).rejects.toMatchObject(error);
     expect(requests.length).toBeGreaterThan(1);
+  });
+
+  test("a first command that was never sent has no effect, whatever a proxy responds", async () => {
+    const { client, clock } = answering(() => new Response("", { status: 502 }), null);
+    const call = clock.settle(client.call.counters.add({ name: "hits", by: 1 }));
+    await expect(call).rejects.toMatchObject({ code: "QUORATE_ANSWER_INVALID", outcome: "none" });
+  });
+
+  test("no command is sent through a proxy that removes the cluster id", async () => {
+    const answer = encodeResult({
+      type: "answered",
+      index: 1,
+      term: 1,
+      replayed: false,
+      answer: 7,
+    });
+    const headers = { "content-type": contentType };
+    const { client, requests } = answering(
+      () => new Response(new Uint8Array(answer), { headers }),
+      null,
+    );
+    const error = { outcome: "none", hint: expect.stringContaining("Raft-Cluster-Id") };
+    await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject(error);
+    expect(requests).toHaveLength(1);
   });
 
   test("a client of https:// endpoints sends nothing over http://, wherever a node says that the leader is", async () => {

@@ -44,6 +44,7 @@ describe("requests", () => {
     [{ type: "status" }, 5, ""],
     [{ type: "transfer", to: "b" }, 6, "62"],
     [{ type: "transfer", to: undefined }, 6, ""],
+    [{ type: "cluster", clusterId: "5f" }, 7, "3566"],
   ])("%j has these bytes, and is read from them", (request, kind, content) => {
     const encoded = encodeRequest(request);
     expect([encoded.kind, hex(encoded.content)]).toEqual([kind, content]);
@@ -61,7 +62,8 @@ describe("requests", () => {
   });
 
   test.each([
-    ["of an unknown kind", 7, ""],
+    ["of an unknown kind", 8, ""],
+    ["with a cluster id of 129 bytes", 7, "61".repeat(129)],
     ["of the kind of answers", 0, ""],
     ["without conditions", 2, "00"],
     ["with an unknown consistency", 2, `03${"00".repeat(24)}`],

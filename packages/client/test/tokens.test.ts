@@ -4,7 +4,7 @@ import { QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
-import { contentType } from "../src/protocol/index.ts";
+import { clusterIdHeader, contentType } from "../src/protocol/index.ts";
 
 /** Returns the result of a request to a follower whose leader is on another machine, and the credentials that this leader received. */
 async function askFollower(options: ConnectOptions): Promise<readonly unknown[]> {
@@ -21,7 +21,11 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
     const isLeader = url.includes("//leader");
     if (isLeader) received = new Headers(headers).get("authorization");
     const body = new Uint8Array(isLeader ? answer : encodeFailure(redirect));
-    return Promise.resolve(new Response(body, { headers: { "content-type": contentType } }));
+    return Promise.resolve(
+      new Response(body, {
+        headers: { "content-type": contentType, [clusterIdHeader]: "5f0c2a9e41d7b386" },
+      }),
+    );
   };
   await using client = connect({ token: "secret", fetch, ...options });
   return [

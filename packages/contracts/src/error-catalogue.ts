@@ -47,6 +47,11 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The data is too large",
     "Split it, or raise the limit in the message on every server.",
   ),
+  QUORATE_CLUSTER_CHANGED: permanent(
+    "Another cluster has taken the place of the caller's cluster",
+    "Connect anew and read the state again: sessions, locks and indexes of the old cluster are " +
+      "void. If no cluster was restored or replaced, check that the endpoints are of one cluster.",
+  ),
 
   // Access
   QUORATE_UNAUTHENTICATED: permanent(

@@ -80,7 +80,7 @@ export class Lease {
   check(): boolean {
     if (this.#hasEnded) return false;
     const { signal } = this.#parts.caller;
-    if (signal.aborted) this.end("QUORATE_CLOSED", "the node or client has stopped", signal.reason);
+    if (signal.aborted) this.#onCallerStopped(signal.reason);
     else if (this.#leftMs !== undefined && this.#leftMs() <= 0) this.#expire();
     return !this.#hasEnded;
   }
@@ -190,6 +190,14 @@ export class Lease {
     this.#leftMs = leftMs;
     this.#cancelExpiry();
     this.#cancelExpiry = clock.schedule(clock.now() + leftMs(), () => this.#expire());
+  }
+
+  #onCallerStopped(cause: unknown): void {
+    if (isQuorateError(cause) && cause.code === "QUORATE_CLUSTER_CHANGED") {
+      this.end(cause.code, cause.message, cause);
+    } else {
+      this.end("QUORATE_CLOSED", "the node or client has stopped", cause);
+    }
   }
 
   #expire(): void {

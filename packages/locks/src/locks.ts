@@ -30,7 +30,10 @@ export type Lock = AsyncDisposable & {
   readonly name: string;
   /** A safe integer that is larger than every earlier token. Send it with writes, so that their receiver can reject lower ones. */
   readonly token: number;
-  /** Aborted when the lock ends. Its reason has the code `QUORATE_LOCK_LOST`, `QUORATE_CLOSED` or `QUORATE_ABORTED`. */
+  /**
+   * Aborted when the lock ends. Its reason has the code `QUORATE_LOCK_LOST`, `QUORATE_CLOSED`,
+   * `QUORATE_ABORTED` or `QUORATE_CLUSTER_CHANGED`.
+   */
   readonly signal: AbortSignal;
   /** Passes the lock on. Idempotent, and never rejects: if the cluster is unreachable, the lock expires. */
   readonly release: () => Promise<void>;
@@ -118,8 +121,10 @@ export class Locks {
   }
 
   /**
-   * Yields each time this process becomes the leader for a name. The leadership lasts until it is lost or released, even if the body
-   * of the loop returns earlier. The loop ends when `signal` aborts or the node or client is closed, and throws if the node fails.
+   * Yields each time this process becomes the leader for a name. The leadership lasts until it is
+   * lost or released, even if the body of the loop returns earlier. The loop ends when `signal`
+   * aborts or the node or client is closed. It throws if the node fails, or if the client meets
+   * another cluster.
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
     const stopped = this.#parts.caller.signal;

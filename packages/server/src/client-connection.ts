@@ -5,6 +5,7 @@ import {
   answerKind,
   type ByteChannel,
   decodeRequest,
+  encodeRequest,
   maxContentBytes,
   type Message,
   MessageReader,
@@ -69,6 +70,9 @@ export class ClientConnection {
   #state: "greeting" | "open" | "ending" | "ended" = "greeting";
   /** Undefined until the hello is accepted. */
   #caller: Caller | undefined;
+  /** The cluster that the client requires; undefined until the client has sent one. */
+  #expectedClusterId: string | undefined;
+  #hasSentClusterId = false;
   #underWay = 0;
   /** The client has not read what was written. */
   #isFull = false;
@@ -185,8 +189,10 @@ export class ClientConnection {
     this.#state = "open";
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
+    const { clusterId } = this.#parts.answers;
+    this.#hasSentClusterId = clusterId !== undefined;
     this.#channel.write(
-      welcomeFrame({ version, clusterName, nodeId, maxInFlight: limits.maxInFlight }),
+      welcomeFrame({ version, clusterName, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
     );
   }
 
@@ -238,9 +244,14 @@ export class ClientConnection {
       this.#watches.get(id)?.end();
       return void this.#watches.delete(id);
     }
+    if (request.type === "cluster") {
+      this.#expectedClusterId = request.clusterId;
+      return;
+    }
     try {
       caller.countRequest();
       caller.countBytes(content.length);
+      answers.checkCluster(request, this.#expectedClusterId);
       const audit = authorize(caller, request);
       if (request.type === "watch") return this.#watch(id, request, caller);
       this.#underWay += 1;
@@ -288,9 +299,19 @@ export class ClientConnection {
       ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes))
       : answer;
     this.#caller?.countBytes(sent.length);
+    if (!this.#hasSentClusterId) this.#sendClusterId();
     this.#frames.add(id, answerKind, sent);
     if (this.#frames.isFull) this.#flush();
     else if (!this.#isFlushScheduled) this.#scheduleFlush();
+  }
+
+  /** The node was empty at the welcome. Its cluster id must precede the first answer with data. */
+  #sendClusterId(): void {
+    const { clusterId } = this.#parts.answers;
+    if (clusterId === undefined) return;
+    const { kind, content } = encodeRequest({ type: "cluster", clusterId });
+    this.#frames.add(0, kind, content);
+    this.#hasSentClusterId = true;
   }
 
   #scheduleFlush(): void {

@@ -10,7 +10,9 @@ import {
 import type { ClientRequest } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
+import { encodeFailure } from "@quorate/state";
 import { asWatch } from "./access/http-access.ts";
+import { clusterHeaderOf, expectedClusterOf } from "./expected-cluster.ts";
 import { readStream, refuseContentCoding } from "./http/body.ts";
 import { earlyProblem } from "./http/early-problems.ts";
 import { liveStream } from "./http/event-streams.ts";
@@ -56,8 +58,23 @@ export async function answerClient(
   }
   if (asked.type === "cancel")
     return earlyProblem("QUORATE_REQUEST_INVALID", "A watch over HTTP ends with its response.");
+  if (asked.type === "cluster") {
+    return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
+  }
+  try {
+    answers.checkCluster(asked, expectedClusterOf(request));
+  } catch (error) {
+    const failure = encodeFailure(error);
+    return respond(
+      answers,
+      asked.type === "watch" ? streamPiece(failure) : new Uint8Array(failure),
+    );
+  }
   const audit = authorize(caller, asked);
-  if (asked.type !== "watch") return respond(new Uint8Array(await answers.answer(asked, audit)));
+  if (asked.type !== "watch") {
+    const answer = await answers.answer(asked, audit);
+    return respond(answers, new Uint8Array(answer));
+  }
   const stream = liveStream(clock, emptyPieces, ({ isReady, send, close }) => {
     const onEnd = (failure: Uint8Array): void => {
       send(streamPiece(failure));
@@ -65,11 +82,15 @@ export async function answerClient(
     };
     return answers.watch(asked, { isReady, onAnswer: (bytes) => send(streamPiece(bytes)), onEnd });
   });
-  return asWatch(caller, respond(stream));
+  return asWatch(caller, respond(answers, stream));
 }
 
-function respond(body: ConstructorParameters<typeof Response>[0]): Response {
+function respond(answers: NodeAnswers, body: ConstructorParameters<typeof Response>[0]): Response {
   return new Response(body, {
-    headers: { "content-type": contentType, "cache-control": "no-store" },
+    headers: {
+      "content-type": contentType,
+      "cache-control": "no-store",
+      ...clusterHeaderOf(answers),
+    },
   });
 }

@@ -14,6 +14,7 @@ import {
   type State,
 } from "@quorate/state";
 import type { Audit, Caller } from "./access/access-control.ts";
+import { checkCluster } from "./expected-cluster.ts";
 import { serverStatus } from "./status.ts";
 import { type Follower, MAX_AGE_MS, OpenWatches, type Watch } from "./watches.ts";
 
@@ -24,7 +25,7 @@ export type ServedNode = Pick<
 >;
 
 /** Requests with one answer. */
-export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" }>;
+export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
@@ -52,6 +53,7 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
     case "query":
     case "watch":
     case "cancel":
+    case "cluster":
     case "status":
       caller.require("read");
       return undefined;
@@ -75,6 +77,16 @@ export class NodeAnswers {
     this.watches = new OpenWatches({ node: node.raft, machine: node.machine, clock });
     this.#node = node;
     this.#addressOf = addressOf;
+  }
+
+  /** The id of the node's cluster; undefined while it belongs to none. */
+  get clusterId(): string | undefined {
+    return this.#node.raft.clusterId;
+  }
+
+  /** Throws unless the node may answer a client of this cluster. Any client may read the status. */
+  checkCluster({ type }: ClientRequest, expectedId: string | undefined): void {
+    if (type !== "status") checkCluster(this.#node.raft, expectedId);
   }
 
   /** Resolves with the bytes of the result or failure. Does not reject. */

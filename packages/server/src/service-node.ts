@@ -11,7 +11,7 @@ export type ServiceNode = Pick<Node, "id" | "cluster" | "addresses" | "machine" 
   Pick<Node, "propose" | "takeSnapshot" | "openSnapshot" | "writeRefusals"> & {
     readonly raft: Pick<
       Node["raft"],
-      "query" | "changeMembership" | "transferLeadership" | "currentStatus"
+      "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "clusterId"
     >;
   };
 

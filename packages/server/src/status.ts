@@ -15,6 +15,7 @@ export function serverStatus({
   const progress = new Map(status.peers.map((peer) => [peer.id, peer]));
   return {
     cluster: status.clusterName,
+    clusterId: status.clusterId ?? null,
     id: status.id,
     role: status.role,
     term: status.term,

@@ -6,7 +6,7 @@ import { type Call, decodeCall, emptyQuery, type ReplicatedState } from "@quorat
 import type { ServiceNode } from "./service-node.ts";
 
 export type WatchParts = {
-  readonly node: Pick<ServiceNode["raft"], "query" | "currentStatus">;
+  readonly node: Pick<ServiceNode["raft"], "query" | "currentStatus" | "clusterId">;
   readonly machine: Pick<ReplicatedState, "query" | "watch">;
   readonly clock: Clock;
 };

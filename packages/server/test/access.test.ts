@@ -242,8 +242,9 @@ test("the preflight of a listed host needs no token, permits the client's route 
   expect(
     [...preflight.headers].filter(([name]) => !/^(?:date|connection|keep-alive)$/.test(name)),
   ).toEqual([
-    ["access-control-allow-headers", "authorization, content-type"],
+    ["access-control-allow-headers", "authorization, content-type, raft-cluster-id"],
     ["access-control-allow-origin", "https://shop.example"],
+    ["access-control-expose-headers", "raft-cluster-id"],
     ["access-control-max-age", "600"],
   ]);
   expect((await ask(undefined, "/v1/client", { method: "POST", headers })).status).toBe(401);

@@ -130,7 +130,7 @@ test.each([
       maxStreams: 1,
       onDefect: () => {},
     });
-    const stream = streams.open(call, { minIndex: 0, membersOf: () => ({}), route: "/" });
+    const stream = streams.open(call, { lastEvent: undefined, membersOf: () => ({}), route: "/" });
     const close = vi.fn<() => void>();
     void stream.pipeTo(new WritableStream({ close }));
     const onEnd = vi.fn<() => void>();

@@ -41,7 +41,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
-    testsMayImport: ["certificates", "memory"],
+    testsMayImport: ["certificates", "locks", "memory"],
     outsideLibraries: 5,
   },
   // Its templates are compiled and run with its tests.

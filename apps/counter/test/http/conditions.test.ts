@@ -1,13 +1,13 @@
 // If-Match and If-None-Match on every route that has an ETag. RFC 9110, section 13.
 
 import { beforeEach, expect, test } from "vitest";
-import { FakeService } from "./fake-node.ts";
+import { fakeClusterId, FakeService } from "./fake-node.ts";
 
 let service: FakeService;
 const register = "/v1/registers/config";
 const members = "/v1/cluster/members";
 
-/** The register and the members both have the tag "2". */
+/** The register has the revision 2, and the members the configuration index 2. */
 beforeEach(async () => {
   service = new FakeService();
   await service.request("PUT", register, { body: { value: 1 } });
@@ -63,7 +63,16 @@ function each<Route>(routes: readonly Route[], conditions: readonly object[]) {
 }
 
 function send({ method, path, body, headers }: ReturnType<typeof each<(typeof writes)[0]>>[0]) {
-  return service.request(method, path, { ...(body && { body }), headers: { ...headers } });
+  const tags = Object.entries(headers).map(([name, value]) => [name, tagsAt(path, value)]);
+  return service.request(method, path, {
+    ...(body && { body }),
+    headers: Object.fromEntries(tags),
+  });
+}
+
+/** The tags of the members contain the id of the cluster. */
+function tagsAt(path: string, tags: string): string {
+  return path === register ? tags : tags.replaceAll('"2"', `"2@${fakeClusterId}"`);
 }
 
 test.each(each([...writes, ...reads], holding))(
@@ -78,7 +87,7 @@ test.each(each(writes, [...failingMatch, ...failingNoneMatch]))(
   async (request) => {
     const reply = await send(request);
     expect(reply).toMatchObject({ status: 412, json: { code: "QUORATE_PRECONDITION" } });
-    expect(reply.headers.get("etag")).toBe('"2"');
+    expect(reply.headers.get("etag")).toBe(tagsAt(request.path, '"2"'));
     expect(service.changes).toEqual([]);
     expect((await service.request("GET", register)).json).toMatchObject({ revision: 2 });
   },
@@ -91,7 +100,7 @@ test.each(each(reads, failingMatch))("$method $path with $headers is 412", async
 test.each(each(reads, failingNoneMatch))("$method $path with $headers is 304", async (request) => {
   const { status, headers } = await send(request);
   expect(status).toBe(304);
-  expect(headers.get("etag")).toBe('"2"');
+  expect(headers.get("etag")).toBe(tagsAt(request.path, '"2"'));
   expect(headers.has("raft-index")).toBe(true);
 });
 

@@ -1,7 +1,8 @@
 // Watches over HTTP: what their events say, what slow readers get, and how they end.
 
+import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { FakeService } from "./fake-node.ts";
+import { fakeClusterId, FakeService } from "./fake-node.ts";
 
 /** Reads the events of a stream, without comments. */
 class Events {
@@ -42,12 +43,15 @@ test("a watch shows the present state, and every kind of change with its index",
   expect(await events.next()).toMatchObject({ data: { key: "r" } });
   await service.request("PUT", "/v1/registers/r", { body: { value: { a: [1] } } });
   expect(await events.next()).toEqual({
-    id: "id: 2",
+    id: `id: 2@${fakeClusterId}`,
     data: { key: "r", value: { a: [1] }, revision: 2, index: 2 },
   });
   await service.request("PUT", "/v1/registers/other", { body: { value: 1 } });
   await service.request("DELETE", "/v1/registers/r");
-  expect(await events.next()).toEqual({ id: "id: 4", data: { key: "r", index: 4 } });
+  expect(await events.next()).toEqual({
+    id: `id: 4@${fakeClusterId}`,
+    data: { key: "r", index: 4 },
+  });
   await events.leave();
 });
 
@@ -69,15 +73,52 @@ test("a client that reads slowly misses changes, but not the latest one", async 
   await events.leave();
 });
 
-test("a client that has seen an index gets no older state, and the stream ends if the node does not reach it", async () => {
+test.each(["2", `2@${fakeClusterId}`])("a watch continues after the event %s", async (id) => {
   const service = new FakeService();
   await service.request("POST", "/v1/counters/hits/increments");
-  const events = await watch(service, "counter=hits", { "last-event-id": "2" });
-  expect(await events.next()).toEqual({ id: "id: 2", data: { name: "hits", value: 1, index: 2 } });
+  const events = await watch(service, "counter=hits", { "last-event-id": id });
+  expect(await events.next()).toMatchObject({ data: { name: "hits", value: 1, index: 2 } });
+  expect(service.lastQuery).toMatchObject({ consistency: "stale", minIndex: 2 });
   await events.leave();
-  expect(
-    await (await watch(service, "counter=hits", { "last-event-id": "99" })).next(),
-  ).toBeUndefined();
+});
+
+test.each(["99", `99@${fakeClusterId}`])(
+  "after the event %s, which is ahead of the log, a watch shows the state that the leader confirms",
+  async (id) => {
+    const service = new FakeService();
+    await service.request("POST", "/v1/counters/hits/increments");
+    const events = await watch(service, "counter=hits", { "last-event-id": id });
+    expect(await events.next()).toMatchObject({ data: { name: "hits", value: 1, index: 2 } });
+    expect(service.lastQuery).toEqual({ consistency: "linearizable", forward: true });
+    await events.leave();
+  },
+);
+
+test("a node without a leader that is behind an event ends the stream", async () => {
+  const service = new FakeService();
+  service.failure = new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" });
+  const events = await watch(service, "counter=hits", { "last-event-id": "99" });
+  expect(await events.next()).toBeUndefined();
+});
+
+test.each([
+  ["1@00000000000000aa", 412, "QUORATE_CLUSTER_CHANGED"],
+  ["99@00000000000000aa", 412, "QUORATE_CLUSTER_CHANGED"],
+  ["1@", 400, "QUORATE_REQUEST_INVALID"],
+  ["-1", 400, "QUORATE_REQUEST_INVALID"],
+  ["yesterday", 400, "QUORATE_REQUEST_INVALID"],
+])("a watch after the event %s is refused with %i", async (id, status, code) => {
+  const headers = { "last-event-id": id };
+  const reply = await new FakeService().request("GET", "/v1/watch?counter=hits", { headers });
+  expect(reply).toMatchObject({ status, json: { code } });
+});
+
+test("an empty node ends a continued watch, so that a browser asks again", async () => {
+  const service = new FakeService();
+  service.status = { clusterId: undefined, leaderId: undefined };
+  const headers = { "last-event-id": `1@${fakeClusterId}` };
+  const reply = await service.request("GET", "/v1/watch?counter=hits", { headers });
+  expect(reply).toMatchObject({ status: 200, text: "" });
 });
 
 test("further watches than allowed are refused until one ends", async () => {

@@ -23,6 +23,9 @@ import { serviceRoutes } from "../../src/routes/service-routes.ts";
 import type { Service, ServiceNode } from "@quorate/server/src/service-node.ts";
 import { describeRefusal, serviceState } from "../../src/state/service-state.ts";
 
+/** The id of the cluster of every fake node, unless its `status` has another one. */
+export const fakeClusterId = "5f0c2a9e41d7b386";
+
 /** A fake node, its state machine, and the HTTP interface over them. */
 export class FakeService {
   readonly machine = new ReplicatedState(serviceState);
@@ -138,7 +141,11 @@ export class FakeService {
   }
 
   #raft(): ServiceNode["raft"] {
+    const currentStatus = () => ({ ...this.leaderStatus(), ...this.status });
     return {
+      get clusterId() {
+        return currentStatus().clusterId;
+      },
       query: async (query: Call, options?: QueryOptions) => {
         this.lastQuery = options;
         this.onQuery();
@@ -160,7 +167,7 @@ export class FakeService {
         if (this.failure !== undefined) throw this.failure;
         return { leaderId: to ?? "n2", term: 3 };
       },
-      currentStatus: () => ({ ...this.leaderStatus(), ...this.status }),
+      currentStatus,
     };
   }
 
@@ -169,6 +176,7 @@ export class FakeService {
     const index = this.#index;
     const status = {
       clusterName: "demo",
+      clusterId: fakeClusterId,
       incarnation: "0000",
       state: "running" as const,
       isShortOfSpace: false,

@@ -34,7 +34,7 @@ test("the leader lists every member with role, addresses, and how far behind it 
   };
   const reply = await service.request("GET", members);
   expect(reply.status).toBe(200);
-  expect(reply.headers.get("etag")).toBe('"0"');
+  expect(reply.headers.get("etag")).toBe('"0@5f0c2a9e41d7b386"');
   expect(reply.json).toMatchObject({
     cluster: "demo",
     leader: { id: "n1" },

@@ -14,6 +14,7 @@ test("a leader's status names every member with its progress", async () => {
   expect(reply.status).toBe(200);
   expect(reply.json).toEqual({
     cluster: "demo",
+    clusterId: "5f0c2a9e41d7b386",
     id: "n1",
     role: "leader",
     term: 2,

@@ -95,6 +95,8 @@ test("Last-Event-ID continues a stream, and an id of another process replays eve
     all.slice(-1),
   );
   expect(await cluster.events("n1", { "last-event-id": "17" })).toEqual(all);
+  expect(await cluster.events("n1", { "last-event-id": "9000000000000000" })).toEqual(all);
+  expect(await cluster.events("n1", { "last-event-id": "17@00000000000000aa" })).toEqual(all);
   expect((await cluster.get("n1", "/v1/events?follow=maybe")).status).toBe(400);
 });
 

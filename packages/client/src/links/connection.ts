@@ -19,8 +19,14 @@ import {
   MessageReader,
   MessageWriter,
   readWelcome,
+  type Welcome,
 } from "../protocol/frames.ts";
-import { type EncodedRequest, encodeRequest, watchKind } from "../protocol/requests.ts";
+import {
+  clusterKind,
+  type EncodedRequest,
+  encodeRequest,
+  watchKind,
+} from "../protocol/requests.ts";
 import { tokenFor } from "./credentials.ts";
 import { denied, lost, type Receiver, type Sent } from "./link.ts";
 
@@ -77,6 +83,8 @@ export class Connection {
   /** Watches among the open requests: nodes do not count them. */
   #watches = 0;
   #nextId = 1;
+  /** The cluster of the node; undefined while the node belongs to none. */
+  #nodeClusterId: string | undefined;
 
   /** After `onEnd`, the connection takes no more requests. */
   constructor(settings: ConnectSettings, endpoint: string, onEnd: () => void) {
@@ -102,6 +110,12 @@ export class Connection {
     });
   }
 
+  /** Makes a node of another cluster refuse all requests that are not sent yet. */
+  requireCluster(clusterId: string): void {
+    const { kind, content } = encodeRequest({ type: "cluster", clusterId });
+    this.#frames.add(0, kind, content);
+  }
+
   /** Sends a request at the end of this turn, or when there is room. */
   send(request: EncodedRequest, receiver: Receiver): Sent {
     const open = new Open(this, request, receiver);
@@ -125,6 +139,14 @@ export class Connection {
     if (this.#state === "ready") this.#flush();
     this.#stop();
     this.#channel.end();
+  }
+
+  /** Ends the connection, and all its requests with this error. */
+  abandon(error: QuorateError): void {
+    const unanswered = [...this.#open.values(), ...this.#queue];
+    this.#stop();
+    this.#channel.destroy();
+    for (const { receiver } of unanswered) receiver?.onLost(error);
   }
 
   #sendHello(): void {
@@ -179,7 +201,7 @@ export class Connection {
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
     if (type === "answers") this.#onAnswers(new MessageReader(payload));
-    else if (type === "welcome") this.#onWelcome(readWelcome(payload).maxInFlight);
+    else if (type === "welcome") this.#onWelcome(readWelcome(payload));
     else if (type === "refusal") {
       const { code, detail } = readRefusal(payload);
       // After a revocation, the next connection may have a new token.
@@ -191,16 +213,21 @@ export class Connection {
     }
   }
 
-  #onWelcome(maxInFlight: number): void {
+  #onWelcome({ maxInFlight, clusterId }: Welcome): void {
     this.#state = "ready";
     this.#liveness.opened();
     this.#reader.limits = afterWelcome;
     this.#maxInFlight = maxInFlight;
+    this.#nodeClusterId = clusterId;
     this.#flush();
   }
 
   #onAnswers(messages: MessageReader): void {
     for (let message = messages.next(); message !== undefined; message = messages.next()) {
+      if (message.kind === clusterKind) {
+        this.#nodeClusterId = new TextDecoder().decode(message.content);
+        continue;
+      }
       const open = this.#open.get(message.id);
       // Its caller may have given up.
       if (open === undefined) continue;
@@ -209,7 +236,7 @@ export class Connection {
         this.#open.delete(message.id);
         open.receiver = undefined;
       }
-      receiver?.onAnswer(message.content);
+      receiver?.onAnswer(message.content, this.#nodeClusterId);
     }
     this.#scheduleFlush();
   }

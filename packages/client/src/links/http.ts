@@ -5,7 +5,13 @@ import { messageOf } from "@quorate/contracts/adapter-kit";
 import { joined } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
 import { maxFrameBytes } from "../protocol/frames.ts";
-import { clientPath, contentType, maxSilenceMs, StreamReader } from "../protocol/http.ts";
+import {
+  clientPath,
+  clusterIdHeader,
+  contentType,
+  maxSilenceMs,
+  StreamReader,
+} from "../protocol/http.ts";
 import { type EncodedRequest, watchKind } from "../protocol/requests.ts";
 import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } from "./link.ts";
 
@@ -16,6 +22,8 @@ type Exchange = {
   readonly endpoint: string;
   readonly request: EncodedRequest;
   readonly receiver: Receiver;
+  /** The cluster of the client; undefined until its first result. */
+  readonly clusterId: string | undefined;
 };
 
 /** The request has certainly not left: nothing listens there, or the name is unknown. */
@@ -32,7 +40,7 @@ const notConnected: ReadonlySet<string> = new Set([
 /** Posts one request, and passes the answers in its response to the receiver. */
 export function post(
   { clock, fetch }: ConnectSettings,
-  { endpoint, request, receiver }: Exchange,
+  { endpoint, request, receiver, clusterId }: Exchange,
 ): Sent {
   const ending = new AbortController();
   let cancelTimer = (): void => {};
@@ -59,15 +67,17 @@ export function post(
     if (isOver) return;
     isOver = true;
     cancelTimer();
-    receiver.onAnswer(answer);
+    receiver.onAnswer(answer, clusterIdIn(response));
   };
-  const readStream = async ({ body }: Response): Promise<void> => {
+  const readStream = async (response: Response): Promise<void> => {
     const pieces = new StreamReader(maxFrameBytes);
-    const reader = body?.getReader();
+    const reader = response.body?.getReader();
     for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
       if (isOver) return;
       expectProgress();
-      for (const answer of pieces.push(part.value)) if (!isOver) receiver.onAnswer(answer);
+      for (const answer of pieces.push(part.value)) {
+        if (!isOver) receiver.onAnswer(answer, clusterIdIn(response));
+      }
     }
     lose(lost(endpoint, "the response has ended", "unknown"));
   };
@@ -80,7 +90,7 @@ export function post(
   expectProgress();
   fetch(endpoint + clientPath, {
     method: "POST",
-    headers: { "content-type": contentType },
+    headers: { "content-type": contentType, ...(clusterId && { [clusterIdHeader]: clusterId }) },
     body: joined([Uint8Array.of(request.kind), request.content]),
     cache: "no-store",
     redirect: "error",
@@ -89,6 +99,10 @@ export function post(
     .then(onResponse)
     .catch((error: unknown) => lose(failureOf(error, endpoint)));
   return { discard };
+}
+
+function clusterIdIn({ headers }: Response): string | undefined {
+  return headers.get(clusterIdHeader) ?? undefined;
 }
 
 /** The error for the denial of a node, or for the response of a proxy, a login page or another service. */

@@ -4,8 +4,11 @@ import { codeOf, errorCatalogue, type Outcome, QuorateError } from "@quorate/con
 
 /** Receives what becomes of one request. */
 export type Receiver = {
-  /** The bytes of a result or a failure. Called once; for a watch again and again, until a failure. */
-  onAnswer(answer: Uint8Array): void;
+  /**
+   * Receives the bytes of a result or a failure, and the id of the node's cluster if it has one.
+   * Called once; for a watch again and again, until a failure.
+   */
+  onAnswer(answer: Uint8Array, clusterId: string | undefined): void;
   /** There will be no answer, or no further one. `outcome: "none"`: the request has certainly not reached the node. */
   onLost(error: QuorateError): void;
 };

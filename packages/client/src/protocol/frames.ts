@@ -21,6 +21,8 @@ export type Hello = { readonly versions: readonly number[]; readonly token?: str
 export type Welcome = {
   readonly version: number;
   readonly clusterName: string;
+  /** Undefined while the node is empty and belongs to no cluster. */
+  readonly clusterId?: string | undefined;
   readonly nodeId: string;
   /** Requests that the node processes at once for this connection. It reads further ones later. */
   readonly maxInFlight: number;
@@ -64,6 +66,7 @@ export function readWelcome(payload: Uint8Array): Welcome {
   const fields = { version: shape.count, clusterName: shape.string, nodeId: shape.string };
   return readHandshake<Welcome>("welcome", payload, {
     maxInFlight: shape.wholeNumber({ from: 1 }),
+    clusterId: shape.optional(shape.string),
     ...fields,
   });
 }

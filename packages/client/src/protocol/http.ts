@@ -8,6 +8,8 @@ import { notUnderstood } from "./requests.ts";
 export const clientPath = "/v1/client";
 /** Of requests and responses. Browsers ask the server before they send it across origins. */
 export const contentType = "application/octet-stream";
+/** In a request, the cluster id that the caller requires. In a response, that of the node. */
+export const clusterIdHeader = "raft-cluster-id";
 /** A watch without a piece for this long has ended, in ms. Nodes send one at least every third of it. */
 export const maxSilenceMs = 6000;
 

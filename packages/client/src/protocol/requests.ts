@@ -25,7 +25,10 @@ export type ReadConditions = {
   readonly timeoutMs: number;
 };
 
-/** What a client may ask of a node. Each gets one answer; `watch` any number until it fails; `cancel` none. */
+/**
+ * What a client may ask of a node. `watch` gets any number of answers until it fails, `cancel` and
+ * `cluster` get none, and all others get one.
+ */
 export type ClientRequest =
   /** An entry for the log: what `encodeCall`, `encodeOpenSession`, `encodeKeepSession` or `encodeCloseSession` returns. */
   | { readonly type: "entry"; readonly entry: Uint8Array }
@@ -38,16 +41,28 @@ export type ClientRequest =
   /** The status of the node that is asked. */
   | { readonly type: "status" }
   /** Hands leadership to a voter; undefined: to the best one. */
-  | { readonly type: "transfer"; readonly to: string | undefined };
+  | { readonly type: "transfer"; readonly to: string | undefined }
+  /** The node executes the later requests of this connection only if it belongs to this cluster. */
+  | { readonly type: "cluster"; readonly clusterId: string };
 
 /** A request as it is sent. */
 export type EncodedRequest = { readonly kind: number; readonly content: Uint8Array };
 
 /** By their numbers in messages. Zero is the kind of answers. */
-const kinds = ["answer", "entry", "query", "watch", "cancel", "status", "transfer"] as const;
+const kinds = [
+  "answer",
+  "entry",
+  "query",
+  "watch",
+  "cancel",
+  "status",
+  "transfer",
+  "cluster",
+] as const;
 const consistencies: readonly Consistency[] = ["linearizable", "lease", "stale"];
 /** One byte for consistency and `forward`, then three numbers. */
 const conditionBytes = 1 + 3 * 8;
+const maxClusterIdBytes = 128;
 const forwardFlag = 0x80;
 /** A view of each request would cost more than the rest of its encoding. */
 const scratch = new Uint8Array(conditionBytes);
@@ -63,6 +78,8 @@ const anyState = {
 /** The kind of a message that answers a request. */
 export const answerKind = 0;
 export const watchKind: number = kinds.indexOf("watch");
+/** The kind of a message with a cluster id. A node sends it too, if its welcome had no id. */
+export const clusterKind: number = kinds.indexOf("cluster");
 
 /** Returns a request as it is sent. The content of an entry is not copied. */
 export function encodeRequest(request: ClientRequest): EncodedRequest {
@@ -79,6 +96,8 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
       };
     case "transfer":
       return { kind, content: new TextEncoder().encode(request.to ?? "") };
+    case "cluster":
+      return { kind, content: new TextEncoder().encode(request.clusterId) };
     case "cancel":
     case "status":
       return { kind, content: nothing };
@@ -101,6 +120,10 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
       };
     case "transfer":
       return { type, to: new TextDecoder().decode(content) || undefined };
+    case "cluster":
+      // A node keeps it for each connection.
+      if (content.length > maxClusterIdBytes) throw notUnderstood("a cluster id that is too long");
+      return { type, clusterId: new TextDecoder().decode(content) };
     case "cancel":
     case "status":
       return { type };

@@ -2,7 +2,10 @@
 
 /** One server's view of itself and of the cluster. */
 export type ServerStatus = {
+  /** The name of the cluster. Several clusters may have the same name. */
   readonly cluster: string;
+  /** The random id of the cluster; null while the node is empty and belongs to no cluster. */
+  readonly clusterId: string | null;
   readonly id: string;
   readonly role: string;
   readonly term: number;

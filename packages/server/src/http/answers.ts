@@ -1,5 +1,6 @@
 // The responses to calls: successes with their headers, and for failures a problem or the way to the leader.
 
+import { clusterIdHeader } from "@quorate/client/protocol";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Consistency, LogPosition } from "@quorate/node";
 import type { Service } from "../service-node.ts";
@@ -20,6 +21,8 @@ export const streamHeaders: HeaderValues = {
 
 /** Facts in the headers of a successful response. */
 export type AnswerFacts = {
+  /** The cluster whose log has this position; undefined while the node belongs to none. */
+  readonly clusterId: string | undefined;
   readonly position: LogPosition;
   readonly consistency: Consistency;
   /** Only for stale reads: time since the node last had contact to a leader. */
@@ -43,13 +46,15 @@ export function jsonParts(
 }
 
 /** Returns the headers of every success. */
-export function headersOf({ position, consistency, ageMs }: AnswerFacts): Record<string, string> {
+export function headersOf(facts: AnswerFacts): Record<string, string> {
+  const { clusterId, position, consistency, ageMs } = facts;
   const headers: Record<string, string> = {
     "raft-index": String(position.index),
     "raft-term": String(position.term),
     "raft-consistency": consistency,
     "cache-control": "no-store",
   };
+  if (clusterId !== undefined) headers[clusterIdHeader] = clusterId;
   if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
   return headers;
 }

@@ -1,5 +1,6 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
+import { clientPath } from "@quorate/client/protocol";
 import { pageResponse } from "@quorate/dashboard";
 import * as v from "valibot";
 import { AccessControl, anonymousCaller } from "../access/access-control.ts";
@@ -10,6 +11,7 @@ import {
   type ServedRoute,
   tokenOf,
 } from "../access/http-access.ts";
+import { checkCluster, expectedClusterOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import type { Arrival } from "./exchange.ts";
 import { transferLeadership } from "./leadership.ts";
@@ -84,8 +86,10 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     if ("code" in caller) return answerUnidentified(request, caller, answerAnonymous);
     caller.countRequest();
     // Load balancers choose any host for their health checks.
-    if (healthCheckAt(pathOf(request.url)) === undefined)
-      refuseOtherSites(service, request, hostRules);
+    const path = pathOf(request.url);
+    if (healthCheckAt(path) === undefined) refuseOtherSites(service, request, hostRules);
+    // The route of the client checks the cluster itself, and refuses in its own protocol.
+    if (path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(request));
     return dispatch(router, { request, caller, body, isFromListener: remote !== undefined });
   };
   const handle: HttpHandler = async (request, remote, body) => {

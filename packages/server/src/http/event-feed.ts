@@ -58,7 +58,7 @@ export class EventFeed {
   /** Throws `QUORATE_BUSY` and `QUORATE_REQUEST_INVALID`. */
   #get({ headers, method }: Request, follow = true): Response {
     const follows = follow && method === "GET" && !this.#isClosed;
-    const sequence = lastEventIdOf(headers) - this.#firstId;
+    const sequence = (lastEventIdOf(headers)?.index ?? 0) - this.#firstId;
     const isOwn = sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
     const position = { sequence: isOwn ? sequence : undefined };
     const body = follows ? this.#open(position) : this.#read(position);

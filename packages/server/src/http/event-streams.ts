@@ -1,8 +1,11 @@
 // Responses that stay open, and watches as such streams of server-sent events: the present answer of a query first.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
+import type { QueryOptions } from "@quorate/node";
 import type { Call } from "@quorate/state";
+import { checkCluster } from "../expected-cluster.ts";
 import { OpenWatches, type Watch, type WatchParts } from "../watches.ts";
+import { type ClusterIndex, formatClusterIndex } from "./cluster-index.ts";
 
 /** The sending end of a stream. It is not ready while the client has not read everything. */
 type Outlet = {
@@ -19,8 +22,8 @@ type EventStreamsParts = WatchParts & {
   readonly onDefect: (error: unknown) => void;
 };
 type EventOptions = {
-  /** The first event is not older than this index of the log. */
-  readonly minIndex: number;
+  /** The last event of an earlier stream. The first event is not older. */
+  readonly lastEvent: ClusterIndex | undefined;
   readonly membersOf: (answer: unknown) => object;
   /** Streams of one route have events of the same form. */
   readonly route: string;
@@ -79,10 +82,10 @@ export class EventStreams extends OpenWatches {
   }
 
   /**
-   * Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY` beyond `maxStreams`, and the error of
-   * the query for a new client.
+   * Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY`
+   * beyond `maxStreams`, `QUORATE_CLUSTER_CHANGED`, and the error of the query for a new client.
    */
-  open(call: Call, { minIndex, membersOf, route }: EventOptions): ReadableStream<Uint8Array> {
+  open(call: Call, { lastEvent, membersOf, route }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, clock, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
@@ -93,7 +96,8 @@ export class EventStreams extends OpenWatches {
       });
     }
     // A browser would ask again without end, and never learn of its mistake.
-    if (minIndex === 0) machine.query(call);
+    if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
+    if (!this.#mayContinue(lastEvent)) return emptyStream();
     const query = `${route} ${JSON.stringify(call)}`;
     return liveStream(clock, comments, ({ isReady, send, close }) => {
       const onAnswer = (answer: unknown, index: number): void => {
@@ -101,11 +105,8 @@ export class EventStreams extends OpenWatches {
           // The state as of one index is always the same.
           if (this.#latest?.query !== query || this.#latest.index !== index) {
             const data = JSON.stringify({ ...membersOf(answer), index });
-            this.#latest = {
-              query,
-              index,
-              bytes: encoder.encode(`id: ${index}\ndata: ${data}\n\n`),
-            };
+            const id = formatClusterIndex({ index, clusterId: node.clusterId });
+            this.#latest = { query, index, bytes: encoder.encode(`id: ${id}\ndata: ${data}\n\n`) };
           }
           send(this.#latest.bytes);
         } catch (error) {
@@ -115,8 +116,41 @@ export class EventStreams extends OpenWatches {
           onDefect(error);
         }
       };
-      const watch = this.follow(call, { minIndex }, { isReady, onAnswer, onError: close });
+      const conditions = this.#conditionsAfter(lastEvent);
+      const watch = this.follow(call, conditions, { isReady, onAnswer, onError: close });
       return watch;
     });
   }
+
+  /**
+   * Returns false if this node has no leader of the event's cluster. That must not be an error
+   * response: a browser never asks again after one. Throws `QUORATE_CLUSTER_CHANGED`.
+   */
+  #mayContinue(lastEvent: ClusterIndex | undefined): boolean {
+    try {
+      checkCluster(this.#parts.node, lastEvent?.clusterId);
+      return true;
+    } catch (error) {
+      if (codeOf(error) === "QUORATE_NO_LEADER") return false;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns the conditions under which the state is not older than the event.
+   *
+   * A node that is behind the event catches up with its leader. It does not wait for the index
+   * itself: an index of another cluster may never be reached, and the stream would stay silent.
+   */
+  #conditionsAfter(lastEvent: ClusterIndex | undefined): QueryOptions {
+    if (lastEvent === undefined) return {};
+    const isBehind = this.#parts.node.currentStatus().lastApplied < lastEvent.index;
+    return isBehind
+      ? { consistency: "linearizable", forward: true }
+      : { minIndex: lastEvent.index };
+  }
+}
+
+function emptyStream(): ReadableStream<Uint8Array> {
+  return new ReadableStream({ start: (stream) => stream.close() });
 }

@@ -3,6 +3,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
 import type { Caller, RequiredRole } from "../access/access-control.ts";
+import { clusterHeaderOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
@@ -88,7 +89,8 @@ export class Exchange {
       proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
     const { result } = await proposal;
     audit?.(result.type === "refused" ? result.code : "ok");
-    this.#facts = { position: result, consistency: "linearizable" };
+    const { clusterId } = this.#route.service.node.raft;
+    this.#facts = { clusterId, position: result, consistency: "linearizable" };
     if (result.replayed) this.headers["idempotency-replayed"] = "true";
     if (result.type === "refused") throw this.#refusalOf(result);
     return answerOf(result);
@@ -101,7 +103,7 @@ export class Exchange {
     // Without a valid lease, the node answers a lease read as linearizable and returns that level.
     const { answer, index, term, consistency } = await raft.query(call, options);
     const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
-    this.#facts = { position: { index, term }, consistency, ageMs };
+    this.#facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
     return answer;
   }
 
@@ -122,19 +124,21 @@ export class Exchange {
   }
 
   /**
-   * Returns a stream of server-sent events: the answer of a query now, and whenever it changes. `membersOf` makes the JSON object of
-   * an event from an answer; its index is added. `Last-Event-ID` is an index that the client has seen.
+   * Returns a stream of server-sent events: the answer of a query now, and whenever it changes.
+   * `membersOf` makes the JSON object of an event from an answer; its index is added. Throws
+   * `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
    */
   events(call: Call, membersOf: (answer: unknown) => object): Response {
-    const minIndex = lastEventIdOf(this.request.headers);
+    const lastEvent = lastEventIdOf(this.request.headers);
     const stream = this.#route.service.events.open(call, {
-      minIndex,
+      lastEvent,
       membersOf,
       route: this.#route.path,
     });
     const headers = {
       "content-type": "text/event-stream",
       "raft-consistency": "stale",
+      ...clusterHeaderOf(this.#route.service.node.raft),
       ...streamHeaders,
     };
     return new Response(stream, { status: 200, headers });

@@ -36,8 +36,9 @@ export const transferLeadership: BuiltInAnswer = builtIn(
       const { leaderId, term } = await service.node.raft.transferLeadership(to);
       const leader = leaderOf(service, leaderId);
       if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
-      const position = { index: service.node.raft.currentStatus().lastApplied, term };
-      return jsonAnswer({ leader, term }, { position, consistency: "stale" });
+      const { clusterId, lastApplied } = service.node.raft.currentStatus();
+      const position = { index: lastApplied, term };
+      return jsonAnswer({ leader, term }, { clusterId, position, consistency: "stale" });
     } catch (error) {
       if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
         const hint = "Check the current leader before you repeat the request.";

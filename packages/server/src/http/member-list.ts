@@ -35,6 +35,7 @@ export function memberList(service: Service): object {
   const { configurationIndex, commitIndex, term, leaderId } = status;
   return {
     cluster: service.node.cluster,
+    clusterId: status.clusterId ?? null,
     leader: leaderOf(service, leaderId),
     term,
     configurationIndex,

@@ -18,10 +18,18 @@ import {
   parseHttpAddress,
   urlOf,
 } from "../addresses.ts";
+import { checkCluster } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
 import { invalidField } from "./body.ts";
-import { conditionHeaders, type Conditions, conditionsOf, failedCondition } from "./conditions.ts";
+import { formatClusterIndex, parseClusterIndex } from "./cluster-index.ts";
+import {
+  conditionHeaders,
+  type Conditions,
+  conditionsOf,
+  failedCondition,
+  type Tags,
+} from "./conditions.ts";
 import { memberList } from "./member-list.ts";
 import { flag, type InputOf, optional } from "./operation.ts";
 import { detailOf, pathOf, type ProblemOptions, problemResponse, requestError } from "./problem.ts";
@@ -188,16 +196,36 @@ async function change(
 
 /**
  * Throws `QUORATE_CHANGE_REFUSED` unless the conditions hold now. The core checks the returned
- * index again, because another change may reach it first.
+ * index again, because another change may reach it first. Throws `QUORATE_CLUSTER_CHANGED` if
+ * `If-Match` fails and has a tag of another cluster.
  */
 function checkConditions(service: Service, conditions: Conditions): { expectedIndex?: number } {
-  const { configurationIndex } = service.node.raft.currentStatus();
-  if (failedCondition(conditions, `"${configurationIndex}"`) !== undefined) {
+  const { raft } = service.node;
+  const { clusterId, configurationIndex } = raft.currentStatus();
+  const match = withCluster(conditions.match ?? "any", clusterId);
+  const noneMatch = withCluster(conditions.noneMatch ?? [], clusterId);
+  const failed = failedCondition({ match, noneMatch }, etagOf(service));
+  if (failed === "If-Match" && match !== "any") {
+    for (const tag of match) checkCluster(raft, parseClusterIndex(tag.slice(1, -1))?.clusterId);
+  }
+  if (failed !== undefined) {
     const details = { reason: "configurationChanged" };
     throw requestError("QUORATE_CHANGE_REFUSED", "A condition does not hold.", details);
   }
   const dependsOnIndex = Object.values(conditions).some((tags) => tags !== "any");
   return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
+}
+
+/** Contains the cluster id, because a restored cluster repeats the indexes of the lost one. */
+function etagOf({ node }: Service): string {
+  const { clusterId, configurationIndex: index } = node.raft.currentStatus();
+  return `"${formatClusterIndex({ index, clusterId })}"`;
+}
+
+/** A tag that is only a configuration index, such as `"17"`, refers to this cluster. */
+function withCluster(tags: Tags, clusterId: string | undefined): Tags {
+  if (tags === "any") return tags;
+  return tags.map((tag) => tag.replace(/^"(\d+)"$/, `"$1@${clusterId}"`));
 }
 
 /** Returns status and hint of the errors that are particular to changes. */
@@ -218,13 +246,13 @@ function problemOf(
   const message = `The members are not as expected: the configuration index is ${configurationIndex}.`;
   const hint = "List the members again, then decide whether to repeat the request.";
   const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex });
-  return { error: failure, hint, headers: { etag: `"${configurationIndex}"` } };
+  return { error: failure, hint, headers: { etag: etagOf(service) } };
 }
 
 function listResponse(service: Service, consistency: Consistency): Response {
-  const { lastApplied: index, term, configurationIndex } = service.node.raft.currentStatus();
-  const headers = { etag: `"${configurationIndex}"` };
-  return jsonAnswer(memberList(service), { position: { index, term }, consistency }, { headers });
+  const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
+  const facts = { clusterId, position: { index, term }, consistency };
+  return jsonAnswer(memberList(service), facts, { headers: { etag: etagOf(service) } });
 }
 
 /** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is none with this id. */

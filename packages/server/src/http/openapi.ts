@@ -5,7 +5,7 @@ import { toJsonSchema } from "@valibot/to-json-schema";
 import type { GenericSchema } from "valibot";
 import { maxNameBytes, parametersOf } from "./names.ts";
 import { type Fields, isOptional, type Operation } from "./operation.ts";
-import { sharedFields } from "./request-headers.ts";
+import { commonHeaders, sharedFields } from "./request-headers.ts";
 import { problem } from "./responses.ts";
 
 type Route = {
@@ -72,7 +72,7 @@ function describeRoute({ method, path, role, answer }: Route): object {
         schema,
       })),
       ...describeFields({ ...query, ...shared?.query }, "query"),
-      ...describeFields({ ...headers, ...shared?.headers }, "header"),
+      ...describeFields({ ...headers, ...shared?.headers, ...commonHeaders }, "header"),
     ],
     requestBody: body && describeBody(body),
     responses: Object.fromEntries([

@@ -69,6 +69,7 @@ const entries: Readonly<
     "A precondition does not hold",
     "Read the current state, then decide whether to repeat the request.",
   ),
+  QUORATE_CLUSTER_CHANGED: known(412),
   QUORATE_LOCK_LOST: known(412),
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),

@@ -1,6 +1,7 @@
 // Errors as HTTP answers: problem details (RFC 9457) with the members that every Quorate error has.
 
 import { QuorateError } from "@quorate/contracts";
+import { clusterHeaderOf } from "../expected-cluster.ts";
 import { responseOf, type ResponseParts } from "./deferred-response.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 import type { Service } from "../service-node.ts";
@@ -58,10 +59,11 @@ export function problemParts(
   // RFC 9110 12.5.3: by this header, a client distinguishes a refused coding from a refused type.
   const isCodingRefused = status === 415 && "contentEncoding" in facts.details;
   const codings = isCodingRefused && { "accept-encoding": "identity" };
+  const cluster = clusterHeaderOf(service.node.raft);
   return {
     status,
     text: body,
-    headers: { ...problemHeaders, ...retry, ...codings, ...options.headers },
+    headers: { ...problemHeaders, ...cluster, ...retry, ...codings, ...options.headers },
   };
 }
 

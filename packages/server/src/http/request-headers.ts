@@ -3,6 +3,7 @@
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import * as v from "valibot";
+import { type ClusterIndex, clusterIndexPattern, parseClusterIndex } from "./cluster-index.ts";
 import { conditionHeaders } from "./conditions.ts";
 import {
   checkHeaders,
@@ -34,13 +35,24 @@ const readHeaders = {
   "Raft-Min-Index": optional(decimal(0), "Waits for this index, such as that of your last write."),
 };
 const watchHeaders = {
-  "Last-Event-ID": optional(decimal(0), "The id of the last event that the client received."),
+  "Last-Event-ID": optional(
+    v.pipe(v.string(), v.regex(clusterIndexPattern, "must be the id of an event")),
+    "The id of the last event that the client received.",
+  ),
 };
 const idempotencyKey = optional(
   v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
   "A write takes effect once per key.",
 );
 const redirect = optional(v.string(), "With `never`, a follower responds with 421 instead of 307.");
+
+/** The headers that every route checks. */
+export const commonHeaders: Fields = {
+  "Raft-Cluster-Id": optional(
+    v.string(),
+    "The same header of an earlier response. Another cluster refuses the request with 412.",
+  ),
+};
 
 /** The fields that the functions below check, by the kind of route. */
 export const sharedFields: Record<
@@ -116,7 +128,7 @@ export function refusesRedirect({ url, headers }: Request): boolean {
   return URL.parse(url)?.searchParams.get("redirect") === "never";
 }
 
-/** Returns the index that a client of server-sent events has seen; 0 if it is new. Throws `QUORATE_REQUEST_INVALID`. */
-export function lastEventIdOf(headers: Headers): number {
-  return checkHeaders(watchHeaders, headers)["Last-Event-ID"] ?? 0;
+/** Returns the last event that the client has received. Throws `QUORATE_REQUEST_INVALID`. */
+export function lastEventIdOf(headers: Headers): ClusterIndex | undefined {
+  return parseClusterIndex(checkHeaders(watchHeaders, headers)["Last-Event-ID"] ?? "");
 }

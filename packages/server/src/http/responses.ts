@@ -41,6 +41,7 @@ export const takenSnapshot: v.GenericSchema = answerSchema({
 
 export const members: v.GenericSchema = v.object({
   cluster: text,
+  clusterId: v.nullable(text),
   leader: v.nullable(leader),
   term: whole,
   configurationIndex: whole,
@@ -87,6 +88,7 @@ export const status: v.GenericSchema = v.object({
   ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
   ...v.entriesFromList(["diagnosis", "version"], v.optional(text)),
   electionTimeoutMs: v.array(v.number()),
+  clusterId: v.nullable(text),
   votedFor: v.nullable(text),
   leader: v.nullable(leader),
   members: v.array(

@@ -37,7 +37,7 @@ export class SnapshotRoute {
       const headers = {
         "content-type": "application/octet-stream",
         "content-length": String(header.byteLength + snapshot.sizeBytes),
-        ...headersOf({ position: snapshot, consistency }),
+        ...headersOf({ clusterId: service.node.raft.clusterId, position: snapshot, consistency }),
         ...streamHeaders,
       };
       return new Response(streamOf(this.#bytesOf(header, chunks)), { headers });
@@ -76,9 +76,9 @@ export type TakenSnapshot = {
 /** `POST /v1/cluster/snapshot`: this node, leader or not, stores a snapshot now and shortens its log. */
 export async function takeSnapshot(service: Service): Promise<Response> {
   const { index, term, sizeBytes } = (await service.node.takeSnapshot()) ?? throwNone(service);
-  const { firstIndex } = service.node.raft.currentStatus();
+  const { clusterId, firstIndex } = service.node.raft.currentStatus();
   const body: TakenSnapshot = { node: service.node.id, index, term, sizeBytes, firstIndex };
-  return jsonAnswer(body, { position: { index, term }, consistency: "stale" });
+  return jsonAnswer(body, { clusterId, position: { index, term }, consistency: "stale" });
 }
 
 /** Reads the first part at once, unlike `ReadableStream.from`: a generator that has not begun would not run its `finally`. */

@@ -42,7 +42,7 @@ export function statusResponse(service: Service): Response {
   const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.raft.currentStatus();
-  const { lastApplied, term, role } = status;
+  const { clusterId, lastApplied, term, role } = status;
   const { members, ...health } = healthOf(service.node);
   const body: NodeStatus = {
     ...serverStatus(service.node),
@@ -70,5 +70,6 @@ export function statusResponse(service: Service): Response {
     timeMs: monitor.wallClock(),
     version: service.version,
   };
-  return jsonAnswer(body, { position: { index: lastApplied, term }, consistency: "stale" });
+  const position = { index: lastApplied, term };
+  return jsonAnswer(body, { clusterId, position, consistency: "stale" });
 }

@@ -2,8 +2,9 @@
 
 import { connect, type ConnectOptions, type StateClient } from "@quorate/client";
 import type { ByteChannelEvents } from "@quorate/client/protocol";
-import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode, type StateNode } from "@quorate/node";
+import { locks } from "@quorate/locks";
+import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import { readBeginning, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port.ts";
 import { AccessControl, anonymousCaller } from "../../src/access/access-control.ts";
@@ -36,8 +37,14 @@ export type Shop = typeof shop;
 /** A call of `counters.add`. */
 export const hit = { name: "hits", by: 1 };
 
+const state = { ...shop, locks: locks.state };
+/** A client of the test cluster. */
+export type Client = StateClient<typeof state>;
+
+type Disk = ReturnType<typeof memoryDisk>;
 type Member = {
-  readonly node: StateNode<Shop>;
+  readonly node: StateNode<typeof state>;
+  readonly disk: Disk;
   readonly port: ClientPort;
   readonly handle: (request: Request) => Promise<Response>;
 };
@@ -56,8 +63,8 @@ export class Cluster {
   readonly members = new Map<string, Member>();
   /** All connections of clients. */
   readonly connections: Connection[] = [];
-  readonly clients: StateClient<Shop>[] = [];
-  readonly #network = memoryNetwork();
+  readonly clients: Client[] = [];
+  #network = memoryNetwork();
   /** Members that take bytes and requests, and answer nothing. */
   readonly #hanging = new Set<string>();
   readonly #ids = ["a", "b", "c"];
@@ -65,7 +72,7 @@ export class Cluster {
 
   static async start(limits: Partial<ClientLimits> = {}): Promise<Cluster> {
     const cluster = new Cluster();
-    for (const id of cluster.#ids) await cluster.#add(id, limits);
+    for (const id of cluster.#ids) await cluster.#add(id, { limits });
     for (const { node } of cluster.members.values()) await cluster.clock.settle(node.ready());
     return cluster;
   }
@@ -90,8 +97,8 @@ export class Cluster {
     wire: Wire,
     ids: readonly string[] = this.#ids,
     options: Partial<ConnectOptions> = {},
-  ): StateClient<Shop> {
-    const client = connect<Shop>({
+  ): Client {
+    const client = connect<typeof state>({
       endpoints: ids.map((id) => `${wire}://${id}:1`),
       clock: this.clock,
       random: () => this.#random(),
@@ -120,26 +127,68 @@ export class Cluster {
     }
   }
 
+  /** Returns a copy of a member's disk. */
+  backUp(id: string): Disk {
+    return structuredClone(this.member(id).disk);
+  }
+
+  /** Ends all members, and starts a cluster of the same name on empty disks at their addresses. */
+  async replace(): Promise<void> {
+    for (const id of this.#ids) await this.kill(id);
+    this.#network = memoryNetwork();
+    for (const id of this.#ids) await this.#add(id, {});
+    for (const { node } of this.members.values()) await this.settle(node.ready());
+  }
+
+  /** Ends all members, and restores a cluster of the same name, whose only member is `a`. */
+  async restore(backup: Disk): Promise<void> {
+    for (const id of this.#ids) await this.kill(id);
+    const disk = memoryDisk();
+    const beginning = await readBeginning(storesOf(structuredClone(backup)));
+    await writeNewCluster(beginning, { clusterName: "counting", nodeId: "a" }, storesOf(disk));
+    this.#network = memoryNetwork();
+    await this.#add("a", { disk, ids: ["a"] });
+    await this.settle(this.member("a").node.ready());
+  }
+
+  /** Starts a member again, on an empty disk or on this one. It reaches no other member. */
+  async restartAlone(id: string, disk = memoryDisk()): Promise<void> {
+    await this.kill(id);
+    this.suspend(id);
+    await this.#add(id, { disk });
+    // The clients notice that their connections have ended.
+    await this.clock.run(1);
+  }
+
+  /** Ends the partitions of `suspend` and `restartAlone`. */
+  heal(): void {
+    this.#network.heal();
+  }
+
   settle<T>(promise: Promise<T>): Promise<T> {
     return this.clock.settle(promise);
   }
 
   async close(): Promise<void> {
     for (const client of this.clients) await client.close();
-    for (const { port, node } of this.members.values()) {
-      await this.settle(port.close(0));
-      await node.close();
-    }
+    for (const { port } of this.members.values()) await this.settle(port.close(0));
+    for (const { node } of this.members.values()) await node.close();
   }
 
-  async #add(id: string, limits: Partial<ClientLimits>): Promise<void> {
+  async #add(
+    id: string,
+    start: { limits?: Partial<ClientLimits>; disk?: Disk; ids?: readonly string[] },
+  ): Promise<void> {
     const { clock } = this;
+    const { limits, disk = memoryDisk(), ids = this.#ids } = start;
+    const { storage, snapshots: store } = storesOf(disk);
     const node = await startNode({
       cluster: "counting",
       id,
-      members: Object.fromEntries(this.#ids.map((member) => [member, member])),
-      state: shop,
-      storage: memoryLogStorage(),
+      members: Object.fromEntries(ids.map((member) => [member, member])),
+      state,
+      storage,
+      snapshots: { store },
       transport: this.#network.transport(id),
       onEvent: () => {},
       clock,
@@ -158,7 +207,12 @@ export class Cluster {
     const answers = new NodeAnswers(node, addressOf, clock);
     const handle = (request: Request) =>
       answerClient({ request, caller: anonymousCaller() }, answers, clock);
-    this.members.set(id, { node, port, handle });
+    this.members.set(id, { node, disk, port, handle });
+    this.#hanging.delete(id);
+    // Connections that were opened meanwhile lead to the old process.
+    for (const connection of this.connections) {
+      if (connection.member === id) connection.cut("the process has ended");
+    }
   }
 
   #dial(id: string, events: ByteChannelEvents & { onOpen(): void }) {
@@ -195,4 +249,8 @@ export class Cluster {
     this.#seed = (this.#seed * 16_807) % 2_147_483_647;
     return this.#seed / 2_147_483_647;
   }
+}
+
+function storesOf(disk: Disk) {
+  return { storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) };
 }

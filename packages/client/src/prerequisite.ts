@@ -1,0 +1,63 @@
+// A request whose answer other calls need before they can be sent, such as the number of a session.
+// One request serves all calls that wait.
+
+import { answerOf } from "@quorate/state";
+import type { ClientCalls } from "./calls.ts";
+import { type CallKind, PendingCall } from "./pending-call.ts";
+import type { ClientRequest } from "./protocol/requests.ts";
+
+type PrerequisiteParts = {
+  readonly kind: CallKind;
+  /** Returns the request, which may wait for `timeoutMs` at a node. */
+  readonly request: (timeoutMs: number) => ClientRequest;
+  /** Called before the waiting calls continue. */
+  readonly onAnswer?: (answer: unknown) => void;
+};
+
+export class Prerequisite {
+  readonly #calls: ClientCalls;
+  readonly #parts: PrerequisiteParts;
+  #inFlight: PendingCall | undefined;
+  /** The calls that wait, each with the function that continues it. */
+  readonly #waiting = new Map<PendingCall, () => void>();
+
+  constructor(calls: ClientCalls, parts: PrerequisiteParts) {
+    this.#calls = calls;
+    this.#parts = parts;
+  }
+
+  /**
+   * Calls `retry` after the answer, or ends the call with the error of the request. If the request
+   * has timed out and the call has more time, `retry` is called too, and must wait again.
+   */
+  wait(pending: PendingCall, retry: () => void): void {
+    this.#waiting.set(pending, retry);
+    if (this.#inFlight === undefined) {
+      this.#inFlight = new PendingCall(this.#calls, this.#parts.kind, {
+        timeoutMs: pending.leftMs,
+      });
+      void this.#ask(this.#inFlight);
+    }
+    pending.waitsFor = this.#inFlight;
+  }
+
+  async #ask(call: PendingCall): Promise<void> {
+    const { request, onAnswer } = this.#parts;
+    let failure: unknown;
+    try {
+      const result = await call.send(request(Math.max(0, call.leftMs)));
+      const answer = answerOf(result);
+      onAnswer?.(answer);
+    } catch (error) {
+      failure = error;
+    }
+    const waiting = [...this.#waiting];
+    this.#waiting.clear();
+    this.#inFlight = undefined;
+    for (const [pending, retry] of waiting) {
+      const hasMoreTime = pending.leftMs > 0 && call.leftMs <= 0;
+      if (failure === undefined || hasMoreTime) retry();
+      else pending.end(failure);
+    }
+  }
+}

@@ -1,0 +1,14 @@
+// The error for a caller that meets another cluster than its own. Clients and nodes both detect it.
+
+import { QuorateError } from "@quorate/contracts";
+
+/** Returns `QUORATE_CLUSTER_CHANGED`. `node` is the id or the endpoint of the node. */
+export function clusterChanged(
+  node: string,
+  details: { readonly clusterId: string; readonly expectedClusterId: string },
+): QuorateError {
+  const message =
+    `${node} belongs to the cluster ${details.clusterId}, ` +
+    `but the caller began with the cluster ${details.expectedClusterId}`;
+  return new QuorateError({ code: "QUORATE_CLUSTER_CHANGED", message, details });
+}
