@@ -46,6 +46,8 @@ export class Cli {
   exitCode: number = exitCodes.ok;
   /** True once the command has begun to change the cluster. Only then can an outcome be unknown. */
   isWriting = false;
+  /** The cluster of the first answer. Later requests of the command require the same cluster. */
+  clusterId: string | undefined;
   #send: FetchFunction | undefined;
 
   constructor(io: CliIo) {

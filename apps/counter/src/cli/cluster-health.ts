@@ -19,6 +19,9 @@ export type NodeReport = {
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
+  /** The id of the cluster that the other fields describe; undefined if all nodes are empty. */
+  readonly clusterId: string | undefined;
+  /** Without the nodes of other clusters. */
   readonly statuses: readonly NodeStatus[];
   /** The leader that a majority has just confirmed. */
   readonly leaderId: string | undefined;
@@ -50,32 +53,51 @@ export async function collectReports(
   // Credentials that no node accepts are a mistake of the caller, and the error has its remedy.
   if (rejected !== undefined && asked.every(({ status }) => status === undefined))
     throw rejected.error;
-  const nameOf = ({ id, endpoint }: NodeReport): string => id ?? endpoint;
-  const seen = new Set(asked.map(nameOf));
-  const members = asked.flatMap(({ status }) => status?.members ?? []);
-  const others = new Map(
-    members.flatMap(({ id, http }) =>
-      http === null || seen.has(id) || seen.has(http) ? [] : [[id, http]],
-    ),
-  );
   const answers = await Promise.all(
-    [...others].map(([id, endpoint]) => ask(cli, { endpoint, id, confirm })),
+    otherMembersOf(asked).map((node) => ask(cli, { ...node, confirm })),
   );
   // A node that does not answer still has a name if another one knows its address.
+  const members = asked.flatMap(({ status }) => status?.members ?? []);
   const named = asked.map((one) => ({
     ...one,
     id: one.id ?? members.find(({ http }) => http === one.endpoint)?.id,
   }));
-  // Of two reports of one node, the answer counts.
-  const reports = [...named, ...answers].toSorted((a, b) => Number(!a.error) - Number(!b.error));
-  const byNode = new Map(reports.map((report) => [nameOf(report), report]));
+  const reports = [...named, ...answers];
+  // Of two reports of one node, the answer counts. Nodes of two clusters may have the same id.
+  const answered = new Set(reports.flatMap(({ status }) => status?.id ?? []));
+  const relevant = reports.filter((one) => one.status !== undefined || !answered.has(nameOf(one)));
+  const byNode = new Map(relevant.map((one) => [`${nameOf(one)} ${one.status?.clusterId}`, one]));
   return [...byNode.values()].toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+}
+
+function nameOf({ id, endpoint }: NodeReport): string {
+  return id ?? endpoint;
+}
+
+/** Returns the members that the reports list, and that have no report in the same cluster yet. */
+function otherMembersOf(asked: readonly NodeReport[]) {
+  const others = new Map<string, { readonly id: string; readonly endpoint: string }>();
+  for (const { status: lister } of asked) {
+    for (const { id, http } of lister?.members ?? []) {
+      const isAsked = asked.some(({ endpoint, status }) => {
+        const isSameNode = status?.id === id && status.clusterId === lister?.clusterId;
+        return isSameNode || endpoint === http;
+      });
+      if (http === null || isAsked) continue;
+      others.set(`${id} ${lister?.clusterId}`, { id, endpoint: http });
+    }
+  }
+  return [...others.values()];
 }
 
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
   const reports = await collectReports(cli, endpoints, { confirm: true });
-  const statuses = reports.flatMap(({ status }) => status ?? []);
-  const confirming = reports.flatMap(({ status, confirmsLeader }) =>
+  const clusterId = mainClusterOf(reports);
+  const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
+  // Callers of these endpoints would end with QUORATE_CLUSTER_CHANGED, or write to either cluster.
+  const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
+  const statuses = own.flatMap(({ status }) => status ?? []);
+  const confirming = own.flatMap(({ status, confirmsLeader }) =>
     confirmsLeader && status?.leader ? status : [],
   );
   // The latest term counts: an earlier leader may not have learned of it yet.
@@ -94,7 +116,7 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
-  const facts = { reports, statuses, leaderId, view, voters, quorum, connected };
+  const facts = { reports, clusterId, statuses, leaderId, view, voters, quorum, connected };
   if (leaderId === undefined) {
     return {
       ...facts,
@@ -104,11 +126,31 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   }
   // The leader's own figure considers both majorities of a joint configuration.
   const tolerates = Math.max(0, Math.min(connected.length - quorum, view?.tolerates ?? Infinity));
-  return { ...facts, tolerates, exitCode: exitCodes.ok };
+  return { ...facts, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+}
+
+/** Returns the problem of a node that belongs to another cluster than the other nodes. */
+export function foreignClusterOf(
+  { endpoint, status }: NodeReport,
+  clusterId: string | undefined,
+): { readonly code: string; readonly detail: string } | undefined {
+  if (!status?.clusterId || status.clusterId === clusterId) return undefined;
+  const detail = `${endpoint} belongs to the cluster ${status.clusterId}, not to ${clusterId}`;
+  return { code: "QUORATE_CLUSTER_MISMATCH", detail };
+}
+
+/** Returns the id that most nodes report. Nodes with a confirmed leader count first. */
+function mainClusterOf(reports: readonly NodeReport[]): string | undefined {
+  const confirming = reports.filter(({ confirmsLeader }) => confirmsLeader);
+  const deciding = confirming.length > 0 ? confirming : reports;
+  const ids = deciding.flatMap(({ status }) => status?.clusterId ?? []);
+  const countOf = (id: string): number => ids.filter((other) => other === id).length;
+  return ids.toSorted((a, b) => countOf(b) - countOf(a))[0];
 }
 
 /** Returns the line below the table. */
 export function summaryOf({
+  clusterId,
   view,
   statuses,
   voters,
@@ -125,11 +167,14 @@ export function summaryOf({
     .join(", ");
   const verdict =
     tolerates === undefined ? "NO LEADER" : `tolerates ${countText(tolerates, "more failure")}`;
-  return `cluster ${view.cluster}  ${members}  quorum ${quorum}  ${verdict}${missing && ` (${missing})`}`;
+  const parts = [`cluster ${view.cluster}`, members, `quorum ${quorum}`];
+  parts.push(missing === "" ? verdict : `${verdict} (${missing})`);
+  if (clusterId !== undefined) parts.push(`id ${clusterId}`);
+  return parts.join("  ");
 }
 
 /** Returns the output of `-o json`. */
-export function jsonOf({ view, leaderId, tolerates, reports }: ClusterHealth): object {
+export function jsonOf({ view, clusterId, leaderId, tolerates, reports }: ClusterHealth): object {
   const nodes = reports.map(({ endpoint, id = null, status = null, error }) => ({
     id,
     endpoint,
@@ -139,6 +184,7 @@ export function jsonOf({ view, leaderId, tolerates, reports }: ClusterHealth): o
   }));
   const facts = {
     cluster: view?.cluster ?? null,
+    clusterId: clusterId ?? null,
     leader: leaderId ?? null,
     tolerates: tolerates ?? null,
   };

@@ -7,6 +7,7 @@ import type { Cli } from "./cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  foreignClusterOf,
   jsonOf,
   type NodeReport,
   summaryOf,
@@ -52,6 +53,8 @@ export function addDoctorCommand(cli: Cli): void {
 
 /** Returns why there is no leader; undefined if there is one. */
 function causeOf({
+  reports,
+  clusterId,
   leaderId,
   view,
   statuses,
@@ -73,6 +76,14 @@ function causeOf({
   );
   const stored = running.filter(({ lastIndex }) => lastIndex > 0).length;
   const needed = `An election needs ${quorum} of ${voters.length} voters`;
+  const displaced = reports.flatMap((report) => {
+    const isForeign = foreignClusterOf(report, clusterId) !== undefined;
+    return isForeign && down.some((id) => id === report.id) ? [report.id] : [];
+  });
+  if (running.length < quorum && displaced.length > 0) {
+    const cause = `${needed}, and ${displaced.join(", ")} runs with the data of another cluster.`;
+    return `${cause} Start it with its own data directory.`;
+  }
   if (stored === 0 && down.length > 0)
     return `The first election needs all voters. Start ${down.join(", ")}.`;
   if (running.length < quorum)
@@ -100,11 +111,14 @@ function isAboutSpeed({ code }: { readonly code: string }): boolean {
   return ["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"].includes(code);
 }
 
-function findingsOf(
-  { id, endpoint, status, error, confirmsLeader }: NodeReport,
-  { view }: ClusterHealth,
-): Finding[] {
+function findingsOf(report: NodeReport, { view, clusterId }: ClusterHealth): Finding[] {
+  const { id, endpoint, status, error, confirmsLeader } = report;
   const node = id ?? endpoint;
+  const foreign = foreignClusterOf(report, clusterId);
+  if (foreign !== undefined) {
+    const hint = "Remove its address from the endpoints, or start it with its own data directory.";
+    return [{ node, detail: foreign.detail, hint }];
+  }
   const problems =
     error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
   const findings: Finding[] = problems.map(({ code, detail }) => ({
@@ -169,11 +183,12 @@ function textOf(
 /** Returns the text at `path` of each node that answers, by its id. */
 async function download(
   cli: Cli,
-  { reports }: ClusterHealth,
+  { reports, statuses }: ClusterHealth,
   path: string,
 ): Promise<Record<string, string>> {
   const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
-    if (status === undefined) return [];
+    // A node of another cluster may have the id of a member.
+    if (status === undefined || !statuses.includes(status)) return [];
     try {
       const response = await openResponse(cli, { endpoint, path, timeoutMs: TIMEOUT_MS });
       return [[status.id, await response.text()]];

@@ -3,13 +3,13 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { ListedMember } from "@quorate/server/http";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { addAddresses, addClusterOptions, type Addresses, wholeNumber } from "./options.ts";
 import { askCluster, type Body, type ClusterRequest } from "./requests.ts";
 import { durationText, membersText, tableText } from "./table.ts";
 
-type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: number }>;
+type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: string }>;
 type GroupFlags = Flags & Readonly<{ promote?: string[]; demote?: string[]; remove?: string[] }>;
 /** `--wait` waits for the member `awaited`, or else for all. */
 type Change = ClusterRequest & { readonly awaited?: string };
@@ -17,7 +17,6 @@ type MemberList = Body & { readonly members: readonly ListedMember[] };
 
 const route = "/v1/cluster/members";
 const pathOf = (id: string): string => `${route}/${encodeURIComponent(id)}`;
-const parseIndex = wholeNumber(0, { expected: "the index that quorate members list prints" });
 const parsePriority = wholeNumber(0, { to: 100, expected: "a whole number from 0 to 100" });
 const parseIds = (text: string): string[] => text.split(",");
 
@@ -110,13 +109,18 @@ function addChangeOptions(command: Command): Command {
   return addClusterOptions(command)
     .option(
       "--if-match <index>",
-      "only if the members have not changed since this configuration index",
+      "only if the members have not changed since this configuration index, or INDEX@CLUSTER_ID",
       parseIndex,
     )
     .option(
       "--wait",
       "then wait like quorate members wait: for this member, or for all that remain",
     );
+}
+
+function parseIndex(text: string): string {
+  if (/^(?:0|[1-9]\d{0,14})(?:@[0-9a-f]{1,128})?$/.test(text)) return text;
+  throw new InvalidArgumentError("It must be the index that quorate members list prints.");
 }
 
 function addForce(command: Command): Command {

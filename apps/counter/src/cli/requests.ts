@@ -2,7 +2,7 @@
 // idempotency key, by which the nodes recognise it.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { wasNotSent } from "@quorate/client/protocol";
+import { clusterIdHeader, wasNotSent } from "@quorate/client/protocol";
 import { codeOf, type ErrorFacts, QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "../service.ts";
 import { type Cli, systemCodeOf, UsageError } from "./cli.ts";
@@ -19,20 +19,33 @@ export type ClusterRequest = {
 
 /** The members of a JSON object. */
 export type Body = Readonly<Record<string, unknown>>;
-type Answer = { readonly body: Body; readonly headers: Headers };
+/** `endpoint` is the node that has answered, after all redirects. */
+type Answer = { readonly body: Body; readonly headers: Headers; readonly endpoint: string };
+/** `withinMs` is the whole time of the request, which ends at `deadline`. */
+type Turns = {
+  readonly endpoints: readonly string[];
+  readonly deadline: number;
+  readonly withinMs: number;
+};
 type Attempt = ClusterRequest & { readonly endpoint: string; readonly timeoutMs: number };
 
 /** How long a node may take in the first round. Each further round doubles it: a suspended node must not use up the time. */
 const firstAttemptMs = 1000;
 /** A node that takes longer to report about itself counts as unreachable. */
 const answerWithinMs = 2000;
+/** A read that only a leader with a majority answers. */
+const leaderRead: ClusterRequest = { path: "/v1/cluster/members" };
 const pauseMs = 150;
 const maxRedirects = 4;
 const maxRateLimitPauses = 20;
 /** The state gives these answers. An earlier attempt with the same key has had the same answer. */
 const verdicts = /^QUORATE_(?:PRECONDITION|NOT_FOUND|COUNTER_RANGE|KEY_REUSED|KEY_EXPIRED)$/;
 
-/** Sends the request until it is answered. Waits while there is no leader, or while another change is in progress. */
+/**
+ * Sends the request until it is answered. Waits while there is no leader, or while another change
+ * is in progress. Rejects with `QUORATE_CLUSTER_CHANGED` if a node belongs to another cluster than
+ * the one that has answered this command before.
+ */
 export async function askCluster(
   cli: Cli,
   request: ClusterRequest,
@@ -40,6 +53,26 @@ export async function askCluster(
 ): Promise<Answer> {
   const deadline = performance.now() + withinMs;
   const endpoints = cli.endpoints().map(originOf);
+  const turns = { endpoints, deadline, withinMs };
+  const isRepeatableWrite = request.method !== undefined && isRepeatable(request);
+  if (!isRepeatableWrite || cli.clusterId !== undefined) {
+    return askInTurn(cli, request, turns);
+  }
+  // Without the id, one cluster could execute the first attempt, and its successor the second.
+  const leader = await askInTurn(cli, leaderRead, turns);
+  const leaderFirst = [...new Set([leader.endpoint, ...endpoints])];
+  return askInTurn(cli, request, { ...turns, endpoints: leaderFirst });
+}
+
+/** Asks one endpoint after the other until the deadline, and keeps the id of the first answer. */
+async function askInTurn(
+  cli: Cli,
+  given: ClusterRequest,
+  { endpoints, deadline, withinMs }: Turns,
+): Promise<Answer> {
+  const { clusterId } = cli;
+  const headers = { ...given.headers, ...(clusterId && { [clusterIdHeader]: clusterId }) };
+  const request = { ...given, headers };
   cli.isWriting ||= request.method !== undefined;
   // A write that is aborted in flight has an unknown outcome. So even the last attempt gets enough
   // time for an answer such as "no leader".
@@ -53,7 +86,13 @@ export async function askCluster(
       const timeoutMs = isRepeatable(request) ? Math.min(leftMs, attemptMs) : leftMs;
       const sending = send(cli, { ...request, endpoint, timeoutMs }, maxRedirects);
       const result = await sending.catch(failAfter(request, unknown));
-      if (!(result instanceof QuorateError)) return result;
+      if (!(result instanceof QuorateError)) {
+        cli.clusterId ??= result.headers.get(clusterIdHeader) ?? undefined;
+        return result;
+      }
+      if (result.code === "QUORATE_CLUSTER_CHANGED") {
+        throw unknown === undefined ? result : changedAfterAttempt(result);
+      }
       mayPass ||= result.retryable;
       if (result.outcome === "unknown") unknown = result;
       // Prefer an error that a node returned to an unreachable endpoint.
@@ -141,7 +180,7 @@ async function repeatWhileLimited<T>(request: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Resolves with an error if the request may be sent again. Rejects with all other errors. */
+/** Resolves with an error that is not the result of the request. Rejects with all other errors. */
 async function send(
   cli: Cli,
   attempt: Attempt,
@@ -180,7 +219,7 @@ async function send(
   const body = status === 204 ? {} : bodyIn(text);
   // Another service may answer every request with 200. A success of a node names its term.
   const isOfNode = headers.has("raft-term") || body?.["term"] !== undefined;
-  if (response.ok && body !== undefined && isOfNode) return { body, headers };
+  if (response.ok && body !== undefined && isOfNode) return { body, headers, endpoint };
   const withoutJson = {
     message: `${endpoint} responded with status ${status} and without JSON.`,
     hint: "Check that the endpoint is a Quorate node.",
@@ -193,6 +232,7 @@ async function send(
   if (error.retryable && (error.outcome === "none" || isRepeatable(attempt))) return error;
   // Other nodes may have loaded a new token already.
   if (status === 401) return error;
+  if (error.code === "QUORATE_CLUSTER_CHANGED") return error;
   throw error;
 }
 
@@ -274,6 +314,19 @@ function unreachable(
     hint: `Check that the nodes are running and that the endpoints are correct.${mayNeedTls ? " With TLS, they begin with https://." : ""}`,
     retryable: true,
     outcome: isHarmless || wasNotSent(cause) ? "none" : "unknown",
+    cause,
+  });
+}
+
+/** The new cluster has refused the request, but the old one may have executed it earlier. */
+function changedAfterAttempt(cause: QuorateError): QuorateError {
+  const { code, details } = cause;
+  return new QuorateError({
+    code,
+    message: `${cause.message}; an earlier attempt may have taken effect in that cluster`,
+    hint: "Read back before you repeat it: a restored cluster may contain the write.",
+    outcome: "unknown",
+    details,
     cause,
   });
 }

@@ -6,6 +6,7 @@ import type { Cli } from "./cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  foreignClusterOf,
   jsonOf,
   type NodeReport,
   stateOf,
@@ -55,7 +56,7 @@ export function addStatusCommand(cli: Cli): void {
           : "";
         if (cli.isJson) cli.print(jsonOf(health), "");
         else cli.draw(title + textOf(cli, health));
-        for (const line of health.reports.flatMap(detailsOf)) cli.io.stderr(`${line}\n`);
+        for (const line of detailsOf(health)) cli.io.stderr(`${line}\n`);
       }
     });
 }
@@ -86,9 +87,10 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
   const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
   const rows = health.reports.map((report) => {
     const { endpoint, id, status } = report;
-    const leads = id === health.leaderId && status?.role === "leader";
+    const isOwn = foreignClusterOf(report, health.clusterId) === undefined;
+    const leads = isOwn && id === health.leaderId && status?.role === "leader";
     const leader =
-      health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
+      isOwn && health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
       id ?? "?",
       endpoint.replace(/^https?:\/\//, ""),
@@ -111,7 +113,9 @@ function roleOf({ id, role, members }: NodeStatus): string {
   return self.voter ? role.replace("leader", "unconfirmed") : "learner";
 }
 
-function errorsOf({ id, status, error }: NodeReport, { view }: ClusterHealth): string {
+function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): string {
+  if (foreignClusterOf(report, clusterId) !== undefined) return "other cluster";
+  const { id, status, error } = report;
   const state = view?.role === "leader" ? stateOf(view, id) : undefined;
   const own =
     error === undefined
@@ -129,9 +133,17 @@ function errorsOf({ id, status, error }: NodeReport, { view }: ClusterHealth): s
   return [...names, state !== "ok" && state, ...links].filter(Boolean).join(", ");
 }
 
-function detailsOf({ endpoint, error, status }: NodeReport): readonly string[] {
+function detailsOf({ reports, clusterId }: ClusterHealth): readonly string[] {
+  return reports.flatMap((report) => nodeDetailsOf(report, clusterId));
+}
+
+function nodeDetailsOf(report: NodeReport, clusterId: string | undefined): readonly string[] {
+  const { endpoint, error, status } = report;
   if (status === undefined) return [`${endpoint}: ${error?.code}: ${error?.message}`];
-  const problems = status.problems.map(({ code, detail }) => `${code}: ${detail}`);
+  const foreign = foreignClusterOf(report, clusterId);
+  const problems = (foreign === undefined ? status.problems : [foreign]).map(
+    ({ code, detail }) => `${code}: ${detail}`,
+  );
   return [...problems, ...(status.diagnosis?.split("\n") ?? [])].map(
     (line) => `${status.id}: ${line}`,
   );

@@ -75,6 +75,7 @@ const hints: Readonly<Record<string, string>> = {
 const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NOT_LEADER: noLeader,
   QUORATE_NO_LEADER: noLeader,
+  QUORATE_CLUSTER_CHANGED: preconditionFailed,
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,
   QUORATE_UNREACHABLE: unreachable,

@@ -216,7 +216,8 @@ test("without a leader it ends with 3", async () => {
 
 test("an unknown outcome ends with 4 and names the key to retry with", async () => {
   const { service, nodes } = oneNode();
-  service.failure = timedOut;
+  // The read of the cluster id succeeds.
+  service.onQuery = () => queueMicrotask(() => (service.failure = timedOut));
   const ended = await run(
     ["counter", "add", "hits", "--timeout-ms", "50", "--idempotency-key", "k7"],
     nodes,

@@ -30,6 +30,7 @@ const writes = [
 ];
 /** The commands that fail before they have sent a change. */
 const reads = [
+  "counter add a",
   "counter get a",
   "register list",
   "members list",
@@ -65,6 +66,12 @@ function problem(status: number, code: string, facts: object = {}): Fetch {
   return responding(status, JSON.stringify({ code, outcome: "none", retryable: false, ...facts }));
 }
 
+/** Answers the read by which a write finds its cluster. Only the write itself fails. */
+function forWrites(fetch: Fetch): Fetch {
+  const leader = responding(200, '{"term":1}');
+  return (url, init) => (init.method === "GET" ? leader : fetch)(url, init);
+}
+
 const noLeader = problem(503, "QUORATE_NO_LEADER", { retryable: true });
 const timedOut = problem(504, "QUORATE_PROPOSAL_TIMEOUT", { outcome: "unknown", retryable: true });
 
@@ -96,7 +103,7 @@ describe.concurrent.each([
   });
 
   test.each(writes)(`%s ends with ${ofWrite}`, async (line) => {
-    expect(await exitCodeOf(line, fetch)).toBe(ofWrite);
+    expect(await exitCodeOf(line, forWrites(fetch))).toBe(ofWrite);
   });
 });
 
@@ -104,7 +111,7 @@ test.concurrent.each(["counter add a", "members remove n2"])(
   "%s gives its last attempt the time for an answer",
   async (line) => {
     const argv = ["--timeout-ms", "1000", "--endpoints", "a:80", ...line.split(" ")];
-    expect((await run(argv, {}, { fetch: slowNoLeader })).exitCode).toBe(3);
+    expect((await run(argv, {}, { fetch: forWrites(slowNoLeader) })).exitCode).toBe(3);
   },
 );
 
@@ -133,7 +140,7 @@ test.each([
   async (last, code) => {
     const fetch: Fetch = (url, init) => (url.includes("//a") ? timedOut : last)(url, init);
     const argv = ["register", "cas", "a", "1", "2", "--endpoints", "a:80,b:80"];
-    expect((await run(argv, {}, { fetch })).exitCode).toBe(code);
+    expect((await run(argv, {}, { fetch: forWrites(fetch) })).exitCode).toBe(code);
   },
 );
 

@@ -14,7 +14,7 @@ test("the table shows what the reachable nodes say, and who is unreachable", asy
       "n1    127.0.0.1:8101  LEADER  2     1       1        -    -",
       "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         unreachable",
       "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        unreachable, silent",
-      "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)",
+      "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)  id 5f0c2a9e41d7b386",
       "",
     ].join("\n"),
   );
@@ -32,7 +32,7 @@ test("members are found through one endpoint, and a follower shows how far it is
     "n1    127.0.0.1:8101  LEADER    2     2       2        -    -",
     "n2    127.0.0.1:8102  follower  2     2       1        1    12 ms",
     "n3    127.0.0.1:8103  -         -     -       -        -    480 ms        unreachable, silent",
-    "cluster demo  3 voters  quorum 2  tolerates 0 more failures (1 down)",
+    "cluster demo  3 voters  quorum 2  tolerates 0 more failures (1 down)  id 5f0c2a9e41d7b386",
     "",
   ]);
 });

@@ -8,7 +8,9 @@ import { brokerDown, ids, unreachable, VirtualCluster } from "./virtual-cluster.
 
 test("a healthy cluster tolerates one failure and has no problems", async () => {
   await using cluster = await VirtualCluster.start();
-  const stdout = expect.stringContaining("quorum 2  tolerates 1 more failure\n");
+  const stdout = expect.stringMatching(
+    /quorum 2 {2}tolerates 1 more failure {2}id [0-9a-f]{16,}\n/,
+  );
   expect(await cluster.cli(["status"])).toEqual({ exitCode: 0, stdout, stderr: "" });
   expect(await cluster.cli(["doctor"])).toEqual({ exitCode: 0, stdout, stderr: "" });
 });

@@ -1,0 +1,115 @@
+// Commands that outlive their cluster, and endpoints that belong to two clusters.
+
+import { expect, test } from "vitest";
+import type { CliIo } from "../../src/cli/cli.ts";
+import { fakeClusterId, FakeService } from "../http/fake-node.ts";
+import { eventually } from "../support/eventually.ts";
+import { MemoryCluster } from "../support/memory-cluster.ts";
+import { oneNode, run } from "./run.ts";
+
+const watchKind = 3;
+const otherId = "00000000000000aa";
+
+function otherCluster(id = "n1"): FakeService {
+  const service = new FakeService({ id });
+  service.status = { clusterId: otherId };
+  return service;
+}
+
+/** One address whose cluster is replaced after the first request with this method. */
+function replacedAfter(method: string, { losesResponse = false } = {}) {
+  const lost = new FakeService();
+  const next = otherCluster();
+  let present = lost;
+  const fetch: CliIo["fetch"] = async (url, init) => {
+    const response = await present.handle(new Request(url, init));
+    if (present === next || init.method !== method) return response;
+    present = next;
+    if (losesResponse) throw Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" });
+    return response;
+  };
+  return { lost, next, run: (...argv: string[]) => run(argv, oneNode().nodes, { fetch }) };
+}
+
+test("a write whose response was lost is not repeated in the next cluster", async () => {
+  const address = replacedAfter("POST", { losesResponse: true });
+  const ended = await address.run("counter", "add", "hits");
+  expect(ended).toMatchObject({ exitCode: 4, stdout: "" });
+  expect(ended.stderr).toContain("QUORATE_CLUSTER_CHANGED");
+  expect([address.lost.proposals, address.next.proposals]).toEqual([1, 0]);
+});
+
+test.each([["counter add hits"], ["members wait"]])(
+  "%s ends with 5 if the cluster changes after its first answer",
+  async (command) => {
+    const address = replacedAfter("GET");
+    const ended = await address.run(...command.split(" "));
+    expect(ended).toMatchObject({ exitCode: 5, stdout: "" });
+    expect(ended.stderr).toContain("QUORATE_CLUSTER_CHANGED");
+    expect(address.next.proposals).toBe(0);
+  },
+);
+
+test("a list does not continue with a page of the next cluster", async () => {
+  const address = replacedAfter("GET");
+  const body = { value: "x".repeat(600_000) };
+  for (const key of ["a", "b", "c"])
+    await address.lost.request("PUT", `/v1/registers/${key}`, { body });
+  const { exitCode, stderr } = await address.run("register", "list");
+  expect(exitCode).toBe(5);
+  expect(stderr).toContain("QUORATE_CLUSTER_CHANGED");
+});
+
+test.each([
+  ["counter watch", ["counter", "watch"]],
+  ["lock", ["lock", "x", "--", process.execPath, "-e", "setInterval(() => {}, 1000)"]],
+])("%s ends with 5 when its cluster is replaced", async (_, argv) => {
+  await using lost = await MemoryCluster.start(1);
+  await using next = await MemoryCluster.start(1);
+  await Promise.all([lost.leader(), next.leader()]);
+  let present = lost;
+  let isWatching = false;
+  const fetch: CliIo["fetch"] = async (url, init) => {
+    const response = await present.fetch(url, init);
+    const [kind] = init.body instanceof Uint8Array ? init.body : [];
+    isWatching ||= kind === watchKind;
+    return response;
+  };
+  const running = run(argv, {}, { fetch, env: { QUORATE_ENDPOINTS: "n1.test" } });
+  await eventually("a watch", async () => isWatching || undefined);
+  // The first answer of the watch precedes the answer of this write.
+  await lost.request("n1", "POST", "/v1/counters/hits/increments");
+  present = next;
+  await lost.stopNode("n1");
+  const { exitCode, stderr } = await running;
+  expect(exitCode).toBe(5);
+  expect(stderr).toContain("QUORATE_CLUSTER_CHANGED");
+});
+
+test("--if-match with the id of another cluster changes no member", async () => {
+  const { service, nodes } = oneNode();
+  const ended = await run(["members", "remove", "n3", "--if-match", `0@${otherId}`], nodes);
+  expect(ended.exitCode).toBe(5);
+  expect(service.changes).toEqual([]);
+});
+
+test.each([
+  ["status", "stderr"],
+  ["doctor", "stdout"],
+] as const)(
+  "%s reports an endpoint of another cluster with the same names",
+  async (command, stream) => {
+    const nodes = { ...oneNode().nodes, "127.0.0.1:9101": otherCluster() };
+    const ended = await run([command], nodes);
+    expect(ended.exitCode).toBe(1);
+    expect(ended.stdout).toContain(`id ${fakeClusterId}`);
+    expect(ended[stream]).toContain(`http://127.0.0.1:9101 belongs to the cluster ${otherId}`);
+  },
+);
+
+test("a member with the data of another cluster does not count for the quorum", async () => {
+  const nodes = { ...oneNode().nodes, "127.0.0.1:8102": otherCluster("n2") };
+  const { stdout } = await run(["status"], nodes);
+  expect(stdout).toMatch(/^n2 .* other cluster$/m);
+  expect(stdout).toContain("(2 down)");
+});
