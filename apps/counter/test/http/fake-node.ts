@@ -120,7 +120,7 @@ export class FakeService {
     return {
       id: this.#id,
       cluster: "demo",
-      addresses: new AddressBook({ members: new Map(places), trustsLog: true, configuration }),
+      addresses: new AddressBook({ id: this.#id, members: new Map(places), configuration }),
       machine: this.machine,
       monitor: this.monitor,
       raft,
@@ -180,6 +180,7 @@ export class FakeService {
       incarnation: "0000",
       state: "running" as const,
       isShortOfSpace: false,
+      warnings: [],
       incomingSnapshot: undefined,
       id: this.#id,
       role: "leader" as const,
@@ -198,6 +199,8 @@ export class FakeService {
       leaderHeardMsAgo: undefined,
       stateAgeMs: 12,
       contactTimeoutMs: 300,
+      electionBackoffMs: 0,
+      slowWriteMs: undefined,
       transferringTo: undefined,
       peers: [peer("n2", 12), peer("n3", this.peerContactMs)],
     };
@@ -246,6 +249,7 @@ function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {
     inflightMessages: 0,
     inflightBytes: 0,
     lastContactMs,
+    slowWriteMs: undefined,
     mismatchedIncarnation: undefined,
   };
 }
