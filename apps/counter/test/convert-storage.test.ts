@@ -35,17 +35,16 @@ async function used(type: StorageType): Promise<string> {
     clusterName: "demo",
     nodeId: "n1",
     incarnation: "first",
-    configuration,
   });
   const entries = [1, 2, 3, 4, 5].map(
     (index) => ({ index, term: 2, kind: "command", data: Uint8Array.of(index) }) as const,
   );
   await storage.write({ hardState: { term: 7, votedFor: "n2" }, entries });
-  const writer = await snapshots.create({ index: 3, term: 2, configuration });
+  const writer = await snapshots.create({ clusterId: "c1", index: 3, term: 2, configuration });
   await writer.write(Uint8Array.of(1, 2, 3));
   await writer.commit();
   await storage.compact({ index: 2, term: 2 });
-  await storage.writeNotes("generation 9");
+  await storage.writeNotes(JSON.stringify({ clusterId: "c1" }));
   return data;
 }
 

@@ -56,6 +56,7 @@ export function createSnapshotStore(
 }
 
 const maxConfigurationBytes = 1_000_000;
+const maxIdLength = 256;
 
 class DiskSnapshotStore implements SnapshotStore {
   readonly #path: string;
@@ -81,7 +82,10 @@ class DiskSnapshotStore implements SnapshotStore {
   create(position: SnapshotPosition): Promise<SnapshotWriter> {
     return this.#inTurn(async () => {
       const disk = this.#lifecycle.use();
-      const { index, term, configuration } = position;
+      const { clusterId, index, term, configuration } = position;
+      if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
+        throw writeRefused(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
+      }
       if (!Number.isSafeInteger(index) || !isCount(term))
         throw writeRefused(`a snapshot at index ${index} of term ${term}`);
       if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {

@@ -1,7 +1,7 @@
 // The port for a server's persistent state: its identity, term, vote and log. Correctness depends on one guarantee: the data
 // of a resolved `write` survives a crash and a loss of power.
 
-import type { Configuration, Entry, EntryId, HardState, LogSummary } from "@quorate/core";
+import type { Entry, EntryId, HardState, LogSummary } from "@quorate/core";
 
 /** The server that a store belongs to. Written once and checked at every start: a store must not be moved between servers. */
 export type StoreIdentity = {
@@ -9,8 +9,6 @@ export type StoreIdentity = {
   readonly nodeId: string;
   /** A random id, chosen when the store is created. A server that lost its disk restarts with a new incarnation. */
   readonly incarnation: string;
-  /** The initial configuration of the cluster. */
-  readonly configuration: Configuration;
 };
 
 /** Largest notes of a node in bytes; see `LogStorage.writeNotes`. */
@@ -90,7 +88,10 @@ export type LogStorage = {
    * and with `QUORATE_DATA_LOCKED` if another process has the store open.
    */
   load(): Promise<StoredState>;
-  /** Persists the identity of a new store. Rejects with `QUORATE_ALREADY_INITIALISED` if there is one. */
+  /**
+   * Persists the identity of a new store, before or after its first writes. Rejects with
+   * `QUORATE_ALREADY_INITIALISED` if there is one.
+   */
   initialise(identity: StoreIdentity): Promise<void>;
   write(write: LogWrite): Promise<void>;
   /**

@@ -3,8 +3,13 @@
 
 import type { Configuration } from "@quorate/core";
 
-/** The last entry that a snapshot includes, and the configuration of the cluster as of that entry. */
+/** The last entry that a snapshot includes, and the configuration as of that entry. */
 export type SnapshotPosition = {
+  /**
+   * The id of the cluster whose log has that entry. Index and term alone also match the logs of
+   * other clusters. It has 1 to 256 characters; a store returns it unchanged.
+   */
+  readonly clusterId: string;
   /** At least 1. */
   readonly index: number;
   readonly term: number;

@@ -35,6 +35,8 @@ export type Loop = {
   readonly storage: LogStorage;
   /** Only for `Members` and for its limit of message sizes. Other parts use `send`. */
   readonly transport: Transport;
+  /** The id of the cluster whose data this node stores. It is durable. */
+  readonly clusterId: () => string;
   /** Sends a message with the stamp that its receiver requires. */
   readonly send: (message: RaftMessage) => void;
   /** Handles an input, unless the node has stopped. */

@@ -2,6 +2,9 @@
 // that a majority had committed and this server never received are lost. So a node never does it, only a tool that an
 // operator starts explicitly. It writes a new store with another cluster id and does not change the old one.
 // `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
+//
+// Both write the identity last. No node starts from data without an identity, so a store that was
+// written in part is refused. With the identity first, it could start without its entries or vote.
 
 import { QuorateError, type Random } from "@quorate/contracts";
 import type {
@@ -11,7 +14,7 @@ import type {
   StoredState,
   StoreIdentity,
 } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { alreadyInitialised, checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
 import { encodeRestore } from "@quorate/state";
@@ -19,7 +22,7 @@ import type { Notes } from "./members/notes.ts";
 import { randomId, secureRandom } from "./members/random-id.ts";
 import { withNewRun } from "./members/store-history.ts";
 import { configurationShape, storesShape } from "./options.ts";
-import { logBehind, refuseGap, termAt } from "./recovery.ts";
+import { clusterIdOf, isBlank, logBehind, refuseGap, termAt } from "./recovery.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 
 /** Log and snapshots of one server. The caller opens and closes both. */
@@ -33,6 +36,8 @@ export type SnapshotSource = {
 
 /** The initial contents of a new cluster. */
 export type Beginning = {
+  /** The id of the cluster that the data comes from. */
+  readonly clusterId: string;
   /** Whose it was; undefined for a snapshot alone. */
   readonly identity: StoreIdentity | undefined;
   /** Latest term of it. */
@@ -63,7 +68,9 @@ const BATCH_BYTES = 1024 * 1024;
 
 /**
  * Reads what a server that does not run has. `stores` are freshly made and not loaded. Opening them may repair what a crash
- * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT`, also if there is nothing.
+ * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT` if the
+ * store is damaged or empty, and with `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another
+ * cluster than its log.
  */
 export async function readBeginning(stores: Stores): Promise<Beginning> {
   checkArgument(storesShape, "stores", stores);
@@ -72,17 +79,22 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
   const snapshot = await snapshots.load();
   const { identity, hardState, configurations } = stored;
   if (identity === undefined) throw unusedStore();
+  const clusterId = clusterIdOf(stored, snapshot);
   refuseGap(stored.log.base.index, snapshot?.index ?? 0);
   const log = snapshot === undefined ? stored.log : logBehind(snapshot, stored.log);
   const { base, lastIndex } = log;
   const latest = log === stored.log ? configurations.at(-1) : undefined;
-  const known = latest === undefined ? snapshot?.configuration : decodeConfiguration(latest);
+  const configuration =
+    latest === undefined ? snapshot?.configuration : decodeConfiguration(latest);
+  // The first entry of every cluster is a configuration.
+  if (clusterId === undefined || configuration === undefined) throw emptyStore(identity);
   return {
+    clusterId,
     identity,
     term: hardState.term,
     base,
     last: { index: lastIndex, term: termAt(log, lastIndex) ?? base.term },
-    configuration: known ?? identity.configuration,
+    configuration,
     entries: () => entriesOf(storage, base.index + 1, lastIndex),
     source: snapshot && sourceOf(snapshot, snapshots),
   };
@@ -90,27 +102,37 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
 
 /** A new cluster from a snapshot alone. */
 export function beginFromSnapshot(source: SnapshotSource): Beginning {
-  const snapshotShape = shape.object({ configuration: configurationShape });
+  const snapshotShape = shape.object({ clusterId: shape.text, configuration: configurationShape });
   checkArgument(
     shape.object({ snapshot: snapshotShape, chunks: shape.callback }),
     "source",
     source,
   );
-  const { index, term, configuration } = source.snapshot;
+  const { clusterId, index, term, configuration } = source.snapshot;
   const base = { index, term };
-  return { identity: undefined, term, base, last: base, configuration, entries: noEntries, source };
+  return {
+    clusterId,
+    identity: undefined,
+    term,
+    base,
+    last: base,
+    configuration,
+    entries: noEntries,
+    source,
+  };
 }
 
 /**
  * Writes the fresh stores of the only member of a new cluster: everything of the beginning, and behind it a configuration of
  * that member alone and `commands`. Entries that were never committed count as committed from then on. Resolves when it is
- * durable, with the place of the new configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not fresh.
+ * durable, with the new cluster id and the place of the new configuration. Rejects with
+ * `QUORATE_ALREADY_INITIALISED` if the stores are not fresh. After a failure, delete the stores.
  */
 export async function writeNewCluster(
   beginning: Beginning,
   founder: Founder,
   stores: Stores,
-): Promise<EntryId> {
+): Promise<EntryId & { readonly clusterId: string }> {
   checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
   checkArgument(founderShape(), "founder", founder);
   checkArgument(storesShape, "stores", stores);
@@ -125,15 +147,13 @@ export async function writeNewCluster(
   const incarnation = randomId(random);
   const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
-  const identity = {
-    clusterName,
-    nodeId,
-    incarnation,
-    configuration: { voters: [nodeId], learners: [] },
-  };
   const history = withNewRun(undefined, random);
-  const notes: Notes = { clusterId: randomId(random), history, peers: [] };
-  await initialise(stores, identity, beginning.source);
+  const clusterId = randomId(random);
+  const notes: Notes = { clusterId, history, peers: [] };
+  await loadFresh(stores);
+  if (beginning.source !== undefined) {
+    await writeSnapshot(stores.snapshots, beginning.source, clusterId);
+  }
   if (beginning.base.index > 0) await storage.compact(beginning.base);
   // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
   const term = Math.max(beginning.term, beginning.last.term) + 1;
@@ -150,9 +170,9 @@ export async function writeNewCluster(
     (data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }),
   );
   await storage.write({ hardState, entries: [founding, ...first] });
-  // No node starts from data without a cluster id, so a store that is written in part is refused.
   await storage.writeNotes(JSON.stringify(notes));
-  return { index, term };
+  await storage.initialise({ clusterName, nodeId, incarnation });
+  return { clusterId, index, term };
 }
 
 /**
@@ -160,7 +180,9 @@ export async function writeNewCluster(
  * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable.
  *
  * Never start a server from the original afterwards: its votes would be outdated.
- * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty.
+ * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty, and with
+ * `QUORATE_CLUSTER_MISMATCH` if the snapshot is of another cluster than the log. After a failure,
+ * delete the copy.
  */
 export async function copyStores(stores: {
   readonly from: Stores & { readonly stored: StoredState };
@@ -172,27 +194,40 @@ export async function copyStores(stores: {
   const { identity, hardState, log, notes } = from.stored;
   const snapshot = await from.snapshots.load();
   if (identity === undefined) throw unusedStore();
-  await initialise(to, identity, snapshot && sourceOf(snapshot, from.snapshots));
+  const clusterId = clusterIdOf(from.stored, snapshot);
+  await loadFresh(to);
+  if (snapshot !== undefined && clusterId !== undefined) {
+    await writeSnapshot(to.snapshots, sourceOf(snapshot, from.snapshots), clusterId);
+  }
   await to.storage.write({ hardState, entries: [] });
   if (log.base.index > 0) await to.storage.compact(log.base);
   for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
     await to.storage.write({ entries });
   }
   if (notes !== undefined) await to.storage.writeNotes(notes);
+  await to.storage.initialise(identity);
 }
 
-/** Gives fresh stores their identity and their snapshot. */
-async function initialise(
-  { storage, snapshots }: Stores,
-  identity: StoreIdentity,
-  source: SnapshotSource | undefined,
-) {
-  await storage.load();
-  await snapshots.load();
-  await storage.initialise(identity);
-  if (source === undefined) return;
+/** Throws unless the stores are empty: the new data would be mixed with the old. */
+async function loadFresh({ storage, snapshots }: Stores): Promise<void> {
+  const stored = await storage.load();
+  const snapshot = await snapshots.load();
+  if (stored.identity !== undefined) throw alreadyInitialised(stored.identity);
+  if (isBlank(stored, snapshot)) return;
+  throw new QuorateError({
+    code: "QUORATE_ALREADY_INITIALISED",
+    message: "the target has no identity, but it has data: an earlier attempt may have failed",
+    hint: "use an empty log and an empty snapshot store",
+  });
+}
+
+async function writeSnapshot(
+  snapshots: SnapshotStore,
+  source: SnapshotSource,
+  clusterId: string,
+): Promise<void> {
   const { index, term, configuration, sizeBytes, checksum } = source.snapshot;
-  const writer = await snapshots.create({ index, term, configuration });
+  const writer = await snapshots.create({ clusterId, index, term, configuration });
   try {
     for await (const chunk of source.chunks()) await writer.write(chunk);
     await writer.commit({ sizeBytes, checksum });
@@ -227,6 +262,14 @@ function unusedStore(): QuorateError {
     code: "QUORATE_LOG_CORRUPT",
     message: "the store has no identity: no node has ever started from it",
     hint: "name the data directory of a member",
+  });
+}
+
+function emptyStore({ nodeId }: StoreIdentity): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_LOG_CORRUPT",
+    message: `the store of ${nodeId} is empty: it has never received the data of a cluster`,
+    hint: "name the data directory of another member",
   });
 }
 

@@ -95,6 +95,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       clock,
       storage,
       transport,
+      clusterId: () => this.#members.storedClusterId,
       send: (message) => this.#members.send(message),
       input: (input) => this.#input(input),
       onStorageFailed: (error) => this.#input({ type: "storageFailed", error }),

@@ -3,7 +3,6 @@
 
 import {
   QuorateError,
-  type Random,
   type StoredSnapshot,
   type StoredState,
   type StoreIdentity,
@@ -39,11 +38,14 @@ export async function recover(options: Options): Promise<Recovered> {
   refuseForgottenTerm(stored);
   const snapshot = await snapshots?.store.load();
   const identity = await claimIdentity(stored, snapshot, options);
-  const hasData = stored.log.lastIndex > 0 || snapshot !== undefined;
   const previous = parseNotes(stored.notes);
-  const ofNewRun = notesOfNewRun(previous, { hasData, random });
+  if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
+  // An empty store may have adopted the id of a cluster that is gone, or may be a clone. If it
+  // formed a cluster with that id, two clusters would have one id.
+  const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
+  const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
-  const notes = { ...ofNewRun, promiseMs };
+  const notes = { clusterId, history, peers: previous?.peers ?? [], promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
@@ -81,21 +83,32 @@ export async function recover(options: Options): Promise<Recovered> {
   return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
 }
 
-/** Throws if the store is a recognised older copy, or has lost its cluster id. */
-function notesOfNewRun(
-  previous: Notes | undefined,
-  { hasData, random }: { readonly hasData: boolean; readonly random: Random },
-): Notes {
-  if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
-  // An empty store may have adopted the id of a cluster that is gone, or may be a clone. If it
-  // formed a cluster with that id, two clusters would have one id.
-  const clusterId = hasData ? previous?.clusterId : randomId(random);
+/**
+ * Returns the id of the cluster whose data a store has; undefined if it has neither an entry nor a
+ * snapshot. Throws if the id is lost, or if the snapshot is of another cluster than the log.
+ */
+export function clusterIdOf(
+  { log, notes }: StoredState,
+  snapshot: StoredSnapshot | undefined,
+): string | undefined {
+  if (log.lastIndex === 0 && snapshot === undefined) return undefined;
+  const clusterId = parseNotes(notes)?.clusterId;
   if (clusterId === undefined) {
     const message = "corrupt store: it has data, but its notes with the cluster id are missing";
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
-  const history = withNewRun(previous?.history, random);
-  return { clusterId, history, peers: previous?.peers ?? [] };
+  if (snapshot === undefined || snapshot.clusterId === clusterId) return clusterId;
+  // The snapshot would replace the state of this cluster, and reach other members from here.
+  throw new QuorateError({
+    code: "QUORATE_CLUSTER_MISMATCH",
+    message:
+      `the snapshot at index ${snapshot.index} belongs to cluster ${snapshot.clusterId}, ` +
+      `but the log beside it belongs to cluster ${clusterId}`,
+    hint:
+      "put this node's own snapshot back, or start it with an empty data directory while a " +
+      "majority runs; to use the other snapshot, restore it as a new cluster",
+    details: { clusterId, otherClusterId: snapshot.clusterId },
+  });
 }
 
 /** A snapshot that the log does not reach replaces the log: the node stopped between storing it and cutting the log. */
@@ -145,10 +158,10 @@ async function claimIdentity(
   snapshot: StoredSnapshot | undefined,
   options: Options,
 ) {
-  const { clusterName, nodeId, configuration, storage, random = secureRandom } = options;
+  const { clusterName, nodeId, storage, random = secureRandom } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
-    const identity = { clusterName, nodeId, configuration, incarnation: randomId(random) };
+    const identity = { clusterName, nodeId, incarnation: randomId(random) };
     await storage.initialise(identity);
     return identity;
   }
@@ -175,9 +188,18 @@ function checkIdentity(stored: StoreIdentity, claimed: Options): void {
   }
 }
 
+/** Returns true if a store has no term, no entry and no snapshot. */
+export function isBlank(
+  { log, hardState }: StoredState,
+  snapshot: StoredSnapshot | undefined,
+): boolean {
+  return log.lastIndex === 0 && hardState.term === 0 && snapshot === undefined;
+}
+
 /** Throws unless a store without identity is empty: the origin of its entries would be unknown. */
-function checkFresh({ log, hardState }: StoredState, snapshot: StoredSnapshot | undefined): void {
-  if (log.lastIndex === 0 && hardState.term === 0 && snapshot === undefined) return;
+function checkFresh(stored: StoredState, snapshot: StoredSnapshot | undefined): void {
+  if (isBlank(stored, snapshot)) return;
+  const { log } = stored;
   const message = `the store has ${snapshot ? "a snapshot" : `a log up to index ${log.lastIndex}`} but no identity`;
   throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
 }

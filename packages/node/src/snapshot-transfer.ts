@@ -219,7 +219,9 @@ export class SnapshotReceiver {
     if (configuration === undefined) return undefined;
     await this.#current?.writer.abort();
     this.#current = undefined;
-    this.#current = { name, writer: await this.#store.create({ index, term, configuration }) };
+    // Only chunks of this node's own cluster are admitted.
+    const position = { clusterId: this.#loop.clusterId(), index, term, configuration };
+    this.#current = { name, writer: await this.#store.create(position) };
     return this.#current.writer;
   }
 

@@ -152,7 +152,8 @@ export class SnapshotWork {
     const { raft, replica, options, clock } = this.#parts;
     const { index, term } = replica.last;
     const { totalBytes } = this.#volume;
-    const position = { index, term, configuration: raft.configurationAt(index) };
+    const configuration = raft.configurationAt(index);
+    const position = { clusterId: this.#parts.clusterId(), index, term, configuration };
     let content: SnapshotContent;
     try {
       content = replica.machine.snapshot();

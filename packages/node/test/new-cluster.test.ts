@@ -74,7 +74,7 @@ test.each([
     expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
     const founder = { ...founderOf(id), address: "host:1" };
     const formed = await writeNewCluster(beginning, founder, storesOn(target));
-    expect(formed).toEqual({ index: beginning.last.index + 1, term: beginning.term + 1 });
+    expect(formed).toMatchObject({ index: beginning.last.index + 1, term: beginning.term + 1 });
     expect(cluster.disks.get(id), "the old disk").toEqual(before);
     expect((await restart(id, target)).words).toEqual(all(25));
     const { configuration } = cluster.node(id).currentStatus();
@@ -121,7 +121,7 @@ test("a new cluster begins from a snapshot alone", async () => {
   cluster = new TestCluster(1);
   const bytes = word(all(4).join("\n"));
   const configuration = { voters: ["a", "b"], learners: [] };
-  const facts = { index: 40, term: 7, configuration, sizeBytes: bytes.length };
+  const facts = { clusterId: "c1", index: 40, term: 7, configuration, sizeBytes: bytes.length };
   const target = memoryDisk();
   const chunks = async function* (): AsyncIterable<Uint8Array> {
     yield bytes;
@@ -130,7 +130,10 @@ test("a new cluster begins from a snapshot alone", async () => {
     writeNewCluster(beginFromSnapshot({ snapshot, chunks }), founderOf("n1"), storesOn(disk));
   const rotten = await rejectionOf(begin({ ...facts, checksum: crc32(bytes) + 1 }, memoryDisk()));
   expect(rotten).toMatchObject({ code: "QUORATE_SNAPSHOT_CORRUPT" });
-  expect(await begin({ ...facts, checksum: crc32(bytes) }, target)).toEqual({ index: 41, term: 8 });
+  expect(await begin({ ...facts, checksum: crc32(bytes) }, target)).toMatchObject({
+    index: 41,
+    term: 8,
+  });
   expect((await restart("n1", target)).words).toEqual(all(4));
 });
 

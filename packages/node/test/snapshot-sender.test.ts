@@ -17,7 +17,7 @@ function endlessStore(): { readonly store: SnapshotStore; readonly reading: Prom
   const ended = Promise.withResolvers<Uint8Array>();
   const configuration = { voters: ["n1"], learners: [] };
   const reader: SnapshotReader = {
-    snapshot: { index: 1, term: 1, configuration, sizeBytes: 1, checksum: 1 },
+    snapshot: { clusterId: "c1", index: 1, term: 1, configuration, sizeBytes: 1, checksum: 1 },
     read: () => {
       begun.resolve();
       return ended.promise;

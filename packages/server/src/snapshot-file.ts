@@ -26,15 +26,21 @@ export function encodeHeader(
   of: StoredSnapshot & { readonly cluster: string; readonly node: string },
 ): Uint8Array {
   checkArgument(
-    shape.object({ cluster: shape.text, node: shape.text, configuration: shape.anyObject }),
+    shape.object({
+      cluster: shape.text,
+      clusterId: shape.text,
+      node: shape.text,
+      configuration: shape.anyObject,
+    }),
     "of",
     of,
   );
-  const { cluster, node, index, term, configuration, sizeBytes, checksum } = of;
+  const { cluster, clusterId, node, index, term, configuration, sizeBytes, checksum } = of;
   const header = {
     format,
     version,
     cluster,
+    clusterId,
     node,
     index,
     term,
@@ -111,7 +117,9 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   const numbers = [saved.index, saved.term, saved.sizeBytes, saved.checksum];
   const isComplete = numbers.every((number) => Number.isSafeInteger(number) && number >= 0);
   const { voters } = saved.configuration ?? {};
-  if (isComplete && saved.index >= 1 && Array.isArray(voters)) return saved;
+  const names = [saved.cluster, saved.clusterId, saved.node];
+  const hasOrigin = names.every((name) => typeof name === "string" && name !== "");
+  if (isComplete && hasOrigin && saved.index >= 1 && Array.isArray(voters)) return saved;
   throw corrupt(file, "its first line lacks what is needed");
 }
 

@@ -341,7 +341,7 @@ function snapshotOf(facts: {
 }): SnapshotSeen {
   const { appliedIndex = 0, configuration = founders, content = new Uint8Array(0) } = facts;
   return {
-    stored: { index: 1, term: 1, configuration, sizeBytes: 0, checksum: 0 },
+    stored: { clusterId: "c1", index: 1, term: 1, configuration, sizeBytes: 0, checksum: 0 },
     appliedIndex,
     content,
   };

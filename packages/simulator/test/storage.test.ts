@@ -131,6 +131,7 @@ describe("the simulated disk", () => {
     const snapshots = openSnapshots(place);
     await storage.write({ entries: [entry(1), entry(2)] });
     const writer = await snapshots.create({
+      clusterId: "c1",
       index: 2,
       term: 1,
       configuration: { voters: ["n1"], learners: [] },

@@ -3,7 +3,7 @@
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { Configuration, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import type { SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import { formatUnsupported, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import {
   type FileSystem,
@@ -23,7 +23,7 @@ export const unfinishedSnapshotName: RegExp = /^snapshot-\d{16}-\d+\.tmp$/;
 
 const SNAPSHOT_FORMAT_VERSION = 1;
 const magic = Buffer.from("QUOSNAP\n");
-/** Bytes of the header before the configuration. */
+/** Bytes of the header before its JSON. */
 const fixedBytes = 68;
 const maxHeaderBytes = 1024 * 1024;
 const verifiedAtOnceBytes = 1024 * 1024;
@@ -37,6 +37,9 @@ export type SnapshotFile = {
   readonly headerBytes: number;
 };
 
+/** The part of the header that is stored as JSON. */
+type Cluster = Pick<SnapshotPosition, "clusterId" | "configuration">;
+
 /** Returns the path of the snapshot at this index. */
 export function snapshotPath({ directory }: Place, index: number, ending = ".bin"): string {
   return join(directory, `snapshot-${String(index).padStart(16, "0")}${ending}`);
@@ -44,7 +47,7 @@ export function snapshotPath({ directory }: Place, index: number, ending = ".bin
 
 /** Returns the size of the header for a snapshot at this position. */
 export function headerBytesOf(position: SnapshotPosition): number {
-  return fixedBytes + encodeConfiguration(position.configuration).length + CRC_BYTES;
+  return fixedBytes + encodeCluster(position).length + CRC_BYTES;
 }
 
 /** Returns the offset of a block in its file. */
@@ -68,8 +71,8 @@ export function encodeBlock(id: Uint8Array, block: number, content: Uint8Array):
 }
 
 export function encodeSnapshotHeader(stored: StoredSnapshot, id: Uint8Array): Uint8Array {
-  const configuration = encodeConfiguration(stored.configuration);
-  const bytes = new Uint8Array(fixedBytes + configuration.length + CRC_BYTES);
+  const cluster = encodeCluster(stored);
+  const bytes = new Uint8Array(fixedBytes + cluster.length + CRC_BYTES);
   const view = viewOf(bytes);
   bytes.set(magic, 0);
   view.setUint32(8, SNAPSHOT_FORMAT_VERSION, true);
@@ -80,8 +83,8 @@ export function encodeSnapshotHeader(stored: StoredSnapshot, id: Uint8Array): Ui
   view.setUint32(40, stored.checksum, true);
   view.setUint32(44, BLOCK_BYTES, true);
   bytes.set(id, 48);
-  view.setUint32(64, configuration.length, true);
-  bytes.set(configuration, fixedBytes);
+  view.setUint32(64, cluster.length, true);
+  bytes.set(cluster, fixedBytes);
   const crcAt = bytes.length - CRC_BYTES;
   view.setUint32(crcAt, crc32(bytes.subarray(0, crcAt)), true);
   return bytes;
@@ -108,13 +111,14 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
   const foundIndex = getUint53(view, 16);
   if (foundIndex !== index)
     throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
+  const json = new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt));
+  // The checksum proves that `encodeCluster` wrote these bytes.
+  const { clusterId, configuration } = JSON.parse(json) as Cluster;
   const stored = {
+    clusterId,
     index,
     term: getUint53(view, 24),
-    // The checksum proves that `encodeConfiguration` wrote these bytes.
-    configuration: JSON.parse(
-      new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt)),
-    ) as Configuration,
+    configuration,
     sizeBytes: getUint53(view, 32),
     checksum: view.getUint32(40, true),
   };
@@ -188,6 +192,8 @@ export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFil
   });
 }
 
-function encodeConfiguration({ voters, learners, outgoing, records }: Configuration): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify({ voters, learners, outgoing, records }));
+function encodeCluster({ clusterId, configuration }: Cluster): Uint8Array {
+  const { voters, learners, outgoing, records } = configuration;
+  const cluster = { clusterId, configuration: { voters, learners, outgoing, records } };
+  return new TextEncoder().encode(JSON.stringify(cluster));
 }

@@ -13,7 +13,6 @@ const identity = {
   clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1"], learners: [] },
 };
 
 /** A compacted log of one segment and the next one made ahead, its snapshot and its identity: more than 16 KiB in all. */

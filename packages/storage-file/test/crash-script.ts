@@ -27,7 +27,6 @@ const identity: StoreIdentity = {
   clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1"], learners: [] },
 };
 
 /** All that both stores hold. */

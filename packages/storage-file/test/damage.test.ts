@@ -18,7 +18,6 @@ const identity = {
   clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1"], learners: [] },
 };
 const name = (segmentId: number): string => `segment-${String(segmentId).padStart(10, "0")}.log`;
 

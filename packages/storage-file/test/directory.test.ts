@@ -20,7 +20,6 @@ const identity = {
   clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1"], learners: [] },
 };
 
 test("a directory is made with those above it, and holds an identity, term and vote, and segments of full size", async () => {
@@ -46,9 +45,10 @@ test("no other user can read the directory and the files that a store makes", as
   await storage.initialise(identity);
   await snapshots.load();
   const writer = await snapshots.create({
+    clusterId: "c1",
     index: 1,
     term: 1,
-    configuration: identity.configuration,
+    configuration: { voters: ["n1"], learners: [] },
   });
   await writer.write(new Uint8Array(10));
   const unfinished = readdirSync(directory).filter((name) => name.endsWith(".tmp"));

@@ -203,7 +203,6 @@ describe("a full disk", () => {
       clusterName: "c",
       nodeId: "n",
       incarnation: "i",
-      configuration: { voters: ["n"], learners: [] },
     };
     expect(await codeOfRejection(storage.initialise(identity))).toBe("QUORATE_STORAGE_FAILED");
     await storage.close();
@@ -253,7 +252,6 @@ describe("an identity that cannot be written", () => {
       clusterName: "c",
       nodeId: "n",
       incarnation: "i",
-      configuration: { voters: ["n"], learners: [] },
     };
     expect(await codeOfRejection(storage.initialise(identity))).toBe("QUORATE_STORAGE_FAILED");
     expect(await codeOfRejection(storage.write({ entries: [command(2, 1)] }))).toBe(

@@ -9,6 +9,7 @@ test("a directory keeps the log and the snapshots of a server", async () => {
   await snapshots.store.load();
   await storage.write({ hardState: { term: 1, votedFor: "a" }, entries: [] });
   const writer = await snapshots.store.create({
+    clusterId: "c1",
     index: 1,
     term: 1,
     configuration: { voters: ["a"], learners: [] },

@@ -21,7 +21,6 @@ const identity = {
   clusterName: "golden",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1", "n2"], learners: ["n3"] },
 };
 const kept = [
   { index: 1, term: 1, kind: "configuration", data: text("n1,n2") },

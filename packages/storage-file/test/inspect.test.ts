@@ -13,7 +13,6 @@ const identity = {
   clusterName: "c1",
   nodeId: "n1",
   incarnation: "i1",
-  configuration: { voters: ["n1"], learners: [] },
 };
 const name = (segmentId: number): string => `segment-000000000${segmentId}.log`;
 

@@ -24,8 +24,7 @@ test("other storages recognise a directory of this one by its identity", async (
   const directory = temporaryDirectory();
   const storage = fileLogStorage({ directory });
   await storage.load();
-  const configuration = { voters: ["n1"], learners: [] };
-  await storage.initialise({ clusterName: "c1", nodeId: "n1", incarnation: "i1", configuration });
+  await storage.initialise({ clusterName: "c1", nodeId: "n1", incarnation: "i1" });
   await storage.close();
   const marks = readdirSync(directory).filter((name) => Object.hasOwn(logStorageFiles, name));
   expect(marks.map((name) => logStorageFiles[name])).toEqual(["@quorate/storage-file"]);

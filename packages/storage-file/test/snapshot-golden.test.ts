@@ -15,6 +15,7 @@ const index = 1_125_899_906_842;
 const id = Uint8Array.from({ length: 16 }, (_, position) => position + 1);
 const content = new TextEncoder().encode("the state of the machine");
 const stored: StoredSnapshot = {
+  clusterId: "0123456789abcdef",
   index,
   term: 2 ** 40 + 2,
   configuration: { voters: ["n1", "n2"], learners: ["n3"], outgoing: ["n1", "n4"] },

@@ -11,7 +11,12 @@ export function snapshotsOn(disk: TestDisk): SnapshotStore {
 }
 
 export function positionAt(index: number): SnapshotPosition {
-  return { index, term: 2, configuration: { voters: ["n1", "n2"], learners: ["n3"] } };
+  return {
+    clusterId: "c1",
+    index,
+    term: 2,
+    configuration: { voters: ["n1", "n2"], learners: ["n3"] },
+  };
 }
 
 export function contentOf(index: number, sizeBytes: number): Uint8Array {

@@ -19,7 +19,6 @@ const identity = {
   clusterName: "c",
   nodeId: "n1",
   incarnation: "i",
-  configuration: { voters: ["n1"], learners: [] },
 };
 
 /** A closed log, and one whose process died with five commits in its write-ahead log. */

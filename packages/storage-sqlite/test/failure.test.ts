@@ -67,10 +67,10 @@ describe("a full disk", () => {
     const configuration = { voters: ["n1"], learners: [] };
     const store = openSqliteSnapshotStore({ directory }, fewPages);
     await store.load();
-    const first = await store.create({ index: 1, term: 1, configuration });
+    const first = await store.create({ clusterId: "c1", index: 1, term: 1, configuration });
     await first.write(new Uint8Array(1000).fill(1));
     const stored = await first.commit();
-    const second = await store.create({ index: 2, term: 1, configuration });
+    const second = await store.create({ clusterId: "c1", index: 2, term: 1, configuration });
     expect(await rejectionOf(second.write(new Uint8Array(300_000)))).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
       hint: expect.stringContaining("Free space"),

@@ -9,7 +9,7 @@ import { command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const configuration = { voters: ["n1", "n2"], learners: ["n3"] };
-const identity = { clusterName: "golden", nodeId: "n1", incarnation: "i1", configuration };
+const identity = { clusterName: "golden", nodeId: "n1", incarnation: "i1" };
 const content = new TextEncoder().encode("the state after entry 3; ".repeat(200));
 
 /** A copy of the golden databases: opening one may write to it. */
@@ -48,6 +48,7 @@ test("an identity of version 1 is found", async () => {
 test("a snapshot of version 1 holds what was put in", async () => {
   const store = sqliteSnapshotStore({ directory: goldenDirectory() });
   expect(await store.load()).toMatchObject({
+    clusterId: "0123456789abcdef",
     index: 3,
     term: 1,
     configuration,

@@ -16,7 +16,7 @@ const snapshots = fileSnapshotStore({ directory });
 const found = await log.load();
 await snapshots.load();
 if (found.identity === undefined) {
-  await log.initialise({ clusterName: "faults", nodeId: "n1", incarnation: "i1", configuration });
+  await log.initialise({ clusterName: "faults", nodeId: "n1", incarnation: "i1" });
 }
 let next = found.log.lastIndex + 1;
 say("writing", next - 1);
@@ -38,7 +38,12 @@ async function writeForever(): Promise<void> {
 }
 
 async function snapshotAndCompact(index: number): Promise<void> {
-  const writer = await snapshots.create({ index, term: termAt(index), configuration });
+  const writer = await snapshots.create({
+    clusterId: "c1",
+    index,
+    term: termAt(index),
+    configuration,
+  });
   await writer.write(snapshotAt(index));
   await writer.commit();
   say("snapshot", index);

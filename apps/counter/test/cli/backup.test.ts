@@ -16,7 +16,14 @@ const foreign = ["demo-2-20000101T010000Z.snapshot", "demo-99990101T010000Z.snap
 function nodeWith(bytes: string): Nodes {
   const { service, nodes } = oneNode();
   const configuration = { voters: ["n1"], learners: [] };
-  const snapshot = { index: 8, term: 2, configuration, sizeBytes: 5, checksum: crc32("state") };
+  const snapshot = {
+    clusterId: "c1",
+    index: 8,
+    term: 2,
+    configuration,
+    sizeBytes: 5,
+    checksum: crc32("state"),
+  };
   service.snapshot = { snapshot, chunks: () => Readable.from([Buffer.from(bytes)]) };
   return nodes;
 }

@@ -180,6 +180,7 @@ test("forwarding a stale read and an index that is none are usage errors", async
 
 test("snapshot take asks every node, and ends with what the first one that no indexs", async () => {
   const snapshot = {
+    clusterId: "c1",
     index: 8,
     term: 2,
     configuration: { voters: ["n1"], learners: [] },

@@ -21,11 +21,11 @@ beforeEach(async () => {
     clusterName: "demo",
     nodeId: "n1",
     incarnation: "0a1b",
-    configuration: { voters: ["n1", "n2"], learners: [] },
   });
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
   const writer = await snapshots.create({
+    clusterId: "c1",
     index: 5,
     term: 1,
     configuration: { voters: ["n1", "n2"], learners: [] },
@@ -179,6 +179,7 @@ describe("snapshot inspect", () => {
       yield Buffer.from("state!");
     };
     const facts = {
+      clusterId: "c1",
       index: 8,
       term: 2,
       configuration: { voters: ["n1"], learners: ["n4"] },

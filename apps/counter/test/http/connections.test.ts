@@ -79,7 +79,14 @@ class TestClient {
 function endlessSnapshot(): { reads: number; ends: number } {
   const state = { reads: 0, ends: 0 };
   const configuration = { voters: ["n1"], learners: [] };
-  const snapshot = { index: 8, term: 2, configuration, sizeBytes: 2 ** 40, checksum: 99 };
+  const snapshot = {
+    clusterId: "c1",
+    index: 8,
+    term: 2,
+    configuration,
+    sizeBytes: 2 ** 40,
+    checksum: 99,
+  };
   const chunks = async function* (): AsyncIterable<Uint8Array> {
     state.reads += 1;
     try {

@@ -6,7 +6,7 @@ import { FakeService } from "./fake-node.ts";
 
 const path = "/v1/cluster/snapshot";
 const configuration = { voters: ["n1"], learners: [] };
-const facts = { index: 8, term: 2, configuration, sizeBytes: 6, checksum: 99 };
+const facts = { clusterId: "c1", index: 8, term: 2, configuration, sizeBytes: 6, checksum: 99 };
 
 function withSnapshot(): FakeService {
   const service = new FakeService({ limits: { maxSnapshots: 2 } });

@@ -6,6 +6,7 @@ import { FakeService } from "./fake-node.ts";
 afterEach(() => void vi.useRealTimers());
 
 const snapshot = {
+  clusterId: "c1",
   index: 8,
   term: 2,
   configuration: { voters: ["n1"], learners: [] },

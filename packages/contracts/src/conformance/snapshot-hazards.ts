@@ -145,7 +145,7 @@ export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
   const content = new Uint8Array(sizeBytes).map(
     (_, at) => at * 31 + (at >>> 8) * 17 + (at >>> 16) * 5 + index * 7,
   );
-  return { position: { index, term: 3, configuration }, content };
+  return { position: { clusterId: `cluster-ñ-${index}`, index, term: 3, configuration }, content };
 }
 
 /** Returns the description that a store must report for a snapshot. */

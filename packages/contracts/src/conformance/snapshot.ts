@@ -78,8 +78,16 @@ function declareContentLaws({ law }: SnapshotSuite): void {
     });
   }
 
+  law("keeps the id of its cluster, also if the previous snapshot had another", async (session) => {
+    await writeSnapshot(session.store, first);
+    const snapshot = { ...second, position: { ...second.position, clusterId: "é".repeat(256) } };
+    await writeSnapshot(session.store, snapshot);
+    await assertKept(session, snapshot);
+  });
+
   law("may lie at a large index and term, with any configuration", async (session) => {
     const position = {
+      clusterId: "0123456789abcdef",
       index: 2 ** 50,
       term: 2 ** 49 + 1,
       configuration: { voters: [], learners: ["only"] },

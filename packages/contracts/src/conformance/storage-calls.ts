@@ -83,7 +83,6 @@ export const someIdentity: StoreIdentity = {
   clusterName: "cluster-1",
   nodeId: "n1",
   incarnation: "incarnation-1",
-  configuration: { voters: ["n1", "n2", "n3"], learners: ["n4"] },
 };
 
 export const initialise: StorageCall = { type: "initialise", identity: someIdentity };

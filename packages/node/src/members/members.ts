@@ -91,6 +91,11 @@ export class Members {
     return this.#identity.hasData ? this.#identity.clusterId : undefined;
   }
 
+  /** The id for snapshots. An empty store has it too: it is fixed from the first chunk on. */
+  get storedClusterId(): string {
+    return this.#notebook.durable.clusterId;
+  }
+
   /** The problems that last at this moment. */
   get warnings(): readonly MemberWarning[] {
     return this.#warnings;

@@ -39,7 +39,7 @@ export function mayLose(cluster: Cluster, id: NodeId): boolean {
 
 /** True if a server may come back on this older copy of its disk. It must not be able to decide before a peer detects it. */
 export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
-  const configuration = copy.configuration?.configuration ?? copy.identity?.configuration;
+  const configuration = copy.configuration?.configuration ?? (copy.identity && cluster.founders);
   const decidesAlone =
     configuration === undefined || isQuorum(configuration, (voter) => voter === id);
   return !decidesAlone && mayLose(cluster, id) && mayForget(cluster, id, copy);

@@ -69,7 +69,6 @@ function writes(create: (options: { directory: string }) => LogStorage, batch: n
       clusterName: "bench",
       nodeId: "n1",
       incarnation: "0a1b2c3d",
-      configuration,
     });
     let lastIndex = 0;
     const write = () =>
@@ -87,7 +86,7 @@ async function openLog(directory: string): Promise<Sampler> {
 async function openSnapshot(directory: string): Promise<Sampler> {
   const store = fileSnapshotStore({ directory });
   await store.load();
-  const writer = await store.create({ index: 1, term: 1, configuration });
+  const writer = await store.create({ clusterId: "c1", index: 1, term: 1, configuration });
   const piece = new Uint8Array(2 ** 20).fill(7);
   for (let written = 0; written < RECOVERED_BYTES; written += piece.length)
     await writer.write(piece);
