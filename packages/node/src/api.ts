@@ -213,6 +213,8 @@ export type NodeStatus = RaftStatus & {
   readonly clusterId: string | undefined;
   /** The lasting problems of the membership. Each is also reported once, as `nodeWarning`. */
   readonly warnings: readonly MemberWarning[];
+  /** True if the store is empty, and the leader has reported that this node is not a member. */
+  readonly isWaitingToBeAdded: boolean;
   readonly incarnation: string;
   /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
   readonly state: "running" | "failed" | "closed";

@@ -3,10 +3,12 @@
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
 export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 export type * from "./api.ts";
+export { formingPermission, type Permission } from "./members/form-until.ts";
 export { beginFromSnapshot, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export type { PeerCalls } from "./peer-calls.ts";
 export { RaftNode } from "./raft-node.ts";
+export { isInPlace } from "./readiness.ts";
 export { startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 

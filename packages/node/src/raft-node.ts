@@ -265,6 +265,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       clusterName,
       clusterId: this.#members.clusterId,
       warnings: this.#members.warnings,
+      isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       incarnation,
       state,
       isShortOfSpace,
@@ -289,10 +290,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   explain(): string {
     if (this.#state !== "running")
       return stopped(this.#identity.nodeId, "none", this.#failure).message;
-    const { obstacle, warnings } = this.#members;
+    const { obstacle, warnings, isWaitingToBeAdded } = this.#members;
+    if (isWaitingToBeAdded) return `${this.#identity.nodeId} waits to be added to the cluster.`;
     if (obstacle !== undefined) return `${obstacle.detail}.\nTo do: ${obstacle.hint}.`;
     const lines = [this.#raft.explain(this.#loop.clock.now())];
-    for (const { detail } of warnings) lines.push(`${detail}.`);
+    for (const { detail, hint } of warnings) lines.push(`${detail}.`, `To do: ${hint}.`);
     const explanation = lines.join("\n");
     return this.#log.isShortOfSpace
       ? `${explanation}; ${storageFull(this.#identity.nodeId).message}`

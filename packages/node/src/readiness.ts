@@ -2,6 +2,7 @@
 // one is ready. If this member's vote does not count yet, the cluster loses its majority then.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "./api.ts";
 import { aborted, stopped } from "./errors.ts";
 
@@ -13,9 +14,11 @@ type Wait = {
 };
 
 const CHECK_MS = 10;
+const statusShape = shape.object({ configuration: shape.anyObject });
 
 /** True for a voter whose vote counts, and for a learner that is not about to get a vote. */
 export function isInPlace(status: NodeStatus): boolean {
+  checkArgument(statusShape, "status", status);
   const { id, incarnation, configuration, configurationIndex, commitIndex, warnings } = status;
   const record = configuration.records?.find((each) => each.id === id);
   const isOwnStore = (record?.incarnation ?? incarnation) === incarnation;

@@ -2,7 +2,7 @@
 // so that fact must come from the operator. A flag for it would stay set, and a command would be
 // automated. A date expires by itself, so it may stay in the configuration for ever.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** The permission holds only for this long before its end, so that a distant date grants none. */
 const PERMISSION_MS = 24 * 60 * 60 * 1000;
@@ -33,6 +33,15 @@ export const formUntilShape: shape.Shape = shape.is(
   'a date and time with a zone, such as "2027-01-15T12:00Z"',
   (value) => parseFormUntil(value) !== undefined,
 );
+
+/**
+ * Returns whether a value of `formUntil` lets empty nodes form a cluster at `wallMs` (milliseconds
+ * since 1970). Throws `QUORATE_ARGUMENT_INVALID` if the value is not a time with a zone.
+ */
+export function formingPermission(formUntil: string, wallMs: number): Permission {
+  checkArgument(formUntilShape, "formUntil", formUntil);
+  return permissionAt(wallMs, parseFormUntil(formUntil));
+}
 
 /** Returns a value of `formUntil` that allows forming for the next two hours. */
 export function suggestFormUntil(wallMs: number): string {

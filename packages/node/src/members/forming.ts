@@ -51,6 +51,14 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
   return hasSurveyed ? onlyClusterId(leadersOf(node)) : undefined;
 }
 
+/** True if the leader whose id this store adopts has reported that this node is not a member. */
+export function isLeftOut(node: EmptyNode): boolean {
+  const adopted = clusterIdToAdopt(node);
+  return leadersOf(node).some(
+    ({ hello }) => hello.clusterId === adopted && hello.excludedAtIndex !== undefined,
+  );
+}
+
 export function surveyEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): number {
   return startedAtMs + SURVEY_MS;
 }

@@ -11,6 +11,7 @@ import {
   clusterIdToAdopt,
   type EmptyNode,
   isClusterGone,
+  isLeftOut,
   type Obstacle,
   obstacleOfFounders,
   ownObstacle,
@@ -51,6 +52,7 @@ export class Identity {
   #hasAdopted = false;
   #hasBegunSnapshot = false;
   #mayCampaign = false;
+  #isLeftOut = false;
   #obstacle: { readonly cause: Obstacle; readonly text: MemberWarning } | undefined;
   #obstacleSinceMs = 0;
   #nextGenerationMs: number;
@@ -85,6 +87,10 @@ export class Identity {
   /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
   get obstacle(): MemberWarning | undefined {
     return this.#obstacle?.text;
+  }
+
+  get isWaitingToBeAdded(): boolean {
+    return this.#isLeftOut && !this.hasData;
   }
 
   /** Returns the obstacle if it has lasted, and needs more than the start of another founder. */
@@ -143,6 +149,7 @@ export class Identity {
     };
     const adopted = clusterIdToAdopt(node);
     if (!this.#hasBegunSnapshot) this.#chooseClusterId(node, adopted);
+    this.#isLeftOut = isLeftOut(node);
     const own = ownObstacle(node);
     const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
     const obstacle = own ?? obstacleOfFounders(node);

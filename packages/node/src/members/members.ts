@@ -106,6 +106,10 @@ export class Members {
     return this.#identity.obstacle;
   }
 
+  get isWaitingToBeAdded(): boolean {
+    return this.#identity.isWaitingToBeAdded;
+  }
+
   /** Gives the transport its first peers. */
   start(nowMs: number): void {
     this.#peers.followConfiguration(nowMs);
@@ -159,8 +163,10 @@ export class Members {
     if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
   }
 
+  /** A review that is due at once has its turn already. A timer for it would look like a stall. */
   nextDeadline(): number {
-    return this.#reviewAtMs;
+    const isScheduled = this.#reviewAtMs === Number.NEGATIVE_INFINITY;
+    return isScheduled ? Number.POSITIVE_INFINITY : this.#reviewAtMs;
   }
 
   /** Follows the events of the core. Called before the messages of the same `Ready` are sent. */

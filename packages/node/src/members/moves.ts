@@ -24,7 +24,10 @@ export function dueMoves(leader: Leader): readonly MembershipChange[] {
   });
 }
 
-/** Returns the address that a member has announced, if the member has answered there. */
+/**
+ * Returns the address that a member has announced, if that process answers the leader. It need not
+ * answer at the new address: the old one may still work, and a broker uses neither.
+ */
 function confirmedAddress({ status, clusterId, contacts, peers }: Leader, id: string) {
   const [contact] = contacts.of(id);
   const peer = peers.get(id);
@@ -33,6 +36,5 @@ function confirmedAddress({ status, clusterId, contacts, peers }: Leader, id: st
   const recorded = incarnationIn(status.configuration, id) ?? incarnation;
   const isMember = hello.clusterId === clusterId && incarnation === recorded;
   const hasAnswered = Number.isFinite(answeredAtMs) && peer.question.openSinceMs === undefined;
-  const isInUse = peers.peerAddressOf(hello.address) === peer.route.address;
-  return isMember && hasAnswered && isInUse ? hello.address : undefined;
+  return isMember && hasAnswered ? hello.address : undefined;
 }

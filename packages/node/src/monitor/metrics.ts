@@ -147,6 +147,10 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     const lengths = { ...monitor.queues(), ...entries, disk: monitor.measurements.writes.size };
     return by("queue", Object.entries(lengths), (length) => length);
   };
+  const warnings = (): readonly Series[] => {
+    const codes = new Set(raft.currentStatus().warnings.map(({ code }) => code));
+    return Array.from(codes, (code) => [{ code }, 1]);
+  };
   const refuses = () => healthOf(node).problems.some(({ refusesWrites }) => refusesWrites === true);
   return {
     quorate_tolerated_failures: [
@@ -155,6 +159,7 @@ function healthMetrics(node: MonitoredNode): MetricTable {
     ],
     quorate_writes_refused: ["1 while this node would refuse writes as the leader", refuses],
     quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
+    quorate_membership_warning: ["1 for the code of a lasting problem of the members", warnings],
     quorate_broker_connected: ["1 while the broker is connected", () => monitor.broker?.connected],
     quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
     quorate_queue_length: ["Calls, entries or disk writes that wait", queues],

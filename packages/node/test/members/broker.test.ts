@@ -1,0 +1,63 @@
+// Members on a transport that ignores their addresses, as a broker does.
+
+import { memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { startNode } from "../../src/index.ts";
+import { counters } from "../support/state-cluster.ts";
+import { VirtualClock } from "../support/virtual-clock.ts";
+
+/** Returns a cluster of a, b and c that has formed. */
+async function form() {
+  const clock = new VirtualClock();
+  const network = memoryNetwork();
+  const run = async (ms: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 10) await clock.jump(10);
+  };
+  const start = async (id: string, address = id, disk = memoryDisk()) => {
+    const node = await startNode({
+      cluster: "app",
+      id,
+      members: { a: "a", b: "b", c: "c", [id]: address },
+      state: { counters },
+      storage: memoryLogStorage(disk),
+      transport: network.transport(id),
+      onEvent: () => {},
+      clock,
+    });
+    onTestFinished(() => node.close());
+    return Object.assign(node, { disk });
+  };
+  const [a, b, c] = [await start("a"), await start("b"), await start("c")];
+  await run(1000);
+  return { a, b, c, start, run };
+}
+
+test("the log gets a member's new address, even if the old one still works", async () => {
+  const { a, b, c, start, run } = await form();
+  const [follower, other] = c.raft.currentStatus().role === "leader" ? [b, a] : [c, a];
+  await follower.close();
+  await start(follower.id, "elsewhere", follower.disk);
+  await run(2000);
+  expect(other.addresses.of(follower.id)).toEqual({ peer: "elsewhere" });
+});
+
+test("no timer is due at minus infinity, which would be reported as an endless stall", async () => {
+  const schedule = vi.spyOn(VirtualClock.prototype, "schedule");
+  onTestFinished(() => schedule.mockRestore());
+  await form();
+  expect(schedule.mock.calls.map(([dueMs]) => dueMs)).not.toContain(Number.NEGATIVE_INFINITY);
+});
+
+test("an empty node reports that it waits to be added, until the leader has added it", async () => {
+  const { a, b, c, start, run } = await form();
+  const d = await start("d");
+  await run(1500);
+  expect(d.raft.currentStatus().isWaitingToBeAdded).toBe(true);
+  expect(d.raft.explain()).toBe("d waits to be added to the cluster.");
+
+  const leader = [a, b, c].find(({ raft }) => raft.currentStatus().role === "leader");
+  const added = leader?.raft.changeMembership([{ type: "addLearner", id: "d" }]);
+  await run(1000);
+  await added;
+  expect(d.raft.currentStatus().isWaitingToBeAdded).toBe(false);
+});
