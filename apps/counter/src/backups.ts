@@ -1,4 +1,6 @@
-// A directory of backups, named CLUSTER-20300131T120000Z.snapshot. Old ones are deleted only after a new one is verified and durable.
+// A directory of backups, named CLUSTER-20300131T120000Z-CLUSTERID.snapshot, so that they sort by
+// time. Old ones are deleted only after a new one of the same cluster id is verified and durable.
+// If all disks are lost and an empty cluster forms, its backups must not expire the good ones.
 
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,47 +10,65 @@ import { renameDurably } from "./output-file.ts";
 /** Keeps the latest `keep` backups, and the last one of each of the latest `keepDaily` days that have one. */
 export type Retention = { readonly keep: number; readonly keepDaily: number };
 
-const backupName = /^(?<cluster>.+)-(?<day>\d{8})T\d{6}Z\.snapshot$/;
+const backupName = /^(?<cluster>.+)-(?<day>\d{8})T\d{6}Z-(?<id>.+)\.snapshot$/;
+
+export type Backup = {
+  readonly file: string;
+  readonly clusterId: string;
+  readonly index: number;
+  readonly deleted: readonly string[];
+  /** The latest backup of each other cluster with the same name. These never expire. */
+  readonly namesakes: readonly string[];
+};
 
 /** Adds the snapshot that `save` writes. Rejects with its error or `QUORATE_SNAPSHOT_CORRUPT`, and then deletes no backup. */
 export async function backUp(
   directory: string,
   retention: Retention,
   save: (file: string) => Promise<unknown>,
-): Promise<{ readonly file: string; readonly index: number; readonly deleted: readonly string[] }> {
+): Promise<Backup> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const unverified = join(directory, `${crypto.randomUUID()}.partial`);
   try {
     await save(unverified);
-    const { cluster, index } = await verifySnapshotFile(unverified);
-    const name = `${encodeURIComponent(cluster)}-${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "")}.snapshot`;
-    await renameDurably(unverified, join(directory, name));
-    const deleted = expired(await readdir(directory), name, retention).map((old) =>
-      join(directory, old),
-    );
+    const { cluster, clusterId, index } = await verifySnapshotFile(unverified);
+    const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
+    const name = encodeURIComponent(`${cluster}-${time}-${clusterId}.snapshot`);
+    const pathOf = (each: string): string => join(directory, each);
+    await renameDurably(unverified, pathOf(name));
+    const names = (await readdir(directory)).toSorted();
+    const sameName = names.filter((each) => partOf(each, "cluster") === partOf(name, "cluster"));
+    const deleted = expired(sameName, name, retention).map(pathOf);
     for (const file of deleted) await rm(file, { force: true });
-    return { file: join(directory, name), index, deleted };
+    const namesakes = latestOfOtherIds(sameName, name).map(pathOf);
+    return { file: pathOf(name), clusterId, index, deleted, namesakes };
   } finally {
     await rm(unverified, { force: true });
   }
 }
 
-/** Ignores other files, other clusters, and later dates: a clock that was set back must not expire the new backup. */
+/** Ignores other ids, and later dates: a clock that was set back must not expire the new backup. */
 function expired(
-  names: readonly string[],
+  oldestFirst: readonly string[],
   latest: string,
   { keep, keepDaily }: Retention,
 ): readonly string[] {
-  const own = names.filter(
-    (name) => partOf(name, "cluster") === partOf(latest, "cluster") && name <= latest,
+  const own = oldestFirst.filter(
+    (name) => partOf(name, "id") === partOf(latest, "id") && name <= latest,
   );
-  const newestFirst = own.toSorted().toReversed();
+  const newestFirst = own.toReversed();
   // A map keeps the last value of each key.
-  const lastOfDays = new Map(newestFirst.toReversed().map((name) => [partOf(name, "day"), name]));
+  const lastOfDays = new Map(own.map((name) => [partOf(name, "day"), name]));
   const daily = new Set([...lastOfDays.values()].toReversed().slice(0, keepDaily));
   return newestFirst.slice(keep).filter((name) => !daily.has(name));
 }
 
-function partOf(name: string, part: "cluster" | "day"): string | undefined {
+function latestOfOtherIds(oldestFirst: readonly string[], own: string): readonly string[] {
+  const latestById = new Map(oldestFirst.map((name) => [partOf(name, "id"), name]));
+  latestById.delete(partOf(own, "id"));
+  return [...latestById.values()];
+}
+
+function partOf(name: string, part: "cluster" | "day" | "id"): string | undefined {
   return backupName.exec(name)?.groups?.[part];
 }

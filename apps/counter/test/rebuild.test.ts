@@ -119,9 +119,11 @@ describe("a node whose files are damaged", () => {
   });
 });
 
-test("other errors of a start are passed on, and nothing is set aside", async () => {
+const mismatches = ["QUORATE_NODE_MISMATCH", "QUORATE_CLUSTER_MISMATCH"];
+
+test.each(mismatches)("%s at a start is passed on, and nothing is set aside", async (code) => {
   const error = new QuorateError({
-    code: "QUORATE_NODE_MISMATCH",
+    code,
     message: "not yours",
     hint: "none",
   });

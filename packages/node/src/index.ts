@@ -4,6 +4,7 @@ export type { Configuration, MembershipChange, ServerRecord } from "@quorate/cor
 export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 export type * from "./api.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
+export { clusterIdInNotes } from "./members/notes.ts";
 export { beginFromSnapshot, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export type { PeerCalls } from "./peer-calls.ts";

@@ -10,7 +10,7 @@ import {
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
 import { storeOutdated } from "./errors.ts";
-import { type Notes, parseNotes } from "./members/notes.ts";
+import { clusterIdInNotes, type Notes, parseNotes } from "./members/notes.ts";
 import { randomId, secureRandom } from "./members/random-id.ts";
 import { withNewRun } from "./members/store-history.ts";
 import { readSnapshot } from "./snapshot-bytes.ts";
@@ -92,7 +92,7 @@ export function clusterIdOf(
   snapshot: StoredSnapshot | undefined,
 ): string | undefined {
   if (log.lastIndex === 0 && snapshot === undefined) return undefined;
-  const clusterId = parseNotes(notes)?.clusterId;
+  const clusterId = clusterIdInNotes(notes);
   if (clusterId === undefined) {
     const message = "corrupt store: it has data, but its notes with the cluster id are missing";
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });

@@ -16,6 +16,7 @@ import { readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { readIdentity, refuseOtherLog } from "./identity-file.ts";
 import type { LockName } from "./lock.ts";
 import { readEntries } from "./log-reader.ts";
+import { readNotes } from "./notes-file.ts";
 import { directoryOf } from "./options.ts";
 import { Recovery } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";
@@ -56,6 +57,8 @@ export type SegmentReport = {
 export type LogReport = {
   readonly directory: string;
   readonly identity: StoreIdentity | undefined;
+  /** See `LogStorage.writeNotes`. Undefined if there are none, or if they are damaged. */
+  readonly notes: string | undefined;
   readonly hardState: HardState;
   /** The entry before the first one of the log, or before the first readable one if the log is damaged. */
   readonly base: EntryId;
@@ -193,6 +196,7 @@ async function whileUnlocked<Result>(
 async function inspectLog(place: Place, names: readonly string[]): Promise<LogInspection> {
   const recovery = new Recovery(place, names);
   const [identity, ofIdentity] = await orDamage(() => readIdentity(place, names));
+  const [notes, ofNotes] = await orDamage(() => readNotes(place, names));
   const [slot, ofSlots] = await orDamage(() => readHardStateSlots(place, names));
   const [log, ofLog] = await orDamage(() => recovery.run(slot?.base.index));
   const [, betweenFiles] = await orDamage(async () => {
@@ -208,6 +212,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
   const report: LogReport = {
     directory: place.directory,
     identity: identity?.identity,
+    notes,
     hardState,
     base: index.baseOfPlaces,
     last: { index: index.lastIndex, term: index.lastTerm },
@@ -221,7 +226,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
       ? { file: log.end.segment.path, offset: log.end.offset, bytes: log.tornBytes }
       : undefined,
     isSealed: log?.end.lastKind === batchKinds.seal,
-    damage: ofSlots ?? ofLog ?? ofIdentity ?? betweenFiles,
+    damage: ofSlots ?? ofLog ?? ofIdentity ?? ofNotes ?? betweenFiles,
   };
   return { report, entries: (range) => entriesOf(place, index, range) };
 }

@@ -11,14 +11,7 @@ import {
   writeRefused,
 } from "@quorate/contracts/adapter-kit";
 import type { FileSupply } from "./file-supply.ts";
-import {
-  createFile,
-  failedTo,
-  type FileSystem,
-  overwrite,
-  type Place,
-  readFile,
-} from "./file-system.ts";
+import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
 import { beginsWith, viewOf } from "./format.ts";
 
 export const notesFileName = "notes.bin";
@@ -30,32 +23,24 @@ const copyBytes = 64 * 1024;
 
 /** The notes of a directory that is claimed. */
 export class NotesFile {
-  readonly #fileSystem: FileSystem;
+  readonly #place: Place;
   readonly #path: string;
   readonly #supply: FileSupply;
   #exists = false;
   /** Stays rejected after a failure, which may have torn one copy: a later write could tear the other. */
   #latest: Promise<void> = Promise.resolve();
 
-  constructor({ fileSystem, directory }: Place, supply: FileSupply) {
+  constructor(place: Place, supply: FileSupply) {
     this.#supply = supply;
-    this.#fileSystem = fileSystem;
-    this.#path = join(directory, notesFileName);
+    this.#place = place;
+    this.#path = join(place.directory, notesFileName);
   }
 
   /** Returns the latest notes; undefined without any. Writes them again: a copy may be damaged, or not durable. */
   async read(names: readonly string[]): Promise<string | undefined> {
-    if (!names.includes(notesFileName)) return undefined;
+    const notes = await readNotes(this.#place, names);
+    if (notes === undefined) return undefined;
     this.#exists = true;
-    const bytes = await readFile(this.#fileSystem, this.#path);
-    const [first, second] = [0, copyBytes].map((at) =>
-      decode(bytes.subarray(at, at + copyBytes), this.#path),
-    );
-    const notes = first ?? second;
-    if (notes === undefined) {
-      const expected = "notes with their checksum";
-      throw logCorrupt({ file: this.#path, offset: 0, expected, found: "two damaged copies" });
-    }
     await this.write(notes);
     return notes;
   }
@@ -81,7 +66,7 @@ export class NotesFile {
     const path = this.#path;
     const failed = failedTo({ action: "write", path });
     for (const position of [0, copyBytes])
-      await overwrite(this.#fileSystem, { path, position, bytes }).catch(failed);
+      await overwrite(this.#place.fileSystem, { path, position, bytes }).catch(failed);
   }
 
   async #create(bytes: Uint8Array): Promise<void> {
@@ -91,10 +76,27 @@ export class NotesFile {
       Promise.reject(creationFailed({ action: "write", path, cause }));
     await this.#supply.provide({
       path,
-      create: () => createFile(this.#fileSystem, path, [copy, copy]).catch(failed),
+      create: () => createFile(this.#place.fileSystem, path, [copy, copy]).catch(failed),
     });
     this.#exists = true;
   }
+}
+
+/** Returns the latest notes of a directory, without changing it; undefined without any. */
+export async function readNotes(
+  { fileSystem, directory }: Place,
+  names: readonly string[],
+): Promise<string | undefined> {
+  if (!names.includes(notesFileName)) return undefined;
+  const path = join(directory, notesFileName);
+  const bytes = await readFile(fileSystem, path);
+  const [first, second] = [0, copyBytes].map((at) =>
+    decode(bytes.subarray(at, at + copyBytes), path),
+  );
+  const notes = first ?? second;
+  if (notes !== undefined) return notes;
+  const expected = "notes with their checksum";
+  throw logCorrupt({ file: path, offset: 0, expected, found: "two damaged copies" });
 }
 
 function encode(notes: string): Uint8Array {

@@ -9,6 +9,7 @@ import type {
   LogReport,
   ReportedEntry,
   SegmentReport,
+  SnapshotReport,
   SnapshotsReport,
 } from "@quorate/storage-file";
 import type { Command } from "commander";
@@ -16,13 +17,18 @@ import { exitCodes } from "../errors/catalogue.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addOutputOption, wholeNumber } from "./options.ts";
 
-/** The log and the snapshot are intact, but do not meet. */
-type Gap = Pick<Damage, "file" | "means" | "remedy"> & { readonly code: "QUORATE_LOG_CORRUPT" };
+/** The files are intact, but do not belong together. */
+type Misfit = Pick<Damage, "code" | "file" | "means" | "remedy">;
+
+/** `clusterId` is that in the notes. An empty store has one too, but belongs to no cluster yet. */
+type Log = Omit<LogReport, "notes"> & { readonly clusterId: string | undefined };
 
 /** Number of entries that `log show` prints by default. */
 const shownByDefault = 10;
 /** Bytes of an entry's data that are printed. */
 const previewBytes = 40;
+const startEmpty =
+  "Do not start from it: let the other nodes bring this one up to date in an empty directory.";
 const intact = field("verified", "every byte is intact");
 
 export function addDiskCommands(cli: Cli, snapshot: Command): void {
@@ -56,7 +62,7 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
       const { snapshots, unfinished: unfinishedSnapshots } = await inspectSnapshotsIn(directory);
       const latest = snapshots.at(-1)?.index;
       const damages = [report, ...snapshots].flatMap(({ damage }) => damage ?? []);
-      const problems = damages.length > 0 ? damages : gapsBetween(report, latest);
+      const problems = damages.length > 0 ? damages : misfitsOf(report, snapshots.at(-1));
       const facts = {
         intact: problems.length === 0,
         problems,
@@ -94,8 +100,13 @@ async function inspectLogIn(directory: string) {
   requireDirectory(directory);
   const { inspectFileLog } = await import("../compose.ts");
   const inspection = await inspectFileLog({ directory });
-  const { segments, identity, damage } = inspection.report;
-  if (segments.length > 0 || identity !== undefined || damage !== undefined) return inspection;
+  const { notes, ...found } = inspection.report;
+  const { segments, identity, damage } = found;
+  if (segments.length > 0 || identity !== undefined || damage !== undefined) {
+    const { clusterIdInNotes } = await import("@quorate/node");
+    const report: Log = { ...found, clusterId: clusterIdInNotes(notes) };
+    return { ...inspection, report };
+  }
   const hint = "Use the data directory of a node: the value of `data` in its configuration.";
   throw new UsageError(`${directory} contains no log of the file storage`, hint);
 }
@@ -117,20 +128,36 @@ function requireDirectory(directory: string): void {
   throw new UsageError(`${directory} is not a directory`, "Use the data directory of a node.");
 }
 
+/** Returns the reason for which a node refuses these intact files, if there is one. */
+function misfitsOf(log: Log, latest: SnapshotReport | undefined): readonly Misfit[] {
+  const { directory, identity, clusterId, last } = log;
+  if (last.index === 0 && latest === undefined) return [];
+  if (identity === undefined || clusterId === undefined) {
+    const missing = identity === undefined ? "identity" : "notes with the cluster id";
+    const means = `The directory has data, but no ${missing}: the origin of the data is unknown.`;
+    return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy: startEmpty }];
+  }
+  if (latest?.stored !== undefined && latest.stored.clusterId !== clusterId) {
+    const means =
+      `The snapshot belongs to cluster ${latest.stored.clusterId}, ` +
+      `but the log belongs to cluster ${clusterId}.`;
+    return [{ code: "QUORATE_CLUSTER_MISMATCH", file: latest.file, means, remedy: startEmpty }];
+  }
+  return gapsBetween(log, latest?.index);
+}
+
 function gapsBetween(
-  { base, directory }: LogReport,
+  { base, directory }: Log,
   snapshotIndex: number | undefined,
-): readonly Gap[] {
+): readonly Misfit[] {
   if (base.index <= (snapshotIndex ?? 0)) return [];
   const found =
     snapshotIndex === undefined ? "there is none" : `the latest ends at entry ${snapshotIndex}`;
   const means = `The log begins after entry ${base.index}, so a snapshot up to there is needed, but ${found}.`;
-  const remedy =
-    "Do not start from it: let the other nodes bring this one up to date in an empty directory.";
-  return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy }];
+  return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy: startEmpty }];
 }
 
-function jsonOfLog({ configurations, ...report }: LogReport): object {
+function jsonOfLog({ configurations, ...report }: Log): object {
   return { ...report, configurations: configurations.map(({ index, term }) => ({ index, term })) };
 }
 
@@ -138,7 +165,7 @@ function jsonOfEntry({ data, ...entry }: ReportedEntry): object {
   return { ...entry, bytes: data.length, data: Buffer.from(data).toString("base64") };
 }
 
-function describeLog(report: LogReport): string {
+function describeLog(report: Log): string {
   const { identity, hardState, base, last, configurations, damage } = report;
   const owner =
     identity &&
@@ -157,6 +184,7 @@ function describeLog(report: LogReport): string {
   return [
     field("directory", report.directory),
     field("belongs to", owner ?? "nobody yet"),
+    last.index === 0 ? "" : field("cluster id", report.clusterId ?? "unknown"),
     field("term", `${hardState.term}, ${voted}`),
     damage === undefined ? field("entries", range + before) : field("readable", range),
     changes && field("membership", `changed by entry ${changes}`),
@@ -178,7 +206,7 @@ function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport
   return `${held}, ${sizeText(usedBytes)} of ${sizeText(sizeBytes)} used`;
 }
 
-function describeTorn({ torn }: LogReport): string {
+function describeTorn({ torn }: Log): string {
   if (torn === undefined) return "";
   const place = `${torn.bytes} bytes at offset ${torn.offset} of ${basename(torn.file)}`;
   return field("torn write", `${place}: never acknowledged, the next start removes them`);
@@ -191,12 +219,15 @@ function describeEntry({ index, term, kind, data, file, offset }: ReportedEntry)
   return `${facts}  ${basename(file)}+${offset}${preview && `  ${preview}`}`;
 }
 
-function describeIntact(report: LogReport, snapshotIndex: number | undefined): string {
+function describeIntact(report: Log, snapshotIndex: number | undefined): string {
   const { directory, base, last, hardState } = report;
   const start = snapshotIndex === undefined ? "" : `snapshot ${snapshotIndex}, then `;
   const entries =
     last.index === base.index ? "no entry" : `entries ${base.index + 1} to ${last.index}`;
-  return `${directory}: intact (${start}${entries}, term ${hardState.term})\n${describeTorn(report)}`;
+  const verdict = `${directory}: intact (${start}${entries}, term ${hardState.term})\n`;
+  const hasData = last.index > 0 || snapshotIndex !== undefined;
+  const cluster = hasData ? field("cluster id", report.clusterId ?? "unknown") : "";
+  return verdict + cluster + describeTorn(report);
 }
 
 function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport): string {
@@ -219,6 +250,7 @@ function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport
 }
 
 function describeStored({
+  clusterId,
   index,
   term,
   configuration,
@@ -230,13 +262,14 @@ function describeStored({
     outgoing === undefined ? "" : `; leaving joint consensus with ${outgoing.join(", ")}`;
   const listening = learners.length === 0 ? "" : `; learners ${learners.join(", ")}`;
   return [
+    field("cluster id", clusterId),
     field("holds", `the state after entry ${index} of term ${term}, ${sizeText(sizeBytes)}`),
     field("membership", `voters ${voters.join(", ")}${listening}${leaving}`),
     field("checksum", checksum.toString(16).padStart(8, "0")),
   ].join("");
 }
 
-function describeProblem(problem: Damage | Gap): string {
+function describeProblem(problem: Damage | Misfit): string {
   const title = `${problem.code} in ${problem.file}`;
   const advice = field("means", problem.means) + field("remedy", problem.remedy);
   if (!("offset" in problem)) return `${title}\n${advice}`;

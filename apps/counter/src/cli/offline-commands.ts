@@ -98,6 +98,7 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
   return [
     `DANGER: this creates the cluster ${newCluster} with ${id} as its only member, from the data of ${from.node} of cluster ${from.cluster}.`,
     `  The data ends at index ${from.index}, term ${from.term}.`,
+    `  It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
     "  Writes that the old cluster acknowledged and this node never received ARE LOST. They cannot be identified.",
     "  Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
     `  If a majority of ${from.members.join(", ")} can still be started, start it instead: no data is lost then.`,
@@ -115,6 +116,7 @@ function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
     `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
+    `The cluster id was ${from.clusterId}, and is now ${made.clusterId}.`,
     "Next steps:",
     `  1. Set "cluster": "${cluster}" in the configuration. With several nodes, add "join": true.`,
     "  2. With TLS, repeat your quorate tls init with --renew, and distribute the certificates.",

@@ -3,7 +3,7 @@
 import { QuorateError } from "@quorate/contracts";
 import type { TakenSnapshot } from "@quorate/server/http";
 import type { Command } from "commander";
-import type { Retention } from "../backups.ts";
+import type { Backup, Retention } from "../backups.ts";
 import { isStandardOutput, writeOutputFile } from "../output-file.ts";
 import type { Cli } from "./cli.ts";
 import { addClusterOptions, wholeNumber } from "./options.ts";
@@ -37,9 +37,9 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
   addClusterOptions(snapshot.command("save <file>"))
     .description("save the whole state to a file, with every acknowledged write")
     .action(async (file: string) => {
-      const { index, from } = await save(cli, file);
-      const text = `${file} holds the state after entry ${index}, from ${from}\n`;
-      cli.report({ file, index, from }, text, isStandardOutput(file) ? "stderr" : "stdout");
+      const saved = await save(cli, file);
+      const text = `${describeSaved({ file, ...saved })}, from ${saved.from}\n`;
+      cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
     });
 
   addClusterOptions(snapshot.command("backup <directory>"))
@@ -57,12 +57,25 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       const { backUp } = await import("../backups.ts");
       const made = await backUp(directory, retention, (file) => save(cli, file));
       const deleted = made.deleted.map((file) => `deleted ${file}\n`).join("");
-      cli.report(made, `${made.file} holds the state after entry ${made.index}\n${deleted}`);
+      cli.report(made, `${describeSaved(made)}\n${deleted}`);
+      for (const file of made.namesakes) {
+        cli.io.stderr(
+          `Warning: ${file} is of another cluster with this name, whose backups never expire. ` +
+            "If you did not replace that cluster, its data was lost: restore this file.\n",
+        );
+      }
     });
 }
 
+function describeSaved({ file, clusterId, index }: Pick<Backup, "file" | "clusterId" | "index">) {
+  return `${file} holds the state after entry ${index} of cluster ${clusterId}`;
+}
+
 /** Writes the snapshot of the first node that returns one. */
-async function save(cli: Cli, file: string): Promise<{ index: number; from: string }> {
+async function save(
+  cli: Cli,
+  file: string,
+): Promise<{ clusterId: string; index: number; from: string }> {
   // With `forward`, a follower responds too, which spares the leader.
   const request = { path: `${route}?forward=true`, timeoutMs: cli.timeoutMs(defaultTimeoutMs) };
   const problems: QuorateError[] = [];
@@ -75,7 +88,9 @@ async function save(cli: Cli, file: string): Promise<{ index: number; from: stri
     );
     if (response === undefined) continue;
     await writeOutputFile(file, completeBody(response), 0o600);
-    return { index: Number(response.headers.get("raft-index")), from: endpoint };
+    const { headers } = response;
+    const clusterId = headers.get("raft-cluster-id") ?? "unknown";
+    return { clusterId, index: Number(headers.get("raft-index")), from: endpoint };
   }
   const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;

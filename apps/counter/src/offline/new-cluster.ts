@@ -20,11 +20,13 @@ export type NewCluster = {
   /** The origin of the state, and its last entry. */
   readonly from: Readonly<{
     cluster: string;
+    clusterId: string;
     node: string;
     members: readonly string[];
     index: number;
     term: number;
   }>;
+  readonly clusterId: string;
   /** Log index of the new cluster's configuration. */
   readonly index: number;
   readonly term: number;
@@ -116,10 +118,11 @@ async function refuseRunning(data: string, type: StorageType): Promise<unknown> 
   return await stores.storage.load();
 }
 
-function factsOf({ identity, configuration, last }: Beginning): NewCluster["from"] {
+function factsOf({ clusterId, identity, configuration, last }: Beginning): NewCluster["from"] {
   const { voters, learners, outgoing = [] } = configuration;
   return {
     cluster: identity?.clusterName ?? "unknown",
+    clusterId,
     node: identity?.nodeId ?? "unknown",
     members: [...new Set([...voters, ...outgoing, ...learners])],
     ...last,

@@ -9,15 +9,19 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Nodes, oneNode, run } from "./run.ts";
 
 const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map(
-  (time) => `demo-200001${time}0000Z.snapshot`,
+  (time) => `demo-200001${time}0000Z-c1.snapshot`,
 );
-const foreign = ["demo-2-20000101T010000Z.snapshot", "demo-99990101T010000Z.snapshot", "a.txt"];
+const foreign = [
+  "demo-2-20000101T010000Z-c1.snapshot",
+  "demo-99990101T010000Z-c1.snapshot",
+  "a.txt",
+];
 
-function nodeWith(bytes: string): Nodes {
+function nodeWith(bytes: string, clusterId = "c1"): Nodes {
   const { service, nodes } = oneNode();
   const configuration = { voters: ["n1"], learners: [] };
   const snapshot = {
-    clusterId: "c1",
+    clusterId,
     index: 8,
     term: 2,
     configuration,
@@ -78,6 +82,15 @@ test.each([
   expect(exitCode).not.toBe(0);
   expect(stderr).toContain(code);
   expect(left).toEqual([...old, ...foreign].toSorted());
+});
+
+test("a new cluster with the same name expires no backup of the old one, and warns", async () => {
+  const flags = ["--keep", "1", "--keep-daily", "0"];
+  const { exitCode, stdout, stderr, left } = await backUp(nodeWith("state", "c2"), ...flags);
+  expect(exitCode).toBe(0);
+  expect(left).toEqual(expect.arrayContaining([...old, ...foreign]));
+  expect(stdout).toMatch(/Z-c2\.snapshot holds the state after entry 8 of cluster c2\n$/);
+  expect(stderr).toMatch(/^Warning: .*demo-99990101T010000Z-c1\.snapshot is of another [^\n]*\n$/);
 });
 
 test("keeping no backup is a usage error", async () => {

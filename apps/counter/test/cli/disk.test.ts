@@ -22,6 +22,7 @@ beforeEach(async () => {
     nodeId: "n1",
     incarnation: "0a1b",
   });
+  await storage.writeNotes(JSON.stringify({ clusterId: "c1" }));
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
   const writer = await snapshots.create({
@@ -66,6 +67,7 @@ describe("log show", () => {
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("node n1 of cluster demo, incarnation 0a1b");
+    expect(stdout).toContain("cluster id  c1");
     expect(stdout).toContain(
       "6 to 20, the last of term 1; entry 5 of term 1 and all before were compacted",
     );
@@ -118,7 +120,7 @@ describe("log verify", () => {
     const before = readdirSync(directory);
     await expect(run(["log", "verify", directory], {})).resolves.toMatchObject({
       exitCode: 0,
-      stdout: `${directory}: intact (snapshot 5, then entries 6 to 20, term 1)\n`,
+      stdout: `${directory}: intact (snapshot 5, then entries 6 to 20, term 1)\n  cluster id  c1\n`,
     });
     expect(readdirSync(directory)).toEqual(before);
   });
@@ -143,6 +145,27 @@ describe("log verify", () => {
     expect(stdout).toContain(
       "The log begins after entry 5, so a snapshot up to there is needed, but there is none.",
     );
+  });
+
+  test("finds that the snapshot is of another cluster than the log", async () => {
+    const { storage } = adaptersOn(directory);
+    await storage.load();
+    await storage.writeNotes(JSON.stringify({ clusterId: "c2" }));
+    await storage.close();
+    const { exitCode, stdout } = await run(["log", "verify", directory], {});
+    expect(exitCode).toBe(1);
+    expect(stdout).toMatch(/QUORATE_CLUSTER_MISMATCH in .*\.bin\n.*cluster c1, .*cluster c2/);
+  });
+
+  test.each([
+    ["notes.bin", "is missing", (file: string) => rmSync(file)],
+    ["notes.bin", "is damaged", (file: string) => writeFileSync(file, "rot")],
+    ["identity.json", "is missing", (file: string) => rmSync(file)],
+  ])("finds that %s %s, without which no node starts", async (name, _, spoil) => {
+    spoil(join(directory, name));
+    const { exitCode, stdout } = await run(["log", "verify", directory], {});
+    expect(exitCode).toBe(1);
+    expect(stdout).toContain("QUORATE_LOG_CORRUPT");
   });
 
   test("refuses a directory that a node has open", async () => {
@@ -170,6 +193,7 @@ describe("snapshot inspect", () => {
     expect(exitCode).toBe(0);
     expect(stdout).toContain("the state after entry 5 of term 1, 9 bytes");
     expect(stdout).toContain("voters n1, n2");
+    expect(stdout).toContain("cluster id  c1");
     expect(stdout).toContain("every byte is intact");
   });
 
@@ -187,12 +211,14 @@ describe("snapshot inspect", () => {
     };
     service.snapshot = { snapshot: { ...facts, checksum: crc32("state!") }, chunks };
     const file = join(directory, "backup.quorate");
-    await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
+    const saved = await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
+    expect(saved.stdout).toContain(`after entry 8 of cluster ${service.node.raft.clusterId}`);
     const { exitCode, stdout } = await run(["snapshot", "inspect", file], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("backup.quorate  saved from node n1 of cluster demo");
     expect(stdout).toContain("the state after entry 8 of term 2, 6 bytes");
     expect(stdout).toContain("voters n1; learners n4");
+    expect(stdout).toContain("cluster id  c1");
     const json = await run(["snapshot", "inspect", file, "-o", "json"], {});
     expect(JSON.parse(json.stdout)).toMatchObject({ schemaVersion: 1, index: 8, cluster: "demo" });
     writeFileSync(file, readFileSync(file, "utf8").replace("state!", "State!"));
@@ -221,4 +247,15 @@ describe("snapshot inspect", () => {
     expect(exitCode).toBe(1);
     expect(stdout).toContain(`QUORATE_SNAPSHOT_CORRUPT in ${file}, offset `);
   });
+});
+
+test("recover prints the id of the old cluster in its plan, and both ids at its end", async () => {
+  const into = join(directory, "new");
+  const flags = ["--data", directory, "--into", into, "--id", "n1", "--new-cluster", "other"];
+  const { stdout, stderr } = await run(["recover", ...flags, "--yes"], {});
+  expect(stderr).toContain("the cluster with the id c1");
+  const [, clusterId] = /The cluster id was c1, and is now (\w+)\./.exec(stdout) ?? [];
+  const verified = await run(["log", "verify", into], {});
+  expect(verified).toMatchObject({ exitCode: 0 });
+  expect(verified.stdout).toContain(`cluster id  ${clusterId}`);
 });

@@ -140,7 +140,7 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const endpoints = cluster.urls.join(",");
   const saved = await quorate(["snapshot", "save", file, "--endpoints", endpoints]);
   expect(saved).toMatchObject({ exitCode: 0, stderr: "" });
-  expect(saved.stdout).toMatch(/holds the state after entry \d+, from http/);
+  expect(saved.stdout).toMatch(/holds the state after entry \d+ of cluster \w+, from http/);
   const lostToken = await lockToken(endpoints);
   for (const { id } of cluster.members) await cluster.kill(id);
 

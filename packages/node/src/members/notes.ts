@@ -2,6 +2,7 @@
 // latest reports of its peers' stores.
 
 import { maxNotesBytes } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { OlderCopy } from "../errors.ts";
 import { encodeJson } from "../json.ts";
@@ -37,6 +38,19 @@ const MAX_KNOWN_STORES_BYTES = maxNotesBytes - 8 * 1024;
 export function parseNotes(text: string | undefined): Notes | undefined {
   // The storage guarantees that the text is the one that a node wrote.
   return text === undefined ? undefined : (JSON.parse(text) as Notes);
+}
+
+/**
+ * Returns the cluster id in the notes of a store (`StoredState.notes`), for tools that inspect a
+ * stopped node; undefined if no node wrote them. The id counts only if the store has data.
+ */
+export function clusterIdInNotes(notes: string | undefined): string | undefined {
+  checkArgument(shape.optional(shape.string), "notes", notes);
+  try {
+    return parseNotes(notes)?.clusterId;
+  } catch {
+    return undefined;
+  }
 }
 
 export function findKnownStore(
