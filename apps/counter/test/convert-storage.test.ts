@@ -44,7 +44,7 @@ async function used(type: StorageType): Promise<string> {
   await writer.write(Uint8Array.of(1, 2, 3));
   await writer.commit();
   await storage.compact({ index: 2, term: 2 });
-  await storage.writeNotes(JSON.stringify({ clusterId: "c1" }));
+  await storage.writeNotes(JSON.stringify({ clusterId: "c1", incarnation: "first" }));
   return data;
 }
 

@@ -149,7 +149,7 @@ export async function writeNewCluster(
   const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
   const history = withNewRun(undefined, random);
   const clusterId = randomId(random);
-  const notes: Notes = { clusterId, history, peers: [] };
+  const notes: Notes = { clusterId, incarnation, history, peers: [] };
   await loadFresh(stores);
   if (beginning.source !== undefined) {
     await writeSnapshot(stores.snapshots, beginning.source, clusterId);

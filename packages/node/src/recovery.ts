@@ -45,7 +45,8 @@ export async function recover(options: Options): Promise<Recovered> {
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
-  const notes = { clusterId, history, peers: previous?.peers ?? [], promiseMs };
+  const { incarnation } = identity;
+  const notes = { clusterId, incarnation, history, peers: previous?.peers ?? [], promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
@@ -88,13 +89,15 @@ export async function recover(options: Options): Promise<Recovered> {
  * snapshot. Throws if the id is lost, or if the snapshot is of another cluster than the log.
  */
 export function clusterIdOf(
-  { log, notes }: StoredState,
+  stored: StoredState,
   snapshot: StoredSnapshot | undefined,
 ): string | undefined {
-  if (log.lastIndex === 0 && snapshot === undefined) return undefined;
-  const clusterId = clusterIdInNotes(notes);
+  if (stored.log.lastIndex === 0 && snapshot === undefined) return undefined;
+  const clusterId = clusterIdInNotes(stored);
   if (clusterId === undefined) {
-    const message = "corrupt store: it has data, but its notes with the cluster id are missing";
+    const message =
+      "corrupt store: it has data, but its notes with the cluster id are missing, " +
+      "or belong to another store";
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
   if (snapshot === undefined || snapshot.clusterId === clusterId) return clusterId;

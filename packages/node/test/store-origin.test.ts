@@ -82,6 +82,21 @@ describe("the snapshot of a namesake", () => {
     });
   });
 
+  test.each(Object.entries(uses))("is refused by %s even with its own notes", async (_, use) => {
+    const cluster = newCluster(1);
+    const own = await stoppedNode(cluster, 12);
+    const other = await stoppedNode(cluster, 12);
+    const { notes = "" } = await memoryLogStorage(structuredClone(other.disk)).load();
+    const storage = memoryLogStorage(own.disk);
+    await storage.load();
+    await storage.writeNotes(notes);
+    await storage.close();
+    expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      message: expect.stringContaining("another store"),
+    });
+  });
+
   test.each(Object.entries(uses))("beside an empty log is refused by %s", async (_, use) => {
     const cluster = newCluster(1);
     const other = await stoppedNode(cluster, 12);

@@ -104,7 +104,7 @@ async function inspectLogIn(directory: string) {
   const { segments, identity, damage } = found;
   if (segments.length > 0 || identity !== undefined || damage !== undefined) {
     const { clusterIdInNotes } = await import("@quorate/node");
-    const report: Log = { ...found, clusterId: clusterIdInNotes(notes) };
+    const report: Log = { ...found, clusterId: clusterIdInNotes({ identity, notes }) };
     return { ...inspection, report };
   }
   const hint = "Use the data directory of a node: the value of `data` in its configuration.";
@@ -133,7 +133,7 @@ function misfitsOf(log: Log, latest: SnapshotReport | undefined): readonly Misfi
   const { directory, identity, clusterId, last } = log;
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
-    const missing = identity === undefined ? "identity" : "notes with the cluster id";
+    const missing = identity === undefined ? "identity" : "notes of its own";
     const means = `The directory has data, but no ${missing}: the origin of the data is unknown.`;
     return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy: startEmpty }];
   }

@@ -22,7 +22,7 @@ beforeEach(async () => {
     nodeId: "n1",
     incarnation: "0a1b",
   });
-  await storage.writeNotes(JSON.stringify({ clusterId: "c1" }));
+  await storage.writeNotes(JSON.stringify({ clusterId: "c1", incarnation: "0a1b" }));
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
   const writer = await snapshots.create({
@@ -150,7 +150,7 @@ describe("log verify", () => {
   test("finds that the snapshot is of another cluster than the log", async () => {
     const { storage } = adaptersOn(directory);
     await storage.load();
-    await storage.writeNotes(JSON.stringify({ clusterId: "c2" }));
+    await storage.writeNotes(JSON.stringify({ clusterId: "c2", incarnation: "0a1b" }));
     await storage.close();
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
@@ -212,7 +212,7 @@ describe("snapshot inspect", () => {
     service.snapshot = { snapshot: { ...facts, checksum: crc32("state!") }, chunks };
     const file = join(directory, "backup.quorate");
     const saved = await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
-    expect(saved.stdout).toContain(`after entry 8 of cluster ${service.node.raft.clusterId}`);
+    expect(saved.stdout).toContain("after entry 8 of cluster 5f0c2a9e41d7b386");
     const { exitCode, stdout } = await run(["snapshot", "inspect", file], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("backup.quorate  saved from node n1 of cluster demo");

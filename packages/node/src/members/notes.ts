@@ -1,7 +1,7 @@
 // The notes that a node keeps beside its log: its cluster id, the history of its store, and the
 // latest reports of its peers' stores.
 
-import { maxNotesBytes } from "@quorate/contracts";
+import { maxNotesBytes, type StoredState } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { OlderCopy } from "../errors.ts";
@@ -22,6 +22,8 @@ export type Notes = {
    * never changes after it. In an empty store, it is the id that the first entry would have.
    */
   readonly clusterId: string;
+  /** The store that the notes were written for. Copied notes must not lend a log their id. */
+  readonly incarnation: string;
   readonly history: StoreHistory;
   /** Oldest report first. */
   readonly peers: readonly KnownStore[];
@@ -41,13 +43,16 @@ export function parseNotes(text: string | undefined): Notes | undefined {
 }
 
 /**
- * Returns the cluster id in the notes of a store (`StoredState.notes`), for tools that inspect a
- * stopped node; undefined if no node wrote them. The id counts only if the store has data.
+ * Returns the cluster id in the notes of a store, for tools that inspect a stopped node; undefined
+ * if no node wrote them for this store. The id counts only if the store has data.
  */
-export function clusterIdInNotes(notes: string | undefined): string | undefined {
-  checkArgument(shape.optional(shape.string), "notes", notes);
+export function clusterIdInNotes(
+  stored: Pick<StoredState, "identity" | "notes">,
+): string | undefined {
+  checkArgument(shape.object({ notes: shape.optional(shape.string) }), "stored", stored);
   try {
-    return parseNotes(notes)?.clusterId;
+    const notes = parseNotes(stored.notes);
+    return notes?.incarnation === stored.identity?.incarnation ? notes?.clusterId : undefined;
   } catch {
     return undefined;
   }
