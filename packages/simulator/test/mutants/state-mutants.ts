@@ -128,6 +128,7 @@ export const stateMutants: readonly Mutant[] = [
   },
   {
     name: "does not notice that the snapshot before its log is missing",
+    faults: { lostSnapshot: 30 },
     edits: [
       {
         package: "node",
