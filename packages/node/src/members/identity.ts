@@ -94,9 +94,9 @@ export class Identity {
   }
 
   /** Returns the obstacle if it has lasted, and needs more than the start of another founder. */
-  warning(nowMs: number): MemberWarning | undefined {
-    const hasLasted = nowMs - this.#obstacleSinceMs >= PATIENCE_MS;
-    return hasLasted && this.#obstacle?.cause.type !== "noAnswer" ? this.obstacle : undefined;
+  warnings(nowMs: number): readonly MemberWarning[] {
+    if (this.#obstacle === undefined || this.#obstacle.cause.type === "noAnswer") return [];
+    return nowMs - this.#obstacleSinceMs >= PATIENCE_MS ? [this.#obstacle.text] : [];
   }
 
   introduction(): Introduction {

@@ -21,6 +21,7 @@ import { dueMoves } from "./moves.ts";
 import { Notebook, type Notes } from "./notes.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import { addressIn, PeerBook } from "./peer-book.ts";
+import { RETRY_MS } from "./question.ts";
 import { stampOf } from "./store-history.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
@@ -34,7 +35,7 @@ export type MembersOptions = IdentityOptions & {
 /** A message for the core, or for the calls between members. */
 export type Admitted = RaftMessage | CallRequest | CallResponse;
 
-/** Between two reviews while the store is empty, a problem lasts or an address waits for the log. */
+/** Between two reviews while there is no leader, a problem lasts or an address is outdated. */
 const UNSETTLED_REVIEW_MS = 250;
 /** Over a broker, a namesake can answer just before the member of the same node id does. */
 const WRONG_DISK_MS = 1000;
@@ -56,6 +57,7 @@ export class Members {
   #sentTerm: number;
   #hasTakenPart = false;
   #warnings: readonly MemberWarning[] = [];
+  #leaderlessSinceMs: number | undefined;
   #outvotedSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
@@ -233,17 +235,17 @@ export class Members {
     this.#reviewAtMs = Number.POSITIVE_INFINITY;
     identity.review(nowMs);
     raft.reportFounders(raft.options.id, identity.introduction().founders);
-    if (raft.status().leaderId === undefined) this.#peers.keepListed(nowMs);
+    const isSearching = this.#searchWithoutLeader(nowMs);
     const ofOtherClusters = this.#watchOtherClusters(nowMs);
-    const ofEmptyStore = this.#watchEmptyStore(nowMs);
+    const ofEmptyStore = identity.warnings(nowMs);
     const ofLists = identity.hasData ? raft.membersThatListTooFew.map(listsTooFew) : [];
     const ofDuplicates = this.#duplicates.find(nowMs).map(duplicate);
     this.#setWarnings([...ofOtherClusters, ...ofEmptyStore, ...ofLists, ...ofDuplicates]);
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeMoves();
-    const isUnsettled =
-      !identity.hasData || ofOtherClusters.length + ofDuplicates.length > 0 || isMoving;
+    const hasPassingWarnings = ofOtherClusters.length + ofDuplicates.length > 0;
+    const isUnsettled = isSearching || hasPassingWarnings || isMoving;
     this.#reviewAtMs = Math.min(
       this.#reviewAtMs,
       isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
@@ -253,12 +255,21 @@ export class Members {
     );
   }
 
-  /** An empty node asks all peers again and again, because it acts only on current answers. */
-  #watchEmptyStore(nowMs: number): readonly MemberWarning[] {
-    if (this.#identity.hasData) return [];
+  /**
+   * A node without a leader asks all peers again and again. Its peers may have lost their disks, and
+   * must learn that data exists before they form a new cluster. An empty node needs current answers.
+   * Returns true while the node searches.
+   */
+  #searchWithoutLeader(nowMs: number): boolean {
+    const { hasData } = this.#identity;
+    const hasLeader = hasData && this.#loop.raft.status().leaderId !== undefined;
+    this.#leaderlessSinceMs = hasLeader ? undefined : (this.#leaderlessSinceMs ?? nowMs);
+    if (this.#leaderlessSinceMs === undefined) return false;
+    this.#peers.keepListed(nowMs);
+    // An ordinary election is over sooner.
+    if (hasData && nowMs - this.#leaderlessSinceMs < RETRY_MS) return true;
     for (const { question } of this.#peers.all()) question.poll(nowMs);
-    const warning = this.#identity.warning(nowMs);
-    return warning === undefined ? [] : [warning];
+    return true;
   }
 
   #watchOtherClusters(nowMs: number): readonly MemberWarning[] {

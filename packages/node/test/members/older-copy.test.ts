@@ -2,7 +2,7 @@
 // has forgotten what its node promised since.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, describe, expect, test } from "vitest";
-import { rejectionOf, TestCluster, WordList, word } from "./support/cluster.ts";
+import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

@@ -1,7 +1,7 @@
 // A member that is removed while it is cut off or down. The others refuse its messages afterwards.
 import { afterEach, expect, test, vi } from "vitest";
-import type { NodeEvent } from "../src/index.ts";
-import { TestCluster } from "./support/cluster.ts";
+import type { NodeEvent } from "../../src/index.ts";
+import { TestCluster } from "../support/cluster.ts";
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());

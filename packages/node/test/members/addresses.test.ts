@@ -1,0 +1,135 @@
+// Members find each other through their hellos, whatever has become of their lists and their logs.
+
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { encodeAddress } from "../../src/index.ts";
+import { closeAll, failureOf, listOf, Site, votersOf, warningsOf } from "../support/site.ts";
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site.close());
+
+const expired = "2027-01-01T00:00Z";
+
+test("all members restart with new addresses, and the log follows", async () => {
+  const members = await site.form(2);
+  await closeAll(members);
+  for (const member of members) await site.restart(member, { members: listOf("abc", "2") });
+  await site.run(2000);
+  expect(await site.hitsAt(site.leader)).toBe(2);
+  const { records } = site.leader.raft.currentStatus().configuration;
+  expect(records?.map(({ address }) => address ?? "").toSorted()).toEqual(
+    ["a2", "b2", "c2"].map((peer) => encodeAddress({ peer })),
+  );
+});
+
+test.each([0, 1, 2])("member %i moves, and only its own list changes", async (position) => {
+  const members = await site.form(2);
+  const { id } = members[position] ?? members[0];
+  const address = { peer: "elsewhere", http: "http://elsewhere" };
+  const options = { members: { ...listOf("abc"), [id]: address } };
+  const moved = await site.restart(members[position] ?? members[0], options);
+  await site.run(5000);
+  expect(await site.hitsAt(moved)).toBe(2);
+  expect(site.leader.addresses.of(id)).toEqual(address);
+});
+
+test("two members move at once, and learn each other's address from the third", async () => {
+  const [a, b, c] = await site.form(2);
+  await closeAll([a, b]);
+  const moved = await site.restart(a, { members: { ...listOf("abc"), a: "a2" } });
+  await site.restart(b, { members: { ...listOf("abc"), b: "b2" } });
+  await site.run(15_000);
+  await c.close();
+  expect(await site.hitsAt(moved)).toBe(2);
+});
+
+test("a member returns with a new address after all others were replaced but one", async () => {
+  const [a, b, c] = await site.form(2);
+  await site.restart(a, { formUntil: expired });
+  const stayed = await site.restart(b, { formUntil: expired });
+  const away = await site.restart(c, { formUntil: expired });
+  await site.run(2000);
+  await away.close();
+  await site.run(1000);
+  for (const id of "de") {
+    const added = await site.start(id, { members: listOf(`ab${id}`), formUntil: expired });
+    await site.settle(
+      site.leader.raft.changeMembership([{ type: "addLearner", id, promotes: true }]),
+    );
+    await site.settle(added.ready());
+  }
+  await site.settle(site.leader.raft.transferLeadership("d"));
+  await site.run(100);
+  await site.settle(site.leader.raft.changeMembership([{ type: "remove", id: "a" }]));
+  site.unplug("a");
+  const back = await site.restart(c, {
+    members: { ...listOf("abc"), c: "c2" },
+    formUntil: expired,
+  });
+  await site.run(10_000);
+  expect(await site.hitsAt(back)).toBe(2);
+  expect(votersOf(back)).toBe(votersOf(stayed));
+});
+
+test("an empty process with the id of a running member does not take its place", async () => {
+  const [a, b, c] = await site.form(2);
+  const before = a.raft.currentStatus().configuration;
+  const second = await site.start("c", { members: { ...listOf("abc"), c: "c2" } });
+  await site.run(20_000);
+  expect(a.raft.currentStatus().configuration).toEqual(before);
+  expect(await site.hitsAt(c)).toBe(2);
+  expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
+  await second.close();
+  await site.run(6000);
+  expect(warningsOf(b)).toEqual([]);
+});
+
+test("a clone of a member's older disk does not take its place, and is reported", async () => {
+  const [, b, c] = await site.form(2);
+  const clone = structuredClone(c.disk);
+  const original = await site.restart(c);
+  await site.run(1000);
+  await site.start("c", { disk: clone, members: { ...listOf("abc"), c: "c2" } });
+  await site.run(20_000);
+  expect(failureOf(original)).toBeUndefined();
+  expect(await site.hitsAt(original)).toBe(2);
+  expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
+});
+
+test("a removed member does not disturb a cluster without PreVote and leader lease", async () => {
+  const raft = { preVote: false, leaderLease: false };
+  const [a, , c] = await site.form(1, { raft });
+  site.unplug("c");
+  await site.settle(a.raft.changeMembership([{ type: "remove", id: "c" }]));
+  await site.run(2000);
+  const { term } = a.raft.currentStatus();
+  c.plugIn();
+  await site.run(10_000);
+  expect(a.raft.currentStatus()).toMatchObject({ role: "leader", term });
+  expect(c.raft.currentStatus().isRemoved).toBe(true);
+});
+
+test("an idle cluster sends hellos only once a minute", async () => {
+  await site.form(1);
+  await site.run(2000);
+  site.messages.length = 0;
+  await site.run(55_000);
+  expect(site.messages.filter(({ type }) => type === "hello")).toEqual([]);
+});
+
+test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
+  "the malformed hello %.20s is reported, and nothing else of its sender is accepted",
+  async (text) => {
+    const [a, , c] = await site.form(1);
+    const data = new TextEncoder().encode(text);
+    site.tamper = (message) =>
+      message.type === "hello" && message.from === "c" ? { ...message, data } : message;
+    await site.restart(c);
+    await site.run(3000);
+    expect(a.events).toContainEqual(
+      expect.objectContaining({ type: "garbageReceived", from: "c" }),
+    );
+    const peer = a.raft.currentStatus().peers.find(({ id }) => id === "c");
+    expect(peer?.lastContactMs).toBeGreaterThan(2500);
+  },
+);

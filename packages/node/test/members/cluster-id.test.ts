@@ -1,0 +1,167 @@
+// Clusters of one name and with the same node ids, such as staging and production. Their logs match
+// by index and term, so only the cluster id keeps them apart.
+
+import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { healthOf, readBeginning, writeNewCluster } from "../../src/index.ts";
+import { closeAll, failureOf, listOf, type Process, Site, warningsOf } from "../support/site.ts";
+import { hit } from "../support/state-cluster.ts";
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site.close());
+
+/** Forms a cluster with 1 hit and stops it. Then forms its namesake with 20 hits. */
+async function stagingAndProduction() {
+  const staging = await site.form(1);
+  await closeAll(staging);
+  return { staging, production: await site.form(20) };
+}
+
+/** Returns a disk with the data of a stopped process, as the only member of a new cluster. */
+async function recovered({ id: nodeId, disk: from }: Process) {
+  const storesOn = (disk = from) => ({
+    storage: memoryLogStorage(disk),
+    snapshots: memorySnapshotStore(disk),
+  });
+  const disk = memoryDisk();
+  const beginning = await readBeginning(storesOn(structuredClone(from)));
+  const stores = storesOn(disk);
+  await writeNewCluster(beginning, { clusterName: "app", nodeId }, stores);
+  await Promise.all([stores.storage.close(), stores.snapshots.close()]);
+  return disk;
+}
+
+test("all members have one random id, which survives their restart", async () => {
+  const { staging, production } = await stagingAndProduction();
+  const { clusterId } = production[0].raft;
+  expect(clusterId).toMatch(/^[0-9a-f]{16}$/);
+  expect(staging[0].raft.clusterId).not.toBe(clusterId);
+  for (const member of production) {
+    expect((await site.restart(member)).raft.currentStatus().clusterId).toBe(clusterId);
+  }
+});
+
+test("an empty store has no id until it has data", async () => {
+  await site.form(1);
+  const d = await site.start("d", { members: listOf("abcd") });
+  await site.run(2000);
+  expect(d.raft.clusterId).toBeUndefined();
+});
+
+test("a member on the disk of a namesake stops, and the cluster keeps its data", async () => {
+  const { staging, production } = await stagingAndProduction();
+  const [a, b] = production;
+  await a.close();
+  const wrong = await site.start("a", { disk: staging[0].disk });
+  await site.run(3000);
+  expect(failureOf(wrong)).toMatchObject({
+    code: "QUORATE_CLUSTER_MISMATCH",
+    details: { clusterId: staging[0].raft.clusterId, otherClusterId: b.raft.clusterId },
+  });
+  expect(await site.hitsAt(b)).toBe(20);
+  expect(healthOf(b).problems).toContainEqual(
+    expect.objectContaining({ code: "QUORATE_CLUSTER_MISMATCH", peer: "a" }),
+  );
+});
+
+test("the right disk, or an empty disk, ends the mistake and its warning", async () => {
+  const { staging, production } = await stagingAndProduction();
+  const [a, b] = production;
+  await a.close();
+  const wrong = await site.start("a", { disk: staging[0].disk });
+  await site.run(3000);
+  await wrong.close();
+  const empty = await site.start("a");
+  await site.settle(empty.ready());
+  await site.run(6000);
+  expect(await site.hitsAt(empty)).toBe(20);
+  expect(warningsOf(b)).toEqual([]);
+});
+
+test("a namesake's disk gives no majority to the only other running member", async () => {
+  const { staging, production } = await stagingAndProduction();
+  const [a, b, c] = production;
+  await closeAll([a, c]);
+  const wrong = await site.start("a", { disk: staging[0].disk });
+  await site.run(10_000);
+  for (const node of [wrong, b]) {
+    expect(node.raft.currentStatus()).toMatchObject({ state: "running", leaderId: undefined });
+    expect(node.raft.explain()).toContain("has the data of cluster");
+  }
+});
+
+test("a member on the disk of a single-node namesake stops leading that cluster", async () => {
+  const laptop = await site.start("a", { members: listOf("a") });
+  await site.settle(laptop.call.counters.add(hit));
+  await laptop.close();
+  const [a] = await site.form(20);
+  await a.close();
+  const wrong = await site.start("a", { disk: laptop.disk });
+  await site.run(3000);
+  expect(failureOf(wrong)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+});
+
+test("namesakes that dial a cluster by mistake neither stop it nor take its places", async () => {
+  const staging = await site.form(1, { members: listOf("abc", "-staging") });
+  await closeAll(staging);
+  const production = await site.form(20);
+  for (const { id, disk } of staging) {
+    await site.start(id, { disk, members: { ...listOf("abc"), [id]: `${id}-staging` } });
+  }
+  await site.run(20_000);
+  expect(production.map(failureOf)).toEqual([undefined, undefined, undefined]);
+  for (const member of production) expect(await site.hitsAt(member)).toBe(20);
+});
+
+test("a leader does not execute the call of a namesake", async () => {
+  const { staging, production } = await stagingAndProduction();
+  const [a, b, c] = production;
+  await closeAll([a, c]);
+  const wrong = await site.start("a", { disk: staging[0].disk });
+  await site.run(500);
+  const call = wrong.raft.peerCalls.call(b.id, new Uint8Array(0), { timeoutMs: 2000 });
+  await expect(site.settle(call)).rejects.toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT" });
+});
+
+test("a recovered cluster has a new id, and old members of its name do not rejoin", async () => {
+  const [a, b, c] = await site.form(3);
+  await closeAll([a, c]);
+  const first = await site.start("a", { disk: await recovered(a) });
+  await site.settle(first.call.counters.add(hit));
+  await site.run(3000);
+  expect(first.raft.clusterId).not.toBe(b.raft.clusterId);
+  expect(await site.hitsAt(first)).toBe(4);
+  expect(b.raft.currentStatus().leaderId).toBeUndefined();
+  expect(warningsOf(b)).toEqual(["QUORATE_CLUSTER_MISMATCH"]);
+});
+
+test("an empty store waits while two clusters have a leader, and then joins the remaining one", async () => {
+  const [a] = await site.form(3);
+  const other = await site.start("e", { members: listOf("e") });
+  await site.settle(other.ready());
+  const d = await site.start("d", { members: listOf("abcde") });
+  for (const { raft } of [a, other]) {
+    await site.settle(raft.changeMembership([{ type: "addLearner", id: "d" }]));
+  }
+  await site.run(5000);
+  expect(d.raft.clusterId).toBeUndefined();
+  expect(d.raft.explain()).toContain("two clusters of this name have a leader");
+  await other.close();
+  await site.settle(d.ready());
+  expect(d.raft.clusterId).toBe(a.raft.clusterId);
+});
+
+test("clones of one empty directory form clusters with different ids", async () => {
+  const image = await site.start("a");
+  await site.run(100);
+  await image.close();
+  const ids = new Set<string | undefined>();
+  for (const disk of [structuredClone(image.disk), structuredClone(image.disk)]) {
+    const clone = await site.start("a", { disk, members: listOf("a") });
+    await site.settle(clone.ready());
+    ids.add(clone.raft.clusterId);
+    await clone.close();
+  }
+  expect(ids.size).toBe(2);
+});

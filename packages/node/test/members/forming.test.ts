@@ -1,0 +1,232 @@
+// When empty nodes form a cluster, and when they must not.
+
+import type { Message } from "@quorate/contracts";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { MembershipChange } from "../../src/index.ts";
+import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
+import { hit } from "../support/state-cluster.ts";
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site.close());
+
+function additions(ids: string): readonly MembershipChange[] {
+  return ids.split("").map((id) => ({ type: "addLearner", id, promotes: true }));
+}
+
+async function startEach(ids: string, options: Parameters<Site["start"]>[1] = {}) {
+  const started: Process[] = [];
+  for (const id of ids) started.push(await site.start(id, options));
+  return started;
+}
+
+function expectEmpty(nodes: readonly Process[]): void {
+  for (const { raft } of nodes) expect(raft.currentStatus().lastIndex).toBe(0);
+}
+
+test("founders wait for the last one, and name it", async () => {
+  const [a] = await startEach("ab");
+  await site.run(10_000);
+  expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
+  const c = await site.start("c");
+  await site.run(100);
+  expect(c.raft.clusterId).toBeDefined();
+});
+
+test("founders with different lists form no cluster, and name the difference", async () => {
+  const a = await site.start("a", { members: listOf("ab") });
+  const others = await startEach("bc");
+  await site.run(5000);
+  expectEmpty([a, ...others]);
+  expect(a.raft.explain()).toContain("it lists a, b, but b lists a, b, c");
+  expect(warningsOf(a)).toEqual(["QUORATE_NOT_FORMED"]);
+});
+
+test("a node that lists itself beside the founders waits, and is never told that it was removed", async () => {
+  const d = await site.start("d", { members: listOf("abcd") });
+  await site.form(3);
+  await site.settle(site.leader.raft.changeMembership(additions("d")));
+  await site.settle(d.ready());
+  expect(votersOf(d)).toBe("abcd");
+  expect(d.events.map(({ type }) => type)).not.toContain("removed");
+  expect(d.events.map(({ type }) => type)).not.toContain("electionStarted");
+});
+
+test("wiped founders form no cluster once a later member has contacted them", async () => {
+  const founders = await site.form(3);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll(founders);
+  const a = await site.start("a");
+  await site.run(2000);
+  await closeAll(later);
+  const wiped = [a, ...(await startEach("bc"))];
+  await site.run(30_000);
+  expectEmpty(wiped);
+  expect(a.raft.explain()).toMatch(/[de] has the data of cluster/);
+});
+
+describe("a first start that is interrupted", () => {
+  const isAfterVotes = ({ type }: Message) =>
+    type === "appendRequest" || type === "heartbeatRequest";
+
+  test("continues with the winner's id if the winner has kept its disk", async () => {
+    site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
+    const [a] = await startEach("abc");
+    await site.run(50);
+    const clusterId = a?.raft.clusterId;
+    await site.close();
+    site.tamper = (message) => message;
+    const restarted = await Promise.all(site.processes.map((each) => site.restart(each)));
+    await site.run(3000);
+    expect(clusterId).toBeDefined();
+    expect(restarted.map(({ raft }) => raft.clusterId)).toEqual([clusterId, clusterId, clusterId]);
+  });
+
+  test("begins again with a new id if the winner has lost its disk", async () => {
+    site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
+    const a = await site.start("a");
+    const [b] = await startEach("bc");
+    await site.run(2000);
+    await a.close();
+    site.tamper = (message) => message;
+    const wiped = await site.start("a");
+    await site.settle(wiped.call.counters.add(hit));
+    expect(b?.raft.clusterId).toBe(wiped.raft.clusterId);
+    expect([a.raft.clusterId, undefined]).not.toContain(wiped.raft.clusterId);
+  });
+});
+
+describe("formUntil", () => {
+  test.each(["2027-01-15T08:01Z", "2027-01-16T07:59:59.5Z", "2027-01-15T10:00+01:00"])(
+    "%s is less than 24 hours ahead, and allows forming",
+    async (formUntil) => {
+      const [a] = await site.form(1, { formUntil });
+      expect(await site.hitsAt(a)).toBe(1);
+    },
+  );
+
+  test.each([
+    ["2027-01-15T07:59Z", "has passed"],
+    ["2027-01-15T08:30+01:00", "has passed"],
+    ["2099-01-01T00:00Z", "is more than 24 hours ahead"],
+  ])("%s %s: the founders report the line to add", async (formUntil, reason) => {
+    const founders = await startEach("abc", { formUntil });
+    await site.run(10_000);
+    expectEmpty(founders);
+    expect(founders[0]?.events.filter(({ type }) => type === "nodeWarning")).toEqual([
+      expect.objectContaining({
+        code: "QUORATE_NOT_FORMED",
+        detail: expect.stringContaining(reason),
+        hint: expect.stringMatching(/missing volumes .* "formUntil": "2027-01-15T10:00Z"/),
+      }),
+    ]);
+  });
+
+  test("that has passed on one founder prevents the cluster", async () => {
+    const a = await site.start("a", { formUntil: "2027-01-01T00:00Z" });
+    const others = await startEach("bc");
+    await site.run(10_000);
+    expectEmpty([a, ...others]);
+  });
+
+  test("that has passed does not keep a wiped member from its cluster", async () => {
+    const [a] = await site.form(2);
+    await a.close();
+    const wiped = await site.start("a", { formUntil: "2027-01-01T00:00Z" });
+    await site.settle(wiped.ready());
+    expect(votersOf(wiped)).toBe("abc");
+    expect(wiped.events.map(({ type }) => type)).not.toContain("nodeWarning");
+  });
+
+  test.each(["2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z", "2027-01-15T25:00Z", "", 5])(
+    "%j is refused",
+    async (formUntil) => {
+      await expect(site.start("a", { formUntil: formUntil as string })).rejects.toMatchObject({
+        code: "QUORATE_OPTIONS_INVALID",
+        message: expect.stringContaining("formUntil must be a date and time with a zone"),
+      });
+    },
+  );
+});
+
+describe("a first member that lists only itself", () => {
+  async function grown(options: { formUntil?: string } = {}) {
+    const a = await site.start("a", { members: listOf("a"), ...options });
+    await site.settle(a.call.counters.add(hit));
+    const b = await site.start("b");
+    await site.start("c");
+    await site.settle(a.raft.changeMembership(additions("bc")));
+    await site.run(5000);
+    return { a, b };
+  }
+
+  test("keeps the others from being promoted, and reports why", async () => {
+    const { a, b } = await grown();
+    expect(votersOf(a)).toBe("a");
+    expect(a.events).toContainEqual(
+      expect.objectContaining({ code: "QUORATE_MEMBERS_OUTDATED", peer: "a" }),
+    );
+    await site.settle(b.ready());
+  });
+
+  test.each([false, true])("has a promotion refused, with force %s", async (force) => {
+    const { a } = await grown();
+    const change = a.raft.changeMembership([{ type: "promote", id: "b" }], { force });
+    await expect(change).rejects.toMatchObject({
+      code: "QUORATE_MEMBERS_OUTDATED",
+      details: { id: "a" },
+      hint: expect.stringContaining("all members in its list"),
+    });
+  });
+
+  test("lets the cluster grow after a restart with all members", async () => {
+    const { a } = await grown();
+    const restarted = await site.restart(a);
+    await site.run(3000);
+    expect(votersOf(restarted)).toBe("abc");
+    expect(warningsOf(restarted)).toEqual([]);
+  });
+
+  test("lets the cluster grow as soon as its formUntil has passed", async () => {
+    const { a } = await grown({ formUntil: "2027-01-15T08:00:10Z" });
+    expect(votersOf(a)).toBe("a");
+    await site.run(6000);
+    expect(votersOf(a)).toBe("abc");
+  });
+});
+
+test("a leader that has restarted still knows the short list of a member that is down", async () => {
+  const [a, b, c] = await site.form(1);
+  const short = await site.restart(c, { members: listOf("c") });
+  await site.run(1000);
+  await closeAll([a, b, short]);
+  await site.restart(a);
+  await site.restart(b);
+  await site.start("d", { members: listOf("abcd") });
+  await site.run(2000);
+  await site.settle(site.leader.raft.changeMembership(additions("d")));
+  await site.run(3000);
+  expect(votersOf(site.leader)).toBe("abc");
+});
+
+test("two wiped founders of five members are both readmitted", async () => {
+  const [a, b, c] = await site.form(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll([a, b]);
+  for (const wiped of await startEach("ab")) await site.settle(wiped.ready());
+  expect(votersOf(c)).toBe("abcde");
+});
+
+test("a wiped member is not ready while its vote does not count", async () => {
+  const raft = { readmission: "manual" } as const;
+  const [, , c] = await site.form(1, { raft });
+  await c.close();
+  const wiped = await site.start("c", { raft });
+  await expect(site.settle(wiped.ready({ timeoutMs: 5000 }))).rejects.toMatchObject({
+    code: "QUORATE_MEMBER_BEHIND",
+  });
+});

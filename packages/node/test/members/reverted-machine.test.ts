@@ -1,0 +1,90 @@
+// A virtual machine that is set back with its memory. Its process does not start again, so only its
+// peers can notice. An unplugged process plays the snapshot, and a second process on a copy of its
+// disk plays the machine's later life.
+
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { closeAll, failureOf, Site } from "../support/site.ts";
+import { hit } from "../support/state-cluster.ts";
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site.close());
+
+/** a and the later life of b acknowledge 10 hits without c. Then a is down, and b is set back. */
+async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) {
+  const [a, b, c] = await site.form(0);
+  if (!cSeesLaterLife) site.unplug("c");
+  const later = await site.start("b", { disk: structuredClone(b.disk) });
+  await site.run(1000);
+  site.unplug("c");
+  for (let count = 0; count < 10; count += 1) await site.settle(a.call.counters.add(hit));
+  await later.close();
+  site.unplug("a");
+  b.plugIn();
+  c.plugIn();
+  await site.run(5000);
+  return { a, b, c };
+}
+
+test("a peer that knows a later generation stops the machine before it votes", async () => {
+  const { a, b, c } = await revert({ cSeesLaterLife: true });
+  expect(failureOf(b)).toMatchObject({ code: "QUORATE_STORE_OUTDATED", details: { peer: "c" } });
+  expect(c.events).toContainEqual(
+    expect.objectContaining({ type: "nodeWarning", code: "QUORATE_STORE_OUTDATED", peer: "b" }),
+  );
+  a.plugIn();
+  expect(await site.hitsAt(c)).toBe(10);
+});
+
+test("that peer counts no vote of the machine, even if none of its hellos arrives", async () => {
+  const [, b, c] = await site.form(0);
+  const later = await site.start("b", { disk: structuredClone(b.disk) });
+  await site.run(1000);
+  await later.close();
+  site.unplug("a");
+  site.tamper = (message) => (message.type === "hello" ? undefined : message);
+  b.plugIn();
+  await site.run(10_000);
+  for (const { raft } of [b, c]) expect(raft.currentStatus().leaderId).toBeUndefined();
+});
+
+test("messages of an earlier generation of the same run are not accepted", async () => {
+  const [a] = await site.form(0);
+  const { stamp } = site.messages.findLast((each) => each.from === "b" && each.stamp) ?? {};
+  await site.run(66_000);
+  site.tamper = (message) => (message.from === "b" ? { ...message, stamp } : message);
+  await site.run(3000);
+  const peer = a.raft.currentStatus().peers.find(({ id }) => id === "b");
+  expect(peer?.lastContactMs).toBeGreaterThan(2500);
+});
+
+test("a loss that could not be prevented is reported by the node that has the writes", async () => {
+  const { a } = await revert({ cSeesLaterLife: false });
+  site.tamper = (message) => (message.type === "hello" ? undefined : message);
+  a.plugIn();
+  await site.run(5000);
+  expect(failureOf(a)).toMatchObject({
+    code: "QUORATE_WRITES_LOST",
+    hint: expect.stringContaining("Keep this data directory"),
+  });
+});
+
+test("a copy that is recognised too late reports the possible loss, at every start", async () => {
+  const { a, b } = await revert({ cSeesLaterLife: false });
+  await site.restart(a);
+  await site.run(5000);
+  const loss = { code: "QUORATE_STORE_OUTDATED", details: { writesMayBeLost: true } };
+  expect(failureOf(b)).toMatchObject(loss);
+  await expect(site.restart(b)).rejects.toMatchObject(loss);
+});
+
+test("a copy that is recognised at its start reports no loss", async () => {
+  const [, b] = await site.form(1);
+  const copy = structuredClone(b.disk);
+  const later = await site.restart(b);
+  await site.run(1000);
+  await closeAll([later]);
+  const restored = await site.start("b", { disk: copy });
+  await site.run(1000);
+  expect(failureOf(restored)).toMatchObject({ details: { writesMayBeLost: false } });
+});

@@ -1,0 +1,162 @@
+// Processes of `startNode` in virtual time, on a network that delivers by address. Two processes can
+// have one node id here, and a node can move. The network reports no connections, like a broker.
+
+import type { Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
+import {
+  memoryDisk,
+  type MemoryDisk,
+  memoryLogStorage,
+  memorySnapshotStore,
+} from "@quorate/memory";
+import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
+import { counters, hit, type Node } from "./state-cluster.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;
+
+export type Process = Node & {
+  readonly disk: MemoryDisk;
+  readonly events: readonly NodeEvent[];
+  /** Connects the process to its address again, after another process has had that address. */
+  readonly plugIn: () => void;
+};
+
+/** The wall clock of all processes at time 0. */
+export const WALL_START = "2027-01-15T08:00Z";
+
+/** Returns `members` for these ids. The address of each node is its id with `suffix`. */
+export function listOf(ids: string, suffix = ""): Record<string, string> {
+  return Object.fromEntries(ids.split("").map((id) => [id, id + suffix]));
+}
+
+export class Site {
+  readonly clock = new VirtualClock();
+  /** The messages that were delivered. */
+  readonly messages: Message[] = [];
+  /** Changes or drops (undefined) each message on its way. */
+  tamper: (message: Message) => Message | undefined = (message) => message;
+  readonly #listeners = new Map<string, TransportReceiver>();
+  readonly processes: Process[] = [];
+  #seed = 1;
+
+  /** Starts a process. Defaults: an empty disk, and the members a, b and c. */
+  async start(id: string, options: Options & { disk?: MemoryDisk } = {}): Promise<Process> {
+    const { disk = memoryDisk(), members = listOf("abc"), ...others } = options;
+    const events: NodeEvent[] = [];
+    let plugIn = (): void => {};
+    const node = await startNode({
+      cluster: "app",
+      id,
+      members,
+      state: { counters },
+      storage: memoryLogStorage(disk),
+      snapshots: { store: memorySnapshotStore(disk) },
+      transport: (address) => this.#transport(address, (connect) => (plugIn = connect)),
+      onEvent: (event) => events.push(event),
+      clock: this.clock,
+      wallClock: () => Date.parse(WALL_START) + this.clock.now(),
+      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      ...others,
+    });
+    const process = Object.assign(node, { disk, events, plugIn });
+    this.processes.push(process);
+    return process;
+  }
+
+  /** Starts the founders a, b and c, and counts `hits` times. */
+  async form(hits: number, options: Options = {}): Promise<[Process, Process, Process]> {
+    const a = await this.start("a", options);
+    const b = await this.start("b", options);
+    const c = await this.start("c", options);
+    await this.settle(a.ready());
+    for (let count = 0; count < hits; count += 1) await this.settle(a.call.counters.add(hit));
+    await this.run(100);
+    return [a, b, c];
+  }
+
+  /** Closes a process, and starts another one on its disk. */
+  async restart(process: Process, options: Options = {}): Promise<Process> {
+    await process.close();
+    return this.start(process.id, { disk: process.disk, ...options });
+  }
+
+  /** Nothing reaches or leaves the process at this address any more. */
+  unplug(address: string): void {
+    this.#listeners.delete(address);
+  }
+
+  /** The running process that leads. */
+  get leader(): Process {
+    const leaders = this.processes.filter(({ raft }) => raft.currentStatus().role === "leader");
+    const [leader] = leaders;
+    if (leader === undefined || leaders.length > 1) throw new Error(`${leaders.length} leaders`);
+    return leader;
+  }
+
+  async run(ms: number): Promise<void> {
+    for (let passedMs = 0; passedMs < ms; passedMs += 10) await this.clock.jump(10);
+  }
+
+  /** Lets time pass until the promise is settled, for at most 20 s. */
+  async settle<T>(promise: Promise<T>): Promise<T> {
+    const progress = { isSettled: false };
+    const note = () => void (progress.isSettled = true);
+    promise.then(note, note);
+    for (let step = 0; !progress.isSettled && step < 2000; step += 1) await this.run(10);
+    if (!progress.isSettled) throw new Error("not settled within 20 s");
+    return promise;
+  }
+
+  hitsAt(process: Process): Promise<number | undefined> {
+    return this.settle(process.read.counters.get("hits"));
+  }
+
+  async close(): Promise<void> {
+    await closeAll(this.processes);
+  }
+
+  #transport(address: string, onStart: (plugIn: () => void) => void): Transport {
+    const listeners = this.#listeners;
+    let own: TransportReceiver | undefined;
+    let book: PeerDirectory = new Map();
+    const isPluggedIn = () => own !== undefined && listeners.get(address) === own;
+    return {
+      maxMessageBytes: 8 * 1024 * 1024,
+      start: async (receiver) => {
+        own = receiver;
+        listeners.set(address, receiver);
+        onStart(() => listeners.set(address, receiver));
+      },
+      setPeers: (peers) => void (book = peers),
+      send: (sent) => {
+        const target = listeners.get(book.get(sent.to) ?? "");
+        const message = this.tamper(sent);
+        if (!isPluggedIn() || target?.identity.nodeId !== sent.to || message === undefined) return;
+        const incarnation = own?.identity.incarnation ?? "";
+        this.messages.push(message);
+        queueMicrotask(() => target.onMessage(message, incarnation));
+      },
+      close: async () => {
+        if (isPluggedIn()) listeners.delete(address);
+      },
+    };
+  }
+}
+
+export async function closeAll(processes: readonly Process[]): Promise<void> {
+  for (const process of processes) await process.close();
+}
+
+/** Returns the codes of the problems that last at a process. */
+export function warningsOf({ raft }: Process): readonly string[] {
+  return raft.currentStatus().warnings.map(({ code }) => code);
+}
+
+/** Returns the event with which a process has stopped by itself. */
+export function failureOf({ events }: Process): NodeEvent | undefined {
+  return events.find(({ type }) => type === "failed");
+}
+
+export function votersOf({ raft }: Process): string {
+  return raft.currentStatus().configuration.voters.toSorted().join("");
+}
