@@ -323,7 +323,8 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   ),
   QUORATE_WRITES_LOST: permanent(
     "The leader lacks committed entries",
-    "A member probably ran on an older copy of its disk. Keep this data directory: it has the lost writes. To rejoin without them, start with an empty one.",
+    "A member probably ran on an older copy of its disk. Keep this data directory: it has the " +
+      "lost writes. To rejoin without them, start with an empty one.",
   ),
   QUORATE_SIMULATION_FAILED: permanent(
     "A simulated cluster broke a guarantee",

@@ -31,8 +31,8 @@ export type CallResponse = Header & {
 };
 
 /**
- * Introduces the sender: its cluster id, its store and its addresses. A driver accepts other messages
- * only from a sender whose hello it has checked.
+ * Introduces the sender: its cluster id, its store and its addresses. A driver accepts other
+ * messages only from a sender whose hello it has checked.
  */
 export type Hello = Header & {
   readonly type: "hello";

@@ -2,10 +2,11 @@
 // like new ones, so the founders of a cluster can form a second cluster beside the first one. Three
 // rules prevent that:
 //
-// 1. The first election needs the votes of all founders. One founder with a log is enough to stop it.
+// 1. The first election needs the votes of all founders. One founder with a log stops it.
 // 2. The caller can forbid the first election, for example because another server has a log.
-// 3. The founders that a member lists are a majority of the voters. If they all lose their disks and
-//    form a new cluster, the old cluster has no majority left, so only one of the two accepts writes.
+// 3. The founders that a member lists are a majority of the voters. If they all lose their disks
+//    and form a new cluster, the old cluster has no majority left, so only one of the two accepts
+//    writes.
 
 import { encodeConfiguration, membersOf, recordOf, withRecord } from "./configuration.ts";
 import { majorityOf } from "./quorum.ts";
@@ -30,11 +31,12 @@ export function formedConfiguration(
 }
 
 /**
- * Returns a member that could form a second cluster beside `target`, if a change to `target` changes
- * the voters.
+ * Returns a member that could form a second cluster beside `target`, if a change to `target`
+ * changes the voters.
  *
- * Example: a starts alone and lists only itself. Then b and c become voters. If a loses its disk, it
- * forms a new cluster alone, while b and c continue the old one. Both clusters grant the same lock.
+ * Example: a starts alone and lists only itself. Then b and c become voters. If a loses its disk,
+ * it forms a new cluster alone, while b and c continue the old one. Both clusters grant the same
+ * lock.
  */
 export function findShortList(server: Server, target: Configuration): NodeId | undefined {
   const { voters } = server.configuration;

@@ -138,7 +138,8 @@ const expectations: Readonly<Record<FieldKind, string>> = {
 
 /**
  * Returns the first field of a message that no correct server sends, or undefined if there is none. Never throws, whatever the
- * message contains. `table` has the known types of messages, `header` the fields that all of them have.
+ * message contains. `table` has the known types of messages, `header` the fields that all of them
+ * have.
  */
 export function findMalformedField(
   message: object,

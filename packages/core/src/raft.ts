@@ -161,14 +161,12 @@ export class Raft {
   }
 
   /**
-   * Reports with which `founders` the server `id` would form a cluster if it lost its disk, or that
-   * it would form none (undefined). `id` may be this server. A leader refuses a change of voters
-   * after which the founders of a member would be less than a majority (`listsTooFew`).
+   * Reports with which founders each server, this one included, would form a cluster if it lost its
+   * disk. Omit servers that would form none. A leader refuses a change of voters after which the
+   * founders of a member would be less than a majority (`listsTooFew`).
    */
-  reportFounders(id: NodeId, founders: readonly NodeId[] | undefined): void {
-    const { foundersByMember } = this.#server;
-    if (founders === undefined) foundersByMember.delete(id);
-    else foundersByMember.set(id, founders);
+  reportFounders(foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
+    this.#server.foundersByMember = foundersByMember;
   }
 
   /**
@@ -180,8 +178,8 @@ export class Raft {
   }
 
   /**
-   * Reports that the committed configuration of a peer, as of `index`, does not contain this server.
-   * If no leader contacts this server either, its status says that it was removed. It still
+   * Reports that the committed configuration of a peer, as of `index`, does not contain this
+   * server. If no leader contacts this server either, its status says that it was removed. It still
    * campaigns: elections do not depend on such reports.
    */
   reportRemoval(index: number): void {

@@ -147,7 +147,7 @@ export class Server {
   /** False while this server must not campaign with an empty log; see forming.ts. */
   mayForm = true;
   /** The founders with which each member would form a cluster if it lost its disk. */
-  readonly foundersByMember: Map<NodeId, readonly NodeId[]> = new Map();
+  foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
   role: RoleState = { name: "follower", leaderId: undefined };
   /** When the election timeout expires; undefined before the first `tick`. */
   electionDeadline: number | undefined;

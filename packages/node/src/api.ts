@@ -45,15 +45,15 @@ export type RaftNodeOptions<Query, Answer, Result> = {
   readonly clusterName: string;
   readonly nodeId: NodeId;
   /**
-   * The servers that this node contacts at its start, with their addresses in `records`. The list may
-   * change at any start. If all of its voters are empty and list the same voters, they form a cluster.
-   * From then on, the log decides who is a member.
+   * The servers that this node contacts at its start, with their addresses in `records`. The list
+   * may change at any start. If all of its voters are empty and list the same voters, they form a
+   * cluster. From then on, the log decides who is a member.
    */
   readonly configuration: Configuration;
   /**
    * Lets empty nodes form a cluster only in the 24 hours before this time, such as
-   * `"2027-01-15T12:00Z"`. Set it in production: lost volumes look like a first start. It may stay in
-   * the options for ever. Default: empty nodes may always form a cluster.
+   * `"2027-01-15T12:00Z"`. Set it in production: lost volumes look like a first start. It may stay
+   * in the options for ever. Default: empty nodes may always form a cluster.
    */
   readonly formUntil?: string | undefined;
   readonly storage: LogStorage;
@@ -209,7 +209,9 @@ export type NodeFailed = {
 /** The core's picture plus the driver's. */
 export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
-  /** The random id of the cluster; undefined while the store is empty. It never changes afterwards. */
+  /**
+   * The random id of the cluster; undefined while the store is empty. It never changes afterwards.
+   */
   readonly clusterId: string | undefined;
   /** The lasting problems of the membership. Each is also reported once, as `nodeWarning`. */
   readonly warnings: readonly MemberWarning[];

@@ -180,7 +180,7 @@ const changeRefusals: Readonly<
     "QUORATE_WOULD_LOSE_QUORUM",
   ],
   listsTooFew: [
-    "would list less than a majority of the voters, and could form a second cluster if it lost its disk",
+    "would list less than a majority of the voters, and could form a second cluster",
     "restart that member with all members in its list, or with a formUntil that has passed",
     "QUORATE_MEMBERS_OUTDATED",
   ],

@@ -87,7 +87,9 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
   });
 }
 
-/** A leader lacks entries that are committed here. Raft excludes that unless a store was set back. */
+/**
+ * A leader lacks entries that are committed here. Raft excludes that unless a store was set back.
+ */
 export function contradiction(leaderId: NodeId, { id, commitIndex }: RaftStatus): QuorateError {
   const message =
     `acknowledged writes are lost: ${id} has committed the log up to index ${commitIndex}, ` +
@@ -116,7 +118,9 @@ export type OlderCopy = {
 
 export function storeOutdated(details: OlderCopy): QuorateError {
   const { nodeId, peer, writesMayBeLost } = details;
-  const fact = `the store of ${nodeId} is an older copy of itself: ${peer} has stored a later state of it`;
+  const fact =
+    `the store of ${nodeId} is an older copy of itself: ` +
+    `${peer} has stored a later state of it`;
   const loss =
     `. ${nodeId} has exchanged votes or entries with other members: if it did so as a copy, ` +
     "acknowledged writes may be lost";

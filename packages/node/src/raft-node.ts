@@ -104,6 +104,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
         monitor?.onEvent(event);
         onEvent(event);
         this.#events.publish(event);
+        if (event.type === "nodeWarning") this.#statuses.onChange();
       },
     };
     this.#options = options;
@@ -217,7 +218,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * join as learners; promote them when they have caught up (`status().peers` shows how far they are). Thesis chapter 4.
    *
    * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_CHANGE_IN_PROGRESS`, `QUORATE_WOULD_LOSE_QUORUM`,
-   * `QUORATE_CHANGE_REFUSED` (all: nothing has changed), or with an error of `outcome: "unknown"`.
+   * `QUORATE_MEMBERS_OUTDATED`, `QUORATE_CHANGE_REFUSED` (all: nothing has changed), or with an
+   * error of `outcome: "unknown"`.
    */
   async changeMembership(
     changes: readonly MembershipChange[],
@@ -245,7 +247,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return measure(this.#operations?.transfer, () => this.#calls.transferLeadership(to, options));
   }
 
-  /** The random id of the cluster; undefined while the store is empty. It never changes afterwards. */
+  /**
+   * The random id of the cluster; undefined while the store is empty. It never changes afterwards.
+   */
   get clusterId(): string | undefined {
     return this.#members.clusterId;
   }

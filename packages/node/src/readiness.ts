@@ -1,19 +1,22 @@
-// Waits until a member has its place in the cluster. A rolling update stops the next member when this
-// one is ready. If this member's vote does not count yet, the cluster loses its majority then.
+// Waits until a member has its place in the cluster. A rolling update stops the next member when
+// this one is ready. If this member's vote does not count yet, the cluster loses its majority then.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "./api.ts";
-import { aborted, stopped } from "./errors.ts";
+import { stopped } from "./errors.ts";
+import { Waiting } from "./waiting.ts";
 
 type Wait = {
-  readonly raft: { currentStatus(): NodeStatus };
+  readonly statuses: () => AsyncIterable<NodeStatus>;
+  readonly id: string;
+  /** A member that catches up passes through earlier configurations. They do not count. */
+  readonly minIndex: number;
   readonly clock: Clock;
   readonly deadlineMs: number;
   readonly signal: AbortSignal | undefined;
 };
 
-const CHECK_MS = 10;
 const statusShape = shape.object({ configuration: shape.anyObject });
 
 /** True for a voter whose vote counts, and for a learner that is not about to get a vote. */
@@ -30,16 +33,29 @@ export function isInPlace(status: NodeStatus): boolean {
   return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRefused);
 }
 
-export async function untilInPlace({ raft, clock, deadlineMs, signal }: Wait): Promise<void> {
-  for (let status = raft.currentStatus(); !isInPlace(status); status = raft.currentStatus()) {
-    if (status.state !== "running") throw stopped(status.id, "none");
-    if (signal?.aborted === true) throw aborted(signal.reason, "none");
-    if (clock.now() >= deadlineMs) throw notInPlace(status);
-    await new Promise<void>((resolve) => void clock.schedule(clock.now() + CHECK_MS, resolve));
+export async function untilInPlace(wait: Wait): Promise<void> {
+  const { id, clock, deadlineMs, signal } = wait;
+  const caller = new Waiting<void>(clock.now(), signal && { signal }, "none");
+  const hasDeadline = Number.isFinite(deadlineMs);
+  const onDeadline = () => caller.reject(notInPlace(id));
+  const cancelTimer = hasDeadline ? clock.schedule(deadlineMs, onDeadline) : undefined;
+  void followStatus(wait, caller);
+  try {
+    await caller.promise;
+  } finally {
+    cancelTimer?.();
   }
 }
 
-function notInPlace({ id }: NodeStatus): QuorateError {
+async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<void>) {
+  for await (const status of statuses()) {
+    if (caller.isSettled) return;
+    if (status.commitIndex >= minIndex && isInPlace(status)) return caller.resolve();
+  }
+  caller.reject(stopped(id, "none"));
+}
+
+function notInPlace(id: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
     message: `${id} has not caught up, or its vote does not count yet`,

@@ -31,10 +31,10 @@ export type StartNodeOptions<S extends State> = Pick<
   /** The name of this member. */
   readonly id: NodeId;
   /**
-   * This member and the others, with their addresses. A string is the address for the other members.
-   * If all of them are empty and list the same members, they form a cluster. From then on, the log
-   * decides who is a member, and the list may change at any start. A member that is to be added
-   * (`raft.changeMembership`) lists itself and the members of the running cluster.
+   * This member and the others, with their addresses. A string is the address for the other
+   * members. If all of them are empty and list the same members, they form a cluster. From then on,
+   * the log decides who is a member, and the list may change at any start. A member that is to be
+   * added (`raft.changeMembership`) lists itself and the members of the running cluster.
    */
   readonly members: Readonly<Record<NodeId, string | MemberAddress>>;
   /** The definitions by name. All members have the same ones, except while they are being updated. */
@@ -50,7 +50,10 @@ export type StartNodeOptions<S extends State> = Pick<
   readonly onCommandFailed?: (failure: CommandFailure) => void;
   /** Records events and measurements. Pass one to subscribe to it before the start. Default: a new one. */
   readonly monitor?: NodeMonitor;
-  /** Milliseconds since 1970, for the time that commands see and for `formUntil`. Default `Date.now`. */
+  /**
+   * Milliseconds since 1970, for the time that commands see and for `formUntil`. Default
+   * `Date.now`.
+   */
   readonly wallClock?: () => number;
   /** Starts the node underneath, so that a simulator can observe it. Default `RaftNode.start`. */
   readonly startRaft?: typeof RaftNode.start;

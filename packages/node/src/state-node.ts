@@ -161,20 +161,21 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the cluster takes calls from this member, and the member has its place in it. After
-   * a start on an empty disk, that is when it has caught up and its vote counts again. In a rolling
-   * update, wait for it before the next member stops.
+   * Resolves when the cluster takes calls from this member, and the member has its place in it.
+   * After a start on an empty disk, that is when it has caught up and its vote counts again. In a
+   * rolling update, wait for it before the next member stops.
    *
    * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
-   * `QUORATE_MEMBER_BEHIND` after that time, and with the cause if the node stops.
+   * `QUORATE_MEMBER_BEHIND` after that time, and with `QUORATE_CLOSED` if the node stops.
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
     const { clock } = this.#parts;
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     const deadlineMs = clock.now() + timeoutMs;
-    await this.#openSession({ ...options, timeoutMs });
-    await untilInPlace({ raft: this.raft, clock, deadlineMs, signal: options.signal });
+    const session = await this.#openSession({ ...options, timeoutMs });
+    const place = { id: this.id, minIndex: session.id, statuses: () => this.raft.status() };
+    await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
   }
 
   /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */

@@ -23,9 +23,13 @@ export class StatusFeed {
     // No event reports that a paused leader has contact with a majority again.
     const isInDoubt = isLeader && this.#sent?.role !== "leader";
     const hasChanged = events.length > 0 || lastApplied !== this.#lastApplied || isInDoubt;
-    if (hasChanged && this.#statuses.hasReaders)
-      this.#statuses.publish((this.#sent = this.#current()));
+    if (hasChanged) this.onChange();
     this.#lastApplied = lastApplied;
+  }
+
+  /** Sends the status after a change that no event of the core reports. */
+  onChange(): void {
+    if (this.#statuses.hasReaders) this.#statuses.publish((this.#sent = this.#current()));
   }
 
   close(): void {

@@ -90,7 +90,7 @@ test("refusals say why, and an outcome that nobody knows is called unknown", asy
   });
 });
 
-test("a removed member stays a peer until the last message has reached it, but not for ever", async () => {
+test("a removed member stays a peer for the last message, and is forgotten when it stops", async () => {
   cluster = new TestCluster(3);
   const peers = new Map<string, readonly string[]>();
   for (const id of cluster.ids) {
@@ -119,6 +119,7 @@ test("a removed member stays a peer until the last message has reached it, but n
   await cluster.clock.run(270);
   expect(peers.get(leaderId)).toContain(removed);
   expect(cluster.node(removed).currentStatus().isRemoved).toBe(true);
-  await cluster.clock.run(30_000);
+  await cluster.node(removed).close();
+  await cluster.clock.run(11_000);
   expect(peers.get(leaderId)).not.toContain(removed);
 });

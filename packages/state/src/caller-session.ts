@@ -17,7 +17,8 @@ export type NumberedCall = Extract<CallName, { session: number }>;
  * session.settle(name.sequence);
  */
 export class CallerSession {
-  readonly #session: number;
+  /** The index of the entry that opened the session. */
+  readonly id: number;
   readonly #maxInFlight: number;
   /** By number modulo the window: whether the answer is still needed. */
   readonly #isWaiting: boolean[];
@@ -28,7 +29,7 @@ export class CallerSession {
   constructor(session: number, maxInFlight: number = defaultStateLimits.maxInFlight) {
     const hint = "give the limit of the servers, or less";
     check(shape.wholeNumber({ from: 1 }), { name: "maxInFlight", value: maxInFlight, hint });
-    this.#session = session;
+    this.id = session;
     this.#maxInFlight = maxInFlight;
     this.#isWaiting = Array.from({ length: maxInFlight }, () => false);
   }
@@ -39,7 +40,7 @@ export class CallerSession {
     if (sequence - this.#oldest >= this.#maxInFlight) return undefined;
     this.#next += 1;
     this.#isWaiting[sequence % this.#maxInFlight] = true;
-    return { session: this.#session, sequence, acknowledgedBelow: this.#oldest };
+    return { session: this.id, sequence, acknowledgedBelow: this.#oldest };
   }
 
   /** The answer has arrived, or is no longer needed: the servers may discard it. Idempotent. */
@@ -53,6 +54,6 @@ export class CallerSession {
 
   /** Returns the entry that keeps an idle session, to be sent several times within `sessionTimeoutMs`. */
   keepAlive(): Uint8Array {
-    return encodeKeepSession(this.#session, this.#oldest);
+    return encodeKeepSession(this.id, this.#oldest);
   }
 }

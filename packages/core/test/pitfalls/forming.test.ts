@@ -42,17 +42,17 @@ test("voters do not change while a member lists less than a majority of them", (
   const { leader, others } = formed(3);
   const [short = "", other = ""] = others;
   const demotion = { changes: [{ type: "demote", id: other }], force: true } as const;
-  leader.reportFounders(short, [short, other]);
+  leader.reportFounders(new Map([[short, [short, other]]]));
   expect(leader.membersThatListTooFew).toEqual([]);
   expect(leader.proposeConfiguration(demotion)).toMatchObject({ reason: "listsTooFew", id: short });
-  leader.reportFounders(short, undefined);
+  leader.reportFounders(new Map());
   expect(leader.proposeConfiguration(demotion)).toMatchObject({ accepted: true });
 });
 
 test("a short list prevents neither a new learner nor the removal of its own member", () => {
   const { cluster, leader, others } = formed(3);
   const [short = ""] = others;
-  leader.reportFounders(short, [short]);
+  leader.reportFounders(new Map([[short, [short]]]));
   expect(leader.membersThatListTooFew).toEqual([short]);
   const addition = leader.proposeConfiguration({ changes: [{ type: "addLearner", id: "s9" }] });
   expect(addition).toMatchObject({ accepted: true });

@@ -48,8 +48,8 @@ export function admissionOf(
   const mayBeMember =
     peers.isMember(sender.nodeId) || sender.hello.configurationIndex > peers.committedIndex;
   if (!mayBeMember) return "refuse";
-  // Before this node takes part in anything with a run of the sender, it stores that run. It can then
-  // recognise every older copy of the sender's store, even after a crash.
+  // Before this node takes part in anything with a run of the sender, it stores that run. It can
+  // then recognise every older copy of the sender's store, even after a crash.
   const stored = findKnownStore(notebook.durable, sender);
   if (stored?.run === currentRun(sender.hello.history)) return "accept";
   return notebook.latest === notebook.durable ? "ask" : "hold";

@@ -42,7 +42,9 @@ export class Contacts {
     this.#isMember = isMember;
   }
 
-  /** Records a hello and returns its contact. Returns undefined if a later hello has overtaken it. */
+  /**
+   * Records a hello and returns its contact. Returns undefined if a later hello has overtaken it.
+   */
   record(
     { nodeId, incarnation, hello, isAnswer }: ReceivedHello,
     nowMs: number,

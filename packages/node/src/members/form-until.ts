@@ -10,7 +10,9 @@ const PERMISSION_MS = 24 * 60 * 60 * 1000;
 /** `later`: the 24 hours before `formUntil` have not begun. */
 export type Permission = "granted" | "later" | "expired";
 
-/** Returns the permission at a time of the wall clock. Without `formUntil`, it is always granted. */
+/**
+ * Returns the permission at a time of the wall clock. Without `formUntil`, it is always granted.
+ */
 export function permissionAt(wallMs: number, formUntilMs: number | undefined): Permission {
   if (formUntilMs === undefined) return "granted";
   if (wallMs >= formUntilMs) return "expired";

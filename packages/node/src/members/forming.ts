@@ -1,8 +1,8 @@
 // The rules by which an empty store gets its cluster id.
 //
-// Every empty store draws an id. If all founders are empty, they hold the first election, and the id
-// of the winner becomes the id of the cluster. Every other empty store adopts the id from a node that
-// has data. A store with data never changes its id, so two histories never meet.
+// Every empty store draws an id. If all founders are empty, they hold the first election, and the
+// id of the winner becomes the id of the cluster. Every other empty store adopts the id from a node
+// that has data. A store with data never changes its id, so two histories never meet.
 //
 // An empty store has promised nothing but votes, and it keeps those. It can therefore change its id
 // as often as needed, and a first start that is interrupted leaves nothing to clean up.
@@ -36,7 +36,9 @@ export type Obstacle =
 
 /** An empty node asks every second. A process that has not answered for so long may have ended. */
 const CURRENT_MS = 5000;
-/** How long an empty node waits for all founders before it adopts the id of the only known leader. */
+/**
+ * How long an empty node waits for all founders before it adopts the id of the only known leader.
+ */
 const SURVEY_MS = 1000;
 
 /** Returns the id that an empty store must adopt now, if there is one. */

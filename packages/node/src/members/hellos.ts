@@ -34,7 +34,9 @@ type Parts = {
 /** The hellos between one node and its peers. */
 export class Hellos {
   readonly #parts: Parts;
-  /** Random, so that an answer to an earlier process of this node is not taken for a current one. */
+  /**
+   * Random, so that an answer to an earlier process of this node is not taken for a current one.
+   */
   readonly #firstSequence: number;
   #nextSequence: number;
   /** The latest question of each peer that is still to be answered. */
@@ -111,7 +113,8 @@ export class Hellos {
     const { loop, incarnation, notebook, peers, hasTakenPart } = this.#parts;
     const version = known.find((each) => each.incarnation === incarnation);
     if (version === undefined || continues(notebook.latest.history, version)) return;
-    // A later term means that this copy has helped to elect a leader, perhaps in an earlier process.
+    // A later term means that this copy has helped to elect a leader, perhaps in an earlier
+    // process.
     const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
     const refusal = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
     // A supervisor restarts this node, and no peer may recognise the copy then. Closing the storage
@@ -130,8 +133,8 @@ export class Hellos {
     duplicates.onHello(nodeId, currentRun(history), nowMs);
     this.#learnAddress(peer, received, nowMs);
     const known = findKnownStore(notebook.latest, received);
-    // This hello is delayed, or comes from an older copy. No message with its stamp is accepted. The
-    // next hello to the sender names the later generation, and stops an older copy.
+    // This hello is delayed, or comes from an older copy. No message with its stamp is accepted.
+    // The next hello to the sender names the later generation, and stops an older copy.
     if (known !== undefined && !continues(history, known)) return peer.question.askSoon(nowMs);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
@@ -145,7 +148,6 @@ export class Hellos {
     if (JSON.stringify(store) !== JSON.stringify(known)) {
       notebook.change(withKnownStore(notebook.latest, store));
     }
-    loop.raft.reportFounders(nodeId, founders);
     if (hello.stage === "member") this.#learnMembers(hello, nowMs);
   }
 

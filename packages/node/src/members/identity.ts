@@ -108,6 +108,18 @@ export class Identity {
     return { clusterId, stage: this.#stage, history, founders, configurationIndex };
   }
 
+  /** Returns the founders of this node, and those that each peer has reported last. */
+  foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
+    const { loop, notebook } = this.#parts;
+    const own = { nodeId: loop.raft.options.id, founders: this.introduction().founders };
+    const byMember = new Map<NodeId, readonly NodeId[]>();
+    for (const { nodeId, founders } of [...notebook.latest.peers, own]) {
+      if (founders === undefined) byMember.delete(nodeId);
+      else byMember.set(nodeId, founders);
+    }
+    return byMember;
+  }
+
   /** A snapshot is stored beside the log. Once it arrives, the id must not change under it. */
   onSnapshotChunk(): void {
     this.#hasBegunSnapshot = true;
@@ -169,7 +181,9 @@ export class Identity {
     }
   }
 
-  /** The new generation has a new stamp, so peers can tell for which cluster a message was meant. */
+  /**
+   * The new generation has a new stamp, so peers can tell for which cluster a message was meant.
+   */
   #changeClusterId(clusterId: string): void {
     const { notebook } = this.#parts;
     const notes = notebook.latest;

@@ -83,9 +83,6 @@ export class Members {
       hasTakenPart: () => this.#hasTakenPart,
     });
     loop.raft.allowForming(false);
-    for (const { nodeId, founders } of options.notes.peers) {
-      loop.raft.reportFounders(nodeId, founders);
-    }
   }
 
   /** Undefined while the store is empty. It never changes afterwards. */
@@ -234,7 +231,7 @@ export class Members {
     const identity = this.#identity;
     this.#reviewAtMs = Number.POSITIVE_INFINITY;
     identity.review(nowMs);
-    raft.reportFounders(raft.options.id, identity.introduction().founders);
+    raft.reportFounders(identity.foundersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
     const ofOtherClusters = this.#watchOtherClusters(nowMs);
     const ofEmptyStore = identity.warnings(nowMs);
@@ -256,9 +253,9 @@ export class Members {
   }
 
   /**
-   * A node without a leader asks all peers again and again. Its peers may have lost their disks, and
-   * must learn that data exists before they form a new cluster. An empty node needs current answers.
-   * Returns true while the node searches.
+   * A node without a leader asks all peers again and again. Its peers may have lost their disks,
+   * and must learn that data exists before they form a new cluster. An empty node needs current
+   * answers. Returns true while the node searches.
    */
   #searchWithoutLeader(nowMs: number): boolean {
     const { hasData } = this.#identity;

@@ -1,6 +1,6 @@
 // Finds servers that have this cluster's name, but the data of another cluster. Staging and
-// production of one manifest are such namesakes, and so are a cluster and its restored backup. Their
-// logs can match by index and term, so no message of Raft passes between them.
+// production of one manifest are such namesakes, and so are a cluster and its restored backup.
+// Their logs can match by index and term, so no message of Raft passes between them.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact, Contacts } from "./contacts.ts";
@@ -15,7 +15,9 @@ export type NodeWithData = {
   readonly nowMs: number;
 };
 
-/** A node asks a server of another cluster every second. After so long without a hello, it is gone. */
+/**
+ * A node asks a server of another cluster every second. After so long without a hello, it is gone.
+ */
 const CURRENT_MS = 5000;
 
 export function isOfOtherCluster(hello: Hello, clusterId: string): boolean {
@@ -31,8 +33,8 @@ export function namesakesOf({ clusterId, contacts, nowMs }: NodeWithData): reado
 }
 
 /**
- * Returns the listed servers of one other cluster, if they are a majority of the list. This node was
- * then started on the wrong disk, and must not answer clients from it.
+ * Returns the listed servers of one other cluster, if they are a majority of the list. This node
+ * was then started on the wrong disk, and must not answer clients from it.
  *
  * Only answers count. A namesake that dials this node by mistake must not be able to stop it.
  */

@@ -1,6 +1,6 @@
-// The servers that a node sends to, and their addresses. These are the members of the configurations
-// in use, the servers in its options, and for a while every server that sends a hello. A lagging
-// node's log may lack the newest members, and one of them may lead. Thesis 4.1.
+// The servers that a node sends to, and their addresses. These are the members of the
+// configurations in use, the servers in its options, and for a while every server that sends a
+// hello. A lagging node's log may lack the newest members, and one of them may lead. Thesis 4.1.
 
 import type { PeerDirectory } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
@@ -30,7 +30,9 @@ export class PeerBook {
   readonly peerAddressOf: (address: string | undefined) => string | undefined;
   #members: ReadonlySet<NodeId> = new Set();
   #committedIndex = 0;
-  /** When the book must follow the committed configuration; Infinity unless a change is complete. */
+  /**
+   * When the book must follow the committed configuration; Infinity unless a change is complete.
+   */
   #settlesAtMs = Number.POSITIVE_INFINITY;
   #isChanging = false;
   /** The directory that the transport has. */
@@ -93,8 +95,8 @@ export class PeerBook {
   }
 
   /**
-   * Removed members stay members for an election timeout after the commit, so that the last messages
-   * reach them. Returns true if that time begins now.
+   * Removed members stay members for an election timeout after the commit, so that the last
+   * messages reach them. Returns true if that time begins now.
    */
   onCommit(nowMs: number): boolean {
     if (!this.#isChanging) return false;

@@ -24,7 +24,10 @@ export class Question {
     return this.#dueAtMs;
   }
 
-  /** Asks at once, because the peer must learn something new. Answers to earlier hellos do not count. */
+  /**
+   * Asks at once, because the peer must learn something new. Answers to earlier hellos do not
+   * count.
+   */
   askNow(nowMs: number): void {
     this.#firstSequence = undefined;
     this.#ask(nowMs, nowMs);

@@ -1,10 +1,10 @@
 // Chooses the address of one peer. Each source of an address can be outdated, so a node keeps the
-// address that works, and tries the others while the peer does not answer. A second process with the
-// same node id therefore cannot take the place of a member that still runs.
+// address that works, and tries the others while the peer does not answer. A second process with
+// the same node id therefore cannot take the place of a member that still runs.
 
 /**
- * The sources of an address, in the order in which they are tried: the peer's own hello, the options
- * of this node, the log, the hello of another peer.
+ * The sources of an address, in the order in which they are tried: the peer's own hello, the
+ * options of this node, the log, the hello of another peer.
  */
 const sources = ["announced", "configured", "logged", "reported"] as const;
 
@@ -36,7 +36,9 @@ export class Route {
     if (!candidates.some((candidate) => candidate === this.#address)) this.#address = candidates[0];
   }
 
-  /** Records the address of a process that has just started. It replaces a failed address at once. */
+  /**
+   * Records the address of a process that has just started. It replaces a failed address at once.
+   */
   onStarted(address: string | undefined, nowMs: number): void {
     if (address === undefined || address === this.#address) return;
     this.learn("announced", address);

@@ -7,9 +7,9 @@
 // reported to them. A store continues what a peer knows only if the same generation belongs to the
 // same run in its history.
 //
-// A peer without a later generation accepts an older copy, and acknowledged writes can then be lost.
-// To prevent that, a restart would have to wait for more than a majority. "Restored backups of a
-// data directory" in apps/counter/MEMBERSHIP.md lists these cases.
+// A peer without a later generation accepts an older copy, and acknowledged writes can then be
+// lost. To prevent that, a restart would have to wait for more than a majority. "Restored backups
+// of a data directory" in apps/counter/MEMBERSHIP.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/adapter-kit";

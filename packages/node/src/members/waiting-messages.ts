@@ -26,7 +26,9 @@ export class WaitingMessages {
     }
   }
 
-  /** Passes each message that is not too old to `mustWait`, and keeps those for which it is true. */
+  /**
+   * Passes each message that is not too old to `mustWait`, and keeps those for which it is true.
+   */
   retry(nowMs: number, mustWait: (message: Received) => boolean): void {
     const recent = this.#queue.filter(({ sinceMs }) => nowMs - sinceMs < MAX_WAIT_MS);
     this.#queue = recent.filter(({ message }) => mustWait(message));

@@ -1,5 +1,6 @@
-// Processes of `startNode` in virtual time, on a network that delivers by address. Two processes can
-// have one node id here, and a node can move. The network reports no connections, like a broker.
+// Processes of `startNode` in virtual time, on a network that delivers by address. Two processes
+// can have one node id here, and a node can move. The network reports no connections, like a
+// broker.
 
 import type { Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
 import {
