@@ -136,6 +136,7 @@ export const stateMutants: readonly Mutant[] = [
         find: "refuseGap(stored.log.base.index, 0);",
         replace: "",
       },
+      { file: "restored-state.ts", find: "checkApplied(restored, log);", replace: "" },
     ],
   },
   {
