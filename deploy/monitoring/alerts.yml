@@ -42,6 +42,24 @@ groups:
           summary: "{{ $labels.peer }} is silent, behind or not readmitted"
           description: quorate status shows its last error.
 
+      - alert: QuorateNotFormed
+        expr: quorate_membership_warning{code="QUORATE_NOT_FORMED"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.member }} has no data and forms no cluster"
+          description: Check that its volume is mounted. quorate doctor names the cause and the remedy.
+
+      - alert: QuorateMembershipProblem
+        expr: max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_FORMED"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.raft_cluster }} reports {{ $labels.code }}"
+          description: >-
+            A node has the data of another cluster, two processes have one id, or a node lists too
+            few members. quorate doctor names the node and the remedy.
+
       - alert: QuorateFrequentElections
         expr: max by (raft_cluster) (increase(quorate_leader_changes_total[15m])) > 5
         for: 1m

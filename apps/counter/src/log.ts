@@ -3,7 +3,6 @@
 import type { RecordedEvent } from "@quorate/node";
 import { type DestinationStream, type Logger, pino } from "pino";
 import type { Config } from "./config/types.ts";
-import { describeCode } from "./errors/catalogue.ts";
 
 type Line = Readonly<Record<"level" | "time" | "cluster" | "node" | "msg", string>> & {
   readonly text?: string;
@@ -35,11 +34,7 @@ export function createLogger(
 /** Writes one line for the event: its type is the message, its sentence and facts are the fields. */
 export function logEvent(logger: Logger, event: RecordedEvent): void {
   const { type, level, sequence: _sequence, timeMs: _timeMs, ...facts } = event;
-  // The hint of the event is for programs that use the package, the hint of the table for operators.
-  logger[level](
-    event.type === "nodeWarning" ? { ...facts, hint: describeCode(event.code).hint } : facts,
-    type,
-  );
+  logger[level](facts, type);
 }
 
 /** Converts a JSON line of the logger to one line of text: local time, level, node, and the sentence or the fields. */

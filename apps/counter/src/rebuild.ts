@@ -4,9 +4,9 @@
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { fetchWith } from "@quorate/client/protocol";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { memberFetch } from "@quorate/server";
 import { urlOf } from "@quorate/server/http";
 import type { Logger } from "pino";
 import { storeFiles } from "./compose.ts";
@@ -27,7 +27,7 @@ const damageCodes: readonly string[] = [
 ];
 const defaultLeaderWithinMs = 30_000;
 const askEveryMs = 250;
-const answerWithinMs = 1000;
+const answerWithinMs = 2000;
 
 /**
  * Starts a node. If its files are damaged, rejects with advice, or moves them into a folder of the data directory and starts
@@ -53,16 +53,15 @@ export async function startOrRebuild<Service>(
 }
 
 /**
- * Moves the damaged files away, so that the node can start with an empty store. Resolves with their folder and the leader of the
- * other members. No process may have the files open.
+ * Moves the damaged files away, so that the node can start with an empty store. Resolves with their
+ * folder. No process may have the files open.
  */
 export async function setDamageAside(
   context: Context,
   damage: Damage,
-): Promise<{ keptIn: string; leader: string }> {
-  const leader = await findLeader(context);
-  if (leader === undefined) throw impossible(damage, context.config);
-  return { keptIn: await setAside(context.config.data), leader };
+): Promise<{ keptIn: string }> {
+  if (!(await othersHaveLeader(context))) throw impossible(damage, context.config);
+  return { keptIn: await setAside(context.config.data) };
 }
 
 /** Returns whether an error reports that the stored data is damaged or an older copy. */
@@ -102,41 +101,33 @@ function impossible({ message }: Damage, { id, members, data }: Config): Quorate
   });
 }
 
-/** The id of a leader that another member knows: proof that a majority has intact stores without this one. */
-async function findLeader({
+/** A member that is ready has a leader. So a majority has intact stores without this node. */
+async function othersHaveLeader({
   config,
   leaderWithinMs = defaultLeaderWithinMs,
-}: Context): Promise<string | undefined> {
+}: Context): Promise<boolean> {
   const others = Object.entries(config.members).flatMap(([id, { http }]) =>
     id === config.id ? [] : urlOf(http),
   );
   const deadlineMs = performance.now() + (others.length === 0 ? 0 : leaderWithinMs);
   for (;;) {
-    const leaders = await Promise.all(others.map((url) => askForLeader(url, config)));
-    const leader = leaders.find((one) => one !== undefined);
-    if (leader !== undefined || performance.now() >= deadlineMs) return leader;
+    const answers = await Promise.all(others.map((url) => isReady(url, config)));
+    if (answers.includes(true)) return true;
+    if (performance.now() >= deadlineMs) return false;
     await pause(askEveryMs);
   }
 }
 
-async function askForLeader(
-  url: string,
-  { cluster, id, access, http }: Config,
-): Promise<string | undefined> {
+/** The status code of `/readyz` needs no token. */
+async function isReady(url: string, { http }: Config): Promise<boolean> {
   try {
-    const send = memberFetch({ access, tls: http.tls && (await readTls(http.tls)) });
-    const response = await send(`${url}/v1/status`, {
-      signal: AbortSignal.timeout(answerWithinMs),
-    });
-    // The shape of the response is part of the HTTP interface. Any other response counts as one without a leader.
-    const status = (await response.json()) as {
-      cluster?: unknown;
-      leader?: { id?: unknown } | null;
-    };
-    const leader = status.cluster === cluster ? status.leader?.id : undefined;
-    return typeof leader === "string" && leader !== id ? leader : undefined;
+    const send = fetchWith({ tls: http.tls && (await readTls(http.tls)) });
+    const signal = AbortSignal.timeout(answerWithinMs);
+    const response = await send(`${url}/readyz?writes=optional`, { signal });
+    await response.body?.cancel();
+    return response.status === 200;
   } catch {
-    return undefined;
+    return false;
   }
 }
 

@@ -97,7 +97,7 @@ function nodeOptionsOf({
   cluster,
   id,
   members,
-  join,
+  formUntil,
   raft,
   limits: { maxStateBytes, ...limits },
 }: Config) {
@@ -107,7 +107,7 @@ function nodeOptionsOf({
     members: Object.fromEntries(
       Object.entries(members).map(([name, member]) => [name, addressOf(member)]),
     ),
-    joins: join,
+    formUntil,
     raft,
     limits,
     ...(maxStateBytes !== undefined && { stateLimits: { maxStateBytes } }),

@@ -9,7 +9,6 @@ import { helloFrame, MessageWriter } from "@quorate/client/protocol";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { hashToken } from "@quorate/server";
 import { roles } from "@quorate/server/http";
-import { memberToken } from "@quorate/server/src/access/access-control.ts";
 import { afterAll, expect, test } from "vitest";
 import { startService } from "../src/service.ts";
 
@@ -114,9 +113,9 @@ test("a browser without a token gets 401, with a page that contains nothing of t
   expect(response).not.toMatch(/private-|raft-/i);
 });
 
-const weakerToken = { read: memberToken(access), write: "read", admin: "write", member: undefined };
+const weakerToken = { read: undefined, write: "read", admin: "write" };
 
-test.each(routes.filter(({ role }) => role !== "member"))(
+test.each(routes.filter(({ role }) => role !== "read"))(
   "$method $path needs the role $role",
   async (route) => {
     expect(await send(request(lineOf(route), [bearer(weakerToken[route.role])]))).toContain(
@@ -125,11 +124,11 @@ test.each(routes.filter(({ role }) => role !== "member"))(
   },
 );
 
-test("other nodes get only members and status, and all other routes of the cluster need the role admin", () => {
+test("all routes of the cluster need the role admin, except the list of members", () => {
   const weak = routes.filter(
-    ({ path, role }) => role === "member" || (path.startsWith("/v1/cluster") && role !== "admin"),
+    ({ path, role }) => path.startsWith("/v1/cluster") && role !== "admin",
   );
-  expect(weak.map(lineOf)).toEqual(["GET /v1/cluster/members", "GET /v1/status"]);
+  expect(weak.map(lineOf)).toEqual(["GET /v1/cluster/members"]);
 });
 
 function requestsFrame(kind: number, content: string): Uint8Array {

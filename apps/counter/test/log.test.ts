@@ -16,18 +16,18 @@ function logged(...events: NodeEvent[]): string[] {
   return lines;
 }
 
-test("a warning of the node is logged with the remedy for operators", () => {
+test("a warning of the node is logged with its own remedy", () => {
   const lines = logged({
     type: "nodeWarning",
-    code: "QUORATE_CLUSTER_EXISTS",
+    code: "QUORATE_NOT_FORMED",
     detail: "n4",
-    hint: "joins: true",
+    hint: 'set "formUntil": "2027-01-15T12:00Z"',
   });
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     {
       msg: "nodeWarning",
-      code: "QUORATE_CLUSTER_EXISTS",
-      hint: expect.stringContaining("quorate start --join"),
+      code: "QUORATE_NOT_FORMED",
+      hint: expect.stringContaining("2027-01-15T12:00Z"),
     },
   ]);
 });

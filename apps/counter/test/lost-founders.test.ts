@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { eventually } from "./support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
-const refusal = /n4 is a member of an existing cluster of the same name/;
+const refusal = /has no data and forms no cluster: n4 has the data of cluster/;
 
 test("initial members that lost their disks do not form a second cluster while a later member has the data", async () => {
   const running = new Map<string, TcpTransport>();

@@ -1,4 +1,4 @@
-// The membership of real nodes changes through their HTTP interface: growing, shrinking, moving, and lost disks.
+// The membership of real nodes changes through their HTTP interface: growing, shrinking, and lost disks.
 
 import { expect, test } from "vitest";
 import { eventually } from "./support/eventually.ts";
@@ -33,6 +33,7 @@ test("a node that joins says so and does nothing until it is added, then votes w
   await using cluster = await MemoryCluster.start(3);
   await cluster.request(await cluster.leader(), "POST", increments, { body: { by: 5 } });
   await cluster.startNewNode("n4");
+  await eventually("n4 reports that it waits", () => cluster.noticesOf("n4")[0]);
   expect(cluster.noticesOf("n4")).toEqual([
     {
       type: "joining",
@@ -93,7 +94,7 @@ test("a leader that removes itself commits that and hands over", async () => {
   const notice = await eventually("the old leader says that it was removed", () =>
     cluster.noticesOf(old).find(({ type }) => type === "removed"),
   );
-  expect(notice.detail).toContain(`${old} was removed from the cluster: its members are `);
+  expect(notice.detail).toContain(`${old} was removed from the cluster. Stop this node`);
   await cluster.stopNode(old);
   expect(await cluster.leader()).not.toBe(old);
   await voters(
@@ -102,7 +103,7 @@ test("a leader that removes itself commits that and hands over", async () => {
   );
 });
 
-test("a follower that was removed and that nobody turns away finds out nevertheless", async () => {
+test("a follower that was removed while it was cut off learns of it when the link returns", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const removed = cluster.ids.find((id) => id !== leader) ?? "";
@@ -111,10 +112,11 @@ test("a follower that was removed and that nobody turns away finds out neverthel
     cluster.network.cut({ from: removed, to: other });
   }
   expect((await cluster.request(leader, "DELETE", `${members}/${removed}`)).status).toBe(200);
+  cluster.network.heal();
   const notice = await eventually("it says that it was removed", () =>
     cluster.noticesOf(removed).find(({ type }) => type === "removed"),
   );
-  expect(notice.detail).toContain(`${removed} was removed from the cluster: according to http://`);
+  expect(notice.detail).toContain(`add it again: quorate members add ${removed} --http`);
 });
 
 test("a change under the condition of an older list is refused", async () => {
@@ -122,8 +124,8 @@ test("a change under the condition of an older list is refused", async () => {
   const leader = await cluster.leader();
   const other = cluster.ids.find((id) => id !== leader) ?? "";
   const etag = (await cluster.request(leader, "GET", members)).headers.get("etag") ?? "";
-  const first = await cluster.request(leader, "PATCH", `${members}/${other}`, {
-    body: { http: "http://moved.test" },
+  const first = await cluster.request(leader, "PATCH", `${members}/${leader}`, {
+    body: { priority: 1 },
     headers: { "if-match": etag },
   });
   expect(first.status).toBe(200);
@@ -139,6 +141,13 @@ test("a change under the condition of an older list is refused", async () => {
 
 test("two voters are replaced by two others in one step, through a joint configuration", async () => {
   await using cluster = await MemoryCluster.start(3);
+  await cluster.leader();
+  // The remaining founder will list only one of the three voters.
+  cluster.formUntil = "2000-01-01T00:00Z";
+  for (const id of cluster.ids) {
+    await cluster.stopNode(id);
+    await cluster.startNode(id);
+  }
   const leader = await cluster.leader();
   const leaving = cluster.ids.filter((id) => id !== leader);
   for (const id of ["n4", "n5"]) {

@@ -79,7 +79,7 @@ async function formCluster(): Promise<void> {
 }
 
 async function addNodes(ids: readonly string[]): Promise<void> {
-  site.configure(config, { members: membersOf(all), join: true }, config);
+  site.configure(config, { members: membersOf(all) }, config);
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
   await site.start(ids, config);
   for (const id of ids)
@@ -137,11 +137,7 @@ async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Prom
   const before = new Map(acknowledged);
   await vi.waitFor(() => site.quorate("snapshot save ~/backup"), 120_000);
   const after = new Map(acknowledged);
-  site.configure(
-    "~/copy.json",
-    { cluster: "copy", members: membersOf(["n6"]), join: false },
-    config,
-  );
+  site.configure("~/copy.json", { cluster: "copy", members: membersOf(["n6"]) }, config);
   await site.quorate("tls init --config ~/copy.json --directory ~/tls");
   await site.quorate("snapshot restore ~/backup --data ~/data/n6 --cluster copy --id n6");
   await site.start(["n6"], "~/copy.json");
@@ -162,7 +158,7 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   for (const id of lost) rmSync(site.path(`~/data/${id}`), { recursive: true });
   await site.stop(survivors);
   const recover = (id: string): string =>
-    `recover --data ~/data/${id} --into ~/recovered/${id} --new-cluster shop-2 --id ${id} ${flagsOf(id)}`;
+    `recover --data ~/data/${id} --into ~/recovered/${id} --id ${id}`;
   const ends = [];
   for (const id of survivors) {
     const [, index, term] =
@@ -171,14 +167,10 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   }
   const newest = ends.toSorted((a, b) => b.term - a.term || b.index - a.index)[0]?.id ?? "";
   await site.quorate(`${recover(newest)} --yes`);
-  await site.quorate(`tls init --config ${config} --cluster shop-2 --directory ~/tls --renew`);
   site.configure(
     config,
     {
-      cluster: "shop-2",
       data: site.path("~/recovered/{id}"),
-      members: membersOf([newest]),
-      join: false,
       storage: { type: "sqlite" },
     },
     config,

@@ -53,9 +53,11 @@ function startThatFailsWith(error: Error): () => Promise<string> {
   };
 }
 
-/** Another member's status, on a port of its own. */
-async function memberThatAnswers(status: object): Promise<string> {
-  const server = createServer((_request, response) => response.end(JSON.stringify(status)));
+/** Another member that answers `/readyz` with this status code, on a port of its own. */
+async function memberThatAnswers(status: number): Promise<string> {
+  const server = createServer(({ url }, response) =>
+    response.writeHead(url === "/readyz?writes=optional" ? status : 401).end(),
+  );
   await new Promise<void>((done) => {
     server.listen(0, "127.0.0.1", done);
   });
@@ -66,14 +68,14 @@ async function memberThatAnswers(status: object): Promise<string> {
 
 async function rebuild(
   onCorruption: "halt" | "rebuild",
-  { status, error = damage }: { readonly status: object; readonly error?: Error },
+  { status, error = damage }: { readonly status: number; readonly error?: Error },
 ): Promise<string> {
   const config = configWith(onCorruption, await memberThatAnswers(status));
   const context = { config, logger, leaderWithinMs: 0 };
   return startOrRebuild(context, startThatFailsWith(error));
 }
 
-const hasLeader = { cluster: "demo", leader: { id: "n3" } };
+const hasLeader = 200;
 
 describe("a node whose files are damaged", () => {
   test("stops, changes nothing and names the remedy, if it was not told otherwise", async () => {
@@ -94,10 +96,8 @@ describe("a node whose files are damaged", () => {
   });
 
   test.each([
-    { situation: "knows no leader", status: { cluster: "demo", leader: null } },
-    { situation: "still believes in this node", status: { cluster: "demo", leader: { id: "n1" } } },
-    { situation: "is of another cluster", status: { cluster: "other", leader: { id: "n3" } } },
-    { situation: "makes no sense", status: ["?"] },
+    { situation: "is not ready", status: 503 },
+    { situation: "is another program", status: 404 },
   ])(
     "stops and changes nothing, even if it was told to rebuild, if the only other one $situation",
     async ({ status }) => {

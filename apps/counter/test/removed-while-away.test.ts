@@ -1,4 +1,4 @@
-// A member of a cluster inside other programs is removed while it is down. Real TCP connections, and no HTTP to ask.
+// A member of a cluster inside other programs is removed while it is down. Real TCP connections.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { PeerDirectory } from "@quorate/contracts";
@@ -27,9 +27,9 @@ class Nodes implements AsyncDisposable {
     });
     this.#transports.set(id, transport);
     const setPeers = transport.setPeers.bind(transport);
-    transport.setPeers = (peers, configurationIndex) => {
+    transport.setPeers = (peers) => {
       this.peers.set(id, peers);
-      setPeers(peers, configurationIndex);
+      setPeers(peers);
     };
     const node = await RaftNode.start({
       clusterName: "embedded",
@@ -85,7 +85,7 @@ test("a node that is removed while it is down learns of it, and follows when it 
   await leader.changeMembership([{ type: "remove", id: removed }]);
   const others = ids.filter((id) => id !== removed);
   await eventually(
-    "the others refuse it",
+    "the others have forgotten it",
     () => others.every((id) => !nodes.peers.get(id)?.has(removed)) || undefined,
   );
 

@@ -315,7 +315,7 @@ test("a data directory in use is refused", async () => {
   expect((await fetch(`${first.url}/livez`)).status).toBe(200);
 });
 
-test("data of another cluster, and other members than at the first start, are refused", async () => {
+test("data of another cluster is refused, but the list of members may change", async () => {
   await (await start()).close();
   await expect(start({ cluster: "other" })).rejects.toMatchObject({
     code: "QUORATE_CLUSTER_MISMATCH",
@@ -324,7 +324,7 @@ test("data of another cluster, and other members than at the first start, are re
     n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" },
     n2: { peer: "127.0.0.1:7102", http: "127.0.0.1:8102" },
   };
-  await expect(start({ members })).rejects.toMatchObject({ code: "QUORATE_MEMBERS_MISMATCH" });
+  await (await start({ members })).close();
 });
 
 test("a body over the limit is 413 whether its length is announced or not", async () => {

@@ -23,11 +23,7 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
     members,
     links: silent.map((member) => ({ from: id, to: member.id, isCut: true, label: "no response" })),
     tolerates: status.tolerates ?? (hasMajority || status.leader !== null ? undefined : -1),
-    problems: [
-      ...changeOf(status, history),
-      ...status.problems,
-      ...(status.diagnosis === undefined ? [] : [{ detail: status.diagnosis }]),
-    ],
+    problems: [...changeOf(status, history), ...status.problems, ...diagnosisOf(status)],
     elections: history.elections,
     lanes: history.lanes,
     bars: history.bars,
@@ -55,6 +51,12 @@ export function nodeOf({
 function titleOf({ cluster, clusterId, members }: NodeStatus): string {
   const title = `${cluster} · ${countOf(members.length, "node")}`;
   return clusterId === null ? title : `${title} · id ${clusterId}`;
+}
+
+/** The diagnosis of an empty node repeats its problem. */
+function diagnosisOf({ diagnosis, problems }: NodeStatus): Picture["problems"] {
+  const isRepeated = problems.some(({ detail }) => diagnosis?.replace("\n", " ") === `${detail}.`);
+  return diagnosis === undefined || isRepeated ? [] : [{ detail: diagnosis }];
 }
 
 function changeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {

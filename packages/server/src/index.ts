@@ -7,7 +7,7 @@ export { listenHttp } from "./http/listener.ts";
 export type { HttpListener } from "./http/listener.ts";
 export type { Notice } from "@quorate/node";
 
-export { type AccessOptions, type AuditRecord, memberFetch } from "./access/access-control.ts";
+export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
 export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 

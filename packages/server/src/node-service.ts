@@ -1,6 +1,5 @@
 // Puts together the parts that answer requests to a node over HTTP: its routes, its watches and its place in the cluster.
 
-import type { FetchFunction } from "@quorate/client/protocol";
 import { systemClock as clock } from "@quorate/contracts";
 import type { MetricTable, Notice, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -24,16 +23,12 @@ export type AnswerOptions<S extends State> = {
   readonly metrics?: MetricTable;
   /** The version of the program, for `GET /v1/status`. */
   readonly version?: string;
-  /** True for a node that waits to be added to a running cluster. */
-  readonly joins?: boolean;
   /** Explains a refusal of a command to people. Default: the code and its facts. */
   readonly describeRefusal?: Service["describeRefusal"];
   /** Called with every error that is a defect of the service. Must not throw. Default: prints it. */
   readonly onDefect?: (error: unknown) => void;
   /** Called with what the owner of this node should know about its place in the cluster. Must not throw. */
   readonly onNotice?: (notice: Notice) => void;
-  /** Asks other members who belongs to the cluster. Default: the global `fetch`. */
-  readonly fetch?: FetchFunction;
 };
 
 /** Answers the requests to one node. */
@@ -55,19 +50,12 @@ export function nodeService<S extends State>(
   http: Omit<HttpOptions, "routes">,
 ): NodeService {
   const { id: nodeId, raft, machine, addresses } = node;
-  const { routes: declare = () => {}, onDefect = printDefect, joins = false } = options;
+  const { routes: declare = () => {}, onDefect = printDefect } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
-  const membership = new MembershipMonitor({
-    nodeId,
-    node: raft,
-    addresses,
-    joins,
-    clock,
-    onNotice,
-  });
+  const membership = new MembershipMonitor({ nodeId, node: raft, addresses, clock, onNotice });
   membership.follow(raft.events()).catch(onDefect);
   const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });

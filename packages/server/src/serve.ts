@@ -4,7 +4,7 @@ import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { AccessControl, type AccessOptions, memberFetch } from "./access/access-control.ts";
+import { AccessControl, type AccessOptions } from "./access/access-control.ts";
 import { credentialsOf, tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
@@ -21,7 +21,7 @@ export type HttpPort = HostPort & {
   /** Host names of proxies in front of this node, and of pages that may change its state. Default: none. */
   readonly hosts?: readonly string[];
   readonly limits?: Partial<HttpLimits>;
-  /** PEM texts for HTTPS. `ca`: the authorities of client certificates and of the other nodes. Default: plain HTTP. */
+  /** PEM texts for HTTPS. `ca`: the authorities of client certificates. Default: plain HTTP. */
   readonly tls?: CertificateSet;
 };
 
@@ -115,13 +115,12 @@ export async function serve<S extends State>(
     state: node.state,
     ports,
   });
-  let httpTls = http?.tls;
   const service = nodeService(node, options, { hostRules, access, limits });
   let requests: HttpListener | undefined;
   let clients: ClientListener | undefined;
   try {
     const { handle: handler, onDefect } = service;
-    const parts = { limits, tls: httpTls, clusterName: node.cluster, handler, onDefect };
+    const parts = { limits, tls: http?.tls, handler, onDefect };
     requests = http && (await listenHttp({ ...parts, listen: http }));
     clients = client && (await listenClients(node, client, { access }));
   } catch (error) {
@@ -142,7 +141,7 @@ export async function serve<S extends State>(
   const close = (): Promise<void> => (closing ??= end());
   const scheme = client?.tls === undefined ? "tcp" : "tls";
   return {
-    url: requests && urlOf({ ...requests.address, ...(httpTls && { isTls: true }) }),
+    url: requests && urlOf({ ...requests.address, ...(http?.tls && { isTls: true }) }),
     clientUrl: clients && `${scheme}://${formatHostPort(clients.address)}`,
     handle: (request) => service.handle(request),
     routes: service.handle.routes,
@@ -152,7 +151,6 @@ export async function serve<S extends State>(
     },
     setHttpTls(tls) {
       requests?.setTls(tls);
-      httpTls = tls;
       recordCertificates(node, "http", requests && tls);
     },
     setClientTls(tls) {

@@ -5,20 +5,17 @@ import { connect as connectSocket } from "node:net";
 import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/protocol";
-import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { startNode } from "@quorate/node";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { AccessControl, type Caller, memberToken } from "../src/access/access-control.ts";
+import { AccessControl, type Caller } from "../src/access/access-control.ts";
 import {
   type AccessLimits,
   type AuditRecord,
   hashToken,
-  memberFetch,
   type Role,
   serve,
   type ServeOptions,
 } from "../src/index.ts";
-import { hit, shop, type Shop } from "./support/cluster.ts";
+import { hit, type Shop } from "./support/cluster.ts";
 import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -262,18 +259,6 @@ test("the audit has client, address, request and result, and no ordinary request
   ]);
 });
 
-test("a node with one common hash gets the members, but no data", async () => {
-  const { ask, client } = await start();
-  const token = memberToken({ tokens: [grant("other", "read"), operator] });
-  expect((await ask(token, "/v1/cluster/members")).status).toBe(200);
-  expect(
-    (await ask(memberToken({ tokens: [grant("other", "read")] }), "/v1/cluster/members")).status,
-  ).toBe(401);
-  await expect(client("clientUrl", { token }).read.counters.all()).rejects.toMatchObject({
-    code: "QUORATE_FORBIDDEN",
-  });
-});
-
 test.each([
   [{ http: { host: "0.0.0.0", port: 0 }, access: undefined }, "access is missing"],
   [{ client: { host: "0.0.0.0", port: 0 } }, "unencrypted"],
@@ -336,34 +321,11 @@ describe("with TLS", () => {
     expect(text).toMatch(/remaining_days.*use="http"\} \d.*\n.*use="client"\} \d/);
   });
 
-  test("a node without tokens is identified by its certificate", async () => {
+  test("the certificate of a node gives no access", async () => {
     const { service } = await start(options);
-    const send = memberFetch({ access: { certificates: access.certificates }, tls });
-    expect((await send(`${service.url}/v1/cluster/members`, {})).status).toBe(200);
-    expect((await send(`${service.url}/v1/read/counters/all`, {})).status).toBe(403);
+    const response = await fetchWith({ tls })(`${service.url}/v1/cluster/members`, {});
+    expect(response.status).toBe(401);
   });
-
-  test("a node without a leader gets the members from another node", async () => {
-    const { service, node } = await start(options);
-    await node.raft.changeMembership([{ type: "addLearner", id: "c" }]);
-    const members = { a: { peer: "a", http: service.url ?? "" }, b: "b" };
-    const adapters = { storage: memoryLogStorage(), transport: memoryNetwork().transport("b") };
-    const isolated = await startNode({
-      cluster: "counting",
-      id: "b",
-      members,
-      state: shop,
-      ...adapters,
-      onEvent: () => {},
-    });
-    let notices = "";
-    const asking = await serve(isolated, {
-      ...options,
-      onNotice: ({ detail }) => void (notices += detail),
-    });
-    onTestFinished(() => asking.close());
-    await expect.poll(() => notices, { timeout: 100_000 }).toContain(`according to ${service.url}`);
-  }, 120_000);
 
   test("new connections get the new certificate, and open ones lose a removed authority", async () => {
     const { service } = await start(options);

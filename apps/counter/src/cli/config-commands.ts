@@ -2,6 +2,7 @@
 
 import type { Command } from "commander";
 import { configOptions, type Unchecked } from "../config/flags.ts";
+import { describeForming } from "../config/forming.ts";
 import { loadConfigs } from "../config/load.ts";
 import { optional, schemaOf, text } from "../config/option.ts";
 import { options } from "../config/options.ts";
@@ -40,7 +41,9 @@ export function addConfigCommands(cli: Cli): void {
       const nodes = checked.map((one) => one.config.id);
       const warnings = [...new Set(checked.flatMap((one) => one.warnings)), ...expiries.flat()];
       for (const warning of warnings) cli.io.stderr(`warning: ${warning}\n`);
-      cli.report({ nodes, warnings }, `The configuration is valid for ${nodes.join(", ")}.\n`);
+      const { mayForm, line } = describeForming(checked[0]?.config.formUntil);
+      const verdict = `The configuration is valid for ${nodes.join(", ")}.\n`;
+      cli.report({ nodes, warnings, mayForm }, verdict + line);
     });
   config
     .command("schema")

@@ -86,6 +86,8 @@ function causeOf({
   }
   if (stored === 0 && down.length > 0)
     return `The first election needs all voters. Start ${down.join(", ")}.`;
+  const notFormed = running.flatMap(({ problems }) => problems).find(isNotFormed);
+  if (stored === 0 && notFormed !== undefined) return `${notFormed.detail}.`;
   if (running.length < quorum)
     return `${needed}, and ${down.join(", ")} cannot be reached. Start ${quorum - running.length} of them.`;
   if (foreign !== "")
@@ -107,6 +109,10 @@ function causeOf({
   return "Enough voters run, but their votes do not arrive in time. If this lasts, check for packet loss, slow disks and CPU load.";
 }
 
+function isNotFormed({ code }: { readonly code: string }): boolean {
+  return code === "QUORATE_NOT_FORMED";
+}
+
 function isAboutSpeed({ code }: { readonly code: string }): boolean {
   return ["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"].includes(code);
 }
@@ -121,16 +127,15 @@ function findingsOf(report: NodeReport, { view, clusterId }: ClusterHealth): Fin
   }
   const problems =
     error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
-  const findings: Finding[] = problems.map(({ code, detail }) => ({
-    node,
-    detail,
-    ...(code !== "QUORATE_NO_LEADER" && { hint: describeCode(code).hint }),
-  }));
+  const findings = problems.map((problem) => findingOf(node, problem));
   if (status === undefined || view === undefined) return findings;
-  if (status.diagnosis !== undefined)
-    findings.push({ node, detail: status.diagnosis.replaceAll("\n", " ") });
-  else if (!confirmsLeader)
+  if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({ node, detail: `cannot confirm that ${status.leader?.id} still leads` });
+  }
+  // The diagnosis of an empty node repeats this problem.
+  if (status.diagnosis !== undefined && !problems.some(isNotFormed)) {
+    findings.push({ node, detail: status.diagnosis.replaceAll("\n", " ") });
+  }
   for (const key of ["cluster", "version"] as const) {
     if (status[key] !== view[key])
       findings.push({
@@ -148,6 +153,12 @@ function findingsOf(report: NodeReport, { view, clusterId }: ClusterHealth): Fin
     });
   }
   return findings;
+}
+
+/** A problem of the membership ends with a remedy of its own, which names nodes and values. */
+function findingOf(node: string, problem: { code: string; detail: string }): Finding {
+  const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
+  return problem.code === "QUORATE_NO_LEADER" ? { node, detail } : { node, detail, hint };
 }
 
 function textOf(

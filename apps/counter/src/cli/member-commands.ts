@@ -1,7 +1,8 @@
-// quorate members list|add|promote|demote|remove|change|replace|move|prioritize|readmit|wait
+// quorate members list|add|promote|demote|remove|change|replace|prioritize|readmit|wait
 
 import { setTimeout as pause } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import type { MemberWarning } from "@quorate/node";
 import type { ListedMember } from "@quorate/server/http";
 import { type Command, InvalidArgumentError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
@@ -13,7 +14,10 @@ type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; i
 type GroupFlags = Flags & Readonly<{ promote?: string[]; demote?: string[]; remove?: string[] }>;
 /** `--wait` waits for the member `awaited`, or else for all. */
 type Change = ClusterRequest & { readonly awaited?: string };
-type MemberList = Body & { readonly members: readonly ListedMember[] };
+type MemberList = Body & {
+  readonly members: readonly ListedMember[];
+  readonly warnings?: readonly MemberWarning[];
+};
 
 const route = "/v1/cluster/members";
 const pathOf = (id: string): string => `${route}/${encodeURIComponent(id)}`;
@@ -24,6 +28,8 @@ const WAIT_MS = 60_000;
 const POLL_MS = 100;
 /** Under load no member has the whole log. It has caught up if it lacks only commits that are younger than this. */
 const MAX_LAG_MS = 1000;
+/** A warning about lists also concerns later promotions, so the awaited one may still happen. */
+const WITHHELD_MS = 1000;
 
 export function addMemberCommands(cli: Cli): void {
   const members = cli.program
@@ -44,12 +50,6 @@ export function addMemberCommands(cli: Cli): void {
       "wait until these members, or all, respond, have caught up and count; by default for at most 60 s",
     )
     .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
-
-  addAddresses(addChangeOptions(members.command("move <id>")))
-    .description("change the addresses of a node; omitted addresses stay the same")
-    .action((id: string, { peer, http, client, ...flags }: Flags) =>
-      patch(cli, { id, body: { peer, http, client } }, flags),
-    );
 
   addChangeOptions(
     members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),
@@ -76,7 +76,7 @@ export function addMemberCommands(cli: Cli): void {
 function addRoleCommands(cli: Cli, members: Command): void {
   addAddresses(addChangeOptions(members.command("add <id>")))
     .description(
-      "add a node that was started with --join; it becomes a voter when it has caught up",
+      "add a node that runs with an empty directory; it becomes a voter when it has caught up",
     )
     .option("--learner", "add it as a learner, without a vote until it is promoted")
     .action((id: string, flags: Flags) =>
@@ -202,7 +202,7 @@ async function replace(
   cli.io.stderr(`${id} was added; waiting until it has caught up\n`);
   const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
     cli.io.stderr(
-      `${old} was not removed; run the same command again when ${id} runs with --join\n`,
+      `${old} was not removed; run the same command again when ${id} can become a voter\n`,
     );
     throw error;
   });
@@ -219,13 +219,15 @@ async function replace(
 
 /**
  * Returns the list once `ids`, or all members if it is empty, respond to the leader, have caught up, and have the vote that they
- * are due. Rejects with `QUORATE_MEMBER_BEHIND`.
+ * are due. Rejects with `QUORATE_MEMBER_BEHIND`, or with `QUORATE_MEMBERS_OUTDATED` if the leader
+ * withholds a promotion.
  */
 async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberList> {
   const timeoutMs = cli.timeoutMs(WAIT_MS);
   const startMs = performance.now();
   let obstacles = "";
   let printed = "";
+  let withheldSinceMs = 0;
   for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
     const list = await askMembers(cli, { path: route }, timeoutMs - waitedMs).catch(
       (error: unknown) => {
@@ -242,6 +244,9 @@ async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberL
       ...pending,
     ].join("; ");
     if (obstacles === "") return list;
+    const refusal = withheldPromotion(list, awaited);
+    if (refusal === undefined) withheldSinceMs = waitedMs;
+    else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw refusal;
     if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
       cli.io.stderr(`waiting: ${obstacles}\n`);
       printed = obstacles;
@@ -252,6 +257,30 @@ async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberL
     code: "QUORATE_MEMBER_BEHIND",
     message: `After ${timeoutMs} ms, ${obstacles}.`,
     hint: "Run quorate doctor for the cause, or wait longer with quorate members wait. A change that was made stays in effect.",
+  });
+}
+
+/** Returns an error if an awaited learner has caught up, and the lists of members keep its vote back. */
+function withheldPromotion(
+  { warnings = [] }: MemberList,
+  awaited: readonly ListedMember[],
+): QuorateError | undefined {
+  const code = "QUORATE_MEMBERS_OUTDATED";
+  const outdated = warnings.flatMap((warning) => (warning.code === code ? warning.peer : []));
+  const learner = awaited.find(
+    ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
+      promotes && matchIndex > 0 && lagMs < MAX_LAG_MS,
+  );
+  if (learner === undefined || outdated.length === 0) return undefined;
+  const names = outdated.join(", ");
+  return new QuorateError({
+    code,
+    message:
+      `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
+      "less than a majority of the voters, and would form a second cluster on empty disks.",
+    hint:
+      `Restart ${names}, one node at a time, with all nodes in "members" or with a formUntil ` +
+      `that has passed. ${learner.id} then becomes a voter by itself.`,
   });
 }
 
@@ -273,14 +302,15 @@ function requireMembers({ members }: MemberList, ids: readonly string[]): void {
 }
 
 function print(cli: Cli, list: MemberList): void {
-  const { members, configurationIndex, committed } = list;
+  const { members, configurationIndex, committed, warnings = [] } = list;
   const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
   const counts = membersText({
     voters: members.filter(({ role }) => role === "voter").length,
     all: members.length,
   });
   const summary = `${counts}, configuration at index ${String(configurationIndex)}${committed === true ? "" : ", not committed yet"}`;
-  cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n`);
+  const lines = warnings.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
+  cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n${lines.join("")}`);
 }
 
 function rowOf({

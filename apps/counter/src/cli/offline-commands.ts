@@ -8,13 +8,9 @@ import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "./options.ts";
 
-type Flags = Addresses & { readonly id: string; readonly data: string };
-type RestoreFlags = Flags & { readonly cluster: string; readonly storageType: "file" | "sqlite" };
-type RecoverFlags = Flags & {
-  readonly into: string;
-  readonly newCluster: string;
-  readonly yes?: true;
-};
+type Flags = Addresses & { readonly id: string; readonly data: string; readonly cluster?: string };
+type RestoreFlags = Flags & { readonly storageType: "file" | "sqlite" };
+type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
   const storageType = new Option("--storage-type <type>", "storage of the new node").choices([
@@ -25,11 +21,12 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
   addFounder(snapshot.command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
     .requiredOption("--data <directory>", "directory to create; it must not exist yet")
-    .requiredOption("--cluster <name>", "name of the new cluster; choose one that was never used")
     .addOption(storageType.default("file"))
     .action(async (file: string, flags: RestoreFlags) => {
-      const founder = { ...(await founderOf(flags, flags.cluster)), type: flags.storageType };
-      const { restoreInto } = await import("../offline/new-cluster.ts");
+      const node = await firstNodeOf(flags);
+      const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
+      const clusterName = flags.cluster ?? (await clusterNameIn(file));
+      const founder = { ...node, clusterName, type: flags.storageType };
       report(cli, await restoreInto(flags.data, file, founder), founder);
     });
 
@@ -39,24 +36,16 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
     )
     .requiredOption("--data <directory>", "data directory of the stopped node; it is not changed")
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
-    .requiredOption(
-      "--new-cluster <name>",
-      "name of the new cluster; choose one that was never used",
-    )
     .option(
       "--yes",
       "create the new cluster; without this flag, the command only prints the consequences",
     )
     .action(async (flags: RecoverFlags) => {
-      const founder = await founderOf(flags, flags.newCluster);
+      const node = await firstNodeOf(flags);
       const { lookAt, recoverInto } = await import("../offline/new-cluster.ts");
       const from = await lookAt(flags.data);
-      if (from.cluster === flags.newCluster) {
-        const hint =
-          "Choose another name: the new cluster refuses members of the old one by its name.";
-        throw new UsageError(`--new-cluster is the name of the old cluster, ${from.cluster}`, hint);
-      }
-      cli.io.stderr(warning(from, flags));
+      const founder = { ...node, clusterName: flags.cluster ?? from.cluster };
+      cli.io.stderr(warning(from, founder));
       if (flags.yes)
         return report(cli, await recoverInto(flags.into, flags.data, founder), founder);
       cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
@@ -65,15 +54,18 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
 }
 
 function addFounder(command: Command): Command {
-  return addOutputOption(
-    addAddresses(command.requiredOption("--id <id>", "id of the new cluster's first node")),
-  );
+  command
+    .requiredOption("--id <id>", "id of the new cluster's first node")
+    .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
+  return addOutputOption(addAddresses(command));
 }
 
-async function founderOf({ id, peer, http, client }: Flags, clusterName: string): Promise<Founder> {
-  [id, clusterName].forEach(requireName);
+async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "address">> {
+  const { id, cluster, peer, http, client } = flags;
+  requireName(id);
+  if (cluster !== undefined) requireName(cluster);
   if (http === undefined) {
-    if (peer === undefined && client === undefined) return { clusterName, nodeId: id };
+    if (peer === undefined && client === undefined) return { nodeId: id };
     const hint =
       "Add all addresses of the node, or none: then it uses those in its configuration file.";
     throw new UsageError("--http is missing", hint);
@@ -90,13 +82,14 @@ async function founderOf({ id, peer, http, client }: Flags, clusterName: string)
       throw new UsageError(`--${flag} "${address}" is not an address`, "Write it as HOST:PORT.");
   }
   const { encodeAddress } = await import("@quorate/node");
-  return { clusterName, nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
+  return { nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
 }
 
-function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): string {
+function warning(from: NewCluster["from"], { clusterName, nodeId }: Founder): string {
   const others = from.members.filter((member) => member !== from.node);
   return [
-    `DANGER: this creates the cluster ${newCluster} with ${id} as its only member, from the data of ${from.node} of cluster ${from.cluster}.`,
+    `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
+      `from the data of ${from.node} of cluster ${from.cluster}.`,
     `  The data ends at index ${from.index}, term ${from.term}.`,
     `  It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
     "  Writes that the old cluster acknowledged and this node never received ARE LOST. They cannot be identified.",
@@ -105,7 +98,7 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
     `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest term, then the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
     ...(others.length === 0
       ? []
-      : [`  they belong to cluster ${from.cluster}, and the new cluster refuses them.`]),
+      : ["  they belong to the old cluster, and the new cluster refuses them."]),
     "",
   ].join("\n");
 }
@@ -113,15 +106,20 @@ function warning(from: NewCluster["from"], { newCluster, id }: RecoverFlags): st
 /** Prints the result, and the remaining steps of deploy/BACKUP.md. */
 function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }: Founder): void {
   const { directory, from } = made;
+  const renaming = [
+    `The name has changed: set "cluster": "${cluster}" in the configuration before step 2.`,
+    "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
+  ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
     `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
     `The cluster id was ${from.clusterId}, and is now ${made.clusterId}.`,
     "Next steps:",
-    `  1. Set "cluster": "${cluster}" in the configuration. With several nodes, add "join": true.`,
-    "  2. With TLS, repeat your quorate tls init with --renew, and distribute the certificates.",
-    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
-    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+    "  1. Stop all nodes of the old cluster, and move their data directories away.",
+    `  2. Start all nodes: ${id} with this directory, the others with empty directories.`,
+    `     Each configuration must list all of them in "members", also that of ${id}.`,
+    "  3. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+    ...(cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);
 }

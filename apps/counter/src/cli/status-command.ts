@@ -22,6 +22,7 @@ type Flags = { readonly watch?: true; readonly intervalMs: number; readonly coun
 const problemNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
+  QUORATE_NOT_FORMED: "no cluster",
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STATE_FULL: "state full",
   QUORATE_NATS_UNAVAILABLE: "broker unreachable",

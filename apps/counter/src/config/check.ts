@@ -4,6 +4,7 @@ import { networkInterfaces } from "node:os";
 import { formatHostPort, isWildcard, parseHostPort, parseHttpAddress } from "@quorate/server/http";
 import type { HostPort, HttpAddress } from "@quorate/server/http";
 import { checkAccess } from "./access.ts";
+import { checkFormUntil } from "./forming.ts";
 import { defaultsOf, nameHint, namePattern } from "./option.ts";
 import { type Given, options } from "./options.ts";
 import { didYouMean, Problems } from "./problems.ts";
@@ -32,6 +33,7 @@ export function checkConfig(
   const members = checkMembers(raw, machine.candidateHosts, problems);
   const own = checkOwnMember(raw, members, problems);
   checkBounds(raw, problems);
+  checkFormUntil(raw.formUntil, problems);
   const { tls, ...limits } = raw.client ?? {};
   const config: Config = {
     ...defaultsOf(options),
@@ -93,8 +95,7 @@ function checkMembers(
   const size = Object.keys(raw.members).length;
   if (size === 0)
     problems.add("members", "is empty", "List every node of the cluster, including this one.");
-  // A node that joins does not list all members.
-  if (size % 2 === 0 && raw.join !== true) {
+  if (size % 2 === 0) {
     const tolerated = size / 2 - 1;
     const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;
     problems.warnings.push(
@@ -131,15 +132,8 @@ function checkOwnMember(
   const size = Object.keys(members).length;
   if (own === undefined && size > 0) {
     const ids = Object.keys(raw.members);
-    const hint = `The members are ${ids.join(", ")}. To add this node to their running cluster, list it with its addresses too, and set "join": true.`;
+    const hint = `The members are ${ids.join(", ")}. To add this node to their running cluster, list it with its addresses too.`;
     problems.add("id", `"${raw.id}" is not a member${didYouMean(raw.id, ids)}`, hint);
-  }
-  if (own !== undefined && size === 1 && raw.join === true) {
-    problems.add(
-      "join",
-      "there is no other member to join",
-      'Add members of the running cluster to "members".',
-    );
   }
   return own;
 }

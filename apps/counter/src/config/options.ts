@@ -152,6 +152,10 @@ export const options = {
     members,
     "a member, such as n1=127.0.0.1:7101,127.0.0.1:8101,127.0.0.1:8201; repeat for each",
   ),
+  formUntil: optional(
+    text("time"),
+    "empty nodes form a cluster only in the 24 hours before this time, such as 2027-01-15T12:00Z",
+  ),
   listen: {
     peer: optional(text("address"), "address to listen on for other nodes"),
     http: optional(text("address"), "address to listen on for HTTP"),
@@ -252,12 +256,6 @@ export const options = {
       "auto: pretty in a terminal, otherwise JSON lines",
     ),
   },
-  join: withDefault(false, enabled, "wait to be added to the running cluster of the other members"),
-  addresses: withDefault(
-    "log",
-    { ...choice("log", "file"), hint: 'Available: "log", and "file" after all nodes have moved.' },
-    "source of the members' addresses; file: after all nodes have moved at once",
-  ),
 } satisfies Options;
 
 /** A configuration as it was written: keys and types are right, values may be out of bounds. */

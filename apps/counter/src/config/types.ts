@@ -27,7 +27,8 @@ type TransportConfig =
   | { readonly type: "nats"; readonly servers: readonly string[]; readonly subjectPrefix: string };
 
 /** Everything that `quorate start` needs to know. */
-export type Config = Required<Pick<Given, "cluster" | "id" | "data" | "join" | "addresses">> & {
+export type Config = Required<Pick<Given, "cluster" | "id" | "data">> & {
+  readonly formUntil?: string | undefined;
   readonly members: Readonly<Record<string, Member>>;
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
   readonly transport: TransportConfig;

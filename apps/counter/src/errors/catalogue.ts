@@ -59,9 +59,6 @@ const systemError = entry(
 
 /** Remedies that name the commands and settings of the service, in place of those of the HTTP interface. */
 const hints: Readonly<Record<string, string>> = {
-  QUORATE_PEER_UNKNOWN: "Add it with quorate members add; if it was removed, stop it.",
-  QUORATE_CLUSTER_EXISTS:
-    'If all initial members lost their disks, empty their data directories, add the remaining members to their configuration, and start them with "join": true or quorate start --join.',
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_UNAUTHENTICATED:

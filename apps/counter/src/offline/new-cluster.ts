@@ -47,6 +47,12 @@ export function recoverInto(into: string, data: string, founder: Founder): Promi
   });
 }
 
+/** Returns the name of the cluster that a saved snapshot comes from. */
+export async function clusterNameIn(file: string): Promise<string> {
+  const { saved } = await openSnapshotFile(file);
+  return saved.cluster;
+}
+
 /** Creates the directory `into` from a saved snapshot. */
 export function restoreInto(
   into: string,

@@ -350,7 +350,7 @@ test.each([
   { code: "QUORATE_ADDRESS_IN_USE", exitCode: 1 },
   { code: "QUORATE_DATA_LOCKED", exitCode: 1 },
   { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
-  { code: "QUORATE_MEMBERS_MISMATCH", exitCode: 1 },
+  { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
   { code: "QUORATE_NEVER_HEARD_OF", exitCode: 1 },
 ])(
   "a start that fails with $code ends with $exitCode, its text and its hint",

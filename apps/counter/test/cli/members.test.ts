@@ -94,7 +94,6 @@ test.each([
   },
   { argv: ["demote", "n2"], type: "demote", more: { id: "n2" } },
   { argv: ["remove", "n2", "--if-match", "17"], type: "remove", more: { id: "n2" } },
-  { argv: ["move", "n2", "--http", "h:2"], type: "move", more: { id: "n2" } },
   { argv: ["prioritize", "n2", "5"], type: "prioritize", more: { id: "n2", priority: 5 } },
 ])("$argv asks the leader for $type", async ({ argv, type, more }) => {
   const { service, nodes } = oneNode();

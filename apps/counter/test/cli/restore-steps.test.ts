@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { Site } from "../support/site.ts";
 
 const guide = readFileSync(new URL("../../../../deploy/BACKUP.md", import.meta.url), "utf8");
-const steps = ['"join": true', "quorate tls init", "--renew", "Start all nodes", "members add ID"];
+const steps = ["move their data directories away", "Start all nodes", "members add ID"];
 
 test("the command prints the steps of the guide, and they restore a cluster", async () => {
   const site = await Site.create();
@@ -22,15 +22,13 @@ test("the command prints the steps of the guide, and they restore a cluster", as
   await site.quorate("snapshot save ~/backup");
   await site.stop(["n1"]);
 
-  const printed = await site.quorate(
-    `snapshot restore ~/backup --data ~/new/n1 --cluster new --id n1 ${flagsOf("n1")}`,
-  );
+  const printed = await site.quorate("snapshot restore ~/backup --data ~/new/n1 --id n1");
   expect(steps.filter((step) => !guide.includes(step))).toEqual([]);
   expect(steps.filter((step) => !printed.includes(step))).toEqual([]);
 
   const members = { n1: addressOf("n1"), n2: addressOf("n2") };
   const data = site.path("~/new/{id}");
-  site.configure("~/cluster.json", { cluster: "new", data, members, join: true });
+  site.configure("~/cluster.json", { cluster: "old", data, members });
   await site.start(["n1", "n2"], "~/cluster.json");
   await site.quorate(`members add n2 ${flagsOf("n2")} --wait`);
   expect(await vi.waitFor(() => site.quorate("counter get hits"), 60_000)).toBe("7\n");

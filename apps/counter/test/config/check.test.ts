@@ -168,7 +168,7 @@ const bad: readonly {
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint: "Keys of a configuration: cluster, id, data, members, listen, transport, access, client, http, storage, raft, snapshots, limits, log, join, addresses.",
+    hint: "Keys of a configuration: cluster, id, data, members, formUntil, listen, transport, access, client, http, storage, raft, snapshots, limits, log.",
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -191,7 +191,7 @@ const bad: readonly {
     path: ["id"],
     value: "n4",
     text: 'n1.json: id: "n4" is not a member; did you mean "n1"?',
-    hint: 'The members are n1, n2, n3. To add this node to their running cluster, list it with its addresses too, and set "join": true.',
+    hint: "The members are n1, n2, n3. To add this node to their running cluster, list it with its addresses too.",
   },
   { path: ["id"], value: "elsewhere", text: 'n1.json: id: "elsewhere" is not a member' },
   { path: ["members"], value: {}, text: "n1.json: members: is empty" },
@@ -458,15 +458,11 @@ test("NATS in the clear is accepted beyond loopback, with a warning", () => {
   });
 });
 
-test("a node that joins lists running members besides itself, and is not warned about their number", () => {
-  const { config, warnings } = checkConfig(
-    { ...withValue(["members", "n3"], undefined), join: true },
-    "n1.json",
-  );
-  expect(config.join).toBe(true);
-  expect(warnings).toEqual([]);
-  const alone = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
-  expect(() => checkConfig({ ...valid(), members: alone, join: true }, "n1.json")).toThrow(
-    "n1.json: join: there is no other member to join",
-  );
-});
+test.each(["tomorrow", "2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z"])(
+  "formUntil %j is refused with an example",
+  (formUntil) => {
+    expect(() => checkConfig({ ...valid(), formUntil }, "n1.json")).toThrow(
+      `n1.json: formUntil: "${formUntil}" is not a valid time`,
+    );
+  },
+);

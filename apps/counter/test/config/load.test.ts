@@ -53,7 +53,7 @@ const everyFlag = [
   "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 --limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
   "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 --limits-max-promotion-lag 11 --limits-max-state-bytes 12",
   "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 --client-max-watches 14",
-  "--join --addresses file --access open --http-tls-cert h.pem --http-tls-key k.pem",
+  "--form-until 2027-01-15T12:00Z --access open --http-tls-cert h.pem --http-tls-key k.pem",
 ].join(" ");
 
 test("every key can be a flag, and no file is needed", () => {
@@ -111,8 +111,7 @@ test("every key can be a flag, and no file is needed", () => {
       maxPromotionLag: 11,
       maxStateBytes: 12,
     },
-    join: true,
-    addresses: "file",
+    formUntil: "2027-01-15T12:00Z",
   });
 });
 

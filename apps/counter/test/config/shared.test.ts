@@ -97,7 +97,11 @@ test("config check accepts a shared file for every member, and ignores the varia
 });
 
 test.each([
-  [{ QUORATE_JOIN: "yes" }, 2, "QUORATE_JOIN: is invalid\n  It must be true or false."],
+  [
+    { QUORATE_STORAGE_CONVERT: "yes" },
+    2,
+    "QUORATE_STORAGE_CONVERT: is invalid\n  It must be true or false.",
+  ],
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
   [
     { QUORATE_RAFT_HEARTBEAT_MS: "0" },

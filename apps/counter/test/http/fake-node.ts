@@ -181,6 +181,7 @@ export class FakeService {
       state: "running" as const,
       isShortOfSpace: false,
       warnings: [],
+      isWaitingToBeAdded: false,
       incomingSnapshot: undefined,
       id: this.#id,
       role: "leader" as const,

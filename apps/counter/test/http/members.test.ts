@@ -112,16 +112,16 @@ test.each([
   expect(service.changes).toEqual([]);
 });
 
-test("a move keeps the addresses that are not given", async () => {
-  await service.request("PATCH", `${members}/n2`, { body: { peer: "127.0.0.1:9999" } });
-  const address = JSON.stringify({ peer: "127.0.0.1:9999", http: "http://127.0.0.1:8102" });
-  expect(service.changes[0]?.changes).toEqual([{ type: "move", id: "n2", address }]);
+test("the addresses of a member cannot be changed by a request", async () => {
+  const body = { peer: "127.0.0.1:9999" };
+  const reply = await service.request("PATCH", `${members}/n2`, { body });
+  expect(reply).toMatchObject({ status: 400, json: { field: "peer" } });
 });
 
 test("a member may have the https:// address of a proxy", async () => {
-  await service.request("PATCH", `${members}/n2`, { body: { http: "https://n2.example:443/" } });
-  const address = JSON.stringify({ peer: "127.0.0.1:7102", http: "https://n2.example" });
-  expect(service.changes[0]?.changes).toEqual([{ type: "move", id: "n2", address }]);
+  await service.request("POST", members, { body: { ...n4, http: "https://n4.example:443/" } });
+  const address = JSON.stringify({ peer: "127.0.0.1:7104", http: "https://n4.example" });
+  expect(service.changes[0]?.changes).toMatchObject([{ id: "n4", address }]);
 });
 
 test.each([-1, 101, 1.5, "7", null])("%j is no priority", async (priority) => {

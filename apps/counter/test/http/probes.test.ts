@@ -31,6 +31,10 @@ test("a node that can answer is alive and ready", async () => {
   expect(service.lastQuery).toMatchObject({ forward: true, timeoutMs: 800 });
 });
 
+const noVote =
+  "its vote does not count yet: it waits for its readmission, its promotion, " +
+  "or the commit of a change of the members";
+
 type Moment = {
   readonly when: string;
   readonly status?: Partial<NodeStatus>;
@@ -46,6 +50,20 @@ test.each<Moment>([
     when: "its disk is full",
     status: { isShortOfSpace: true },
     reason: "the disk has hardly any space left, so the node takes no writes; free some",
+  },
+  {
+    when: "the log still records its previous disk",
+    status: {
+      configuration: { voters: ["n1"], learners: [], records: [{ id: "n1", incarnation: "old" }] },
+    },
+    reason: noVote,
+  },
+  {
+    when: "it waits for its promotion",
+    status: {
+      configuration: { voters: ["n2"], learners: ["n1"], records: [{ id: "n1", promotes: true }] },
+    },
+    reason: noVote,
   },
   {
     when: "it was removed",

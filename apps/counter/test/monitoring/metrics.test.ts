@@ -70,7 +70,8 @@ async function record(action: (cluster: VirtualCluster) => unknown): Promise<obj
   await cluster.clock.run(1500);
   return Array.from(await scrape(cluster), ([series, value]) => {
     const step = /_(total|bucket|sum|count)\{/.test(series) ? value - (before.get(series) ?? 0) : 0;
-    return { series, values: `${value}+${step}x20` };
+    // The counters of a node that was restarted begin at zero.
+    return { series, values: `${value}+${Math.max(0, step)}x20` };
   });
 }
 
@@ -179,6 +180,20 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
         cluster.loses = () => true;
         cluster.report("n1", brokerDown);
       },
+    ],
+    [
+      "all volumes are missing",
+      ["NoLeader", "NotFormed"],
+      async (cluster) => {
+        for (const id of ids) await cluster.kill(id);
+        for (const id of ids) await cluster.startEmpty(id, { formUntil: "2000-01-01T00:00Z" });
+        await cluster.clock.run(3000);
+      },
+    ],
+    [
+      "a node lists only itself",
+      ["MembershipProblem"],
+      (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
     ],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
     [

@@ -40,7 +40,6 @@ export class VirtualCluster implements AsyncDisposable {
       clock: this.clock,
       wallClock: () => epochMs + this.clock.now(),
       random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
-      fetch: () => Promise.reject(new Error("no network")),
       onEvent: () => {},
       ...options,
       raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, ...options.raft },

@@ -14,6 +14,8 @@ export class MemoryCluster implements AsyncDisposable {
   readonly ids: string[];
   readonly defects: unknown[] = [];
   readonly network = memoryNetwork();
+  /** For the nodes that start from now on. */
+  formUntil: string | undefined;
   readonly #founders: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
   readonly #notices = new Map<string, Notice[]>();
@@ -46,27 +48,26 @@ export class MemoryCluster implements AsyncDisposable {
   ): Promise<void> {
     const disk = this.#disks.get(id);
     if (disk === undefined) throw new Error(`${id} is not a member`);
-    const joins = !this.#founders.includes(id);
+    const isAdded = !this.#founders.includes(id);
     const service = await startService({
       cluster: "test",
       id,
       members: Object.fromEntries(
-        // Who joins is told other addresses than those in the log.
+        // A node that is added lists other addresses than those in the log.
         [...this.#founders, id].map((member) => [
           member,
           {
-            http: `http://${member}.${joins && member !== id ? "told" : "test"}`,
+            http: `http://${member}.${isAdded && member !== id ? "told" : "test"}`,
             client: `${member}.test:1`,
           },
         ]),
       ),
-      joins,
+      formUntil: this.formUntil,
       onNotice: (notice) => this.#notices.set(id, [...this.noticesOf(id), notice]),
       storage: decorate(memoryLogStorage(disk)),
       snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },
       transport: this.#transportOf(id),
       raft: this.#raft,
-      fetch: (url, init) => this.fetch(url, init),
       onDefect: (error) => this.defects.push(error),
     });
     this.#running.set(id, service);

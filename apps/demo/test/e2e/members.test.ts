@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import type { Cluster } from "../../src/cluster.ts";
 import { Ledger } from "../../src/ledger.ts";
 import type { Observer } from "../../src/observer.ts";
-import { findFreePorts } from "../../src/ports.ts";
 import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
@@ -14,10 +13,10 @@ import {
   type TestCluster,
   type TransportName,
   transports,
-  variants,
 } from "./harness.ts";
 
 const timeout = 120_000;
+const passed = "2000-01-01T00:00Z";
 const path = "/v1/cluster/members";
 
 /** Three founders that run, and nodes that can be started and added. */
@@ -33,7 +32,7 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
     cluster.configure(id, {
       members: { ...founders, [id]: all[id] },
       raft,
-      ...(isSpare && { join: true }),
+      ...(isSpare && { formUntil: passed }),
     });
   }
   await Promise.all(Object.keys(founders).map((id) => cluster.start(id)));
@@ -145,6 +144,12 @@ test.each(transports("tcp+tls"))(
       "n4",
       "n5",
     ]);
+    // The founders list three of six voters, which is no majority.
+    for (const id of ["n1", "n2", "n3"]) {
+      await cluster.kill(id, "SIGTERM");
+      cluster.configure(id, { formUntil: passed });
+      await cluster.start(id);
+    }
     await add(running, "n6");
     // The second one only follows when it is removed, so nobody has to tell it but those that it asks.
     for (const [next, leader] of [
@@ -218,73 +223,4 @@ test("two of three founders form no cluster and say whom they wait for", { timeo
   expect(body).toMatchObject({ term: 0, lastIndex: 0, leader: null });
   await cluster.start("n3");
   await observer.leader();
-});
-
-test.each(variants(["tcp", "nats"]))(
-  "over %s, a node that was away while all others were replaced finds the new ones through one that it knows",
-  {
-    timeout,
-  },
-  async (transport) => {
-    const running = await withSpares(2, transport);
-    const { cluster, observer, client } = running;
-    await client.call.counters.add({ name: "hits", by: 7 });
-    await cluster.kill("n3");
-    for (const id of ["n4", "n5"]) await add(running, id);
-    for (const id of ["n2", "n1"]) await remove(running, id);
-    await cluster.kill("n2");
-    const { lastApplied } = await observer.leader();
-    await cluster.start("n3");
-    await observer.applied(lastApplied, ["n3"]);
-    expect(cluster.process("n3")?.output).toContain('"msg":"membersDiscovered"');
-  },
-);
-
-test("a node that was away while all others were replaced and ended finds the new ones that its owner names", {
-  timeout,
-}, async () => {
-  const running = await withSpares(2);
-  const { cluster, observer } = running;
-  await cluster.kill("n3");
-  for (const id of ["n4", "n5"]) await add(running, id);
-  for (const id of ["n2", "n1"]) {
-    await remove(running, id);
-    await cluster.kill(id);
-  }
-  const { lastApplied } = await observer.leader();
-  const today = { ...entriesOf(cluster, "n4"), ...entriesOf(cluster, "n5") };
-  const { n3, n4, n5 } = today;
-  cluster.configure("n3", { members: { n3, n4, n5 }, join: true });
-  await cluster.start("n3");
-  await observer.applied(lastApplied, ["n3"]);
-  const { members } = await observer.leader();
-  expect(members.map(({ id }) => id).toSorted()).toEqual(["n3", "n4", "n5"]);
-});
-
-test("nodes that have all moved at once find each other by their files, if they are told to", {
-  timeout,
-}, async () => {
-  const { cluster, observer, client } = await withSpares(0);
-  await client.call.counters.add({ name: "hits", by: 3 });
-  for (const { id } of cluster.members) await cluster.kill(id);
-  const [first = 0, second = 0, third = 0] = await findFreePorts(3);
-  const ports: Readonly<Record<string, number>> = { n1: first, n2: second, n3: third };
-  const moved = Object.entries(entriesOf(cluster, "n1")).map(([id, entry]) => [
-    id,
-    { ...entry, peer: `127.0.0.1:${ports[id]}` },
-  ]);
-  for (const { id } of cluster.members)
-    cluster.configure(id, { members: Object.fromEntries(moved) });
-  await cluster.startAll();
-  expect(cluster.process("n1")?.output).toContain(
-    `quorate members move n1 --peer 127.0.0.1:${first}`,
-  );
-  await diagnosis(cluster, "n1", "No answer: n2, n3");
-  for (const { id } of cluster.members) {
-    await cluster.kill(id);
-    cluster.configure(id, { addresses: "file" });
-  }
-  await cluster.startAll();
-  await observer.leader();
-  await expect(client.read.counters.get("hits")).resolves.toBe(3);
 });

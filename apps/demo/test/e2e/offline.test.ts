@@ -74,7 +74,7 @@ test.each(variants(["file", "sqlite"]))(
       data,
       "--into",
       into,
-      "--new-cluster",
+      "--cluster",
       "second",
       "--id",
       "n1",
@@ -101,9 +101,8 @@ test.each(variants(["file", "sqlite"]))(
     expect((await quorate([...recover, "--yes"])).stderr).toContain("is not empty");
     expect(readdirSync(join(into, ".."))).toEqual(["n1"]);
 
-    const entries = entriesOf(cluster, "n1");
-    const { n1, n3 } = entries;
-    cluster.configure("n1", { cluster: "second", data: into, members: { n1 } });
+    const { n3 } = entriesOf(cluster, "n1");
+    cluster.configure("n1", { cluster: "second", data: into });
     await cluster.start("n1");
     const { url } = cluster.member("n1");
     expect(await add(url, "after")).toMatchObject({ value: 21 });
@@ -114,7 +113,7 @@ test.each(variants(["file", "sqlite"]))(
     await cluster.kill("n2");
 
     rmSync(cluster.member("n3").data, { recursive: true });
-    cluster.configure("n3", { cluster: "second", members: { n1, n3 }, join: true });
+    cluster.configure("n3", { cluster: "second" });
     await cluster.start("n3");
     const { peer, http } = n3 as { readonly peer: string; readonly http: string };
     const argv = ["members", "add", "n3", "--peer", peer, "--http", http, "--endpoints", url];

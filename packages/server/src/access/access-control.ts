@@ -1,10 +1,6 @@
 // Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a node share one instance.
 
-import { createHmac } from "node:crypto";
-import { type FetchFunction, fetchWith } from "@quorate/client/protocol";
-import type { CertificateSet } from "@quorate/connection/certificates";
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Call, State } from "@quorate/state";
 import { plainJson } from "../http/json-value.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
@@ -38,70 +34,27 @@ export type Audit = (result: string) => void;
 export type Remote = {
   readonly address?: string;
   /** Checks the client's certificate now. Absent if the port does not request certificates. */
-  readonly certificate?: () =>
-    | { readonly refusal: string }
-    | { readonly name: string; readonly isMember: boolean };
+  readonly certificate?: () => { readonly refusal: string } | { readonly name: string };
 };
 
 /** Why a client is not served: a code, and the reason without a full stop. */
 export type ClientRefusal = { readonly code: string; readonly detail: string };
 
-/** Other nodes have the role `member`, which is weaker than `read`: it allows only the status and the list of members. */
-export type RequiredRole = Role | "member";
-
 /** The counts of requests and bytes decrease at the rates of their limits (a leaky bucket). */
 type Usage = { requests: number; bytes: number; atMs: number; watches: number };
 type Account = {
   readonly name: string;
-  readonly role: RequiredRole;
+  readonly role: Role;
   readonly limits: AccessLimits;
   readonly usage: Usage;
 };
-/** The hashes of a token, if the client has sent one, and its connection. */
-type Credentials = { readonly hashes: readonly string[] | undefined; readonly remote: Remote };
+/** The hash of a token, if the client has sent one, and its connection. */
+type Credentials = { readonly hash: string | undefined; readonly remote: Remote };
 type AccessParts = AccessOptions & {
   readonly ports?: readonly ExposedPort[];
   readonly state?: State;
   readonly clock?: Clock;
 };
-
-const ranks: readonly RequiredRole[] = ["member", ...roles];
-const memberPrefix = "quorate-member.";
-const maxProofs = 20;
-
-/**
- * Returns the token with which a node asks other nodes for status and members. It consists of proofs that the node has the hashes of
- * tokens, so nodes need no secret of their own. One common hash is sufficient, because nodes reload their rules at different times.
- */
-export function memberToken(access: Access | undefined): string | undefined {
-  const tokens = access === "open" ? [] : (access?.tokens ?? []);
-  return tokens.length === 0
-    ? undefined
-    : memberPrefix + tokens.slice(0, maxProofs).map(proofOf).join(".");
-}
-
-/**
- * Returns a `fetch` that other nodes accept for `GET /v1/status` and `GET /v1/cluster/members`. `access` and `tls` are the options of
- * this node's HTTP port. The other nodes need certificates of an authority in `tls.ca`; default: the platform's authorities.
- */
-export function memberFetch(node: {
-  readonly access: Access | undefined;
-  readonly tls: CertificateSet | undefined;
-  readonly fetch?: FetchFunction | undefined;
-}): FetchFunction {
-  const options = shape.object({
-    tls: shape.optional(shape.anyObject),
-    fetch: shape.optional(shape.callback),
-  });
-  checkArgument(options, "node", node);
-  const { access, tls, fetch } = node;
-  return fetchWith({
-    token: memberToken(access),
-    insecure: access !== "open" && access?.insecure,
-    tls,
-    fetch,
-  });
-}
 
 /** The rules of one node, and the usage of its clients. */
 export class AccessControl {
@@ -112,7 +65,6 @@ export class AccessControl {
   readonly adminCommands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
   readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
-  readonly #member: Account = { name: "a member", role: "member", limits: {}, usage: noUsage() };
   #access: Access | undefined;
   /** By hash: the duration of a lookup reveals nothing about a token. */
   #tokens: ReadonlyMap<string, Account> = new Map();
@@ -155,42 +107,28 @@ export class AccessControl {
       usages.set(name, usage);
       return { name, role, limits: { ...access.limits, ...limits }, usage };
     };
-    this.#tokens = new Map(
-      tokens.flatMap((token) => [
-        [token.hash, accountOf(token)],
-        [hashToken(proofOf(token)), this.#member],
-      ]),
-    );
+    this.#tokens = new Map(tokens.map((token) => [token.hash, accountOf(token)]));
     this.#certificates = new Map(certificates.map((grant) => [grant.name, accountOf(grant)]));
   }
 
   /** Returns the client with this token or, without a token, with the certificate of its connection. */
   identify(token: string | undefined, remote: Remote = {}): Caller | ClientRefusal {
-    const parts =
-      token?.startsWith(memberPrefix) === true
-        ? token.slice(memberPrefix.length).split(".", maxProofs)
-        : undefined;
-    const hashes = token === undefined ? undefined : (parts ?? [token]).map(hashToken);
-    const credentials = { hashes, remote };
+    const credentials = { hash: token === undefined ? undefined : hashToken(token), remote };
     const account = this.lookUp(credentials);
     return "code" in account ? account : new Caller(this, credentials, account);
   }
 
   /** Returns the account that the current rules give to these credentials. */
-  lookUp({ hashes, remote }: Credentials): Account | ClientRefusal {
+  lookUp({ hash, remote }: Credentials): Account | ClientRefusal {
     if (this.isOpen) return this.#anonymous;
-    if (hashes !== undefined) {
-      const account = hashes
-        .map((hash) => this.#tokens.get(hash))
-        .find((found) => found !== undefined);
-      return account ?? unauthenticated("the token is unknown, or was revoked");
+    if (hash !== undefined) {
+      return this.#tokens.get(hash) ?? unauthenticated("the token is unknown, or was revoked");
     }
     const certificate = remote.certificate?.();
     if (certificate === undefined) return unauthenticated("the client sent no token");
     if ("refusal" in certificate)
       return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
-    const account =
-      this.#certificates.get(certificate.name) ?? (certificate.isMember ? this.#member : undefined);
+    const account = this.#certificates.get(certificate.name);
     return (
       account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`)
     );
@@ -222,9 +160,9 @@ export class Caller {
   }
 
   /** Throws `QUORATE_FORBIDDEN` unless the client has this role or a stronger one. */
-  require(required: RequiredRole): void {
+  require(required: Role): void {
     const { name, role } = this.#account;
-    if (ranks.indexOf(role) >= ranks.indexOf(required)) return;
+    if (roles.indexOf(role) >= roles.indexOf(required)) return;
     const message = `${name} has the role ${role}, but this request needs the role ${required}`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
@@ -308,10 +246,6 @@ export class Caller {
 /** Returns a client that may do everything. */
 export function anonymousCaller(): Caller {
   return new AccessControl().identify(undefined) as Caller; // open access rejects no client
-}
-
-function proofOf({ hash }: { readonly hash: string }): string {
-  return createHmac("sha256", hash).update(memberPrefix).digest().toString("base64url", 0, 16);
 }
 
 function noUsage(): Usage {

@@ -3,12 +3,7 @@
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
-import {
-  certificateIdentity,
-  identitiesOf,
-  makeCredentials,
-  PeerTrust,
-} from "@quorate/connection/certificates";
+import { makeCredentials, PeerTrust } from "@quorate/connection/certificates";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "./access-control.ts";
@@ -25,8 +20,6 @@ type PortTlsParts<S> = {
   /** Unfinished handshakes. Beyond it, the oldest one is closed. */
   readonly maxHandshakes: number;
   readonly handshakeMs: number;
-  /** Certificates of this cluster's nodes identify members. */
-  readonly clusterName?: string | undefined;
   /** Milliseconds since 1970. */
   readonly wallClock?: (() => number) | undefined;
 };
@@ -35,7 +28,6 @@ type PortTlsParts<S> = {
 export class PortTls<S extends Server> {
   readonly server: S;
   readonly #trust: PeerTrust | undefined;
-  readonly #clusterName: string | undefined;
   readonly #wallClock: () => number;
   #inUse: { readonly tls: CertificateSet; readonly credentials: Credentials };
   /** By address, the oldest first. */
@@ -47,14 +39,12 @@ export class PortTls<S extends Server> {
       createServer,
       maxHandshakes,
       handshakeMs: handshakeTimeout,
-      clusterName,
       wallClock = Date.now,
     } = parts;
     this.#wallClock = wallClock;
     this.#inUse = { tls, credentials: credentialsOf(tls, wallClock()) };
     const { tlsOptions, authorities } = this.#inUse.credentials;
     const requestCert = tls.ca !== undefined;
-    this.#clusterName = clusterName;
     this.#trust = requestCert ? new PeerTrust(wallClock) : undefined;
     this.#trust?.setAuthorities(authorities);
     this.server = createServer({
@@ -107,7 +97,8 @@ export class PortTls<S extends Server> {
   }
 
   remoteOf(socket: Socket): Remote {
-    const [trust, clusterName, address] = [this.#trust, this.#clusterName, addressOf(socket)];
+    const trust = this.#trust;
+    const address = addressOf(socket);
     if (trust === undefined || !(socket instanceof TLSSocket)) return { address };
     const certificate: Remote["certificate"] = () => {
       const refusal = trust.refusalOf(socket);
@@ -115,13 +106,7 @@ export class PortTls<S extends Server> {
       if (refusal !== undefined || presented === undefined) return { refusal: refusal ?? "" };
       // Node escapes line breaks within the values of a subject. The subject may be missing, contrary to its type.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
-      const nodes =
-        clusterName === undefined
-          ? undefined
-          : certificateIdentity({ clusterName, nodeId: "-" }).slice(0, -1);
-      const isMember =
-        nodes !== undefined && identitiesOf(presented).some((uri) => uri.startsWith(nodes));
-      return { name: names.length === 1 ? names.join("").slice("CN=".length) : "", isMember };
+      return { name: names.length === 1 ? names.join("").slice("CN=".length) : "" };
     };
     return { address, certificate };
   }

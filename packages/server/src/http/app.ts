@@ -4,7 +4,8 @@ import { clientPath } from "@quorate/client/protocol";
 import { pageResponse } from "@quorate/dashboard";
 import * as v from "valibot";
 import { AccessControl, anonymousCaller } from "../access/access-control.ts";
-import type { Remote, RequiredRole } from "../access/access-control.ts";
+import type { Remote } from "../access/access-control.ts";
+import type { Role } from "../access/rules.ts";
 import {
   answerCaller,
   answerUnidentified,
@@ -42,8 +43,8 @@ export type HttpHandler = (
   body?: Uint8Array,
 ) => Response | Promise<Response>;
 
-/** A route of the application or of every service. The role `member` admits other nodes and all clients. */
-export type ListedRoute = Omit<Route, "role"> & { readonly role: RequiredRole };
+/** A route of the application or of every service. */
+export type ListedRoute = Omit<Route, "role"> & { readonly role: Role };
 
 /** The handler of a node, and its routes. */
 export type HttpInterface = HttpHandler & { readonly routes: readonly ListedRoute[] };
@@ -153,14 +154,9 @@ function routeTable(
     document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
     return Response.json(await document);
   };
-  const builtIns: readonly (readonly [
-    method: string,
-    path: string,
-    RequiredRole,
-    BuiltInAnswer,
-  ])[] = [
+  const builtIns: readonly (readonly [method: string, path: string, Role, BuiltInAnswer])[] = [
     ["POST", "/v1/cluster/leader-transfer", "admin", transferLeadership],
-    ["GET", "/v1/cluster/members", "member", getMembers],
+    ["GET", "/v1/cluster/members", "read", getMembers],
     ["POST", "/v1/cluster/members", "admin", addMember],
     ["PATCH", "/v1/cluster/members", "admin", changeMembers],
     ["PATCH", "/v1/cluster/members/:id", "admin", changeMember],
@@ -173,9 +169,9 @@ function routeTable(
       builtIn(described.backup, snapshots.get.bind(snapshots)),
     ],
     ["POST", "/v1/cluster/snapshot", "admin", builtIn(described.snapshot, takeSnapshot)],
-    ["GET", "/v1/status", "member", builtIn(described.status, statusResponse)],
-    ["GET", "/livez", "member", builtIn(described.live, livenessResponse)],
-    ["GET", "/readyz", "member", builtIn(described.ready, readiness.get.bind(readiness))],
+    ["GET", "/v1/status", "read", builtIn(described.status, statusResponse)],
+    ["GET", "/livez", "read", builtIn(described.live, livenessResponse)],
+    ["GET", "/readyz", "read", builtIn(described.ready, readiness.get.bind(readiness))],
     ["GET", "/", "read", builtIn(described.page, page)],
     ["GET", "/openapi.json", "read", builtIn(described.openApi, describe)],
   ];
@@ -195,7 +191,7 @@ function routeTable(
   return table;
 }
 
-function roleOf({ role, method }: Route): RequiredRole {
+function roleOf({ role, method }: Route): Role {
   return role ?? (method === "GET" ? "read" : "write");
 }
 

@@ -2,7 +2,8 @@
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
-import type { Caller, RequiredRole } from "../access/access-control.ts";
+import type { Caller } from "../access/access-control.ts";
+import type { Role } from "../access/rules.ts";
 import { clusterHeaderOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
@@ -16,7 +17,7 @@ import { idempotencyKeyOf, lastEventIdOf, readRequestOf } from "./request-header
 export type RouteContext = {
   readonly service: Service;
   readonly path: string;
-  readonly role: RequiredRole;
+  readonly role: Role;
   readonly parameters: ReadonlyMap<string, number>;
 };
 

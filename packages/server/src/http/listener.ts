@@ -38,8 +38,6 @@ type ListenOptions = {
   readonly limits?: Partial<HttpLimits>;
   /** PEM texts. Default: plain HTTP. */
   readonly tls?: CertificateSet | undefined;
-  /** Certificates of this cluster's nodes identify members. */
-  readonly clusterName?: string;
 };
 
 /** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`. */
@@ -49,7 +47,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     "options",
     options,
   );
-  const { listen, clusterName } = options;
+  const { listen } = options;
   const limits = { ...defaultHttpLimits, ...options.limits };
   const serverOptions = {
     headersTimeout: limits.headersTimeoutMs,
@@ -66,7 +64,6 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
       createServer: (tlsOptions) => createHttpsServer({ ...serverOptions, ...tlsOptions }),
       maxHandshakes: limits.maxConnections,
       handshakeMs: limits.headersTimeoutMs,
-      clusterName,
     });
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);

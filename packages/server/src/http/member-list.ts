@@ -41,6 +41,7 @@ export function memberList(service: Service): object {
     configurationIndex,
     committed: configurationIndex <= commitIndex && status.configuration.outgoing === undefined,
     members: membersOf(service, status),
+    warnings: status.warnings,
   };
 }
 

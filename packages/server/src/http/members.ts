@@ -2,12 +2,7 @@
 // Thesis chapter 4.
 
 import { codeOf } from "@quorate/contracts";
-import {
-  type Consistency,
-  encodeAddress,
-  type MemberAddress,
-  type MembershipChange,
-} from "@quorate/node";
+import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import * as v from "valibot";
 import {
@@ -50,11 +45,6 @@ const aPriority = v.pipe(
 );
 const hostPort = addressSchema("HOST:PORT", (text) => parseHostPort(text, 1), formatHostPort);
 const baseUrl = addressSchema("HOST:PORT or https://HOST:PORT", parseHttpAddress, urlOf);
-const addresses = {
-  peer: v.optional(hostPort),
-  http: v.optional(baseUrl),
-  client: v.optional(hostPort),
-};
 
 const anyChange = {
   summary: "Change the members",
@@ -63,7 +53,11 @@ const anyChange = {
   responses: { 200: members },
 };
 
-type Addresses = { readonly [Purpose in keyof MemberAddress]?: string | undefined };
+type Addresses = {
+  readonly peer?: string | undefined;
+  readonly http: string;
+  readonly client?: string | undefined;
+};
 
 /** Refusals that hold until the caller asks for something else; the others are about this moment. */
 const refusalStatuses: Record<string, number> = {
@@ -87,7 +81,13 @@ export const addMember: BuiltInAnswer = builtIn(
   {
     ...anyChange,
     summary: "Add a member; a voter is a learner until it has caught up",
-    body: { id: anId, role: v.optional(aRole, "voter"), ...addresses, http: baseUrl },
+    body: {
+      id: anId,
+      role: v.optional(aRole, "voter"),
+      peer: v.optional(hostPort),
+      http: baseUrl,
+      client: v.optional(hostPort),
+    },
   },
   (service, request, { id, role, ...input }) =>
     change(service, request, input, () => [
@@ -104,14 +104,13 @@ export const addMember: BuiltInAnswer = builtIn(
 export const changeMember: BuiltInAnswer = builtIn(
   {
     ...anyChange,
-    summary: "Change the role, the priority or addresses of a member",
-    body: { role: v.optional(aRole), priority: v.optional(aPriority), ...addresses },
+    summary: "Change the role or the priority of a member",
+    body: { role: v.optional(aRole), priority: v.optional(aPriority) },
   },
   (service, request, { role, priority, ...input }) => {
     const id = memberInPath(request);
-    const moves = Object.keys(addresses).some((purpose) => purpose in input);
-    if (role === undefined && priority === undefined && !moves) {
-      throw invalidField("role", "or a priority or an address is needed: nothing is to be changed");
+    if (role === undefined && priority === undefined) {
+      throw invalidField("role", "or a priority is needed: nothing is to be changed");
     }
     return change(service, request, input, () => {
       const present = checkMember(service, id);
@@ -119,8 +118,6 @@ export const changeMember: BuiltInAnswer = builtIn(
       if (role !== undefined && role !== present)
         changes.push({ type: role === "voter" ? "promote" : "demote", id });
       if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
-      const merged = { ...service.node.addresses.of(id), ...input };
-      if (moves) changes.push({ type: "move", id, address: addressOf(service, id, merged) });
       return changes;
     });
   },
@@ -295,7 +292,6 @@ function addressSchema<Address extends HostPort>(
 /** Encodes the addresses of a member. It needs the same kinds as this node, and none that another member has. */
 function addressOf(service: Service, id: string, given: Addresses): string {
   const { peer, http, client } = given;
-  if (http === undefined) throw invalidField("http", "is missing");
   const own = service.node.addresses.of(service.node.id);
   if (peer === undefined && own?.peer !== undefined) throw invalidField("peer", "is missing");
   const { voters, learners } = service.node.raft.currentStatus().configuration;

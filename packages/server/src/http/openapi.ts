@@ -52,7 +52,7 @@ function describeRoute({ method, path, role, answer }: Route): object {
   } = answer.operation ?? {};
   const shared = kind && sharedFields[kind];
   const schema = { type: "string", minLength: 1, maxLength: maxNameBytes };
-  const roles = [role === "member" ? "read" : role];
+  const roles = [role];
   const type = kind === "watch" ? "text/event-stream" : "application/json";
   const successes = Object.entries(responses).map(([status, sent]) => {
     if (sent === null) return [status, { description: "Success" }];

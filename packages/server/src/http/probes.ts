@@ -1,8 +1,9 @@
 // The probes of supervisors and load balancers: `/livez` asks whether a restart would help, `/readyz` whether requests sent to
 // this node can be answered. A rolling restart waits for `/readyz` before it stops the next node, so a node is not ready
-// before it has caught up with the leader.
+// before it has caught up with the leader, and its vote counts.
 
 import { codeOf } from "@quorate/contracts";
+import { isInPlace } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import type { Service } from "../service-node.ts";
 import { problemResponse, requestError } from "./problem.ts";
@@ -69,10 +70,18 @@ async function reasonsOf(service: Service): Promise<readonly string[]> {
   const reasons = knownReasons(service);
   if (reasons.length > 0) return reasons;
   const lag = await lagOf(service);
-  if (lag === undefined) return [];
+  if (lag === undefined) return placeReasons(service);
   // Meanwhile, the node may have lost its leader.
   const later = knownReasons(service);
   return later.length > 0 ? later : [lag];
+}
+
+/** A member on a new disk answers reads before it votes. The next node must not stop yet. */
+function placeReasons({ node: { raft } }: Service): readonly string[] {
+  const reason =
+    "its vote does not count yet: it waits for its readmission, its promotion, " +
+    "or the commit of a change of the members";
+  return isInPlace(raft.currentStatus()) ? [] : [reason];
 }
 
 function knownReasons(service: Service): readonly string[] {

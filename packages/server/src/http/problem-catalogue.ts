@@ -49,7 +49,10 @@ const entries: Readonly<
   QUORATE_STORAGE_FAILED: known(503),
   QUORATE_STORAGE_FULL: known(503),
   QUORATE_CLOSED: known(503),
-  QUORATE_CLUSTER_EXISTS: known(503),
+  QUORATE_NOT_FORMED: known(503),
+  QUORATE_CLUSTER_MISMATCH: known(503),
+  QUORATE_STORE_OUTDATED: known(503),
+  QUORATE_WRITES_LOST: known(503),
   QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
   // 422 where no waiting helps: the target is not a voter, or there is no other one.
   QUORATE_TRANSFER_REFUSED: known(409),
@@ -57,6 +60,7 @@ const entries: Readonly<
   QUORATE_TRANSFER_ABORTED: known(504),
   QUORATE_CHANGE_IN_PROGRESS: known(409),
   QUORATE_WOULD_LOSE_QUORUM: known(422),
+  QUORATE_MEMBERS_OUTDATED: known(422),
   // 404 if there is no such member, 422 if no waiting helps.
   QUORATE_CHANGE_REFUSED: known(409),
   // 503 and not 504: another node may answer at once.

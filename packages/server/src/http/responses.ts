@@ -58,6 +58,7 @@ export const members: v.GenericSchema = v.object({
       ...progress,
     }),
   ),
+  warnings: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
 });
 
 const lastError = v.optional(

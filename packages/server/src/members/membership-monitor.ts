@@ -1,5 +1,5 @@
-// Monitors the membership of this node and reports changes: it waits to be added, it was removed,
-// or there is no leader and why.
+// Reports the place of this node in its cluster: it waits to be added, it has joined, it was removed,
+// or it has no leader and why.
 
 import type { Clock } from "@quorate/contracts";
 import type {
@@ -17,135 +17,135 @@ export type MonitorParts = {
   readonly clock: Clock;
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain">;
   readonly addresses: AddressBook;
-  readonly joins: boolean;
   readonly onNotice: (notice: Notice) => void;
 };
 
-/** Time without a leader until it is reported, in ms. An election takes much less. */
-const leaderlessMs = 3000;
-const answersWithinMs = 100;
+/** Time without a leader until it is reported. An election takes much less. */
+const LEADERLESS_MS = 3000;
+/** A node that may not campaign has no events, so a timer runs while it has no leader. */
+const REVIEW_MS = 250;
 /** Limit of different reasons to report while there is no leader. */
-const maxReasons = 16;
+const MAX_REASONS = 16;
 
-/** Derives notices from the events of one node. */
+/** Derives notices from the status of one node. */
 export class MembershipMonitor {
   readonly commits: CommitHistory = new CommitHistory();
   readonly #parts: MonitorParts;
-  #leaderlessSinceMs: number;
+  /** The last notice about the membership; undefined for a node that started as a member. */
+  #place: "joining" | "joined" | "removed" | undefined;
+  #leaderlessSinceMs: number | undefined;
   readonly #reportedReasons = new Set<string>();
   #cancelTimer: (() => void) | undefined;
-  #removed: string | undefined;
-  #isWaiting: boolean;
-  /** The newest configuration of the log does not contain this node; it may not be committed yet. */
-  #isLeftOut: boolean;
+  #isClosed = false;
 
   constructor(parts: MonitorParts) {
-    const { node } = parts;
     this.#parts = parts;
-    this.#leaderlessSinceMs = parts.clock.now();
-    this.#isLeftOut = !isMember(node.currentStatus(), parts.nodeId);
-    this.#isWaiting = parts.joins && this.#isLeftOut;
-    if (this.#isWaiting) parts.onNotice({ type: "joining", detail: this.#howToAdd() });
+    this.#review();
   }
 
-  /** Returns why this node is not part of the cluster, or why there is no leader; undefined without a problem. */
+  /** Returns why this node is not a member, or why it has no leader; undefined without a problem. */
   explain(): string | undefined {
-    if (this.#removed !== undefined) return this.#removed;
-    if (this.#isWaiting) return this.#howToAdd();
-    return this.#parts.node.currentStatus().leaderId === undefined
-      ? this.#parts.node.explain()
-      : undefined;
+    const { node } = this.#parts;
+    const status = node.currentStatus();
+    if (status.isRemoved) return this.#describeRemoval();
+    if (status.isWaitingToBeAdded) return this.#describeWaiting();
+    return status.leaderId === undefined ? node.explain() : undefined;
   }
 
-  /** Listens to the node as long as it runs. */
+  /** Follows the events of the node as long as it runs. */
   async follow(events: AsyncIterable<NodeEvent>): Promise<void> {
-    for await (const event of events) this.onEvent(event);
+    for await (const event of events) this.#onEvent(event);
   }
 
-  onEvent(event: NodeEvent): void {
-    const { clock } = this.#parts;
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelTimer?.();
+  }
+
+  #onEvent(event: NodeEvent): void {
     switch (event.type) {
       case "commitAdvanced":
-        this.commits.note(event.commitIndex, clock.now());
-        return this.#checkRemoval();
+        return this.commits.note(event.commitIndex, this.#parts.clock.now());
       case "leaderChanged":
-        this.#leaderlessSinceMs =
-          event.leaderId === undefined ? clock.now() : Number.POSITIVE_INFINITY;
-        if (event.leaderId === undefined) return;
-        this.#reportedReasons.clear();
-        return this.commits.forget();
+        if (event.leaderId !== undefined) this.commits.forget();
+        return this.#review();
       case "configurationChanged":
-        return this.#onConfiguration();
       case "removed":
-        return this.#onRemoved(`as of index ${event.index}`);
-      case "electionStarted":
-        if (clock.now() - this.#leaderlessSinceMs < leaderlessMs) return;
-        // A missing leader is reported with a delay in which the peers can respond.
-        this.#cancelTimer?.();
-        this.#cancelTimer = clock.schedule(clock.now() + answersWithinMs, () => this.#onNoLeader());
-        return;
+        return this.#review();
       default:
     }
   }
 
-  close(): void {
+  #review(): void {
+    const { node, clock } = this.#parts;
+    const status = node.currentStatus();
     this.#cancelTimer?.();
+    if (this.#isClosed || status.state !== "running") return;
+    this.#reviewPlace(status);
+    this.#reviewLeader(status);
+    const isOutside = this.#place === "joining" || this.#place === "removed";
+    if (status.leaderId === undefined || isOutside) {
+      this.#cancelTimer = clock.schedule(clock.now() + REVIEW_MS, () => this.#review());
+    }
   }
 
-  #onConfiguration(): void {
-    this.#isLeftOut = !isMember(this.#parts.node.currentStatus(), this.#parts.nodeId);
-    if (this.#isLeftOut) return this.#checkRemoval();
-    this.#removed = undefined;
-    if (!this.#isWaiting) return;
-    this.#isWaiting = false;
-    this.#parts.onNotice({
-      type: "joined",
-      detail: `${this.#parts.nodeId} is now a member of the cluster`,
-    });
+  #reviewPlace(status: NodeStatus): void {
+    const { nodeId } = this.#parts;
+    if (status.isRemoved) return this.#changePlace("removed", this.#describeRemoval());
+    if (status.isWaitingToBeAdded) return this.#changePlace("joining", this.#describeWaiting());
+    if (this.#place !== undefined && isInLog(status)) {
+      this.#changePlace("joined", `${nodeId} is now a member of the cluster`);
+    }
   }
 
-  /** Checks the log: it contains the removal if this node led the change or received it in time. */
-  #checkRemoval(): void {
-    if (!this.#isLeftOut) return;
-    const { configuration, configurationIndex, commitIndex } = this.#parts.node.currentStatus();
-    if (configurationIndex > commitIndex || configuration.outgoing !== undefined) return;
-    const names = [...configuration.voters, ...configuration.learners].join(", ");
-    this.#onRemoved(`its members are ${names} since index ${configurationIndex}`);
+  #changePlace(type: "joining" | "joined" | "removed", detail: string): void {
+    if (this.#place === type) return;
+    this.#place = type;
+    this.#parts.onNotice({ type, detail });
   }
 
-  #onRemoved(since: string): void {
-    const { nodeId, onNotice } = this.#parts;
-    if (this.#isWaiting) return;
-    const detail = `${nodeId} was removed from the cluster: ${since}. Stop this node, or add it again.`;
-    if (this.#removed === undefined) onNotice({ type: "removed", detail });
-    this.#removed = detail;
-  }
-
-  #onNoLeader(): void {
-    const { node, onNotice } = this.#parts;
-    if (node.currentStatus().leaderId !== undefined) return;
-    // Report each reason once, not once for each election.
+  #reviewLeader({ leaderId, isRemoved, isWaitingToBeAdded }: NodeStatus): void {
+    const { node, clock, onNotice } = this.#parts;
+    if (leaderId !== undefined || isRemoved || isWaitingToBeAdded) {
+      this.#leaderlessSinceMs = undefined;
+      this.#reportedReasons.clear();
+      return;
+    }
+    this.#leaderlessSinceMs ??= clock.now();
+    if (clock.now() - this.#leaderlessSinceMs < LEADERLESS_MS) return;
+    // Times and terms change all the time. Each reason is reported once, whatever its numbers are.
     const detail = node.explain();
-    const reason = detail.replaceAll(/\d+ ms|term \d+/g, "");
-    if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= maxReasons) return;
+    const reason = detail.replaceAll(/\d+ ms|term \d+|"formUntil": "[^"]+"/g, "");
+    if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= MAX_REASONS) return;
     this.#reportedReasons.add(reason);
     onNotice({ type: "noLeader", detail });
   }
 
-  #howToAdd(): string {
+  #describeRemoval(): string {
+    const removal = `${this.#parts.nodeId} was removed from the cluster`;
+    return `${removal}. Stop this node, or add it again: ${this.#commandToAdd()}`;
+  }
+
+  #describeWaiting(): string {
+    return `${this.#parts.nodeId} waits to be added to the cluster: ${this.#commandToAdd()}`;
+  }
+
+  #commandToAdd(): string {
     const { nodeId, addresses } = this.#parts;
-    const options = optionsFor(addresses.of(nodeId) ?? { http: "ADDRESS" });
-    return `${nodeId} waits to be added to the cluster: quorate members add ${nodeId} ${options}`;
+    const flags = flagsFor(addresses.of(nodeId) ?? { http: "ADDRESS" });
+    return `quorate members add ${nodeId} ${flags}`;
   }
 }
 
-function optionsFor({ peer, http, client }: MemberAddress): string {
+function flagsFor({ peer, http, client }: MemberAddress): string {
   const known = { peer, http: http?.replace(/^http:\/\//, ""), client };
   return Object.entries(known)
     .flatMap(([name, address]) => (address === undefined ? [] : [`--${name} ${address}`]))
     .join(" ");
 }
 
-function isMember({ configuration }: NodeStatus, id: string): boolean {
-  return configuration.voters.includes(id) || configuration.learners.includes(id);
+/** The configuration of an empty node is its own list, which always contains it. */
+function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean {
+  const isListed = configuration.voters.includes(id) || configuration.learners.includes(id);
+  return isListed && configurationIndex > 0;
 }
