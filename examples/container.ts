@@ -1,5 +1,6 @@
 // One of three instances of an application in containers. Its directory may be empty at every start: the others send it their data.
 // Variables: ID, MEMBERS ({"id": "host:port", …}), DATA, and for other addresses than loopback TLS, a directory of certificates.
+// With volumes, set FORM_UNTIL too: after that time, empty instances form no cluster.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -9,7 +10,7 @@ import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
 import { counters } from "./shop.ts";
 
-const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS } = process.env;
+const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS, FORM_UNTIL } = process.env;
 const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
 // The DNS name of a new container may not resolve yet, so it listens on all addresses.
@@ -22,6 +23,7 @@ rmSync(`${DATA}/ready`, { force: true });
 const place = {
   id,
   members,
+  formUntil: FORM_UNTIL,
   ...files(`${DATA}/raft`),
   transport: tcp({ codec: msgpackCodec(), ...remote }),
 };
