@@ -161,10 +161,13 @@ test.each<RaftTuning>([{ leaseReads: true }, { leaderLease: false }])(
   async (raft) => {
     const cluster = await SlowCluster.start({ electionTimeoutMs: [1000, 2000], leaseReads: true });
     await cluster.clock.run(100);
-    cluster.silence("a");
-    await Promise.all(["b", "c"].map((id) => cluster.restart(id, raft)));
-    await cluster.write("b");
-    const read = cluster.node("a").read.counters.get("hits", { consistency: "lease" });
-    await expect(cluster.settle(read)).rejects.toMatchObject({ outcome: "none" });
+    const { leader } = cluster;
+    const [first = "", second = ""] = members.filter((id) => id !== leader);
+    const read = () => cluster.node(leader).read.counters.get("hits", { consistency: "lease" });
+    cluster.silence(leader);
+    expect(await read(), "the leader has a lease").toBe(1);
+    await Promise.all([first, second].map((id) => cluster.restart(id, raft)));
+    await cluster.write(first);
+    await expect(cluster.settle(read())).rejects.toMatchObject({ outcome: "none" });
   },
 );
