@@ -11,7 +11,10 @@ import {
 import type { JsonValue } from "@quorate/server/http";
 import { isJson, isName, nameRule } from "./inputs.ts";
 
-/** The revision is the log index of the last write, so it never repeats in a later call or batch, also after a deletion. */
+/**
+ * The revision grows with each write, also after a deletion or a restore. It is the log index of
+ * the write, plus an offset that each restore raises.
+ */
 export type Register = { readonly value: JsonValue; readonly revision: number };
 /** A list of revisions. `any` matches every register that exists. */
 export type Revisions = readonly number[] | "any";
@@ -27,20 +30,34 @@ export type ExpectedRevision =
 /** The result of a write. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
+/** A restore skips at least so many revisions: the lost cluster may have used them. */
+const RESTORE_MARGIN = 2 ** 40;
+/** Limits the effect of a wrong clock, so that revisions stay exact numbers. */
+const MAX_OFFSET_BY_CLOCK = 2 ** 52;
+
 /** The registers of the service. */
 export const registers = defineState({
-  tables: { registers: table<Register>("registers") },
+  tables: {
+    registers: table<Register>("registers"),
+    revisions: table<number>("registerRevisions"),
+  },
+  onRestore({ revisions }, restoredAt) {
+    // The time separates two restores of one backup.
+    const byClock = Math.min(restoredAt * 1000, MAX_OFFSET_BY_CLOCK);
+    const byMargin = (revisions.get("offset") ?? 0) + RESTORE_MARGIN;
+    revisions.set("offset", Math.max(byClock, byMargin));
+  },
   commands: {
-    set({ registers: all }, { key, value, expected }: Change<ExpectedRevision>, { index }) {
-      const register = all.get(key);
+    set(tables, { key, value, expected }: Change<ExpectedRevision>, { index }) {
+      const register = tables.registers.get(key);
       return isExpected(register, expected)
-        ? write(all, { key, value, revision: index })
+        ? write(tables, { key, value, index })
         : unexpected(register);
     },
     /** Compares values deeply. Without `expected`, the register must not exist. */
-    compareAndSet({ registers: all }, { key, value, expected }: Change<JsonValue>, { index }) {
-      const register = all.get(key);
-      if (isSameData(register?.value, expected)) return write(all, { key, value, revision: index });
+    compareAndSet(tables, { key, value, expected }: Change<JsonValue>, { index }) {
+      const register = tables.registers.get(key);
+      if (isSameData(register?.value, expected)) return write(tables, { key, value, index });
       return unexpected(register, register?.value);
     },
     delete({ registers: all }, { key, expected }: Keyed & { expected?: ExpectedRevision }) {
@@ -58,7 +75,12 @@ export const registers = defineState({
   },
 });
 
+type Tables = {
+  readonly registers: WritableTable<Register>;
+  readonly revisions: WritableTable<number>;
+};
 type Keyed = { readonly key: string };
+type Write = Keyed & { readonly value: JsonValue; readonly index: number };
 type Change<Expected> = Keyed & { readonly value: JsonValue; readonly expected?: Expected };
 
 function isExpected(
@@ -80,9 +102,10 @@ function isExpected(
   return (oneOf === undefined || matches(oneOf)) && !matches(noneOf ?? []);
 }
 
-function write(all: WritableTable<Register>, { key, value, revision }: Register & Keyed) {
+function write({ registers: all, revisions }: Tables, { key, value, index }: Write) {
   if (!isName(key)) return refusal("QUORATE_NAME_INVALID", nameRule);
   if (!isJson(value)) return refusal("QUORATE_REQUEST_INVALID", { field: "value" });
+  const revision = (revisions.get("offset") ?? 0) + index;
   const created = !all.has(key);
   all.set(key, { value, revision });
   return { revision, created };
