@@ -8,13 +8,16 @@ import { type StorageType, storesIn } from "../src/compose.ts";
 import { checkConfig } from "../src/config/check.ts";
 import { recoverInto } from "../src/offline/new-cluster.ts";
 import { startServer } from "../src/server.ts";
+import { eventually } from "./support/eventually.ts";
 
 /** Starts a cluster of one and closes it again. */
 async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
   const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test");
-  await (await startServer(config, { write: () => {} })).close();
+  await using server = await startServer(config, { write: () => {} });
+  // A node that closes before its first entry leaves an empty store.
+  await eventually("n1 is ready", async () => (await fetch(`${server.url}/readyz`)).ok || undefined);
 }
 
 /** Stores the refusal as a node does: it closes the storage without waiting for the write. */

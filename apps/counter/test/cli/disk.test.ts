@@ -251,7 +251,7 @@ describe("snapshot inspect", () => {
 
 test("recover prints the id of the old cluster in its plan, and both ids at its end", async () => {
   const into = join(directory, "new");
-  const flags = ["--data", directory, "--into", into, "--id", "n1", "--new-cluster", "other"];
+  const flags = ["--data", directory, "--into", into, "--id", "n1", "--cluster", "other"];
   const { stdout, stderr } = await run(["recover", ...flags, "--yes"], {});
   expect(stderr).toContain("the cluster with the id c1");
   const [, clusterId] = /The cluster id was c1, and is now (\w+)\./.exec(stdout) ?? [];
