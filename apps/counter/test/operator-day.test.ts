@@ -24,6 +24,7 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   await formCluster();
   const load = startLoad();
   await load.during(() => addNodes(["n4", "n5"]));
+  await load.during(updateLists);
   const ids = await load.during(removeLeader);
   await load.during(() => replaceDisk(ids[0] ?? ""));
   await load.during(exchangeAuthority);
@@ -85,6 +86,15 @@ async function addNodes(ids: readonly string[]): Promise<void> {
   for (const id of ids)
     await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
   await site.quorate("members wait");
+}
+
+/** Without one of them, the founders would list only two of four voters. */
+async function updateLists(): Promise<void> {
+  for (const id of all.slice(0, 3)) {
+    await site.stop([id]);
+    await site.start([id], config);
+    await site.quorate(`members wait ${id}`);
+  }
 }
 
 /** Returns the remaining members. */
