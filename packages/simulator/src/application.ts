@@ -56,6 +56,8 @@ export async function simulateApplication<S extends State>(
     start: (ports, host) => startInstance(options, ports, host),
   };
   return simulate({
+    // The checks of a program usually assume that its data lasts.
+    mayLoseCluster: false,
     ...settings,
     builds: [build],
     stateMachine: () => new ReplicatedState(state),

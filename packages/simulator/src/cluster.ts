@@ -4,7 +4,9 @@ import type { Configuration } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import { Rollout } from "./builds/rollout.ts";
 import { Inspector, type Report } from "./checkers/inspector.ts";
+import { Lives } from "./lives.ts";
 import { Machine } from "./machine.ts";
+import { MemberLists } from "./member-lists.ts";
 import type { Settings } from "./options.ts";
 import { Network } from "./ports/network.ts";
 import { countLeaderships, countLogChanges, countReads, countSettings } from "./reached.ts";
@@ -27,6 +29,8 @@ export class Cluster {
   /** The initial configuration. */
   readonly founders: Configuration;
   readonly machines: readonly Machine[];
+  readonly lives: Lives;
+  readonly lists: MemberLists;
   readonly inspector: Inspector;
   /** The next elected leader crashes after this many effects. */
   ambushEffects: number | undefined;
@@ -45,6 +49,8 @@ export class Cluster {
     this.rollout = new Rollout(code.builds, world.reached);
     this.founders = { voters: ids.slice(0, nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));
+    this.lives = new Lives(world, this.machines, this.report);
+    this.lists = new MemberLists(this, random.fork());
     const facts = {
       nodes: this.machines,
       founders: this.founders,
@@ -57,11 +63,12 @@ export class Cluster {
       countReads(world.reached, facts),
       countSettings(world.reached),
     ];
-    this.inspector = new Inspector(facts, this.report, [...counters, this.rollout]);
+    this.inspector = new Inspector(facts, this.report, [...counters, this.rollout, this.lives]);
   }
 
+  /** A leader of the current life. */
   get leader(): Machine | undefined {
-    return this.machines.find(({ isLeader }) => isLeader);
+    return this.machines.find((machine) => machine.isLeader && !this.lives.isForeign(machine));
   }
 
   /** Stops the run after the current event. */

@@ -20,7 +20,7 @@ export class SimulationFailure extends Error {
   readonly settings: Settings;
   /** The latest events, oldest first. */
   readonly trace: readonly string[];
-  /** The operations of the clients until then. */
+  /** The operations of the clients until then, at the latest cluster that they reached. */
   readonly history: readonly HistoryEvent[];
   /** The injected faults until then, as a script for another run. */
   readonly script: readonly TimedAction[];

@@ -1,7 +1,7 @@
 // One node of the cluster: a persistent disk, and the successive processes that run a `RaftNode` on simulated ports.
 
 import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
-import type { NodeStatus, RaftNodeOptions } from "@quorate/node";
+import type { NodeEvent, NodeStatus, RaftNodeOptions } from "@quorate/node";
 import type { SimulatedNode } from "./builds/build.ts";
 import type { ObservedNode } from "./checkers/checker.ts";
 import type { Cluster } from "./cluster.ts";
@@ -14,7 +14,7 @@ import { simulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
 import { WatchedStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "./world/random.ts";
 
-const CLUSTER_ID = "simulated";
+const CLUSTER_NAME = "simulated";
 
 /** One start of a machine, until its crash. */
 export type Boot = {
@@ -25,13 +25,24 @@ export type Boot = {
   /** Undefined until it has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
-  /** Its state machine has thrown on request, or its store was recognised as an older copy. */
+  /** Its state machine has thrown on request, or it has refused its store for a good reason. */
   mayStop?: true;
+  /** It has stopped because most servers in its list belong to another cluster. */
+  isOutvoted?: true;
+  /** It was set back with its memory. */
+  isReverted?: true;
+};
+
+/** The snapshot of a virtual machine: a process that stands still, and its disk. */
+export type MachineSnapshot = Pick<Machine, "disk" | "list" | "settings" | "status"> & {
+  readonly boot: Boot;
 };
 
 export class Machine implements ObservedNode {
   readonly id: NodeId;
-  readonly disk: Disk;
+  disk: Disk;
+  /** The members in the options of the latest process. */
+  list: Configuration;
   /** When its disk was last replaced by an empty one. */
   wipedMs: number = -Infinity;
   status: NodeStatus | undefined;
@@ -52,6 +63,7 @@ export class Machine implements ObservedNode {
   constructor(id: NodeId, cluster: Cluster, random: SeededRandom) {
     this.id = id;
     this.disk = new Disk(cluster.world, random.fork());
+    this.list = cluster.founders;
     this.configurationBefore = cluster.founders;
     this.#cluster = cluster;
     this.#random = random.fork();
@@ -70,7 +82,11 @@ export class Machine implements ObservedNode {
   }
 
   get configuration(): Configuration {
-    return this.log.configuration?.configuration ?? this.#cluster.founders;
+    return this.log.configuration?.configuration ?? this.list;
+  }
+
+  get clusterId(): string {
+    return this.log.clusterId;
   }
 
   get incarnation(): string | undefined {
@@ -85,6 +101,16 @@ export class Machine implements ObservedNode {
   /** It has been taken away, or cannot come back as it is: its disk is damaged. */
   get isLost(): boolean {
     return this.isRetired || this.disk.isRotten;
+  }
+
+  /** True if its disk is damaged, outdated, or belongs to another member or cluster. */
+  get needsEmptyDisk(): boolean {
+    const { isRotten, isOutdated } = this.disk;
+    return isRotten || isOutdated || this.#isClone || this.#cluster.lives.isForeign(this);
+  }
+
+  get #isClone(): boolean {
+    return (this.durable.identity?.nodeId ?? this.id) !== this.id;
   }
 
   get mayStart(): boolean {
@@ -124,7 +150,7 @@ export class Machine implements ObservedNode {
   }
 
   /** Starts a process on whatever the disk has kept, after the crash of a running one. Under the name of another cluster, it has to refuse. */
-  start(clusterName: string = CLUSTER_ID): void {
+  start(clusterName: string = CLUSTER_NAME): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
     // It may have died between two turns, unseen.
@@ -136,6 +162,7 @@ export class Machine implements ObservedNode {
     this.status = undefined;
     this.stateMachine = boot.stateMachine;
     this.disk.open();
+    this.list = this.#cluster.lists.nextListOf(this);
     world.trace.note("start", this.id, this.#boots);
     inspector.notify("onStart", this);
     this.configurationBefore = this.configuration;
@@ -174,6 +201,52 @@ export class Machine implements ObservedNode {
     world.trace.note("wipe", this.id);
   }
 
+  /** The process dies, and a store that this machine has not written takes the place of the disk. */
+  mount(store: LogImage): void {
+    const { world, inspector } = this.#cluster;
+    this.crash();
+    this.disk.mount(store);
+    this.wipedMs = world.nowMs;
+    inspector.notify("onWipe", this);
+  }
+
+  /**
+   * Keeps the running process and its disk as they are. A process cannot be copied, so the machine
+   * continues with a new process on a copy of the disk. Returns undefined unless a node is running.
+   */
+  takeSnapshot(): MachineSnapshot | undefined {
+    const { running: boot, disk, list, settings, status } = this;
+    if (boot === undefined || status === undefined || boot.process.isPaused) return undefined;
+    if (this.hasStopped || this.needsEmptyDisk) return undefined;
+    boot.process.isPaused = true;
+    boot.process.isSuspended = true;
+    boot.clock.suspend();
+    this.#cluster.inspector.notify("onCrash", this);
+    this.#boot = undefined;
+    this.disk = disk.clone();
+    this.start();
+    return { boot, disk, list, settings, status };
+  }
+
+  /** The present process dies, and the process of a snapshot continues. */
+  revertTo({ boot, disk, list, settings, status }: MachineSnapshot): void {
+    const { inspector, network, world } = this.#cluster;
+    this.crash();
+    if (this.#boot !== undefined) this.#bury();
+    disk.lost.push(...this.stores);
+    disk.isOutdated = true;
+    Object.assign(this, { disk, list, settings, status, stateMachine: boot.stateMachine });
+    this.configurationBefore = this.configuration;
+    this.#boot = boot;
+    boot.isReverted = true;
+    world.trace.note("start", this.id, this.#boots);
+    inspector.notify("onWipe", this);
+    inspector.notify("onRevert", this);
+    boot.clock.wake();
+    boot.process.resume();
+    network.rejoin(this.id, boot.process);
+  }
+
   /** From now on nothing is wrong with this machine, and it runs. */
   heal(): void {
     const { running, disk } = this;
@@ -184,9 +257,9 @@ export class Machine implements ObservedNode {
       running.stateMachine.throwsNext = false;
       running.process.effectsLeft = Infinity;
       running.process.resume();
-      if (this.hasStopped || running.clusterName !== CLUSTER_ID) this.crash();
+      if (this.hasStopped || running.clusterName !== CLUSTER_NAME) this.crash();
     }
-    if (disk.isRotten || disk.isOutdated) this.replaceDisk();
+    if (this.needsEmptyDisk) this.replaceDisk();
     if (this.mayStart) this.start();
   }
 
@@ -224,7 +297,7 @@ export class Machine implements ObservedNode {
   /** Returns the ports of a process. They report each effect to the inspector before it happens. */
   #nodeOptions(boot: Boot): RaftNodeOptions<unknown, unknown, unknown> {
     const { clusterName, process, clock, stateMachine } = boot;
-    const { world, network, founders, rollout, settings, inspector } = this.#cluster;
+    const { network, lists, rollout, settings, inspector } = this.#cluster;
     const { snapshots, maxMessageBytes } = settings;
     const onSubmit = (operation: DiskOperation): void => {
       if (operation.kind === "write") inspector.notify("onWrite", this, operation.write);
@@ -237,7 +310,9 @@ export class Machine implements ObservedNode {
     return {
       clusterName,
       nodeId: this.id,
-      configuration: founders,
+      configuration: this.list,
+      formUntil: lists.formUntil,
+      wallClock: lists.wallClock,
       storage: simulatedStorage(handle),
       transport: network.transport(this.id, {
         process,
@@ -245,6 +320,9 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
+          // A process that was set back breaks the promises of its later life. No peer may count its
+          // messages, so the checkers take them as never sent.
+          if (boot.isReverted) return;
           // Calls between members have no term and promise nothing.
           if (message.type !== "callRequest" && message.type !== "callResponse")
             inspector.notify("onSend", this, message);
@@ -257,21 +335,50 @@ export class Machine implements ObservedNode {
       }),
       random: this.#random.next,
       ...this.settings,
-      onEvent: (event) => {
-        const isRefusedCopy = event.type === "failed" && event.code === "QUORATE_STORE_OUTDATED";
-        if (!isRefusedCopy || !process.isAlive || !this.disk.isOutdated) return;
-        boot.mayStop = true;
-        world.reached.oldCopiesRefused += 1;
-      },
+      onEvent: (event) => this.#onEvent(boot, event),
     };
+  }
+
+  /** Allows a node to stop if it is right to refuse its store. */
+  #onEvent(boot: Boot, event: NodeEvent): void {
+    if (event.type !== "failed" || this.running !== boot) return;
+    const { reached } = this.#cluster.world;
+    if (event.code === "QUORATE_STORE_OUTDATED" && this.#mayBeOutdated()) {
+      boot.mayStop = true;
+      reached.oldCopiesRefused += 1;
+    }
+    // A leader's heartbeat can show the missing entries before a hello shows the old generation.
+    if (event.code === "QUORATE_LOG_CORRUPT" && boot.isReverted) boot.mayStop = true;
+    if (event.code === "QUORATE_CLUSTER_MISMATCH" && this.#mayBeOutvoted()) {
+      boot.mayStop = true;
+      boot.isOutvoted = true;
+      reached.foreignStoresRefused += 1;
+    }
+  }
+
+  /** The store of an earlier life may have been an older copy in that life. */
+  #mayBeOutdated(): boolean {
+    const { disk, incarnation } = this;
+    return disk.isOutdated || disk.lost.some((old) => old.identity?.incarnation === incarnation);
+  }
+
+  /** True if most servers in its list have, or once had, the data of another cluster. */
+  #mayBeOutvoted(): boolean {
+    const { voters } = this.list;
+    const isOther = (store: LogImage) => store.hasData && store.clusterId !== this.clusterId;
+    const others = this.#cluster.machines.filter(
+      ({ id, stores }) => id !== this.id && voters.includes(id) && stores.some(isOther),
+    );
+    return 2 * others.length > voters.length;
   }
 
   #onStarted(boot: Boot, node: SimulatedNode<unknown, unknown, unknown>): void {
     if (this.#boot !== boot) return;
     boot.node = node;
     const { report } = this.#cluster;
-    if (boot.clusterName !== CLUSTER_ID)
+    if (boot.clusterName !== CLUSTER_NAME)
       report("identity", `${this.id} serves a cluster that it does not belong to`);
+    if (this.#isClone) report("identity", `${this.id} goes on from the store of another member`);
     if (this.disk.isRotten)
       report("no damaged log", `${this.id} goes on from a disk that is damaged`);
   }
@@ -283,9 +390,10 @@ export class Machine implements ObservedNode {
     const code = codeOf(error);
     const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
     if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
-    else if (boot.clusterName !== CLUSTER_ID && code === "QUORATE_CLUSTER_MISMATCH")
+    else if (boot.clusterName !== CLUSTER_NAME && code === "QUORATE_CLUSTER_MISMATCH")
       world.reached.identityRefused += 1;
-    else if (this.disk.isOutdated && code === "QUORATE_STORE_OUTDATED")
+    else if (this.#isClone && code === "QUORATE_NODE_MISMATCH") world.reached.clonesRefused += 1;
+    else if (this.#mayBeOutdated() && code === "QUORATE_STORE_OUTDATED")
       world.reached.oldCopiesRefused += 1;
     else if (this.disk.failure === undefined)
       report("unexpected stop", `${this.id} did not start: ${String(error)}`);

@@ -51,6 +51,16 @@ export type SimulationOptions<Query, Answer, Result> = {
    * within 60 s; `false` for none. Default: the seed chooses if `faults` is `swarm`, else none.
    */
   readonly lastingDelay?: LastingDelay | false;
+  /**
+   * Gives the nodes a `formUntil` that expires when the cluster has formed. Without it, they refuse
+   * changes of the voters that their lists do not cover. Default: the seed chooses if `faults` is
+   * `swarm`, else true.
+   */
+  readonly formUntil?: boolean;
+  /** Nodes may restart with another list of members. Default: the seed chooses for `swarm`. */
+  readonly changingLists?: boolean;
+  /** Allows `wipeFounders` and `recover` to replace the cluster by a new one. Default true. */
+  readonly mayLoseCluster?: boolean;
   /** How often snapshots are taken; `false` for never. Default: chosen by the seed, much more often than in production. */
   readonly snapshots?: SnapshotSettings | false;
   /** Maximum number of runs for shrinking a failed one; 0 disables shrinking. Default 60. */
@@ -97,9 +107,11 @@ type Sizes =
   | "thinkMs"
   | "maxMessageBytes";
 
+type Forming = "formUntil" | "changingLists" | "mayLoseCluster";
+
 /** The serializable options of a run, with their defaults filled in. */
 export type Settings = Required<
-  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay">
+  Pick<AnyOptions, Sizes | "raft" | "snapshots" | "mixedSettings" | "lastingDelay" | Forming>
 > &
   Pick<AnyOptions, "stretch" | "script"> & { readonly faults: FaultOptions };
 
@@ -145,6 +157,7 @@ export function expandOptions(
     faults,
     raft,
     ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
+    ...expandForming(options, tuningSource),
     snapshots,
     clients,
     thinkMs,
@@ -175,6 +188,22 @@ function expandVariety(
     check(lastingDelayShape, { name: "lastingDelay", value: lastingDelay, hint });
   }
   return { mixedSettings, lastingDelay };
+}
+
+/** Fills in the lists of the nodes, and whether they may form a cluster again. */
+function expandForming(
+  options: Pick<AnyOptions, "faults" | Forming>,
+  random: SeededRandom,
+): Pick<Settings, Forming> {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const drawsExpiry = random.chance(0.75) || !isSwarm;
+  const drawsChanges = random.chance(0.6) && isSwarm;
+  const { formUntil = drawsExpiry, changingLists = drawsChanges, mayLoseCluster = true } = options;
+  const forming = { formUntil, changingLists, mayLoseCluster };
+  for (const [name, value] of Object.entries(forming)) {
+    if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
+  }
+  return forming;
 }
 
 /** Validates a script, which may come from a file or a link. */

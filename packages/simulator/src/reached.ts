@@ -109,6 +109,28 @@ export const nothingReached = {
   settingsChanged: 0,
   /** The leader crashed while disks, links or event loops stayed slow. */
   lastingDelays: 0,
+  /** A node restarted with another list of members. */
+  listsChanged: 0,
+  /** A change of the voters was refused because a member lists too few of them. */
+  shortListsRefused: 0,
+  /** A node stopped because most servers in its list belong to another cluster. */
+  foreignStoresRefused: 0,
+  /** A node was started on a store that its machine had used for an earlier cluster. */
+  storesOfEarlierLives: 0,
+  /** A node refused to start on the store of another member. */
+  clonesRefused: 0,
+  /** A machine was set back with its memory. */
+  machinesReverted: 0,
+  /** All servers of a list lost their disks, and the other members were enough to go on. */
+  foundersOutlived: 0,
+  /** All servers of a list lost their disks, and the cluster needed them. */
+  clustersLost: 0,
+  /** Empty nodes replaced a lost cluster, by themselves or on the operator's command. */
+  clustersFormedAgain: 0,
+  /** A new cluster began with the log or the snapshot of one member. */
+  clustersRestored: 0,
+  /** A client met another cluster id, and ended its session. */
+  callersOutlived: 0,
 };
 
 /** How often each rare situation occurred. */

@@ -34,7 +34,7 @@ export type SimulationResult = {
   readonly events: number;
   /** Hash of all events and their times; equal for equal runs. */
   readonly traceHash: string;
-  /** Entries in the committed log. */
+  /** Committed entries, of all clusters of the run. */
   readonly committed: number;
   readonly operations: {
     readonly invoked: number;
@@ -50,8 +50,10 @@ export type SimulationResult = {
   readonly reached: ReachedCounters;
   /** The injected faults with their times, except those of single messages, flushes and turns. */
   readonly script: readonly TimedAction[];
-  /** The operations of the clients, without those that had no effect. */
+  /** The operations of the clients at the first cluster, without those that had no effect. */
   readonly history: readonly HistoryEvent[];
+  /** The same for each later cluster id. A restored cluster does not begin with an empty state. */
+  readonly laterHistories: readonly (readonly HistoryEvent[])[];
 };
 
 type Run = { readonly cluster: Cluster; readonly nemesis: Nemesis; readonly clients: Clients };
@@ -87,6 +89,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   compareReplicas(cluster);
   failOnViolation(run);
 
+  const [history = [], ...laterHistories] = clients.histories;
   return {
     seed: settings.seed,
     settings,
@@ -95,12 +98,13 @@ export async function execute(run: Run): Promise<SimulationResult> {
     slowElectionMs,
     events: world.events,
     traceHash: world.trace.hash(),
-    committed: cluster.inspector.lastCommitted,
+    committed: cluster.inspector.committedEntries,
     operations: clients.counts,
     faults: world.injected,
     reached: { ...world.reached, ...damage },
     script: nemesis.script,
-    history: [...clients.history],
+    history,
+    laterHistories,
   };
 }
 
@@ -110,10 +114,10 @@ async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   const { world, settings, inspector } = cluster;
   if (settings.lastingDelay === false) return undefined;
   const beganMs = world.nowMs;
-  const { lastCommitted } = inspector;
+  const { committedEntries } = inspector;
   const endDelay = beginLastingDelay(cluster, settings.lastingDelay);
   const limitMs = SLOW_ELECTION_MS * (settings.stretch ?? 1);
-  await runUntil(run, () => inspector.lastCommitted > lastCommitted, {
+  await runUntil(run, () => inspector.committedEntries > committedEntries, {
     limitMs,
     finding: `no leader committed within ${limitMs} ms under a lasting delay`,
   });
@@ -141,6 +145,7 @@ async function runUntil(
     await world.run(world.nowMs + LOOK_MS);
     failOnViolation(run);
     for (const machine of machines) machine.inspect();
+    run.nemesis.operator.applyRemedies();
     retireOutsiders(run.cluster);
   }
   if (!condition()) report("liveness", finding);
@@ -170,13 +175,15 @@ function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] 
  * A removed server that does not know of its removal may start elections forever. Without pre-vote and leader lease, the
  * operator must stop it (thesis 4.2.3). With either protection, it must not disturb the cluster.
  */
-function retireOutsiders({ machines, leader }: Cluster): void {
+function retireOutsiders({ machines, leader, lives }: Cluster): void {
+  if (lives.current === undefined) return;
   if (machines.every(({ settings }) => settings?.raft.leaderLease !== false)) return;
   const present = machines.filter(({ isLost }) => !isLost);
   // Until a change is committed, removed members are still needed, possibly the leader itself.
   const isSettled =
     leader?.status !== undefined && leader.status.configurationIndex <= leader.status.commitIndex;
-  const configurations = (isSettled ? [leader] : present).map(({ configuration }) => configuration);
+  const sources = isSettled ? [leader] : [lives.current, ...lives.holders];
+  const configurations = sources.map(({ configuration }) => configuration);
   for (const machine of present) {
     if (configurations.some((configuration) => isMember(configuration, machine.id))) continue;
     if (machine.settings?.raft.preVote !== false) continue;
@@ -214,7 +221,7 @@ function failOnViolation({ cluster, nemesis, clients }: Run): void {
     script: nemesis.script,
     builds: rollout.names,
     trace: world.trace.describeLatest(),
-    history: [...clients.history],
+    history: clients.histories.at(-1) ?? [],
     nodes: machines.map(({ id, running }) => running?.node?.explain() ?? `${id} is down.`),
     shrunk: undefined,
   });

@@ -56,7 +56,14 @@ const appliedTwice =
       answer: (result: unknown) => String(result),
       isExpired: (result: unknown) => result === 0,
     };
-    notify("onAttempt", { operation: 1, client: 1, data, repeatable, isOver: () => false });
+    notify("onAttempt", {
+      clusterId: n1.clusterId,
+      operation: 1,
+      client: 1,
+      data,
+      repeatable,
+      isOver: () => false,
+    });
     notify("onApply", n1, { index: 1, term: 1, data }, first);
     notify("onApply", n1, { index: 2, term: 1, data }, second);
   };
@@ -78,6 +85,35 @@ const accepted = (from: string, to: string, matchIndex: number): Message => {
 };
 
 const broken: readonly { readonly property: string; readonly story: (stage: Stage) => void }[] = [
+  {
+    property: "lasting cluster id",
+    story: ({ notify, n1 }) => {
+      n1.store({ entries: [entry(1, 1)] });
+      n1.clusterId = "another";
+      notify("onTurn", n1, statusOf(n1, {}));
+    },
+  },
+  {
+    property: "new cluster id",
+    story: ({ notify, n1, n2 }) => {
+      for (const [position, node] of [n1, n2].entries()) {
+        const term = position + 1;
+        const alone = { voters: [node.id], learners: [] };
+        node.store({ entries: [configurationEntry(1, term, alone)] });
+        notify("onTurn", node, statusOf(node, { role: "leader", term }));
+      }
+    },
+  },
+  {
+    property: "separate clusters",
+    story: ({ notify, n1, n2 }) => {
+      for (const node of [n1, n2]) node.store({ entries: [entry(1, 1)] });
+      n1.clusterId = "another";
+      notify("onSend", n1, heartbeat("n1", "n2", 1));
+      notify("onReceive", n2, heartbeat("n1", "n2", 1));
+      notify("onSend", n2, following("n2", "n1", 1));
+    },
+  },
   {
     property: "election safety",
     story: ({ notify, n1, n2 }) => {
@@ -206,7 +242,7 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
     story: ({ notify }) =>
       notify(
         "onAcknowledged",
-        { operation: 1, client: 1, data: Uint8Array.of(1), isOver: () => true },
+        { clusterId: "none", operation: 1, client: 1, data: Uint8Array.of(1), isOver: () => true },
         { index: 1, term: 1 },
       ),
   },

@@ -1,6 +1,5 @@
 // Many seeds in clusters of one to seven nodes: every property holds, and what clients saw is linearizable. Together the runs
 // inject every fault and reach every rare situation. A failure prints its seed, and a call that repeats the run.
-import { checkHistory, register } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
 import {
   describeClasses,
@@ -11,6 +10,7 @@ import {
   type SimulationResult,
   simulate,
 } from "../src/index.ts";
+import { verdictsOf } from "./support/linearizable.ts";
 import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
@@ -31,6 +31,7 @@ const seedsOf = (first: number, count: number): readonly number[] =>
 describe("every property holds, and the cluster recovers", () => {
   test.each([
     { nodes: 1, first: 1, count: 10, faults: "swarm", thinkMs: 200 },
+    { nodes: 1, spares: 3, first: 500, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 2, first: 1_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 2_000, count: 150, faults: "swarm", thinkMs: 200 },
     { nodes: 4, first: 3_000, count: 20, faults: "swarm", thinkMs: 200 },
@@ -47,10 +48,9 @@ describe("every property holds, and the cluster recovers", () => {
       expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(
         50 * results.length,
       );
-      const verdicts = results.map(({ seed, history }) => [
-        seed,
-        checkHistory(history, register()).verdict,
-      ]);
+      const verdicts = results.flatMap((result) =>
+        verdictsOf(result).map((verdict) => [result.seed, verdict]),
+      );
       expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
     },
   );
@@ -76,6 +76,12 @@ describe("every property holds, and the cluster recovers", () => {
     for (const seed of seedsOf(1, 20)) {
       const faults = { membership: 240, isolate: 120, transfer: 60 };
       everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
+    }
+    // Founders outlive their lists, or run into the rule about short lists, only in a growing cluster.
+    for (const seed of seedsOf(1, 8)) {
+      const faults = { membership: 240, wipeFounders: 12, foreignStore: 30 };
+      const growing = { nodes: 1, spares: 3, formUntil: seed % 2 === 0, changingLists: seed > 4 };
+      everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
     }
     const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
     const counts = Object.fromEntries(

@@ -45,6 +45,12 @@ const sentences: {
   wipe: ({ node, downMs }) => `${node} loses its disk and is away for up to ${time(downMs)}`,
   oldCopy: ({ node, downMs }) =>
     `an older copy takes the place of the disk of ${node}, which is away for up to ${time(downMs)}`,
+  foreignStore: ({ node }) => `${node} is started on the disk of another cluster of the same name`,
+  clonedStore: ({ node, of }) => `${node} is started on a copy of the disk of ${of}`,
+  revert: ({ node, forMs }) =>
+    `a snapshot of ${node} is taken with its memory, and may be put back after ${time(forMs)}`,
+  wipeFounders: ({ node }) => `all members in the list of ${node} lose their disks`,
+  recover: ({ node, from }) => `the ${from} of ${node} begins a new cluster`,
   wrongCluster: ({ node }) => `${node} is started under another cluster's name`,
 };
 

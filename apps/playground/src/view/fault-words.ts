@@ -41,6 +41,11 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     lostSnapshot: "snapshot gone",
     wipe: "lost",
     oldCopy: "older copy",
+    foreignStore: "of another cluster",
+    clonedStore: "of another member",
+    revert: "set back with memory",
+    wipeFounders: "all founders lost",
+    recover: "recovered as a new cluster",
   },
 };
 

@@ -18,6 +18,8 @@ import type { Repeatable } from "../workload/operation.ts";
 /** A node as the checkers see it. */
 export type ObservedNode = {
   readonly id: NodeId;
+  /** The cluster of its data. For an empty store, the id that its first entry would have. */
+  readonly clusterId: string;
   /** The log as this process sees it. */
   readonly log: LogImage;
   /** The durable content of the disk. */
@@ -41,6 +43,8 @@ export type CommittedEntry = { readonly entry: Entry; readonly inTerm: number };
 
 /** One attempt of a client to change the state. */
 export type ClientCommand = {
+  /** The cluster of the node that received it. */
+  readonly clusterId: string;
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
@@ -73,7 +77,7 @@ export type Surroundings = {
   readonly nodes: readonly ObservedNode[];
   /** The initial configuration of the cluster. */
   readonly founders: Configuration;
-  /** By index. Grows when a node's commit index passes everything known. */
+  /** The log of one cluster id, by index. Grows when a node's commit index passes everything known. */
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
   readonly nowMs: () => number;
@@ -89,8 +93,10 @@ export type Hooks = {
   onStart: (node: ObservedNode) => void;
   /** A process of the node has ended. */
   onCrash: (node: ObservedNode) => void;
-  /** The node's disk was replaced by an empty one or by an older copy: votes and acknowledged entries are lost. */
+  /** The node's disk was replaced by another one: votes and acknowledged entries are lost. */
   onWipe: (node: ObservedNode) => void;
+  /** An earlier process of the node runs again, with its memory and its disk. Follows `onWipe`. */
+  onRevert: (node: ObservedNode) => void;
   /** A message arrives at a node; the node handles it then or later. */
   onReceive: (node: ObservedNode, message: Message) => void;
   onSend: (node: ObservedNode, message: Message) => void;
@@ -108,7 +114,7 @@ export type Hooks = {
   onTurn: (node: ObservedNode, status: NodeStatus) => void;
   onApply: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
   onRead: (node: ObservedNode, read: ClientRead) => void;
-  /** A client sends a command. */
+  /** The command of a client arrives at a node. */
   onAttempt: (command: ClientCommand) => void;
   onAcknowledged: (command: ClientCommand, position: EntryId) => void;
   /** A client's command was refused with the guarantee that it has no effect. */

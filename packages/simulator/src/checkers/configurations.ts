@@ -13,9 +13,14 @@ export function configurationOf({ data }: Entry): Configuration {
   return configuration;
 }
 
+/** Returns the servers that receive the log. */
+export function membersIn({ voters, learners, outgoing = [] }: Configuration): readonly NodeId[] {
+  return [...voters, ...learners, ...outgoing];
+}
+
 /** True if the server receives the log. */
-export function isMember({ voters, learners, outgoing = [] }: Configuration, id: NodeId): boolean {
-  return [...voters, ...learners, ...outgoing].includes(id);
+export function isMember(configuration: Configuration, id: NodeId): boolean {
+  return membersIn(configuration).includes(id);
 }
 
 /** True if the servers that `agree` are a majority of the voters, in a joint configuration of both sides. Thesis 4.3. */

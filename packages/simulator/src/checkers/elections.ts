@@ -34,9 +34,11 @@ export const electionCheckers: Checkers = {
       onSend: ({ id }, { type, term }) => {
         if (type === "heartbeatRequest" || type === "appendRequest") claim(id, term);
       },
-      onTurn: ({ id }, { role, term, leaderId }) => {
+      onTurn: ({ id, status: before }, { role, term, leaderId }) => {
+        // An empty store that changes its cluster id still names the leader of the previous one.
+        const isNews = leaderId !== before?.leaderId || term !== before?.term;
         if (role === "leader") claim(id, term);
-        else if (leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
+        else if (isNews && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
           report(
             `${id} follows ${leaderId} in term ${term}, which ${leaderOfTerm.get(term) ?? "no server"} leads`,
           );
@@ -57,6 +59,7 @@ export const electionCheckers: Checkers = {
     const electedIn = new Map<NodeId, number>();
     return {
       onStart: ({ id }) => electedIn.delete(id),
+      onRevert: ({ id, status }) => electedIn.set(id, status?.role === "leader" ? status.term : 0),
       onSend: ({ id, incarnation }, message) => {
         if (message.type !== "voteResponse" || !message.granted) return;
         getOrInsert(votesFor, `${message.to} ${message.term}`, []).push({ id, incarnation });
@@ -102,6 +105,8 @@ export const electionCheckers: Checkers = {
     const campaigned = (term: number, id: NodeId) =>
       getOrInsert(candidatesOf, term, new Set()).add(id);
     return {
+      // A restored store begins with a term of its own.
+      onWipe: ({ durable }) => getOrInsert(candidatesOf, durable.hardState.term, new Set()),
       // A campaign may be over within the turn that began it, and its requests leave nevertheless.
       onSend: ({ id }, { type, term }) => {
         if (type === "voteRequest") campaigned(term, id);

@@ -1,80 +1,136 @@
-// Connects the nodes to the checkers: keeps the committed log, and passes each observation to the checkers of its kind.
+// Connects the nodes to the checkers. The properties of a server are checked once for the whole run.
+// Those of a log are checked for each cluster id, because two clusters use the same indexes and terms.
 
 import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
+import type { LogImage } from "../ports/log-image.ts";
 import type { CommittedEntry, Hooks, ObservedNode, Observer, Surroundings } from "./checker.ts";
 import { clientCheckers } from "./clients.ts";
 import { electionCheckers } from "./elections.ts";
+import { identityCheckers } from "./identity.ts";
 import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
 /** The run itself checks the convergence after the faults. */
 const checkers = {
+  ...identityCheckers,
   ...electionCheckers,
   ...replicationCheckers,
   ...serverCheckers,
   ...clientCheckers,
 };
 
+/** The properties that compare servers by index or term. Only they may read `committed`. */
+const ofOneCluster = new Set([
+  "election safety",
+  "log matching",
+  "leader completeness",
+  "state machine safety",
+  "true progress",
+  "configuration overlap",
+  "true snapshots",
+  "acknowledged writes",
+  "exactly once",
+  "same results",
+]);
+
+/** An empty store may still change its id, so the checkers of all clusters receive these. */
+const toAllClusters = new Set<keyof Hooks>(["onStart", "onCrash", "onWipe"]);
+
 /** Reports that a property does not hold, and why. */
 export type Report = (property: string, finding: string) => void;
 
+type Facts = Omit<Surroundings, "committed" | "report">;
+
+/** The committed log of one cluster id, and all observers of its nodes. */
+type History = {
+  readonly committed: Map<number, CommittedEntry>;
+  /** The checkers that exist for this id alone. */
+  readonly own: readonly Observer[];
+  readonly all: readonly Observer[];
+  /** The functions of each hook, collected at its first call. */
+  readonly hooks: Partial<Record<keyof Hooks, readonly unknown[]>>;
+};
+
 /** Watches one run. */
 export class Inspector {
-  /** The highest index that any node has committed. */
-  lastCommitted = 0;
-  readonly #observers: readonly Observer[];
-  /** The functions of each hook, collected at its first call. */
-  readonly #hooks: Partial<Record<keyof Hooks, readonly unknown[]>> = {};
-  readonly #committed = new Map<number, CommittedEntry>();
+  /** The number of committed entries, in all cluster ids together. */
+  committedEntries = 0;
+  readonly #facts: Facts;
+  readonly #report: Report;
+  /** The checkers that exist once, by their property. */
+  readonly #shared = new Map<string, Observer>();
+  readonly #others: readonly Observer[];
+  readonly #histories = new Map<string, History>();
   /** Up to where each node's current process has been looked at. */
   readonly #commitSeen = new Map<NodeId, number>();
+  readonly #commits: Observer = {
+    onStart: ({ id, log }) => this.#commitSeen.set(id, log.base.index),
+    onRevert: ({ id, log, status }) =>
+      this.#commitSeen.set(id, status?.commitIndex ?? log.base.index),
+    onTurn: (node, status) => this.#followCommitIndex(node, status),
+  };
 
   /** `others` receive the same observations as the checkers. */
-  constructor(
-    facts: Omit<Surroundings, "committed" | "report">,
-    report: Report,
-    others: readonly Observer[] = [],
-  ) {
-    const commits: Observer = {
-      onStart: ({ id, log }) => this.#commitSeen.set(id, log.base.index),
-      onTurn: (node, status) => this.#followCommitIndex(node, status),
-    };
-    const properties = Object.entries(checkers).map(([property, make]) =>
-      make({
-        ...facts,
-        committed: this.#committed,
-        report: (finding) => report(property, finding),
-      }),
-    );
-    this.#observers = [commits, ...properties, ...others];
+  constructor(facts: Facts, report: Report, others: readonly Observer[] = []) {
+    this.#facts = facts;
+    this.#report = report;
+    this.#others = others;
   }
 
-  /** Calls a hook of all observers that have it. */
+  /** Calls a hook of all observers of the cluster that its first argument belongs to. */
   readonly notify = <Name extends keyof Hooks>(
     name: Name,
     ...facts: Parameters<Hooks[Name]>
   ): void => {
-    const hooks = (this.#hooks[name] ??= this.#observers.flatMap(
-      (observer) => observer[name] ?? [],
-    ));
+    const history = this.#historyOf(facts[0].clusterId);
+    const hooks = (history.hooks[name] ??= history.all.flatMap((each) => each[name] ?? []));
     for (const hook of hooks as NonNullable<Observer[Name]>[]) hook(...facts);
+    if (!toAllClusters.has(name)) return;
+    for (const other of this.#histories.values()) {
+      if (other === history) continue;
+      for (const observer of other.own) observer[name]?.(...facts);
+    }
   };
+
+  /** Begins the history of a store that was made from one of `parentId`, with what was committed. */
+  inherit({ clusterId, base }: LogImage, parentId: string): void {
+    const { committed } = this.#historyOf(clusterId);
+    for (const [index, entry] of this.#historyOf(parentId).committed) {
+      if (index <= base.index) committed.set(index, entry);
+    }
+  }
+
+  #historyOf(clusterId: string): History {
+    const known = this.#histories.get(clusterId);
+    if (known !== undefined) return known;
+    const committed = new Map<number, CommittedEntry>();
+    const own: Observer[] = [];
+    const properties = Object.entries(checkers).map(([property, make]) => {
+      const report = (finding: string) => this.#report(property, finding);
+      const checker = this.#shared.get(property) ?? make({ ...this.#facts, committed, report });
+      if (ofOneCluster.has(property)) own.push(checker);
+      else this.#shared.set(property, checker);
+      return checker;
+    });
+    const all = [this.#commits, ...properties, ...this.#others];
+    const history = { committed, own, all, hooks: {} };
+    this.#histories.set(clusterId, history);
+    return history;
+  }
 
   #followCommitIndex(node: ObservedNode, status: NodeStatus): void {
     const seen = this.#commitSeen.get(node.id) ?? 0;
     if (status.commitIndex <= seen) return;
+    const { committed } = this.#historyOf(node.clusterId);
     for (let index = seen + 1; index <= status.commitIndex; index++) {
       const entry = node.log.entryAt(index);
       if (entry === undefined) continue;
       this.notify("onCommit", node, entry, status);
-      const known = this.#committed.get(entry.index) ?? { entry, inTerm: status.term };
-      this.#committed.set(entry.index, {
-        entry: known.entry,
-        inTerm: Math.min(known.inTerm, status.term),
-      });
+      if (!committed.has(index)) this.committedEntries += 1;
+      const known = committed.get(index) ?? { entry, inTerm: status.term };
+      committed.set(index, { entry: known.entry, inTerm: Math.min(known.inTerm, status.term) });
     }
     this.#commitSeen.set(node.id, status.commitIndex);
-    this.lastCommitted = Math.max(this.lastCommitted, status.commitIndex);
   }
 }

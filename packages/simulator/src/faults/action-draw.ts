@@ -129,6 +129,32 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     const generations = 1 + random.integer(disk.copies.length);
     return { fault: "oldCopy", node: id, generations, downMs: downMs(random) };
   }),
+  foreignStore: onRunning(({ id }, random) => ({
+    fault: "foreignStore",
+    node: id,
+    of: random.pick(["namesake", "earlierLife"]),
+  })),
+  clonedStore: onRunning(({ id }, random, { machines }) => ({
+    fault: "clonedStore",
+    node: id,
+    of: random.pick(machines).id,
+  })),
+  revert: onRunning(({ id }, random) => ({
+    fault: "revert",
+    node: id,
+    forMs: random.between(100, 3_000),
+  })),
+  wipeFounders: onRunning(({ id }, random) => ({
+    fault: "wipeFounders",
+    node: id,
+    forMs: random.between(500, 4_000),
+    remedy: random.pick(["recover", "form"]),
+  })),
+  recover: onRunning(({ id }, random) => ({
+    fault: "recover",
+    node: id,
+    from: random.pick(["log", "snapshot"]),
+  })),
 };
 
 /** Half of the faults hit a leader. */
@@ -147,8 +173,9 @@ function onRunning(
   };
 }
 
-function activeLeader({ machines }: Cluster): Machine | undefined {
-  return machines.find(({ isLeader, running }) => isLeader && !running?.process.isPaused);
+function activeLeader({ machines, lives }: Cluster): Machine | undefined {
+  const leaders = machines.filter((machine) => machine.isLeader && !lives.isForeign(machine));
+  return leaders.find(({ running }) => !running?.process.isPaused);
 }
 
 function downMs(random: SeededRandom): number {

@@ -81,6 +81,22 @@ export type Action =
       readonly generations: number;
       readonly downMs: number;
     }
+  /**
+   * The process is started on a store of another cluster id. A namesake's log matches by index and
+   * term. A machine that has no store of an earlier life gets that of a namesake.
+   */
+  | Readonly<{ fault: "foreignStore"; node: string; of: "namesake" | "earlierLife" }>
+  /** The process is started on a copy of the disk of the member `of`, which must fail. */
+  | { readonly fault: "clonedStore"; readonly node: string; readonly of: string }
+  /** A snapshot of the machine is taken, with its memory. After `forMs` it is set back to that. */
+  | { readonly fault: "revert"; readonly node: string; readonly forMs: number }
+  /**
+   * All servers in the list of `node` restart on empty disks. If no cluster works after `forMs`,
+   * the operator recovers one from a remaining store, or empties all disks and forms a new one.
+   */
+  | Readonly<{ fault: "wipeFounders"; node: string; forMs: number; remedy: "recover" | "form" }>
+  /** The node's data begins a new cluster of the same name, while the old members still run. */
+  | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
   /** The process is stopped and started with the name of another cluster, which must fail. */
   | { readonly fault: "wrongCluster"; readonly node: string };
 

@@ -21,28 +21,34 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
 }
 
 /**
- * True if every configuration that may be in use anywhere can still decide without this disk too, also if servers without a
- * disk that counts have just been given a vote.
+ * True if every configuration that may be in use anywhere can still decide without these disks too,
+ * also if servers without a disk that counts have just been given a vote.
  */
-export function mayLose(cluster: Cluster, id: NodeId): boolean {
-  if (isLastFounder(cluster, id)) return false;
-  const unsettled = cluster.machines.filter(
-    (each) => each.id === id || isGone(each) || isRecent(cluster, each),
+export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
+  const { machines, lives, founders } = cluster;
+  if (lives.current?.isLost === true) return false;
+  const unsettled = machines.filter(
+    (each) => ids.includes(each.id) || isGone(each) || isRecent(cluster, each),
   );
-  return cluster.machines.every(({ configuration }) => {
+  const inUse = [lives.current ?? { configuration: founders }, ...lives.holders];
+  return inUse.every(({ configuration }) => {
     const isThere = (voter: NodeId): boolean =>
-      voter !== id && isIntact(cluster, voter, configuration);
+      !ids.includes(voter) && isIntact(cluster, voter, configuration);
     const voters = [...new Set([...configuration.voters, ...unsettled.map((each) => each.id)])];
     return isQuorum(configuration, isThere) && isQuorum({ voters, learners: [] }, isThere);
   });
 }
 
-/** True if a server may come back on this older copy of its disk. It must not be able to decide before a peer detects it. */
-export function mayPutBack(cluster: Cluster, id: NodeId, copy: LogImage): boolean {
-  const configuration = copy.configuration?.configuration ?? (copy.identity && cluster.founders);
-  const decidesAlone =
-    configuration === undefined || isQuorum(configuration, (voter) => voter === id);
-  return !decidesAlone && mayLose(cluster, id) && mayForget(cluster, id, copy);
+/** True if a server may come back on this older copy of its disk. A peer must detect it first. */
+export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): boolean {
+  if (copy.identity === undefined || decidesAlone(machine, copy)) return false;
+  if (cluster.lives.isForeign(machine)) return false;
+  return mayLose(cluster, machine.id) && mayForget(cluster, machine.id, copy);
+}
+
+/** True if a server on this store needs no peer to serve clients, so that none can stop it. */
+export function decidesAlone({ id, list }: Machine, store: LogImage): boolean {
+  return isQuorum(store.configuration?.configuration ?? list, (voter) => voter === id);
 }
 
 /**
@@ -67,26 +73,11 @@ function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
   return (known?.generation ?? 0) > generationIn(store.notes);
 }
 
-/**
- * True if the cluster's data would only be left on servers that were added later. The initial members would then form a second
- * cluster: only the handshakes of real transports tell them of the first one.
- */
-function isLastFounder({ machines, founders }: Cluster, id: NodeId): boolean {
-  const holders = machines.filter(
-    (each) => each.id !== id && !isGone(each) && each.durable.lastIndex > 0,
-  );
-  return (
-    founders.voters.includes(id) &&
-    holders.length > 0 &&
-    holders.every((each) => !founders.voters.includes(each.id))
-  );
-}
-
 function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
   return world.nowMs - wipedMs < RECENT_MS;
 }
 
 /** Whether the votes and entries on its disk no longer count. */
-function isGone({ isLost, disk }: Machine): boolean {
-  return isLost || disk.isOutdated;
+function isGone({ isLost, needsEmptyDisk }: Machine): boolean {
+  return isLost || needsEmptyDisk;
 }

@@ -60,6 +60,7 @@ export const faultClasses: readonly FaultClass[] = [
     "disks, links or event loops stay slow while a leader is elected": ["lastingDelays"],
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
+    "a machine is set back with its memory": ["revert", "machinesReverted"],
     "pieces of snapshots are lost, repeated, or mixed with another's": [
       "chunksLost",
       "chunksRepeated",
@@ -88,9 +89,24 @@ export const faultClasses: readonly FaultClass[] = [
       "unknownOutcomes",
       "proposalsDropped",
     ],
+    "a client outlives its cluster": ["callersOutlived"],
   }),
   ...classesOf("operator", {
     "a node is started under the name of another cluster": ["wrongCluster", "identityRefused"],
+    "a node is started on the store of a namesake, or of an earlier cluster": [
+      "foreignStore",
+      "storesOfEarlierLives",
+      "foreignStoresRefused",
+    ],
+    "a node is started on a clone of another member's disk": ["clonedStore", "clonesRefused"],
+    "all founders lose their disks": [
+      "wipeFounders",
+      "foundersOutlived",
+      "clustersLost",
+      "clustersFormedAgain",
+    ],
+    "a cluster is restored while its old members run": ["recover", "clustersRestored"],
+    "lists of members differ, and change at restarts": ["listsChanged", "shortListsRefused"],
     "members have different settings, and restart with others": ["settingsChanged"],
     "leadership is handed over": ["transfer", "transfers"],
     "nodes run different versions, and roll on and back": [

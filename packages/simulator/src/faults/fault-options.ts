@@ -74,6 +74,16 @@ const kinds = {
   hold: { usual: 150, max: 600 },
   /** Times a minute: a process restarts with an older copy of its disk, which its peers must recognise. Limited like `bitRot`. */
   oldCopy: { usual: 4, max: 600 },
+  /** Times a minute: a process restarts on a store of another cluster id. Limited like `bitRot`. */
+  foreignStore: { usual: 3, max: 600 },
+  /** Times a minute: a process restarts on the store of another member. Limited like `bitRot`. */
+  clonedStore: { usual: 1, max: 600 },
+  /** Times a minute: a machine is set back with its memory. Limited like `oldCopy`. */
+  revert: { usual: 4, max: 600 },
+  /** Times a minute: all servers in the list of a node lose their disks at once. */
+  wipeFounders: { usual: 1, max: 600 },
+  /** Times a minute: an operator creates a new cluster from the data of one node. */
+  recover: { usual: 1, max: 600 },
 };
 
 /** The name of a fault. */

@@ -1,7 +1,7 @@
 // Injects the faults of nodes, links and disks, at random moments or from a script, and reverts them at the end. The ports
 // inject the faults of single messages, flushes and turns themselves.
 
-import type { NodeId } from "@quorate/contracts";
+import { isQuorateError, type NodeId } from "@quorate/contracts";
 import type { Cluster } from "../cluster.ts";
 import type { Boot, Machine } from "../machine.ts";
 import type { Disk } from "../ports/disk.ts";
@@ -10,12 +10,14 @@ import type { Action, ActionOf, LinkName, TimedAction } from "./action.ts";
 import { draws } from "./action-draw.ts";
 import { mayForget, mayPutBack } from "./budget.ts";
 import { noFaults } from "./fault-options.ts";
+import { Operator } from "./operator.ts";
 
 const MINUTE_MS = 60_000;
 
 export class Nemesis {
   /** The actions so far. */
   readonly script: TimedAction[] = [];
+  readonly operator: Operator;
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   readonly #supervisor: SeededRandom;
@@ -26,6 +28,7 @@ export class Nemesis {
     this.#cluster = cluster;
     this.#random = random.fork();
     this.#supervisor = random.fork();
+    this.operator = new Operator(cluster, random.fork(), (ms, work) => this.#later(ms, work));
     this.#stretch = cluster.settings.stretch ?? 1;
   }
 
@@ -50,6 +53,7 @@ export class Nemesis {
       machine.inspect();
       machine.heal();
     }
+    this.operator.applyRemedies();
   }
 
   #repeat(fault: Action["fault"], everyMs: number): void {
@@ -73,11 +77,11 @@ export class Nemesis {
           machine.crash();
         }
         // An operator who sees a node refuse its disk gives it an empty one, after a while.
-        const isDue =
-          (machine.disk.isRotten || machine.disk.isOutdated) && this.#supervisor.chance(0.2);
+        const isDue = machine.needsEmptyDisk && this.#supervisor.chance(0.2);
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
       }
+      this.operator.addFormerVoters();
       this.#supervise();
     });
   }
@@ -120,27 +124,27 @@ export class Nemesis {
         }
         const machine = this.#running(action.node);
         if (machine?.running === undefined || !this.#isPossible(machine, action)) return false;
-        this.#strike(machine, machine.running, action);
-        return true;
+        return this.#strike(machine, machine.running, action) !== false;
       }
     }
   }
 
   /** An upgrade needs its build. An older copy needs enough other disks, and peers that recognise it and are not wiped. */
-  #isPossible({ id, disk }: Machine, action: Action): boolean {
+  #isPossible(machine: Machine, action: Action): boolean {
+    const { id, disk } = machine;
     if (action.fault === "upgrade") return this.#cluster.rollout.names.includes(action.build);
     if (action.fault === "wipe") return mayForget(this.#cluster, id);
     if (action.fault !== "oldCopy") return true;
     const copy = disk.copies.at(-action.generations);
-    return copy !== undefined && mayPutBack(this.#cluster, id, copy);
+    return copy !== undefined && mayPutBack(this.#cluster, machine, copy);
   }
 
-  /** Injects a fault into one running machine. */
+  /** Injects a fault into one running machine. Returns false if the operator cannot cause it. */
   #strike(
     machine: Machine,
     boot: Boot,
     action: Exclude<Extract<Action, { node: string }>, { fault: "hold" }>,
-  ): void {
+  ): boolean | void {
     const { disk } = machine;
     switch (action.fault) {
       case "crash":
@@ -178,6 +182,16 @@ export class Nemesis {
         // The node detects the damage at its next start.
         if (decay(disk, action)) machine.start();
         return;
+      case "foreignStore":
+        return this.operator.mountForeignStore(machine, action);
+      case "clonedStore":
+        return this.operator.mountClone(machine, action);
+      case "revert":
+        return this.operator.revert(machine, action);
+      case "wipeFounders":
+        return this.operator.wipeFounders(machine, action);
+      case "recover":
+        return this.operator.recover(machine, action);
       case "wrongCluster":
         machine.crash();
         return machine.start(disk.durable.identity && "another");
@@ -205,8 +219,12 @@ export class Nemesis {
   /** An operator asks a node to hand over, or to change the members. Only the requests that succeed are counted. */
   #operate({ node, process }: Boot, action: ActionOf<"transfer" | "membership">): void {
     const { world } = this.#cluster;
+    const countRefusal = (error: unknown): void => {
+      const isShortList = isQuorateError(error) && error.details["reason"] === "listsTooFew";
+      if (isShortList) world.reached.shortListsRefused += 1;
+    };
     const count = (name: "transfers" | "membershipChanges", request: Promise<unknown>): void => {
-      request.then(() => (world.reached[name] += 1)).catch(() => undefined);
+      request.then(() => (world.reached[name] += 1)).catch(countRefusal);
       world.promisesSettled();
     };
     const isReachable = node !== undefined && !process.isPaused;

@@ -83,6 +83,22 @@ export class Disk {
     this.open();
   }
 
+  /** Replaces the content by a store that this disk never had. No process may be running. */
+  mount(store: LogImage): void {
+    this.replace();
+    this.durable = store.copy();
+    this.open();
+  }
+
+  /** Returns another disk with the content that a process reads from this one. */
+  clone(): Disk {
+    const clone = new Disk(this.#world, this.#random);
+    clone.durable = this.visible.copy();
+    clone.lost.push(...this.lost);
+    clone.copies = this.copies;
+    return clone;
+  }
+
   /** A new process opens what the last one left. */
   open(): void {
     this.failure = undefined;

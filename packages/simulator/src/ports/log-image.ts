@@ -24,6 +24,7 @@ export type DiskOperation =
 
 /** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
 type StoreNotes = {
+  readonly clusterId?: string;
   readonly history?: { readonly generation: number };
   readonly peers?: readonly {
     readonly nodeId: string;
@@ -40,6 +41,8 @@ export class LogImage implements LogContent {
   base: EntryId = { index: 0, term: 0 };
   snapshot: SnapshotImage | undefined;
   notes: string | undefined;
+  /** The id in the notes. Before the first start it is "none". */
+  clusterId = "none";
   entries: Entry[] = [];
   /** The source of the configuration as of the base, if there is one. */
   #baseConfiguration: Entry | Configuration | undefined;
@@ -54,6 +57,10 @@ export class LogImage implements LogContent {
 
   get lastIndex(): number {
     return this.base.index + this.entries.length;
+  }
+
+  get hasData(): boolean {
+    return this.lastIndex > 0 || this.snapshot !== undefined;
   }
 
   get lastTerm(): number {
@@ -90,7 +97,12 @@ export class LogImage implements LogContent {
     if (operation.kind === "write") this.#write(operation.write);
     if (operation.kind === "compact") this.#compact(operation.base);
     if (operation.kind === "snapshot") this.snapshot = operation.snapshot;
-    if (operation.kind === "notes") this.notes = operation.notes;
+    if (operation.kind === "notes") this.#writeNotes(operation.notes);
+  }
+
+  #writeNotes(notes: string): void {
+    this.notes = notes;
+    this.clusterId = readNotes(notes).clusterId ?? this.clusterId;
   }
 
   #write({ hardState, truncateFrom, entries }: LogWrite): void {

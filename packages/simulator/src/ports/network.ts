@@ -54,6 +54,8 @@ export class Network {
   /** By sender and receiver, so that no name is built for each message. */
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   readonly #listeners = new Map<NodeId, Listener>();
+  /** Every listener that has not left. The process of a snapshot waits here for its return. */
+  readonly #listenerOf = new WeakMap<Process, Listener>();
   /** The store that each server has used last. */
   readonly #incarnations = new Map<NodeId, string>();
   /** By type, so that the rare ones come again as often as the heartbeats. */
@@ -81,7 +83,9 @@ export class Network {
       maxMessageBytes,
       start: async (receiver) => {
         identity = receiver.identity;
-        this.#listeners.set(nodeId, { ...endpoint, receiver, book });
+        const listener = { ...endpoint, receiver, book };
+        this.#listeners.set(nodeId, listener);
+        this.#listenerOf.set(process, listener);
         this.#incarnations.set(nodeId, identity.incarnation);
         this.#connect();
       },
@@ -107,8 +111,18 @@ export class Network {
     };
   }
 
+  /** A process that was set back listens again. Its old connections no longer exist. */
+  rejoin(nodeId: NodeId, process: Process): void {
+    const listener = this.#listenerOf.get(process);
+    if (listener === undefined) return;
+    this.#listeners.set(nodeId, listener);
+    for (const peer of this.#listeners.keys()) listener.book.disconnect(peer);
+    this.#connect();
+  }
+
   /** A process stops listening. */
   leave(nodeId: NodeId, process: Process): void {
+    this.#listenerOf.delete(process);
     if (this.#listeners.get(nodeId)?.process !== process) return;
     this.#listeners.delete(nodeId);
     this.#disconnect([...this.#listeners.keys()].map((to): LinkName => `${nodeId}>${to}`));

@@ -1,9 +1,11 @@
 // The clients: each sends one operation after the other to the node that it takes for the leader, and records the results. It
 // repeats an operation only if that is declared repeatable, because the first attempt may still take effect.
+// Like a real client, it keeps the first cluster id that it meets. Another id ends its call and its
+// session, and a client with a new number takes its place.
 
 import { isQuorateError } from "@quorate/contracts";
 import type { Proposed, Queried } from "@quorate/node";
-import type { ClientCommand } from "../checkers/checker.ts";
+import { type ClientCommand, getOrInsert } from "../checkers/checker.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
 import type { SeededRandom } from "../world/random.ts";
@@ -21,9 +23,10 @@ const PAUSE_MS = 100;
 
 /** `process` is its number in the history. */
 type Client = {
-  readonly number: number;
+  number: number;
   readonly random: SeededRandom;
   process: number;
+  clusterId?: string | undefined;
   target: Machine;
 };
 
@@ -32,11 +35,15 @@ type Call = {
   readonly operation: Operation<unknown, unknown, unknown>;
   readonly number: number;
   readonly begunMs: number;
-  readonly seenBefore: number;
+  /** The highest index that any client knew when it began, by cluster id. */
+  readonly seenBefore: Readonly<Record<string, number>>;
   /** Its first event in the history. */
   readonly invocation: HistoryEvent;
   /** Whether an attempt had an unknown outcome. */
   isUnknown?: true;
+  /** The only cluster in which it may take effect; undefined until the client has met one. */
+  clusterId: string | undefined;
+  hasMetOtherCluster?: true;
 };
 
 /** One attempt of a call. `answer` sends a reply back to the client. */
@@ -58,8 +65,6 @@ type Ending = {
 
 export class Clients {
   readonly counts = { invoked: 0, ok: 0, failed: 0, unknown: 0 };
-  /** In the order of events, without the operations that certainly had no effect. */
-  readonly history: Set<HistoryEvent> = new Set();
   /** Set it, and clients begin no more operations. */
   isClosing = false;
   readonly #cluster: Cluster;
@@ -68,8 +73,12 @@ export class Clients {
   readonly #open = new Set<Call>();
   /** Process numbers that are taken. */
   #processes: number;
-  /** The highest index in any answer to a client. */
-  #knownIndex = 0;
+  /** Client numbers that are taken. */
+  #numbers: number;
+  /** In order, without the operations that certainly had no effect. Each with its call. */
+  readonly #events = new Map<HistoryEvent, Call>();
+  /** The highest index in any answer to a client, by cluster id. */
+  #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
 
   constructor(
@@ -84,6 +93,16 @@ export class Clients {
       return { number, random, process: number, target: random.pick(cluster.machines) };
     });
     this.#processes = this.#clients.length;
+    this.#numbers = this.#clients.length;
+  }
+
+  /** The history of each cluster id, in the order in which clients reached them. */
+  get histories(): readonly (readonly HistoryEvent[])[] {
+    const histories = new Map<string, HistoryEvent[]>();
+    for (const [event, { clusterId }] of this.#events) {
+      if (clusterId !== undefined) getOrInsert(histories, clusterId, []).push(event);
+    }
+    return [...histories.values()];
   }
 
   get areIdle(): boolean {
@@ -113,22 +132,24 @@ export class Clients {
       client: client.number,
       operation: number,
     });
-    const invocation = this.#record({ client, operation }, "invoke", operation.value);
+    const invocation = this.#eventOf({ client, operation }, "invoke", operation.value);
     const call = {
       client,
       operation,
       number,
       begunMs: nowMs,
-      seenBefore: this.#knownIndex,
+      seenBefore: this.#knownIndexes,
       invocation,
+      clusterId: client.clusterId,
     };
+    this.#events.set(invocation, call);
     this.#open.add(call);
     trace.note("invoke", client.target.id, number, `${operation.f} ${operation.key ?? ""}`);
     this.#attempt(call);
   }
 
   #attempt(call: Call): void {
-    const { world, inspector, machines } = this.#cluster;
+    const { world, machines } = this.#cluster;
     const { client, operation, number } = call;
     const isWrite = "command" in operation;
     // Each attempt has its own copy, because checkers identify commands by their array.
@@ -141,8 +162,7 @@ export class Clients {
       client: client.number,
       isOver: () => !this.#open.has(call),
     };
-    if (isWrite) inspector.notify("onAttempt", command);
-    else if (mayForward(call)) client.target = client.random.pick(machines);
+    if (!isWrite && mayForward(call)) client.target = client.random.pick(machines);
     let isOver = false;
     const end = (reply: Reply): void => {
       if (!isOver) this.#onReply(call, reply);
@@ -152,8 +172,9 @@ export class Clients {
       void world.after(client.random.between(0.1, 2), arrive);
     travel(() => {
       const { target } = client;
+      const answer = (reply: Reply): void => travel(() => end(reply));
       const serve = () =>
-        this.#serve(target, { call, command, answer: (reply) => travel(() => end(reply)) });
+        this.#serve(target, { call, command: { ...command, clusterId: target.clusterId }, answer });
       if (target.running?.process.isPaused) target.running.process.post(0, serve);
       else serve();
     });
@@ -169,6 +190,8 @@ export class Clients {
     const { node, process } = target.running;
     const onError = (error: unknown): void => this.#onError(attempt, error);
     if ("command" in operation) {
+      if (!target.log.hasData || !joinCluster(call, target.clusterId)) return this.#refuse(attempt);
+      inspector.notify("onAttempt", command);
       const onResult = ({ index, term, result }: Proposed<unknown>): void => {
         inspector.notify("onAcknowledged", command, { index, term });
         answer({ result, index });
@@ -183,11 +206,11 @@ export class Clients {
       client: command.client,
       isForwarded: mayForward(call),
       arrivedMs: world.nowMs,
-      seenBefore,
     };
     const onAnswer = ({ answer: result, index, consistency }: Queried<unknown>): void => {
-      inspector.notify("onRead", target, { ...read, consistency, index });
-      answer({ result, index });
+      const seen = { seenBefore: seenBefore[target.clusterId] ?? 0, consistency, index };
+      inspector.notify("onRead", target, { ...read, ...seen });
+      answer(joinCluster(call, target.clusterId) ? { result, index } : "refused");
     };
     // Where lease reads are on, half of the reads trust the clock.
     const consistency =
@@ -232,7 +255,8 @@ export class Clients {
     if (reply === "info") call.isUnknown = true;
     const mayRepeat =
       "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
-    if (!mayRepeat) return this.#end(call, { type: call.isUnknown ? "info" : "refused" });
+    if (!mayRepeat || call.hasMetOtherCluster)
+      return this.#end(call, { type: call.isUnknown ? "info" : "refused" });
     world.reached.repetitions += 1;
     if (!client.target.isLeader) client.target = client.random.pick(machines);
     world.after(client.random.between(0, PAUSE_MS), () => this.#attempt(call));
@@ -261,25 +285,40 @@ export class Clients {
     world.trace.note(type, `client ${client.number}`, index);
     if (type === "refused") {
       this.counts.failed += 1;
-      this.history.delete(call.invocation);
+      this.#events.delete(call.invocation);
     } else if (type === "info") {
       this.counts.unknown += 1;
       world.reached.unknownOutcomes += 1;
-      this.#record(call, type, call.operation.value);
+      this.#events.set(this.#eventOf(call, type, call.operation.value), call);
       // It may still take effect, so the history must not complete it: the client continues as a new process.
       client.process = this.#processes++;
     } else {
       this.counts.ok += 1;
-      this.#record(call, type, value);
-      this.#knownIndex = Math.max(this.#knownIndex, index ?? 0);
+      this.#events.set(this.#eventOf(call, type, value), call);
+      this.#learnIndex(call, index ?? 0);
       this.#latestSuccessBegunMs = Math.max(this.#latestSuccessBegunMs, call.begunMs);
     }
+    client.clusterId = call.clusterId;
+    if (call.hasMetOtherCluster) this.#replace(client);
     if (index === undefined && !client.target.isLeader)
       client.target = client.random.pick(machines);
     this.#think(client);
   }
 
-  #record(
+  /** The map is replaced, because open calls keep the one with which they began. */
+  #learnIndex({ clusterId = "" }: Call, index: number): void {
+    if (index <= (this.#knownIndexes[clusterId] ?? 0)) return;
+    this.#knownIndexes = { ...this.#knownIndexes, [clusterId]: index };
+  }
+
+  /** Workloads keep their sessions by the number of the client, so a new number ends the session. */
+  #replace(client: Client): void {
+    this.#cluster.world.reached.callersOutlived += 1;
+    client.number = this.#numbers++;
+    client.clusterId = undefined;
+  }
+
+  #eventOf(
     call: Pick<Call, "client" | "operation">,
     type: HistoryEvent["type"],
     value: Json | undefined,
@@ -287,10 +326,15 @@ export class Clients {
     const { f, key } = call.operation;
     const facts = { ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
     const time = Math.round(this.#cluster.world.nowMs * 1e6);
-    const event = { process: call.client.process, type, f, ...facts, time };
-    this.history.add(event);
-    return event;
+    return { process: call.client.process, type, f, ...facts, time };
   }
+}
+
+/** Binds a call to the first cluster that it meets. Returns false if this is another one. */
+function joinCluster(call: Call, clusterId: string): boolean {
+  call.clusterId ??= clusterId;
+  if (call.clusterId !== clusterId) call.hasMetOtherCluster = true;
+  return call.clusterId === clusterId;
 }
 
 /** Whether a read may be sent to any node, which forwards it to its leader. */

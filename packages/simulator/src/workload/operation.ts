@@ -63,7 +63,7 @@ export type Operation<Query, Answer, Result> =
 export type Draw = {
   /** Uniform in [0, 1). */
   readonly random: () => number;
-  /** Number of the client, from 0. */
+  /** Number of the client, from 0. A client that meets another cluster id gets a new number. */
   readonly client: number;
   /** Number of the operation in this run, from 1: different for each, so good for unique values. */
   readonly operation: number;

@@ -1,6 +1,7 @@
 // Mistakes that implementations of Raft have made, as edits of the sources. The simulator must find each of them. An edit that
 // no longer fits the source fails loudly: then the mistake must be written anew for the new source.
 import type { FaultOptions } from "../../src/index.ts";
+import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
 import { stateMutants } from "./state-mutants.ts";
@@ -29,6 +30,8 @@ export type Mutant = {
   readonly isNoticed?: boolean;
   /** Where the seeds' own choice of faults would take too long to come to it. */
   readonly faults?: Partial<FaultOptions>;
+  /** The number of founders. Default: 3 and 5 in turn. */
+  readonly nodes?: number;
 };
 
 /** Elections, replication, commitment, reads. */
@@ -320,6 +323,7 @@ export const mutants: readonly Mutant[] = [
   ...coreMutants,
   ...leaseMutants,
   ...timingMutants,
+  ...identityMutants,
   ...membershipMutants,
   ...stateMutants,
 ];

@@ -9,8 +9,8 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "node",
         file: "snapshots.ts",
-        find: "configuration: raft.configurationAt(index) };",
-        replace: "configuration: raft.options.configuration };",
+        find: "const configuration = raft.configurationAt(index);",
+        replace: "const { configuration } = raft.options;",
       },
     ],
   },
@@ -146,9 +146,9 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "store-check.ts",
-        find: "else if (known !== undefined && !continues(history, known)) this.#respond(store, false);",
-        replace: "",
+        file: "members/store-history.ts",
+        find: "  if (known.generation > history.generation) return false;\n",
+        replace: "  if (known.generation > 0) return true;\n",
       },
     ],
   },

@@ -9,6 +9,7 @@ export const founders: Configuration = { voters: ["n1", "n2", "n3"], learners: [
 
 export class FakeNode implements ObservedNode {
   readonly id: string;
+  clusterId = "none";
   readonly incarnation = "first";
   readonly settings = undefined;
   readonly log: LogImage = new LogImage();

@@ -1,0 +1,42 @@
+// Makes the store of a namesake: a cluster with the same name and the same node ids, such as the
+// staging system of one manifest. Its log matches by index and term, so Raft alone would accept it.
+
+import type { Configuration, Entry } from "@quorate/contracts";
+import { configurationOf } from "../checkers/configurations.ts";
+import { LogImage } from "../ports/log-image.ts";
+
+/** Returns a store like `own`, but of the cluster `clusterId` and with other commands. */
+export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
+  const { identity, snapshot, base, hardState } = own;
+  const rename = (incarnation: string): string => `${incarnation.slice(0, 8)} of ${clusterId}`;
+  const convert = ({ records = [], ...roles }: Configuration): Configuration => ({
+    ...roles,
+    records: records.map((record) =>
+      record.incarnation === undefined
+        ? record
+        : { ...record, incarnation: rename(record.incarnation) },
+    ),
+  });
+  // The same commands in reverse order are valid for every state machine.
+  const commands = own.entries.filter(({ kind }) => kind === "command");
+  const convertEntry = (entry: Entry): Entry => {
+    if (entry.kind === "command") return { ...entry, data: (commands.pop() ?? entry).data };
+    if (entry.kind !== "configuration") return entry;
+    const text = JSON.stringify(convert(configurationOf(entry)));
+    return { ...entry, data: new TextEncoder().encode(text) };
+  };
+
+  const store = new LogImage();
+  store.identity = identity && { ...identity, incarnation: rename(identity.incarnation) };
+  if (snapshot !== undefined) {
+    const configuration = convert(snapshot.stored.configuration);
+    const stored = { ...snapshot.stored, clusterId, configuration };
+    store.snapshot = { stored, content: snapshot.content };
+  }
+  store.take({ kind: "compact", base });
+  store.take({ kind: "write", write: { hardState, entries: own.entries.map(convertEntry) } });
+  const history = { generation: 1, runs: [{ firstGeneration: 1, id: 1 }] };
+  const notes = { clusterId, incarnation: store.identity?.incarnation, history, peers: [] };
+  store.take({ kind: "notes", notes: JSON.stringify(notes) });
+  return store;
+}

@@ -1,0 +1,183 @@
+// An operator who mixes up disks, sets machines back and loses clusters, and who then applies the
+// remedies of the users' guides.
+
+import type { NodeId } from "@quorate/contracts";
+import { isMember } from "../checkers/configurations.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Machine } from "../machine.ts";
+import type { LogImage } from "../ports/log-image.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { ActionOf } from "./action.ts";
+import { decidesAlone, mayForget, mayLose, mayPutBack } from "./budget.ts";
+import { storeOfNamesake } from "./namesake.ts";
+import { recoverStore } from "./recover.ts";
+
+/** Schedules work that is dropped when the faults end. */
+type Later = (delayMs: number, work: () => void) => void;
+
+/** Each method that injects a fault returns false if the fault is not possible now. */
+export class Operator {
+  readonly #cluster: Cluster;
+  readonly #random: SeededRandom;
+  readonly #later: Later;
+  /** The former voters that are still to be added to a restored cluster. */
+  #toAdd: readonly NodeId[] = [];
+
+  constructor(cluster: Cluster, random: SeededRandom, later: Later) {
+    this.#cluster = cluster;
+    this.#random = random;
+    this.#later = later;
+  }
+
+  /** Starts a machine on the volume of a namesake, or on its own volume of an earlier life. */
+  mountForeignStore(machine: Machine, { of }: ActionOf<"foreignStore">): boolean {
+    const { lives, inspector, world } = this.#cluster;
+    if (!this.#mayReplaceDisk(machine) || !lives.holders.includes(machine)) return false;
+    const earlier = of === "earlierLife" ? this.#storeOfEarlierLife(machine) : undefined;
+    const namesakeId = `namesake ${world.injected.foreignStore + 1}`;
+    const store = earlier ?? storeOfNamesake(machine.durable, namesakeId);
+    if (!store.hasData || decidesAlone(machine, store)) return false;
+    if (earlier === undefined) inspector.inherit(store, machine.clusterId);
+    else world.reached.storesOfEarlierLives += 1;
+    lives.abandon(store.clusterId);
+    machine.mount(store);
+    machine.start();
+    return true;
+  }
+
+  /** Starts a machine on a copy of the disk of another member. */
+  mountClone(machine: Machine, { of }: ActionOf<"clonedStore">): boolean {
+    const original = this.#cluster.machines.find(({ id }) => id === of)?.durable;
+    const owner = original?.identity?.nodeId ?? machine.id;
+    if (original === undefined || owner === machine.id) return false;
+    if (!this.#mayReplaceDisk(machine)) return false;
+    machine.mount(original);
+    machine.start();
+    return true;
+  }
+
+  /** Takes a snapshot of a virtual machine, and sets the machine back to it after a while. */
+  revert(machine: Machine, { forMs }: ActionOf<"revert">): boolean {
+    const snapshot = machine.takeSnapshot();
+    if (snapshot === undefined) return false;
+    this.#later(forMs, () => {
+      const isSameStore = snapshot.disk.durable.identity?.incarnation === machine.incarnation;
+      if (!isSameStore || !mayPutBack(this.#cluster, machine, snapshot.disk.visible)) return;
+      machine.revertTo(snapshot);
+      this.#cluster.world.reached.machinesReverted += 1;
+    });
+    return true;
+  }
+
+  /** Empties the disks of all servers in the list of a machine, even if the cluster needs them. */
+  wipeFounders({ list }: Machine, { forMs, remedy }: ActionOf<"wipeFounders">): boolean {
+    const { lives, machines, settings, world } = this.#cluster;
+    const life = lives.current;
+    if (life === undefined || life.isLost) return false;
+    if (!list.voters.every((id) => mayForget(this.#cluster, id))) return false;
+    const survives = mayLose(this.#cluster, ...list.voters);
+    if (!survives && !settings.mayLoseCluster) return false;
+    life.isLost = !survives;
+    world.reached[survives ? "foundersOutlived" : "clustersLost"] += 1;
+    const founders = machines.filter(({ id }) => list.voters.includes(id));
+    for (const founder of founders) founder.replaceDisk();
+    for (const founder of founders) founder.start();
+    this.#later(forMs, () => {
+      if (lives.current !== life || !life.isLost) return;
+      const survivor = machines.find((each) => this.#mayRecoverFrom(each));
+      if (remedy === "recover" && survivor !== undefined) this.recover(survivor, { from: "log" });
+      else this.#formAgain();
+    });
+    return true;
+  }
+
+  /** Makes a machine the only member of a new cluster. The old members keep running. */
+  recover(machine: Machine, { from }: Pick<ActionOf<"recover">, "from">): boolean {
+    const { lives, world, settings, report } = this.#cluster;
+    if (!settings.mayLoseCluster || !this.#mayRecoverFrom(machine)) return false;
+    const life = lives.current;
+    const install = (store: LogImage): void => {
+      if (lives.current === life && mayForget(this.#cluster, machine.id)) {
+        this.#startRestored(machine, store);
+      }
+    };
+    recoverStore({ old: machine.durable, from, world, random: this.#random }).then(
+      (store) => this.#later(0, () => install(store)),
+      (error: unknown) => report("recover", `${machine.id} was not recovered: ${String(error)}`),
+    );
+    world.promisesSettled();
+    return true;
+  }
+
+  /** Adds the former voters to a restored cluster. A refused request is repeated at the next call. */
+  addFormerVoters(): void {
+    const { leader, lives, world } = this.#cluster;
+    const { configuration } = lives.current ?? {};
+    this.#toAdd = this.#toAdd.filter((id) => configuration && !isMember(configuration, id));
+    if (this.#toAdd.length === 0 || leader?.running?.process.isPaused !== false) return;
+    const changes = this.#toAdd.map((id) => ({ type: "addLearner", id, promotes: true }) as const);
+    leader.running.node?.changeMembership(changes).catch(() => undefined);
+    world.promisesSettled();
+  }
+
+  /**
+   * Applies the remedies after the last fault. They are needed more than once, because a delayed
+   * message of an ended life can still fill an empty store.
+   */
+  applyRemedies(): void {
+    const { lives, machines } = this.#cluster;
+    if (lives.current?.isLost === true) this.#formAgain();
+    for (const machine of machines) {
+      if (machine.isRetired) continue;
+      const isForeign = lives.isForeign(machine);
+      if (isForeign) machine.replaceDisk();
+      if (isForeign || machine.running?.isOutvoted === true) machine.start();
+    }
+  }
+
+  #startRestored(machine: Machine, store: LogImage): void {
+    const { lives, inspector, world } = this.#cluster;
+    const { current } = lives;
+    if (current === undefined || store.configuration === undefined) return;
+    this.#toAdd = current.configuration.voters;
+    inspector.inherit(store, current.clusterId);
+    lives.abandon(current.clusterId);
+    lives.begin(store.clusterId, store.configuration.configuration, store.configuration.index);
+    machine.mount(store);
+    machine.list = { voters: [...new Set([...this.#toAdd, machine.id])], learners: [] };
+    machine.start();
+    world.reached.clustersRestored += 1;
+  }
+
+  /** Gives the data up: all nodes start on empty disks, with one list and a new permission. */
+  #formAgain(): void {
+    const { lives, machines, founders, world } = this.#cluster;
+    for (const machine of machines) {
+      if (machine.log.hasData) lives.abandon(machine.clusterId);
+      machine.replaceDisk();
+      machine.list = founders;
+    }
+    if (lives.current !== undefined) lives.abandon(lives.current.clusterId);
+    for (const machine of machines) machine.start();
+    world.reached.clustersFormedAgain += 1;
+  }
+
+  #mayRecoverFrom(machine: Machine): boolean {
+    const hasData = machine.durable.hasData && this.#cluster.lives.holders.includes(machine);
+    return hasData && !machine.needsEmptyDisk;
+  }
+
+  #mayReplaceDisk({ id }: Machine): boolean {
+    return mayLose(this.#cluster, id) && mayForget(this.#cluster, id);
+  }
+
+  /** Returns a store of a life that no other machine runs: together they could continue it. */
+  #storeOfEarlierLife({ id, disk }: Machine): LogImage | undefined {
+    const { machines } = this.#cluster;
+    const isRunning = (clusterId: string) => machines.some((each) => each.clusterId === clusterId);
+    return disk.lost.findLast(
+      ({ hasData, clusterId, identity }) =>
+        hasData && identity?.nodeId === id && !isRunning(clusterId),
+    );
+  }
+}

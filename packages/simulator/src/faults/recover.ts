@@ -1,0 +1,36 @@
+// Runs the tool behind `quorate recover` and `quorate snapshot restore` on simulated disks.
+
+import { beginFromSnapshot, readBeginning, writeNewCluster } from "@quorate/node";
+import { Disk } from "../ports/disk.ts";
+import type { LogImage } from "../ports/log-image.ts";
+import { Process } from "../ports/process.ts";
+import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { World } from "../world/world.ts";
+
+type Recovery = {
+  readonly old: LogImage;
+  /** `snapshot` discards the log behind the snapshot, as a backup does. */
+  readonly from: "log" | "snapshot";
+  readonly world: World;
+  readonly random: SeededRandom;
+};
+
+/** Returns the store of the only member of a new cluster, which has the name of the old one. */
+export async function recoverStore({ old, from, world, random }: Recovery): Promise<LogImage> {
+  const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
+  const storesOn = (disk: Disk) => ({
+    storage: simulatedStorage({ process, disk }),
+    snapshots: simulatedSnapshots({ process, disk }),
+  });
+  const source = new Disk(world, random);
+  source.replace(old);
+  const whole = await readBeginning(storesOn(source));
+  const isBackup = from === "snapshot" && whole.source !== undefined;
+  const beginning = isBackup ? beginFromSnapshot(whole.source) : whole;
+  const { clusterName = "", nodeId = "" } = whole.identity ?? {};
+  const target = new Disk(world, random);
+  const founder = { clusterName, nodeId, commands: [], random: random.next };
+  await writeNewCluster(beginning, founder, storesOn(target));
+  return target.durable;
+}

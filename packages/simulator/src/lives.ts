@@ -1,0 +1,107 @@
+// The successive lives of the simulated cluster. Each life has a cluster id of its own. It begins
+// with a first election or with a restore, and it ends when its majority is lost or the operator
+// gives it up. Stores of an ended life may still run beside the current one.
+
+import type { Configuration, Entry, NodeId } from "@quorate/contracts";
+import type { ObservedNode } from "./checkers/checker.ts";
+import { configurationOf, isMember } from "./checkers/configurations.ts";
+import type { Report } from "./checkers/inspector.ts";
+import type { World } from "./world/world.ts";
+
+/** The life that the operator considers the cluster. */
+type Life = {
+  readonly clusterId: string;
+  readonly beganMs: number;
+  /** The latest committed configuration. */
+  configuration: Configuration;
+  configurationIndex: number;
+  /** True if it has lost so many disks that it may never decide again. */
+  isLost: boolean;
+};
+
+/** Knows which cluster id counts, and checks that no other one accepts writes beside it. */
+export class Lives {
+  /** Undefined until a first entry is committed, and after all disks were emptied. */
+  current: Life | undefined;
+  /** The nodes that have been outside the cluster since the operator last wrote their list. */
+  readonly outsiders: Set<NodeId> = new Set();
+  readonly #world: World;
+  readonly #nodes: readonly ObservedNode[];
+  readonly #report: Report;
+  /**
+   * The ids that no longer count, each with the last index that it may still commit. The index is
+   * Infinity where the operator has made a mistake that no node can detect.
+   */
+  readonly #ended = new Map<string, number>();
+
+  constructor(world: World, nodes: readonly ObservedNode[], report: Report) {
+    this.#world = world;
+    this.#nodes = nodes;
+    this.#report = report;
+  }
+
+  /** The nodes that have data of the current life. */
+  get holders(): readonly ObservedNode[] {
+    const clusterId = this.current?.clusterId;
+    return this.#nodes.filter(({ log }) => log.hasData && log.clusterId === clusterId);
+  }
+
+  /** True if the node has data of a namesake or of an ended life. */
+  isForeign({ log }: ObservedNode): boolean {
+    if (!log.hasData) return false;
+    if (this.#ended.has(log.clusterId)) return true;
+    // Otherwise the node may be about to commit the first entry of the next life.
+    return this.current?.isLost === false && log.clusterId !== this.current.clusterId;
+  }
+
+  /** Records that an id does not count, and that nothing prevents its stores from writing. */
+  abandon(clusterId: string): void {
+    this.#ended.set(clusterId, Number.POSITIVE_INFINITY);
+    if (clusterId === this.current?.clusterId) this.current = undefined;
+  }
+
+  /** Makes a new cluster the current life. */
+  begin(clusterId: string, configuration: Configuration, configurationIndex: number): void {
+    if (this.#ended.has(clusterId)) {
+      this.#report("new cluster id", `a new cluster has the id ${clusterId} of an earlier one`);
+    }
+    const beganMs = this.#world.nowMs;
+    this.current = { clusterId, beganMs, configuration, configurationIndex, isLost: false };
+    this.#noteOutsiders(configuration);
+  }
+
+  readonly onCommit = ({ id, clusterId }: ObservedNode, entry: Entry): void => {
+    const { current } = this;
+    if (entry.index > (this.#ended.get(clusterId) ?? Number.POSITIVE_INFINITY)) {
+      const finding = `${id} committed a new entry of cluster ${clusterId}, which has a successor`;
+      this.#report("one cluster at a time", finding);
+    }
+    if (entry.kind !== "configuration" || this.#ended.has(clusterId)) return;
+    if (clusterId !== current?.clusterId) return this.#onFormed(id, clusterId, entry);
+    if (entry.index <= current.configurationIndex) return;
+    current.configuration = configurationOf(entry);
+    current.configurationIndex = entry.index;
+    this.#noteOutsiders(current.configuration);
+  };
+
+  #noteOutsiders(configuration: Configuration): void {
+    for (const { id } of this.#nodes) {
+      if (!isMember(configuration, id)) this.outsiders.add(id);
+    }
+  }
+
+  #onFormed(leader: NodeId, clusterId: string, entry: Entry): void {
+    const previous = this.current;
+    if (previous?.isLost === false) {
+      const finding = `${leader} formed a cluster beside ${previous.clusterId}, which has a majority`;
+      this.#report("one cluster at a time", finding);
+    }
+    if (previous !== undefined) {
+      // Acknowledgements of the lost disks may still be under way.
+      const lastIndex = Math.max(0, ...this.holders.map(({ log }) => log.lastIndex));
+      this.#ended.set(previous.clusterId, lastIndex);
+      this.#world.reached.clustersFormedAgain += 1;
+    }
+    this.begin(clusterId, configurationOf(entry), entry.index);
+  }
+}

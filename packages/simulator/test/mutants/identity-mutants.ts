@@ -1,0 +1,58 @@
+// Mistakes about who a cluster is, who may form one, and which stores belong to it.
+import type { Mutant } from "./mutants.ts";
+
+export const identityMutants: readonly Mutant[] = [
+  {
+    name: "knows its cluster only by its name",
+    isFast: true,
+    edits: [
+      {
+        package: "node",
+        file: "members/other-clusters.ts",
+        find: 'return hello.stage === "member" && hello.clusterId !== clusterId;',
+        replace: "return false;",
+      },
+      {
+        package: "node",
+        file: "members/admission.ts",
+        find: "if (sender.hello.clusterId !== clusterId && ",
+        replace: "if (!identity.hasData && sender.hello.clusterId !== clusterId && ",
+      },
+    ],
+  },
+  {
+    name: "lets a cluster outgrow the list of its founder",
+    nodes: 1,
+    edits: [
+      {
+        file: "forming.ts",
+        find: "if (keepsVoters) return undefined;",
+        replace: "return undefined;",
+      },
+    ],
+  },
+  {
+    name: "forms a cluster after formUntil",
+    nodes: 1,
+    edits: [
+      {
+        package: "node",
+        file: "members/forming.ts",
+        find: 'return node.permission === "granted" ? undefined : { type: "notPermitted" };',
+        replace: "return undefined;",
+      },
+    ],
+  },
+  {
+    name: "trusts a peer that was set back with its memory",
+    edits: [
+      {
+        package: "node",
+        file: "members/contacts.ts",
+        find: "if (contact.stamp === stamp) return contact;",
+        replace: "if (stamp !== undefined) return contact;",
+      },
+    ],
+    faults: { revert: 60, crash: 10, loss: 0.05 },
+  },
+];
