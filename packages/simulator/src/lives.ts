@@ -30,7 +30,7 @@ export class Lives {
   readonly #report: Report;
   /**
    * The ids that no longer count, each with the last index that it may still commit. The index is
-   * Infinity where the operator has made a mistake that no node can detect.
+   * Infinity where the guides state that two clusters can accept writes.
    */
   readonly #ended = new Map<string, number>();
 
@@ -92,16 +92,29 @@ export class Lives {
 
   #onFormed(leader: NodeId, clusterId: string, entry: Entry): void {
     const previous = this.current;
-    if (previous?.isLost === false) {
-      const finding = `${leader} formed a cluster beside ${previous.clusterId}, which has a majority`;
+    const founders = configurationOf(entry);
+    if (previous !== undefined) {
+      this.#world.reached.clustersFormedAgain += 1;
+      if (founders.voters.some((id) => this.#waitsForVote(id))) this.abandon(previous.clusterId);
+      else this.#end(previous, leader);
+    }
+    this.begin(clusterId, founders, entry.index);
+  }
+
+  /** The rule about short lists counts such a learner as a voter, but a majority does not need it. */
+  #waitsForVote(id: NodeId): boolean {
+    const sources = [this.current, ...this.holders];
+    const records = sources.flatMap((source) => source?.configuration.records ?? []);
+    return records.some((record) => record.id === id && record.promotes === true);
+  }
+
+  #end({ clusterId, isLost }: Life, successor: NodeId): void {
+    if (!isLost) {
+      const finding = `${successor} formed a cluster beside ${clusterId}, which has a majority`;
       this.#report("one cluster at a time", finding);
     }
-    if (previous !== undefined) {
-      // Acknowledgements of the lost disks may still be under way.
-      const lastIndex = Math.max(0, ...this.holders.map(({ log }) => log.lastIndex));
-      this.#ended.set(previous.clusterId, lastIndex);
-      this.#world.reached.clustersFormedAgain += 1;
-    }
-    this.begin(clusterId, configurationOf(entry), entry.index);
+    // Acknowledgements of the lost disks may still be under way.
+    const lastIndex = Math.max(0, ...this.holders.map(({ log }) => log.lastIndex));
+    this.#ended.set(clusterId, lastIndex);
   }
 }
