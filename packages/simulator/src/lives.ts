@@ -11,7 +11,6 @@ import type { World } from "./world/world.ts";
 /** The life that the operator considers the cluster. */
 type Life = {
   readonly clusterId: string;
-  readonly beganMs: number;
   /** The latest committed configuration. */
   configuration: Configuration;
   configurationIndex: number;
@@ -23,6 +22,8 @@ type Life = {
 export class Lives {
   /** Undefined until a first entry is committed, and after all disks were emptied. */
   current: Life | undefined;
+  /** When the cluster was formed on the operator's command. */
+  formedMs = 0;
   /** The nodes that have been outside the cluster since the operator last wrote their list. */
   readonly outsiders: Set<NodeId> = new Set();
   readonly #world: World;
@@ -65,8 +66,7 @@ export class Lives {
     if (this.#ended.has(clusterId)) {
       this.#report("new cluster id", `a new cluster has the id ${clusterId} of an earlier one`);
     }
-    const beganMs = this.#world.nowMs;
-    this.current = { clusterId, beganMs, configuration, configurationIndex, isLost: false };
+    this.current = { clusterId, configuration, configurationIndex, isLost: false };
     this.#noteOutsiders(configuration);
   }
 
@@ -93,6 +93,7 @@ export class Lives {
   #onFormed(leader: NodeId, clusterId: string, entry: Entry): void {
     const previous = this.current;
     const founders = configurationOf(entry);
+    if (previous === undefined) this.formedMs = this.#world.nowMs;
     if (previous !== undefined) {
       this.#world.reached.clustersFormedAgain += 1;
       if (founders.voters.some((id) => this.#waitsForVote(id))) this.abandon(previous.clusterId);

@@ -35,7 +35,7 @@ export class MemberLists {
    */
   readonly wallClock = (): number => {
     const { world, lives } = this.#cluster;
-    return EPOCH_MS + world.nowMs - (lives.current?.beganMs ?? world.nowMs);
+    return lives.current === undefined ? EPOCH_MS : EPOCH_MS + world.nowMs - lives.formedMs;
   };
 
   /** Returns the list for the next start of a machine. */

@@ -30,14 +30,16 @@ export const identityCheckers: Checkers = {
   // The winner of a first election has an id that no cluster had before. Callers of the earlier
   // cluster could otherwise continue their sessions in the new one.
   "new cluster id": ({ report }) => {
-    const formed = new Set<string>();
+    /** The first leadership of each cluster id. */
+    const firstLeaders = new Map<string, string>();
     return {
       onTurn: (node, status) => {
-        const { id, clusterId, log } = node;
+        const { id, clusterId, incarnation, log } = node;
         const hasFormed = isElected(node, status) && log.termAt(1) === status.term;
         if (!hasFormed) return;
-        if (formed.has(clusterId)) report(`${id} formed a cluster with the old id ${clusterId}`);
-        formed.add(clusterId);
+        const leadership = `${id} ${incarnation} ${status.term}`;
+        if (getOrInsert(firstLeaders, clusterId, leadership) === leadership) return;
+        report(`${id} formed a cluster with the old id ${clusterId}`);
       },
     };
   },

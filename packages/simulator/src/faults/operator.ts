@@ -136,30 +136,42 @@ export class Operator {
   }
 
   #startRestored(machine: Machine, store: LogImage): void {
-    const { lives, inspector, world } = this.#cluster;
+    const { lives, inspector, machines, world } = this.#cluster;
     const { current } = lives;
     if (current === undefined || store.configuration === undefined) return;
     this.#toAdd = current.configuration.voters;
     inspector.inherit(store, current.clusterId);
-    lives.abandon(current.clusterId);
+    this.#abandonAll();
     lives.begin(store.clusterId, store.configuration.configuration, store.configuration.index);
     machine.mount(store);
     machine.list = { voters: [...new Set([...this.#toAdd, machine.id])], learners: [] };
     machine.start();
+    // Empty nodes need the new list, or they could still form a cluster among themselves.
+    for (const other of machines) {
+      if (other.running !== undefined && !other.log.hasData) other.start();
+    }
     world.reached.clustersRestored += 1;
   }
 
   /** Gives the data up: all nodes start on empty disks, with one list and a new permission. */
   #formAgain(): void {
-    const { lives, machines, founders, world } = this.#cluster;
+    const { machines, founders, world } = this.#cluster;
+    this.#abandonAll();
     for (const machine of machines) {
-      if (machine.log.hasData) lives.abandon(machine.clusterId);
       machine.replaceDisk();
       machine.list = founders;
     }
-    if (lives.current !== undefined) lives.abandon(lives.current.clusterId);
     for (const machine of machines) machine.start();
     world.reached.clustersFormedAgain += 1;
+  }
+
+  /** Also ends a cluster that empty founders have begun to form. */
+  #abandonAll(): void {
+    const { lives, machines } = this.#cluster;
+    if (lives.current !== undefined) lives.abandon(lives.current.clusterId);
+    for (const { log } of machines) {
+      if (log.hasData) lives.abandon(log.clusterId);
+    }
   }
 
   #mayRecoverFrom(machine: Machine): boolean {
