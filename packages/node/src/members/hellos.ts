@@ -12,6 +12,7 @@ import type { Identity } from "./identity.ts";
 import { findKnownStore, type Notebook, withKnownStore } from "./notes.ts";
 import { isOfOtherCluster } from "./other-clusters.ts";
 import { addressIn, incarnationIn, type Peer, type PeerBook } from "./peer-book.ts";
+import { RETRY_MS } from "./question.ts";
 import { continues, currentRun } from "./store-history.ts";
 import type { Received } from "./waiting-messages.ts";
 import { peerWasOlderCopy } from "./warnings.ts";
@@ -138,10 +139,11 @@ export class Hellos {
     if (known !== undefined && !continues(history, known)) return peer.question.askSoon(nowMs);
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
-    // Shows whether the sender is at the address in use. An empty node acts only on answers.
+    // Shows whether the sender is at the address in use. An empty node acts only on recent answers.
+    // If it replied to every question with a question, two empty nodes would never pause.
     const needsAnswer = identity.hasData
       ? !Number.isFinite(contact.answeredAtMs)
-      : !received.isAnswer;
+      : nowMs - contact.answeredAtMs >= RETRY_MS;
     if (needsAnswer) peer.question.askSoon(nowMs);
     const { generation } = history;
     const store = { nodeId, incarnation, generation, run: currentRun(history), founders };

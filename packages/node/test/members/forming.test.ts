@@ -33,6 +33,18 @@ test("founders wait for the last one, and name it", async () => {
   expect(c.raft.clusterId).toBeDefined();
 });
 
+test("founders that wait ask each other about once a second", async () => {
+  await site.start("a");
+  await site.run(1050);
+  await site.start("b");
+  await site.run(2000);
+  site.messages.length = 0;
+  await site.run(10_000);
+  const hellos = site.messages.filter(({ from, to }) => from === "a" && to === "b");
+  // Its own questions, and its answers to those of b.
+  expect(hellos.length).toBeLessThanOrEqual(22);
+});
+
 test("founders with different lists form no cluster, and name the difference", async () => {
   const a = await site.start("a", { members: listOf("ab") });
   const others = await startEach("bc");
