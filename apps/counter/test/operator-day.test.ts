@@ -4,6 +4,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
 import { connect } from "@quorate/client";
+import { codeOf } from "@quorate/contracts";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFailed, onTestFinished, test, vi } from "vitest";
 import type { ServiceState } from "../src/index.ts";
@@ -225,7 +226,16 @@ function startLoad() {
         await client.close();
         client = open();
       }
-      expect(await client.call.counters.add({ name, by: 1 })).toBe(calls);
+      const add = () => client.call.counters.add({ name, by: 1 });
+      const value = await add().catch(async (error: unknown) => {
+        if (codeOf(error) !== "QUORATE_CLUSTER_CHANGED") throw error;
+        // The cluster was recovered. Only the state shows whether the last call took effect.
+        await client.close();
+        client = open();
+        const stored = await client.read.counters.get(name);
+        return stored === calls ? stored : add();
+      });
+      expect(value).toBe(calls);
       acknowledged.set(name, calls);
     }
   };

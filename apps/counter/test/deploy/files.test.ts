@@ -62,7 +62,8 @@ test.each([
   ...[0, 1, 2].map((n) => ({ folder: "kubernetes", id: `quorate-${n}` })),
 ])("the configuration of $id in $folder is valid without a warning", async ({ folder, id }) => {
   const output = await shell(folder, `quorate config check cluster.json --id ${id}`);
-  expect(output).toBe(`The configuration is valid for ${id}.\n`);
+  const forming = "formUntil 2000-01-01T00:00Z has passed: empty nodes form no cluster.\n";
+  expect(output).toBe(`The configuration is valid for ${id}.\n${forming}`);
 });
 
 test("the linter accepts the Dockerfile", () => {
