@@ -157,7 +157,9 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
     n2: { peer: "127.0.0.1:1", http: "https://127.0.0.1:2" },
   };
   const damaged = loadConfig(file, { id: "n2", members, data: directory }, {});
-  expect(await setDamageAside(damaged, { code: "", message: "" })).toMatchObject({ leader: "n1" });
+  expect(await setDamageAside(damaged, { code: "", message: "" })).toMatchObject({
+    keptIn: expect.stringContaining("damaged-"),
+  });
 
   const [second = ""] = (
     await quorate("token create operator --role admin --config ~/n1.json")

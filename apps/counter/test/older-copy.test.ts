@@ -17,7 +17,10 @@ async function startOn(data: string, storage: object, cluster = "demo"): Promise
   const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test");
   await using server = await startServer(config, { write: () => {} });
   // A node that closes before its first entry leaves an empty store.
-  await eventually("n1 is ready", async () => (await fetch(`${server.url}/readyz`)).ok || undefined);
+  await eventually(
+    "n1 is ready",
+    async () => (await fetch(`${server.url}/readyz`)).ok || undefined,
+  );
 }
 
 /** Stores the refusal as a node does: it closes the storage without waiting for the write. */
