@@ -28,6 +28,7 @@ const impatient: Settings = {
   raft: {},
   mixedSettings: false,
   lastingDelay: false,
+  startsAlone: false,
   formUntil: true,
   changingLists: false,
   mayLoseCluster: true,

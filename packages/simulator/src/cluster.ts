@@ -47,7 +47,7 @@ export class Cluster {
     this.stateMachine = code.stateMachine;
     this.network = new Network(world, random.fork(), 10 * maxMs);
     this.rollout = new Rollout(code.builds, world.reached);
-    this.founders = { voters: ids.slice(0, nodes), learners: [] };
+    this.founders = { voters: ids.slice(0, settings.startsAlone ? 1 : nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));
     this.lives = new Lives(world, this.machines, this.report);
     this.lists = new MemberLists(this, random.fork());

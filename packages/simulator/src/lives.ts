@@ -34,6 +34,8 @@ export class Lives {
    * Infinity where the guides state that two clusters can accept writes.
    */
   readonly #ended = new Map<string, number>();
+  /** The ids of all lives so far. Namesakes are not among them. */
+  readonly #begun = new Set<string>();
 
   constructor(world: World, nodes: readonly ObservedNode[], report: Report) {
     this.#world = world;
@@ -66,9 +68,15 @@ export class Lives {
     if (this.#ended.has(clusterId)) {
       this.#report("new cluster id", `a new cluster has the id ${clusterId} of an earlier one`);
     }
+    this.#begun.add(clusterId);
     this.current = { clusterId, configuration, configurationIndex, isLost: false };
     this.#noteOutsiders(configuration);
   }
+
+  readonly onStart = (node: ObservedNode): void => {
+    const isOfEarlierLife = this.isForeign(node) && this.#begun.has(node.clusterId);
+    if (isOfEarlierLife) this.#world.reached.storesOfEarlierLives += 1;
+  };
 
   readonly onCommit = ({ id, clusterId }: ObservedNode, entry: Entry): void => {
     const { current } = this;

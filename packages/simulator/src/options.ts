@@ -23,8 +23,13 @@ import type { SeededRandom } from "./world/random.ts";
 export type SimulationOptions<Query, Answer, Result> = {
   /** Seed of all random choices. A safe integer. */
   readonly seed: number;
-  /** How many nodes form the cluster, 1 to 9. Default 3. */
+  /** How many voters the cluster has at first, 1 to 9. Default 3. */
   readonly nodes?: number;
+  /**
+   * One node forms the cluster and lists only itself. The operator then adds the other `nodes`.
+   * Default: the seed chooses if `faults` is `swarm`, else false.
+   */
+  readonly startsAlone?: boolean;
   /** Number of further nodes that can be added to the cluster, 0 to 4. Default: chosen by the seed. */
   readonly spares?: number;
   /** How long faults are injected, in ms of virtual time. Default 10 000. */
@@ -107,7 +112,7 @@ type Sizes =
   | "thinkMs"
   | "maxMessageBytes";
 
-type Forming = "formUntil" | "changingLists" | "mayLoseCluster";
+type Forming = "startsAlone" | "formUntil" | "changingLists" | "mayLoseCluster";
 
 /** The serializable options of a run, with their defaults filled in. */
 export type Settings = Required<
@@ -199,7 +204,9 @@ function expandForming(
   const drawsExpiry = random.chance(0.75) || !isSwarm;
   const drawsChanges = random.chance(0.6) && isSwarm;
   const { formUntil = drawsExpiry, changingLists = drawsChanges, mayLoseCluster = true } = options;
-  const forming = { formUntil, changingLists, mayLoseCluster };
+  const drawsAlone = random.chance(0.15) && isSwarm;
+  const { startsAlone = drawsAlone } = options;
+  const forming = { startsAlone, formUntil, changingLists, mayLoseCluster };
   for (const [name, value] of Object.entries(forming)) {
     if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
   }

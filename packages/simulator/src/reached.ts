@@ -115,7 +115,7 @@ export const nothingReached = {
   shortListsRefused: 0,
   /** A node stopped because most servers in its list belong to another cluster. */
   foreignStoresRefused: 0,
-  /** A node was started on a store that its machine had used for an earlier cluster. */
+  /** A node was started on a store of an earlier life of the cluster. */
   storesOfEarlierLives: 0,
   /** A node refused to start on the store of another member. */
   clonesRefused: 0,

@@ -46,6 +46,7 @@ export async function shrink(
     if (clients < best.clients && (await attempt({ clients }))) break;
   if (best.lastingDelay !== false) await attempt({ lastingDelay: false });
   if (best.mixedSettings) await attempt({ mixedSettings: false });
+  if (best.startsAlone) await attempt({ startsAlone: false });
   if (best.changingLists) await attempt({ changingLists: false });
   if (best.snapshots !== false) await attempt({ snapshots: false });
   await shortenScript();

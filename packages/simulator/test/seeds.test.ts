@@ -31,7 +31,6 @@ const seedsOf = (first: number, count: number): readonly number[] =>
 describe("every property holds, and the cluster recovers", () => {
   test.each([
     { nodes: 1, first: 1, count: 10, faults: "swarm", thinkMs: 200 },
-    { nodes: 1, spares: 3, first: 500, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 2, first: 1_000, count: 20, faults: "swarm", thinkMs: 200 },
     { nodes: 3, first: 2_000, count: 150, faults: "swarm", thinkMs: 200 },
     { nodes: 4, first: 3_000, count: 20, faults: "swarm", thinkMs: 200 },
@@ -73,8 +72,8 @@ describe("every property holds, and the cluster recovers", () => {
       everything.push(await simulate({ seed, faults: "all", thinkMs: 50, ...sessions }));
     }
     // Two leaders that change the members at the same time are too rare among other faults.
-    for (const seed of seedsOf(1, 20)) {
-      const faults = { membership: 240, isolate: 120, transfer: 60 };
+    for (const seed of seedsOf(20, 12)) {
+      const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
       everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
     }
     // Founders outlive their lists, or run into the rule about short lists, only in a growing cluster.

@@ -81,7 +81,7 @@ export class Nemesis {
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
       }
-      this.operator.addFormerVoters();
+      this.operator.addVoters();
       this.#supervise();
     });
   }

@@ -20,13 +20,14 @@ export class Operator {
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   readonly #later: Later;
-  /** The former voters that are still to be added to a restored cluster. */
-  #toAdd: readonly NodeId[] = [];
+  /** The voters that are still to be added to a cluster that began with one member. */
+  #toAdd: readonly NodeId[];
 
   constructor(cluster: Cluster, random: SeededRandom, later: Later) {
     this.#cluster = cluster;
     this.#random = random;
     this.#later = later;
+    this.#toAdd = firstVotersOf(cluster);
   }
 
   /** Starts a machine on the volume of a namesake, or on its own volume of an earlier life. */
@@ -38,7 +39,6 @@ export class Operator {
     const store = earlier ?? storeOfNamesake(machine.durable, namesakeId);
     if (!store.hasData || decidesAlone(machine, store)) return false;
     if (earlier === undefined) inspector.inherit(store, machine.clusterId);
-    else world.reached.storesOfEarlierLives += 1;
     lives.abandon(store.clusterId);
     machine.mount(store);
     machine.start();
@@ -109,11 +109,12 @@ export class Operator {
     return true;
   }
 
-  /** Adds the former voters to a restored cluster. A refused request is repeated at the next call. */
-  addFormerVoters(): void {
+  /** Lets a cluster of one member grow. A refused request is repeated at the next call. */
+  addVoters(): void {
     const { leader, lives, world } = this.#cluster;
-    const { configuration } = lives.current ?? {};
-    this.#toAdd = this.#toAdd.filter((id) => configuration && !isMember(configuration, id));
+    if (lives.current === undefined) return;
+    const { configuration } = lives.current;
+    this.#toAdd = this.#toAdd.filter((id) => !isMember(configuration, id));
     if (this.#toAdd.length === 0 || leader?.running?.process.isPaused !== false) return;
     const changes = this.#toAdd.map((id) => ({ type: "addLearner", id, promotes: true }) as const);
     leader.running.node?.changeMembership(changes).catch(() => undefined);
@@ -157,6 +158,7 @@ export class Operator {
   #formAgain(): void {
     const { machines, founders, world } = this.#cluster;
     this.#abandonAll();
+    this.#toAdd = firstVotersOf(this.#cluster);
     for (const machine of machines) {
       machine.replaceDisk();
       machine.list = founders;
@@ -192,4 +194,8 @@ export class Operator {
         hasData && identity?.nodeId === id && !isRunning(clusterId),
     );
   }
+}
+
+function firstVotersOf({ machines, settings }: Cluster): readonly NodeId[] {
+  return machines.slice(0, settings.nodes).map(({ id }) => id);
 }

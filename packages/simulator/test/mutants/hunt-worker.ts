@@ -1,5 +1,5 @@
 // Runs in a process of its own: simulates clusters in which some packages are replaced by those of a folder, until a property
-// does not hold. Arguments: folder, names of the packages, workload, options, first seed, number of seeds. Prints a line of JSON.
+// does not hold. Arguments: folder, names of the packages, workload, faults, first seed, number of seeds. Prints a line of JSON.
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ const [folder = "", packages = "", workload = "registers", chosen = "", ...range
   process.argv.slice(2);
 const [firstSeed = "1", seeds = "100"] = range;
 // Written by `hunt`.
-const given = JSON.parse(chosen) as { faults: Simulator.FaultChoice; nodes?: number };
+const faults = JSON.parse(chosen) as Simulator.FaultChoice;
 const names = packages.split(",").filter((name) => name !== "");
 const copies = pathToFileURL(folder).href;
 
@@ -56,7 +56,7 @@ const { sessionCounter } = await import("../support/session-counter.ts");
 
 async function run(seed: number): Promise<void> {
   const nodes = seed % 2 === 0 ? 3 : 5;
-  const options = { seed, nodes, ...given, shrinkRuns: 0 };
+  const options = { seed, nodes, faults, shrinkRuns: 0 };
   // Every second seed with sessions that expire while their clients repeat a command.
   const sessions = sessionCounter(seed % 2 === 0 ? { expireAfterTicks: 2 } : {});
   if (workload === "sessions") await simulate({ ...options, thinkMs: 50, ...sessions });

@@ -22,7 +22,6 @@ export const identityMutants: readonly Mutant[] = [
   },
   {
     name: "lets a cluster outgrow the list of its founder",
-    nodes: 1,
     edits: [
       {
         file: "forming.ts",
@@ -33,7 +32,6 @@ export const identityMutants: readonly Mutant[] = [
   },
   {
     name: "forms a cluster after formUntil",
-    nodes: 1,
     edits: [
       {
         package: "node",
@@ -51,6 +49,12 @@ export const identityMutants: readonly Mutant[] = [
         file: "members/contacts.ts",
         find: "if (contact.stamp === stamp) return contact;",
         replace: "if (stamp !== undefined) return contact;",
+      },
+      {
+        package: "node",
+        file: "members/members.ts",
+        find: "this.#peers.get(event.peer)?.question.askNow(nowMs);",
+        replace: "",
       },
     ],
     faults: { revert: 60, crash: 10, loss: 0.05 },

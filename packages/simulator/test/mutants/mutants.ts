@@ -30,8 +30,6 @@ export type Mutant = {
   readonly isNoticed?: boolean;
   /** Where the seeds' own choice of faults would take too long to come to it. */
   readonly faults?: Partial<FaultOptions>;
-  /** The number of founders. Default: 3 and 5 in turn. */
-  readonly nodes?: number;
 };
 
 /** Elections, replication, commitment, reads. */
