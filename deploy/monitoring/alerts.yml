@@ -48,7 +48,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.member }} has no data and forms no cluster"
-          description: Check that its volume is mounted. quorate doctor names the cause and the remedy.
+          description: Check that its volume is mounted. quorate doctor names the remedy.
 
       - alert: QuorateMembershipProblem
         expr: max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_FORMED"}) == 1

@@ -1,4 +1,4 @@
-// The steps of MEMBERSHIP.md that depend on cluster ids, lists and addresses, with real connections.
+// The steps of MEMBERSHIP.md that depend on cluster ids, lists and addresses, over TCP and NATS.
 
 import { cpSync, rmSync } from "node:fs";
 import { NatsServer } from "@quorate/transport-nats/test-server";

@@ -1,4 +1,4 @@
-// The membership of real nodes changes through their HTTP interface: growing, shrinking, and lost disks.
+// The membership of real nodes changes over HTTP: growing, shrinking, and lost disks.
 
 import { expect, test } from "vitest";
 import { eventually } from "./support/eventually.ts";

@@ -260,7 +260,7 @@ async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberL
   });
 }
 
-/** Returns an error if an awaited learner has caught up, and the lists of members keep its vote back. */
+/** Returns an error if an awaited learner has caught up, and the leader withholds its vote. */
 function withheldPromotion(
   { warnings = [] }: MemberList,
   awaited: readonly ListedMember[],

@@ -132,7 +132,9 @@ function checkOwnMember(
   const size = Object.keys(members).length;
   if (own === undefined && size > 0) {
     const ids = Object.keys(raw.members);
-    const hint = `The members are ${ids.join(", ")}. To add this node to their running cluster, list it with its addresses too.`;
+    const hint =
+      `The members are ${ids.join(", ")}. ` +
+      "To add this node to their running cluster, list it with its addresses too.";
     problems.add("id", `"${raw.id}" is not a member${didYouMean(raw.id, ids)}`, hint);
   }
   return own;

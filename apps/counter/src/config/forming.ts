@@ -19,7 +19,7 @@ export function checkFormUntil(formUntil: string | undefined, problems: Problems
   }
 }
 
-/** Returns whether empty nodes may form a cluster now, and a line about it if `formUntil` is set. */
+/** Returns whether empty nodes may form a cluster now, and a line about `formUntil` if set. */
 export function describeForming(formUntil: string | undefined): {
   readonly mayForm: boolean;
   readonly line: string;

@@ -1,5 +1,5 @@
-// Reports the place of this node in its cluster: it waits to be added, it has joined, it was removed,
-// or it has no leader and why.
+// Reports the place of this node in its cluster: it waits to be added, it has joined, it was
+// removed, or it has no leader and why.
 
 import type { Clock } from "@quorate/contracts";
 import type {
@@ -43,7 +43,7 @@ export class MembershipMonitor {
     this.#review();
   }
 
-  /** Returns why this node is not a member, or why it has no leader; undefined without a problem. */
+  /** Returns why this node is not a member, or has no leader; undefined without a problem. */
   explain(): string | undefined {
     const { node } = this.#parts;
     const status = node.currentStatus();
