@@ -2,14 +2,17 @@
 
 import type { shape } from "@quorate/contracts/adapter-kit";
 
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
 export function encodeJson(value: unknown): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify(value));
+  return encoder.encode(JSON.stringify(value));
 }
 
 /** Returns undefined unless the bytes are JSON of the expected shape. */
 export function decodeJson(bytes: Uint8Array, expected: shape.Shape): unknown {
   try {
-    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    const value: unknown = JSON.parse(decoder.decode(bytes));
     return expected(value, "") === undefined ? value : undefined;
   } catch {
     return undefined;

@@ -13,7 +13,7 @@ import { findKnownStore, type Notebook, withKnownStore } from "./notes.ts";
 import { isOfOtherCluster } from "./other-clusters.ts";
 import { addressIn, incarnationIn, type Peer, type PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
-import { continues, currentRun } from "./store-history.ts";
+import { continues, currentRun, stampOf } from "./store-history.ts";
 import type { Received } from "./waiting-messages.ts";
 import { peerWasOlderCopy } from "./warnings.ts";
 
@@ -81,7 +81,9 @@ export class Hellos {
   /** Sends the hellos that are due: answers, repetitions, and news of this node. */
   send(nowMs: number): void {
     const { identity, peers } = this.#parts;
-    const introduction = JSON.stringify(identity.introduction());
+    const { history, ...facts } = identity.introduction();
+    // The history is long, and its stamp changes with it.
+    const introduction = JSON.stringify([facts, stampOf(history)]);
     const hasNews = introduction !== this.#announced;
     this.#announced = introduction;
     for (const { question, route } of peers.all()) {
