@@ -39,7 +39,7 @@ const kinds = {
   /** Times a minute: an operator transfers leadership. */
   transfer: { usual: 20, max: 600 },
   /** Times a minute: an operator changes the membership, directly or through a joint configuration. */
-  membership: { usual: 20, max: 600 },
+  membership: { usual: 26, max: 600 },
   /** Times a minute: a process is started with the id of another cluster, which it must refuse. */
   wrongCluster: { usual: 1, max: 600 },
   /** Largest factor between a node's clock and true time, minus 1. */
