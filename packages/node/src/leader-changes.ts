@@ -39,13 +39,16 @@ export class LeaderChanges {
     }
   }
 
-  /** Resolves after `ms` milliseconds, or earlier when a new leader is known. */
-  async pause(clock: Clock, ms: number): Promise<void> {
+  /** Resolves after `ms` milliseconds, or earlier when a new leader is known or on an abort. */
+  async pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const key = this.#nextKey++;
     this.#waits.set(key, resolve);
     const cancelTimer = clock.schedule(clock.now() + ms, resolve);
+    const onAbort = () => resolve();
+    signal?.addEventListener("abort", onAbort);
     await promise;
+    signal?.removeEventListener("abort", onAbort);
     cancelTimer();
     this.#waits.delete(key);
   }

@@ -1,12 +1,6 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import {
-  type Clock,
-  isQuorateError,
-  QuorateError,
-  type SnapshotStore,
-  type StoredSnapshot,
-} from "@quorate/contracts";
+import type { Clock, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import {
@@ -45,6 +39,7 @@ import { checkCommand, optionsOf } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { untilInPlace } from "./readiness.ts";
+import { SessionOpening } from "./session-opening.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 import { respondingVoters } from "./status.ts";
 import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
@@ -116,7 +111,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #comparison: StateComparison;
   /** The session of this member, in which its calls are numbered. */
   #session: CallerSession | undefined;
-  #opening: Promise<CallerSession> | undefined;
+  readonly #opening: SessionOpening;
   #usedAt = 0;
   #isAsking = false;
   #isUpgraded = false;
@@ -125,6 +120,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.#parts = parts;
     this.#comparison = new StateComparison(parts);
     this.#reports = new LeaderReports(parts);
+    this.#opening = new SessionOpening({
+      clock: parts.clock,
+      leaderChanges: this.#leaderChanges,
+      ending: parts.ending.signal,
+      open: (attempt) => this.#openSession(attempt),
+    });
     const unsubscribe = parts.monitor.history.subscribe((event) => {
       if (event.type !== "leaderChanged" || event.leaderId === undefined) return;
       this.#leaderChanges.onNewLeader();
@@ -173,7 +174,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const { clock } = this.#parts;
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     const deadlineMs = clock.now() + timeoutMs;
-    const session = await this.#openSession({ ...options, timeoutMs });
+    const session = await this.#opening.wait({ ...options, timeoutMs });
     const place = { id: this.id, minIndex: session.id, statuses: () => this.raft.status() };
     await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
   }
@@ -251,7 +252,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const opened = this.#openedSession();
     // The caller may change its input while the session is opened.
     const command = opened === undefined ? copyCallOrBatch(call) : call;
-    const session = opened ?? (await this.#openSession(options));
+    const session = opened ?? (await this.#opening.wait(options));
     const name = session.next();
     if (name === undefined) throw busy("calls of this member");
     try {
@@ -289,27 +290,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.#session;
   }
 
-  async #openSession(options: CallOptions): Promise<CallerSession> {
-    const open = async (attempt: CallOptions): Promise<CallerSession> => {
-      const result = await this.#deliver(encodeOpenSession(), attempt);
-      this.#session = new CallerSession(
-        Number(answerOf(result)),
-        this.machine.limitsInForce.maxInFlight,
-      );
-      return this.#session;
-    };
-    try {
-      return await this.#repeat(options, ({ timeoutMs = DEFAULT_TIMEOUT_MS }) => {
-        // All calls that wait for the session share an attempt, which no caller's signal may end.
-        this.#opening ??= open({ timeoutMs }).finally(() => (this.#opening = undefined));
-        return this.#opening;
-      });
-    } catch (error) {
-      if (!isQuorateError(error) || error.outcome !== "unknown") throw error;
-      // Without a session nothing was called, whatever became of the attempts to open one.
-      const message = `no leader answered in time: ${error.message}`;
-      throw new QuorateError({ code: "QUORATE_NO_LEADER", message, cause: error });
-    }
+  async #openSession(attempt: CallOptions): Promise<CallerSession> {
+    const result = await this.#deliver(encodeOpenSession(), attempt);
+    const { maxInFlight } = this.machine.limitsInForce;
+    this.#session = new CallerSession(Number(answerOf(result)), maxInFlight);
+    return this.#session;
   }
 
   /** Brings an entry to the leader. */

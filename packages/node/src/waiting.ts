@@ -59,8 +59,10 @@ export class Waiting<T> {
   }
 }
 
-/** How long the first attempt may take. Each further one may take twice as long. */
+/** How long the first attempt may take. The time doubles after each attempt that has used it up. */
 const FIRST_ATTEMPT_MS = 500;
+/** A lost message delays a call by the time of one attempt, so that time needs a limit. */
+const MAX_ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
 
@@ -81,26 +83,35 @@ export async function repeat<T>(
 ): Promise<T> {
   const deadlineMs = clock.now() + timeoutMs;
   let mayHaveEffect = false;
+  let attemptMs = FIRST_ATTEMPT_MS;
   for (let tries = 0; ; tries += 1) {
+    if (isAborted(signal)) {
+      throw aborted(signal?.reason, mayHaveEffect ? "unknown" : "none");
+    }
+    const startMs = clock.now();
     // The deadline may have passed while the process was stalled.
-    const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), FIRST_ATTEMPT_MS * 2 ** tries);
+    const leftMs = Math.min(Math.max(0, deadlineMs - startMs), attemptMs);
     const leadersBefore = leaderChanges.count;
     try {
       return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
     } catch (error) {
       if (!isQuorateError(error)) throw error;
       mayHaveEffect ||= error.outcome === "unknown";
+      if (clock.now() >= startMs + attemptMs) {
+        attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
+      }
       // The first refusal may name the leader, which can be asked at once.
       const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
       const pauseMs = hasNewLeader ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS);
       const isLast =
-        !error.retryable ||
-        !isOpen() ||
-        signal?.aborted === true ||
-        clock.now() + pauseMs >= deadlineMs;
+        !error.retryable || !isOpen() || isAborted(signal) || clock.now() + pauseMs >= deadlineMs;
       if (isLast)
         throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
-      await leaderChanges.pause(clock, pauseMs);
+      await leaderChanges.pause(clock, pauseMs, signal);
     }
   }
+}
+
+function isAborted(signal: AbortSignal | undefined): boolean {
+  return signal?.aborted === true;
 }

@@ -215,3 +215,40 @@ test("a member gives its snapshot with everything that was committed", async () 
   expect(copy.query({ path: "counters.get", input: "hits" })).toBe(1);
   expect(copy.stateHash()).toBe(node.machine.stateHash());
 });
+
+/** Returns a follower whose `ready` waits for a session, while the answers get lost. */
+async function waitingForSession() {
+  cluster = new Cluster();
+  cluster.losesAnswers = true;
+  const node = await cluster.start("c", counters, { raft: { electionTimeoutMs: [9000, 9900] } });
+  const ready = node.ready();
+  await cluster.clock.run(3000);
+  for (const id of ["a", "b"]) await cluster.start(id);
+  await cluster.clock.run(2500);
+  return { node, ready };
+}
+
+test("a member that has long waited for a leader is ready soon after lost answers", async () => {
+  const { ready } = await waitingForSession();
+  cluster.losesAnswers = false;
+  const isReady = ready.then(() => true);
+  await cluster.clock.run(3000);
+  expect(await Promise.race([isReady, Promise.resolve(false)])).toBe(true);
+});
+
+test("calls that wait for the same session end by their own deadline and signal", async () => {
+  const { node, ready } = await waitingForSession();
+  const controller = new AbortController();
+  const errors: unknown[] = [];
+  for (const options of [{ signal: controller.signal }, { timeoutMs: 50 }]) {
+    node.call.counters.add(hit, options).catch((error: unknown) => errors.push(error));
+  }
+  controller.abort();
+  await cluster.clock.run(50);
+  expect(errors).toMatchObject([
+    { code: "QUORATE_ABORTED", outcome: "none" },
+    { code: "QUORATE_NO_LEADER", outcome: "none" },
+  ]);
+  cluster.losesAnswers = false;
+  await cluster.settle(ready);
+});
