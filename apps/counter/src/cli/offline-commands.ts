@@ -107,7 +107,7 @@ function warning(from: NewCluster["from"], { clusterName, nodeId }: Founder): st
 function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }: Founder): void {
   const { directory, from } = made;
   const renaming = [
-    `The name has changed: set "cluster": "${cluster}" in the configuration before step 2.`,
+    `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,
     "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
   ];
   const lines = [
@@ -116,9 +116,11 @@ function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }
     `The cluster id was ${from.clusterId}, and is now ${made.clusterId}.`,
     "Next steps:",
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
-    `  2. Start all nodes: ${id} with this directory, the others with empty directories.`,
+    "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
+    "     Until then, a holder from the old cluster may work at the same time as a new one.",
+    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
     `     Each configuration must list all of them in "members", also that of ${id}.`,
-    "  3. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
     ...(cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);

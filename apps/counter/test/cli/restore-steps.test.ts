@@ -5,7 +5,12 @@ import { expect, test, vi } from "vitest";
 import { Site } from "../support/site.ts";
 
 const guide = readFileSync(new URL("../../../../deploy/BACKUP.md", import.meta.url), "utf8");
-const steps = ["move their data directories away", "Start all nodes", "members add ID"];
+const steps = [
+  "move their data directories away",
+  "longest time to live",
+  "Start all nodes",
+  "members add ID",
+];
 
 test("the command prints the steps of the guide, and they restore a cluster", async () => {
   const site = await Site.create();
