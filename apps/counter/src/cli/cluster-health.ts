@@ -19,8 +19,10 @@ export type NodeReport = {
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
-  /** The id of the cluster that the other fields describe; undefined if all nodes are empty. */
+  /** The id of the cluster that the other fields describe; undefined if unknown or in dispute. */
   readonly clusterId: string | undefined;
+  /** Lists the cluster ids by node, if they differ and neither a leader nor a majority decides. */
+  readonly dispute: string | undefined;
   /** Without the nodes of other clusters. */
   readonly statuses: readonly NodeStatus[];
   /** The leader that a majority has just confirmed. */
@@ -93,6 +95,7 @@ function otherMembersOf(asked: readonly NodeReport[]) {
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
   const reports = await collectReports(cli, endpoints, { confirm: true });
   const clusterId = mainClusterOf(reports);
+  const dispute = clusterId === undefined ? disputeOf(reports) : undefined;
   const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
   // Callers of these endpoints would end with QUORATE_CLUSTER_CHANGED, or write to either cluster.
   const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
@@ -116,7 +119,8 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
-  const facts = { reports, clusterId, statuses, leaderId, view, voters, quorum, connected };
+  const identity = { clusterId, dispute };
+  const facts = { ...identity, reports, statuses, leaderId, view, voters, quorum, connected };
   if (leaderId === undefined) {
     return {
       ...facts,
@@ -134,23 +138,69 @@ export function foreignClusterOf(
   { endpoint, status }: NodeReport,
   clusterId: string | undefined,
 ): { readonly code: string; readonly detail: string } | undefined {
+  if (clusterId === undefined) return undefined;
   if (!status?.clusterId || status.clusterId === clusterId) return undefined;
   const detail = `${endpoint} belongs to the cluster ${status.clusterId}, not to ${clusterId}`;
   return { code: "QUORATE_CLUSTER_MISMATCH", detail };
 }
 
-/** Returns the id that most nodes report. Nodes with a confirmed leader count first. */
+/**
+ * Returns the id of the cluster with a confirmed leader, or else the only id, or else the id of a
+ * majority of voters. A guess could make the operator delete the only good copy of the data.
+ */
 function mainClusterOf(reports: readonly NodeReport[]): string | undefined {
-  const confirming = reports.filter(({ confirmsLeader }) => confirmsLeader);
-  const deciding = confirming.length > 0 ? confirming : reports;
-  const ids = deciding.flatMap(({ status }) => status?.clusterId ?? []);
-  const countOf = (id: string): number => ids.filter((other) => other === id).length;
-  return ids.toSorted((a, b) => countOf(b) - countOf(a))[0];
+  const confirmed = clustersOf(reports.filter(({ confirmsLeader }) => confirmsLeader));
+  if (confirmed.length > 0) return confirmed[0]?.id;
+  const clusters = clustersOf(reports);
+  const candidates = clusters.length === 1 ? clusters : clusters.filter(hasMajority);
+  return candidates.length === 1 ? candidates[0]?.id : undefined;
+}
+
+type Cluster = { readonly id: string; readonly nodes: readonly NodeStatus[] };
+
+/** Groups the nodes that have data by their cluster id, the largest group first. */
+function clustersOf(reports: readonly NodeReport[]): readonly Cluster[] {
+  const statuses = reports.flatMap(({ status }) => status ?? []);
+  return [...Map.groupBy(statuses, ({ clusterId }) => clusterId)]
+    .flatMap(([id, nodes]) => (id ? [{ id, nodes }] : []))
+    .toSorted((a, b) => b.nodes.length - a.nodes.length);
+}
+
+function hasMajority({ nodes }: Cluster): boolean {
+  const latest = nodes.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
+  const voters = latest?.members.filter(({ voter }) => voter) ?? [];
+  const present = voters.filter(({ id }) => nodes.some((node) => node.id === id));
+  return present.length > voters.length / 2;
+}
+
+function disputeOf(reports: readonly NodeReport[]): string | undefined {
+  const ids = reports.flatMap(({ status }) =>
+    status?.clusterId ? `${status.id} has the id ${status.clusterId}` : [],
+  );
+  if (ids.length === 0) return undefined;
+  return (
+    `The nodes have the data of different clusters: ${ids.join(", ")}. No leader or majority ` +
+    "decides, so this command cannot tell which cluster is the right one. Do not empty any " +
+    "directory. Start the missing voters, or compare the ids with those in the names of backups."
+  );
+}
+
+/** Returns the problems of a node. In a dispute, `dispute` replaces its remedy for a mismatch. */
+export function problemsOf(status: NodeStatus, { dispute }: ClusterHealth): NodeStatus["problems"] {
+  if (dispute === undefined) return status.problems;
+  return status.problems.filter(({ code }) => code !== "QUORATE_CLUSTER_MISMATCH");
+}
+
+/** Returns the lines of a node's diagnosis that none of its problems repeats. */
+export function diagnosisOf({ diagnosis, problems }: NodeStatus): readonly string[] {
+  const isRepeated = (line: string) => problems.some(({ detail }) => `${detail}.`.includes(line));
+  return diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
 }
 
 /** Returns the line below the table. */
 export function summaryOf({
   clusterId,
+  dispute,
   view,
   statuses,
   voters,
@@ -159,6 +209,7 @@ export function summaryOf({
   tolerates,
 }: ClusterHealth): string {
   if (view === undefined) return "no node answers";
+  if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   const members = membersText({ voters: voters.length, all: view.members.length });
   const down = voters.filter((id) => !statuses.some((status) => status.id === id)).length;
   const impaired = voters.length - down - connected.length;

@@ -7,9 +7,11 @@ import type { Cli } from "./cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  diagnosisOf,
   foreignClusterOf,
   jsonOf,
   type NodeReport,
+  problemsOf,
   summaryOf,
 } from "./cluster-health.ts";
 import { addClusterOptions } from "./options.ts";
@@ -55,6 +57,7 @@ export function addDoctorCommand(cli: Cli): void {
 function causeOf({
   reports,
   clusterId,
+  dispute,
   leaderId,
   view,
   statuses,
@@ -63,6 +66,7 @@ function causeOf({
   connected,
 }: ClusterHealth): string | undefined {
   if (leaderId !== undefined) return undefined;
+  if (dispute !== undefined) return dispute;
   if (view === undefined)
     return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
   const running = statuses.filter(({ id }) => voters.includes(id));
@@ -117,7 +121,8 @@ function isAboutSpeed({ code }: { readonly code: string }): boolean {
   return ["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"].includes(code);
 }
 
-function findingsOf(report: NodeReport, { view, clusterId }: ClusterHealth): Finding[] {
+function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
+  const { view, clusterId } = health;
   const { id, endpoint, status, error, confirmsLeader } = report;
   const node = id ?? endpoint;
   const foreign = foreignClusterOf(report, clusterId);
@@ -125,16 +130,20 @@ function findingsOf(report: NodeReport, { view, clusterId }: ClusterHealth): Fin
     const hint = "Remove its address from the endpoints, or start it with its own data directory.";
     return [{ node, detail: foreign.detail, hint }];
   }
-  const problems =
-    error === undefined ? (status?.problems ?? []) : [{ code: error.code, detail: error.message }];
+  const own = status === undefined ? [] : problemsOf(status, health);
+  const problems = error === undefined ? own : [{ code: error.code, detail: error.message }];
   const findings = problems.map((problem) => findingOf(node, problem));
   if (status === undefined || view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({ node, detail: `cannot confirm that ${status.leader?.id} still leads` });
   }
-  // The diagnosis of an empty node repeats this problem.
-  if (status.diagnosis !== undefined && !problems.some(isNotFormed)) {
-    findings.push({ node, detail: status.diagnosis.replaceAll("\n", " ") });
+  const diagnosis = diagnosisOf(status);
+  if (diagnosis.length > 0) {
+    findings.push({ node, detail: diagnosis.join(" ") });
+  }
+  if (health.dispute !== undefined && status.clusterId !== null) {
+    // `view` may be of the other cluster, so a comparison with it could blame the healthy node.
+    return [...findings, { node, detail: `has the data of the cluster ${status.clusterId}` }];
   }
   for (const key of ["cluster", "version"] as const) {
     if (status[key] !== view[key])
@@ -171,8 +180,12 @@ function textOf(
     event.type === "electionCompleted"
       ? event.node === event.leaderId
       : event.level === "warn" || event.level === "error";
+  // Such an event contains the remedy for a wrong volume.
+  const isMisleading = (event: ServiceEvent): boolean =>
+    health.dispute !== undefined && "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
   const recent = events
     .filter((event) => event.timeMs > (health.view?.timeMs ?? 0) - RECENT_MS && isNotable(event))
+    .filter((event) => !isMisleading(event))
     .slice(-MAX_RECENT_EVENTS);
   const lines = [
     summaryOf(health),

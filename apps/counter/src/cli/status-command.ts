@@ -6,9 +6,11 @@ import type { Cli } from "./cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  diagnosisOf,
   foreignClusterOf,
   jsonOf,
   type NodeReport,
+  problemsOf,
   stateOf,
   summaryOf,
 } from "./cluster-health.ts";
@@ -134,18 +136,18 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
   return [...names, state !== "ok" && state, ...links].filter(Boolean).join(", ");
 }
 
-function detailsOf({ reports, clusterId }: ClusterHealth): readonly string[] {
-  return reports.flatMap((report) => nodeDetailsOf(report, clusterId));
+function detailsOf(health: ClusterHealth): readonly string[] {
+  const details = health.reports.flatMap((report) => nodeDetailsOf(report, health));
+  if (health.dispute === undefined) return details;
+  return [...details, `QUORATE_CLUSTER_MISMATCH: ${health.dispute}`];
 }
 
-function nodeDetailsOf(report: NodeReport, clusterId: string | undefined): readonly string[] {
+function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly string[] {
   const { endpoint, error, status } = report;
   if (status === undefined) return [`${endpoint}: ${error?.code}: ${error?.message}`];
-  const foreign = foreignClusterOf(report, clusterId);
-  const problems = (foreign === undefined ? status.problems : [foreign]).map(
+  const foreign = foreignClusterOf(report, health.clusterId);
+  const problems = (foreign === undefined ? problemsOf(status, health) : [foreign]).map(
     ({ code, detail }) => `${code}: ${detail}`,
   );
-  return [...problems, ...(status.diagnosis?.split("\n") ?? [])].map(
-    (line) => `${status.id}: ${line}`,
-  );
+  return [...problems, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
 }

@@ -1,5 +1,6 @@
 // Commands that outlive their cluster, and endpoints that belong to two clusters.
 
+import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import type { CliIo } from "../../src/cli/cli.ts";
 import { fakeClusterId, FakeService } from "../http/fake-node.ts";
@@ -112,4 +113,39 @@ test("a member with the data of another cluster does not count for the quorum", 
   const { stdout } = await run(["status"], nodes);
   expect(stdout).toMatch(/^n2 .* other cluster$/m);
   expect(stdout).toContain("(2 down)");
+});
+
+/** A voter of three without a leader, which warns of a peer with another cluster id. */
+function leaderless(id: string, clusterId: string): FakeService {
+  const service = new FakeService({ id });
+  const warning = {
+    code: "QUORATE_CLUSTER_MISMATCH",
+    detail: "a peer has the data of another cluster",
+    hint: "start the wrong node with an empty directory",
+  } as const;
+  const role = "follower";
+  service.status = { clusterId, role, leaderId: undefined, peers: [], warnings: [warning] };
+  service.failure = new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" });
+  return service;
+}
+
+test.each(["status", "doctor"])("%s blames no node if no id has a majority", async (command) => {
+  const { stdout, stderr, exitCode } = await run([command], {
+    "127.0.0.1:8102": leaderless("n2", otherId),
+    "127.0.0.1:8103": leaderless("n3", fakeClusterId),
+  });
+  const output = stdout + stderr;
+  expect(output).toContain("cannot tell which cluster is the right one");
+  expect(output).toContain(`n2 has the id ${otherId}, n3 has the id ${fakeClusterId}`);
+  expect(output).not.toMatch(/not to |other cluster$|own data directory|an empty|rebuild/m);
+  expect(exitCode).toBe(3);
+});
+
+test("doctor names the node whose id differs from that of a majority", async () => {
+  const { stdout } = await run(["doctor"], {
+    "127.0.0.1:8101": leaderless("n1", otherId),
+    "127.0.0.1:8102": leaderless("n2", fakeClusterId),
+    "127.0.0.1:8103": leaderless("n3", fakeClusterId),
+  });
+  expect(stdout).toContain(`8101 belongs to the cluster ${otherId}, not to ${fakeClusterId}`);
 });
