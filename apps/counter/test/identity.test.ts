@@ -170,6 +170,8 @@ test("a cluster grows from one node to five if the first lists the others", {
   expect(await add("n2", /QUORATE_MEMBERS_OUTDATED/)).toContain("Restart n1, one node at a time");
   await operator.prints(["n1"], "doctor", "To do: restart n1 with all members in its list");
   await operator.prints(["n1"], "members promote n2", "QUORATE_MEMBERS_OUTDATED");
+  const replace = `members replace n1 n2 ${operator.flagsOf("n2")}`;
+  await operator.prints(["n1"], replace, "Afterwards, run this command again");
 
   await operator.site.stop(["n1"]);
   await operator.start(["n1"], three);

@@ -69,7 +69,9 @@ export function addMemberCommands(cli: Cli): void {
 
   addAddresses(addClusterOptions(members.command("replace <old> <new>")))
     .description("add a node, wait until it is a voter, then remove the old one")
-    .action((old: string, id: string, flags: Flags) => replace(cli, { old, id }, flags));
+    .action((old: string, id: string, flags: Flags) =>
+      replace(cli, { old, id }, flags).catch(addRepeatHint),
+    );
 }
 
 /** Adds the commands that decide which nodes are members, and which of them vote. */
@@ -215,6 +217,17 @@ async function replace(
   // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
   // the meantime. The user has to decide whether to give that voter up.
   print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(old) }));
+}
+
+/** The remedy for outdated lists does not complete a replacement: the old member would stay. */
+function addRepeatHint(error: unknown): never {
+  if (!(error instanceof QuorateError) || error.code !== "QUORATE_MEMBERS_OUTDATED") {
+    throw error;
+  }
+  const { code, message, details } = error;
+  const remedy = error.hint.replace(/\.?$/, ".");
+  const hint = `${remedy} Afterwards, run this command again to complete the replacement.`;
+  throw new QuorateError({ code, message, details, hint });
 }
 
 /**
