@@ -43,6 +43,10 @@ export function headlineOf(picture: Picture): Headline {
   // The other nodes may have a leader that this one cannot reach.
   const noLeader = viewer === undefined ? "No leader" : `${viewer} has no leader`;
   const detailWith = (last: string): string => [...troubles, last].join(" ");
+  if (leader === undefined && members.some(({ isForeign }) => isForeign)) {
+    const detail = detailWith("Check the volumes: either side may have the wrong data.");
+    return { title: noLeader, detail, tone: "bad" };
+  }
   if (tolerates !== undefined && tolerates < 0) {
     const detail = detailWith(`Writes need ${majorityOf(picture)} nodes that reach each other.`);
     return {

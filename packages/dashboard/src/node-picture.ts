@@ -53,10 +53,11 @@ function titleOf({ cluster, clusterId, members }: NodeStatus): string {
   return clusterId === null ? title : `${title} · id ${clusterId}`;
 }
 
-/** The diagnosis of an empty node repeats its problem. */
+/** Returns the part of the diagnosis that no problem repeats. */
 function diagnosisOf({ diagnosis, problems }: NodeStatus): Picture["problems"] {
-  const isRepeated = problems.some(({ detail }) => diagnosis?.replace("\n", " ") === `${detail}.`);
-  return diagnosis === undefined || isRepeated ? [] : [{ detail: diagnosis }];
+  const isRepeated = (line: string) => problems.some(({ detail }) => `${detail}.`.includes(line));
+  const lines = diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
+  return lines.length === 0 ? [] : [{ detail: lines.join("\n") }];
 }
 
 function changeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {
@@ -72,6 +73,13 @@ function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Me
   if (id === status.id) return { ...nodeOf(status), isLearner: !voter };
   const lacks = state === "ok" ? 0 : matchIndex ? status.commitIndex - matchIndex : undefined;
   const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
+  const isForeign = status.problems.some(
+    ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
+  );
+  // A namesake at another address does not affect a member that responds.
+  if (isForeign && (state === "silent" || state === "unknown")) {
+    return { ...known, role: "away", trouble: "in another cluster", isForeign };
+  }
   if (state === "silent") return { ...known, role: "away", trouble: "unreachable", lacks };
   if (id === status.leader?.id) return { ...known, role: "leader" };
   if (status.role !== "leader" || state === "unknown") return { ...known, role: "unknown" };

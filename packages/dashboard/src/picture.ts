@@ -37,6 +37,8 @@ export type Member = {
   readonly isLearner?: boolean;
   /** Completes "n1 is …", such as "down". */
   readonly trouble?: string | undefined;
+  /** True if its cluster id differs from that of the viewer. */
+  readonly isForeign?: boolean;
   readonly follows?: string | undefined;
   /** Committed entries that it has not stored. */
   readonly lacks?: number | undefined;
@@ -116,7 +118,12 @@ export type NodeStatus = {
   readonly electionTimeoutMs: readonly [min: number, max: number];
   readonly tolerates?: number | undefined;
   readonly diagnosis?: string | undefined;
-  readonly problems: readonly { readonly detail: string; readonly refusesWrites?: boolean }[];
+  readonly problems: readonly {
+    readonly code?: string;
+    readonly peer?: string | undefined;
+    readonly detail: string;
+    readonly refusesWrites?: boolean;
+  }[];
   readonly lastElection?: Election | undefined;
   readonly members: readonly {
     readonly id: string;

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { headlineOf, stepsOf, whyLine } from "../src/explain.ts";
 import { History } from "../src/history.ts";
 import { pictureOf } from "../src/node-picture.ts";
+import { nodesOf } from "../src/page/ring-content.ts";
 import { alone, calm, degraded, electing, election, following, membersOf } from "./statuses.ts";
 
 test.each([
@@ -86,4 +87,24 @@ test("a time without samples stays empty", () => {
     "leader",
   ]);
   expect(history.bars).toEqual([]);
+});
+
+test("the headline names a wrong volume, and the problem appears once", () => {
+  const detail = "n3 has the data of cluster aa. To do: check the volumes";
+  const problems = [{ code: "QUORATE_CLUSTER_MISMATCH", peer: "n3", detail }];
+  const diagnosis = "n1 asks for votes.\nn3 has the data of cluster aa.\nTo do: check the volumes.";
+  const picture = pictureOf({ ...electing, problems, diagnosis }, new History());
+  expect(headlineOf(picture)).toMatchObject({
+    title: "n1 has no leader",
+    detail: expect.stringMatching(/^n3 is in another cluster\. Check the volumes/),
+    tone: "bad",
+  });
+  expect(picture.problems.map((problem) => problem.detail)).toEqual([detail, "n1 asks for votes."]);
+});
+
+test("a node without a leader shows no time of contact", () => {
+  const empty = { ...following, clusterId: null, term: 0, leader: null };
+  const notesOf = (status: typeof calm) => nodesOf(pictureOf(status, new History()))[0]?.notes;
+  expect(notesOf(empty)).toEqual([]);
+  expect(notesOf(following)).toEqual(["contact 75 ms ago"]);
 });

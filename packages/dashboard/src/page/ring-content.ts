@@ -5,18 +5,20 @@ import type { RingLink, RingNode } from "../views/ring.tsx";
 import { countOf, durationOf } from "../words.ts";
 
 export function nodesOf({ members, viewer }: Picture): readonly RingNode[] {
-  return members.map(({ id, role, term, trouble, lacks, timer, isLearner }) => {
+  return members.map(({ id, role, term, trouble, lacks, timer, follows, isLearner }) => {
     const log =
       lacks === undefined
         ? []
         : [lacks > 0 ? `lacks ${countOf(lacks, "entry", "entries")}` : "log up to date"];
+    // Without a leader, the timer may count from the start of the node.
+    const contact =
+      timer === undefined || follows === undefined
+        ? []
+        : [`contact ${durationOf(timer.elapsedMs)} ago`];
     const notes = {
       leader: [`term ${term}`],
       candidate: ["asks for votes"],
-      follower: [
-        ...log,
-        ...(timer === undefined ? [] : [`contact ${durationOf(timer.elapsedMs)} ago`]),
-      ],
+      follower: [...log, ...contact],
       away: lacks ? log : [],
       unknown: [`not tracked by ${viewer}`],
     }[role];
