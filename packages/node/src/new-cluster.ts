@@ -69,8 +69,8 @@ const BATCH_BYTES = 1024 * 1024;
 /**
  * Reads what a server that does not run has. `stores` are freshly made and not loaded. Opening them may repair what a crash
  * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT` if the
- * store is damaged or empty, and with `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another
- * cluster than its log.
+ * store is damaged, with `QUORATE_ARGUMENT_INVALID` if it is empty, and with
+ * `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another cluster than its log.
  */
 export async function readBeginning(stores: Stores): Promise<Beginning> {
   checkArgument(storesShape, "stores", stores);
@@ -259,7 +259,7 @@ async function* entriesOf(
 
 function unusedStore(): QuorateError {
   return new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
+    code: "QUORATE_ARGUMENT_INVALID",
     message: "the store has no identity: no node has ever started from it",
     hint: "name the data directory of a member",
   });
@@ -267,7 +267,7 @@ function unusedStore(): QuorateError {
 
 function emptyStore({ nodeId }: StoreIdentity): QuorateError {
   return new QuorateError({
-    code: "QUORATE_LOG_CORRUPT",
+    code: "QUORATE_ARGUMENT_INVALID",
     message: `the store of ${nodeId} is empty: it has never received the data of a cluster`,
     hint: "name the data directory of another member",
   });

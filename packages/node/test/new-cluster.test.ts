@@ -140,7 +140,7 @@ test("a new cluster begins from a snapshot alone", async () => {
 test("a store that was never used, and one that is used, are refused", async () => {
   const id = await survivorOf(1);
   expect(await rejectionOf(readBeginning(storesOn(memoryDisk())))).toMatchObject({
-    code: "QUORATE_LOG_CORRUPT",
+    code: "QUORATE_ARGUMENT_INVALID",
     hint: "name the data directory of a member",
   });
   const beginning = await readBeginning(storesOn(cluster.disks.get(id)));

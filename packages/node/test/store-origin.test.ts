@@ -139,7 +139,7 @@ test("no cluster begins from the store of a node that has received nothing", asy
   const disk = memoryDisk();
   await (await start(newCluster(3), storesOn(disk))).close();
   expect(await rejectionOf(readBeginning(storesOn(disk)))).toMatchObject({
-    code: "QUORATE_LOG_CORRUPT",
+    code: "QUORATE_ARGUMENT_INVALID",
     message: expect.stringContaining("is empty"),
   });
 });
