@@ -219,7 +219,7 @@ test("a target that does not answer is given up, and the old leader goes on", as
   const reply = await cluster.request(leader, "POST", leaderTransfer, { body: { to: target } });
   expect(reply).toMatchObject({
     status: 504,
-    json: { code: "QUORATE_TRANSFER_ABORTED", outcome: "none" },
+    json: { code: "QUORATE_TRANSFER_ABORTED", outcome: "unknown" },
   });
   expect(await cluster.leader()).toBe(leader);
 });

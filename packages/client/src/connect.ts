@@ -145,8 +145,9 @@ export class StateClient<S> implements AsyncDisposable {
   }
 
   /**
-   * Hands leadership to the voter `to`, or to the one that has most of the log, and resolves with the leader that follows. Calls wait
-   * meanwhile, for an election timeout at most.
+   * Hands leadership to the voter `to`, or to the one that has most of the log, and resolves with
+   * the leader that follows. Calls wait meanwhile: an election timeout at most, or longer if that
+   * voter has a slow link or disk.
    *
    * Rejects with `QUORATE_TRANSFER_REFUSED`, with `QUORATE_TRANSFER_ABORTED` if that server does not take over in time, or with an
    * error of `outcome: "unknown"`: a transfer that may have taken effect is not repeated.

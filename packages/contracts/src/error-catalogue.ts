@@ -250,7 +250,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   ),
   QUORATE_TRANSFER_ABORTED: retryable(
     "The chosen node did not take over in time",
-    "The old leader continues. Check that the chosen node is running, or choose another one.",
+    "Check which node leads now. Check that the chosen node is running, or choose another one.",
   ),
   QUORATE_CHANGE_IN_PROGRESS: retryable(
     "Another change of the members is in progress",

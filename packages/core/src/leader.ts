@@ -137,6 +137,7 @@ function sendHeartbeats(server: Server, leader: Leader): void {
   const nextWithinMs = Math.ceil(planNextHeartbeat(server, leader) + server.extensionMs);
   for (const [to, progress] of leader.peers) {
     if (server.options.timing.adaptive) progress.awaitedSince ??= server.now;
+    progress.onRoundSent(round, server.now);
     // A peer must not commit entries beyond its known match: it may lack them or have conflicting ones.
     const commitIndex =
       progress.replacedForMs > 0 ? 0 : Math.min(server.commitIndex, progress.matchIndex);
@@ -163,6 +164,7 @@ export function onHeartbeatResponse(
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
   progress.confirmedRound = Math.max(progress.confirmedRound, message.round);
+  progress.onRoundConfirmed(message.round, server.now);
   progress.slowWriteMs = message.slowWriteMs;
   progress.onHeartbeatAnswered();
   leader.lease.promised(message);

@@ -81,7 +81,7 @@ export const raftMessageFields: FieldsByType<Message> = {
   },
   heartbeatRequest: { commitIndex: "count", round: "count", nextWithinMs: "count?" },
   heartbeatResponse: { round: "count", promiseMs: "count?", slowWriteMs: "count?" },
-  timeoutNow: {},
+  timeoutNow: { backoffMs: "count?" },
   snapshotRequest: {
     lastIncludedIndex: "count",
     lastIncludedTerm: "count",

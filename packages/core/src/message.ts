@@ -127,6 +127,8 @@ export type HeartbeatResponse = Header & {
 /** Tells the target of a leadership transfer to start an election at once. Thesis 3.10. */
 export type TimeoutNow = Header & {
   readonly type: "timeoutNow";
+  /** Milliseconds that the target adds to its timeout for a slow link or disk. Absent for 0. */
+  readonly backoffMs?: number;
 };
 
 /**

@@ -29,6 +29,8 @@ export class Progress {
   confirmedRound = 0;
   /** The duration of the peer's writes, if it reports a slow disk. */
   slowWriteMs: number | undefined;
+  /** The latest measured time from a heartbeat to its response, in milliseconds. */
+  roundTripMs = 0;
   /** The incarnation of the peer; undefined before its first response, and for a server without one. */
   incarnation: string | undefined;
   /** The unexpected incarnation in the peer's latest mismatched response. */
@@ -42,6 +44,8 @@ export class Progress {
   #inflightBytes = 0;
   /** In probe mode: true while a message is unacknowledged. The response to a heartbeat resets it. */
   #probeOutstanding = false;
+  /** The heartbeat whose round trip is being measured. */
+  #timed: { readonly round: number; readonly sentAt: number } | undefined;
 
   constructor({ nextIndex, now, sinceRound }: Beginning) {
     this.nextIndex = nextIndex;
@@ -53,6 +57,20 @@ export class Progress {
   /** Time from the peer's last valid response to the last one with an unexpected incarnation; 0 if a valid one came later. */
   get replacedForMs(): number {
     return Math.max(0, this.mismatchSeenAt - this.lastContact);
+  }
+
+  /** Starts to measure a round trip, unless a measurement is in progress. */
+  onRoundSent(round: number, now: number): void {
+    this.#timed ??= { round, sentAt: now };
+  }
+
+  /** Ends the measurement. A later round shows that the heartbeat was lost, which is no delay. */
+  onRoundConfirmed(round: number, now: number): void {
+    if (this.#timed === undefined || round < this.#timed.round) return;
+    if (round === this.#timed.round) {
+      this.roundTripMs = now - this.#timed.sentAt;
+    }
+    this.#timed = undefined;
   }
 
   get inflightMessages(): number {

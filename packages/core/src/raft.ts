@@ -126,8 +126,9 @@ export class Raft {
   }
 
   /**
-   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until another server leads or an
-   * election timeout has passed since `now` (`transferAborted`). Thesis 3.10.
+   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until
+   * another server leads, or until an election timeout and the measured delays of the target have
+   * passed since `now` (`transferAborted`). Thesis 3.10.
    */
   transferLeadership(to?: NodeId, now?: number): TransferResult {
     return this.#input(now, (server) => beginTransfer(server, to));

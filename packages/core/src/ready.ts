@@ -231,8 +231,14 @@ export type RaftEvent =
   | { readonly type: "removed"; readonly index: number }
   | { readonly type: "snapshotInstalled"; readonly index: number; readonly term: number }
   | { readonly type: "transferStarted"; readonly to: NodeId; readonly term: number }
-  /** The target did not take over within an election timeout; this server remains the leader. */
-  | { readonly type: "transferAborted"; readonly to: NodeId; readonly term: number }
+  /** The target did not take over in time; this server accepts proposals again. */
+  | {
+      readonly type: "transferAborted";
+      readonly to: NodeId;
+      readonly term: number;
+      /** True if `timeoutNow` was sent. The target may then still take over. */
+      readonly isTargetTold: boolean;
+    }
   | { readonly type: "commitAdvanced"; readonly commitIndex: number }
   | {
       readonly type: "entriesTruncated";

@@ -1,5 +1,6 @@
 // Leadership transfer: the leader stops accepting proposals, brings the target up to date, and tells it to start an election.
-// If that fails, the leader continues after one election timeout. Thesis 3.10.
+// If that fails, the leader continues after one election timeout. Thesis 3.10. Unlike in the
+// thesis, the measured delays of the target extend that time.
 // A leader also transfers to an up-to-date voter of higher priority, or if its own disk is slow.
 // Elections ignore priorities and disks, so these transfers do not affect safety.
 
@@ -10,6 +11,9 @@ import type { IgnoredReason, TransferResult } from "./ready.ts";
 import type { Leader, Server } from "./server.ts";
 import { isHeldUpByOwnDisk } from "./slow-disk.ts";
 import type { NodeId } from "./types.ts";
+
+/** Limits the time for which the delays of a target may block writes. */
+const MAX_DELAY_MS = 4_000;
 
 /** Starts a transfer to `to`, or to the most up-to-date voter. */
 export function beginTransfer(server: Server, to: NodeId | undefined): TransferResult {
@@ -22,10 +26,17 @@ export function beginTransfer(server: Server, to: NodeId | undefined): TransferR
   if (target === undefined) return { ...refused, reason: "noOtherVoter" };
   if (target === server.id) return { ...refused, reason: "alreadyLeader" };
   if (!server.configuration.voters.includes(target)) return { ...refused, reason: "notAVoter" };
-  const deadline = server.now + server.maxTimeoutMs + server.extensionMs;
+  const timeoutMs = server.maxTimeoutMs + server.extensionMs + delayMsOf(leader, target);
+  const deadline = server.now + timeoutMs;
   leader.transfer = { to: target, deadline, isTargetTold: false };
   server.emit({ type: "transferStarted", to: target, term: server.term });
   return { accepted: true, to: target };
+}
+
+/** The target needs a round trip and a write to catch up, and the same to request votes. */
+function delayMsOf(leader: Leader, target: NodeId): number {
+  const roundTripMs = leader.peers.get(target)?.roundTripMs ?? 0;
+  return Math.min(2 * (roundTripMs + slowWriteMsOf(leader, target)), MAX_DELAY_MS);
 }
 
 /** Returns the voter with the highest matchIndex; among equals, the one that responded last. */
@@ -44,15 +55,19 @@ export function continueTransfer(server: Server, leader: Leader): void {
   if (leader.peers.get(transfer.to)?.matchIndex !== server.log.lastIndex) return;
   transfer.isTargetTold = true;
   leader.lease.forfeit();
-  server.send({ type: "timeoutNow", ...server.headerTo(transfer.to) });
+  // Without a backoff, a slow target would give up its election before the votes arrive.
+  const backoffMs = Math.ceil(delayMsOf(leader, transfer.to) - server.minTimeoutMs);
+  const backoff = backoffMs > 0 && { backoffMs };
+  server.send({ type: "timeoutNow", ...server.headerTo(transfer.to), ...backoff });
 }
 
-/** Aborts the transfer after one election timeout, so that a failed target does not block writes. Thesis 3.10. */
+/** Aborts the transfer at its deadline: a failed target must not block writes. Thesis 3.10. */
 export function onTransferTick(server: Server, leader: Leader): void {
   const { transfer } = leader;
   if (transfer === undefined || server.now < transfer.deadline) return;
   leader.transfer = undefined;
-  server.emit({ type: "transferAborted", to: transfer.to, term: server.term });
+  const { to, isTargetTold } = transfer;
+  server.emit({ type: "transferAborted", to, term: server.term, isTargetTold });
 }
 
 /**
@@ -63,6 +78,7 @@ export function onTimeoutNow(server: Server, message: TimeoutNow): IgnoredReason
   if (message.term < server.term) return "olderTerm";
   if (message.term > server.term) moveToTerm(server, message.term);
   if (!server.mayCampaign || server.role.name === "leader") return "staleResponse";
+  server.backoff.raiseTo(message.backoffMs ?? 0);
   startElection(server, { isTransfer: true });
   return undefined;
 }

@@ -107,10 +107,7 @@ export class PendingCalls<Query, Answer, Result> {
   #onEvent(event: RaftEvent, nowMs: number): void {
     const { raft } = this.#loop;
     if (event.type === "transferAborted") {
-      const message = `${event.to} did not take over within an election timeout`;
-      this.#transfer?.reject(
-        new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, details: { to: event.to } }),
-      );
+      this.#transfer?.reject(transferAborted(event));
     }
     if (
       event.type === "leaderChanged" &&
@@ -129,6 +126,16 @@ export class PendingCalls<Query, Answer, Result> {
       outcomeUnknown(`leadership was lost before it was handed over: ${event.detail}`),
     );
   }
+}
+
+/** `timeoutNow` cannot be withdrawn: a target that receives it late still starts its election. */
+function transferAborted(event: Extract<RaftEvent, { type: "transferAborted" }>): QuorateError {
+  const { to, isTargetTold } = event;
+  const message = isTargetTold
+    ? `${to} did not take over in time, but may still do so; the outcome is unknown`
+    : `${to} did not catch up in time to take over`;
+  const outcome = isTargetTold ? "unknown" : "none";
+  return new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, outcome, details: { to } });
 }
 
 /** The reasons for which a leader refuses a call, although it accepts others. */

@@ -237,8 +237,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * Hands leadership to `to`, or to the voter that has most of the log, and resolves with the leader that follows. New
    * proposals are refused meanwhile. Thesis 3.10.
    *
-   * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_TRANSFER_REFUSED`, or `QUORATE_TRANSFER_ABORTED` if the
-   * target has not taken over within an election timeout: then this node goes on leading.
+   * Rejects with `QUORATE_NOT_LEADER`, `QUORATE_NO_LEADER`, `QUORATE_TRANSFER_REFUSED`, or
+   * `QUORATE_TRANSFER_ABORTED` if the target has not taken over within an election timeout and its
+   * measured delays. This node then continues to lead. The outcome is `unknown` if the target was
+   * already told to start an election: it may still take over.
    */
   async transferLeadership(to?: NodeId, options?: CallOptions): Promise<Transferred> {
     checkArgument(shape.optional(shape.text), "to", to);

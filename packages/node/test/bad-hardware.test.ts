@@ -100,6 +100,15 @@ test("slow links are named, and a follower still answers linearizable reads", as
   expect(cluster.problemsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
 });
 
+test.each([160, 400, 900])("a transfer succeeds on links of %i ms", async (delayMs) => {
+  const cluster = await SlowCluster.start();
+  cluster.links.set({}, { delayMs: [delayMs, delayMs] });
+  await cluster.clock.run(20_000);
+  const target = cluster.leader === "b" ? "c" : "b";
+  const transferred = cluster.node(cluster.leader).raft.transferLeadership(target);
+  expect(await cluster.settle(transferred)).toMatchObject({ leaderId: target });
+});
+
 test("an event loop that stalls repeatedly is named until that ends", async () => {
   const cluster = await SlowCluster.start();
   for (let count = 0; count < 3; count += 1) await cluster.clock.jump(600);

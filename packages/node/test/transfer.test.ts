@@ -108,3 +108,20 @@ test("a target that does not take over: the transfer is given up and the leader 
   await cluster.clock.run(10);
   expect((await written).result).toBe(1);
 });
+
+test.each([
+  { target: "was told to start an election", commands: [], outcome: "unknown" },
+  { target: "lacks entries", commands: [word("x")], outcome: "none" },
+])("an aborted transfer to a target that $target has the outcome $outcome", async (row) => {
+  cluster = await TestCluster.started(3);
+  const id = await cluster.elect();
+  await cluster.clock.run(60);
+  const target = cluster.ids.find((other) => other !== id) ?? "";
+  cluster.isolate(target);
+  const written = row.commands.map((command) => cluster.node(id).propose(command));
+  await cluster.clock.run(10);
+  await Promise.all(written);
+  const aborted = rejectionOf(cluster.node(id).transferLeadership(target));
+  await cluster.clock.run(400);
+  expect(await aborted).toMatchObject({ code: "QUORATE_TRANSFER_ABORTED", outcome: row.outcome });
+});

@@ -49,7 +49,7 @@ export const transferLeadership: BuiltInAnswer = builtIn(
       const { voters } = service.node.raft.currentStatus().configuration;
       const hint =
         reason === "inProgress"
-          ? "Wait until the other transfer has ended: it takes at most an election timeout."
+          ? "Wait until the other transfer has ended: it usually takes less than a second."
           : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
       return problemResponse(service, request.url, error, {
         status: impossible.has(reason) ? 422 : 409,
