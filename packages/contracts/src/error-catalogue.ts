@@ -269,7 +269,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "Check the disks and the network of the voters.",
   ),
   QUORATE_DISK_SLOW: retryable(
-    "A disk needs a long time for every write",
+    "A disk needs a long time for many writes",
     "Check whether the volume is throttled or shared, or move the data to a faster disk.",
   ),
   QUORATE_LINK_SLOW: retryable(

@@ -5,18 +5,26 @@
 import type { TimingOptions } from "./options.ts";
 import type { Leader, Server } from "./server.ts";
 
-/** A disk is slow if this many writes in a row have each taken a heartbeat interval or longer. */
+/**
+ * A disk is slow if `SLOW_WRITES` of its `RECENT_WRITES` latest writes have each taken a heartbeat
+ * interval or longer. A throttled disk completes some writes at once, which proves little.
+ */
 const SLOW_WRITES = 3;
-/** Without further writes, a disk counts as slow for this long. */
+const RECENT_WRITES = 9;
+/** Without further slow writes, a disk counts as slow for this long. */
 const SLOW_FOR_MS = 60_000;
 /** A leader keeps its role through slow writes for this many maximum election timeouts. */
 const TOLERATED_TIMEOUTS = 5;
 
+/** `number` counts all writes of the server. */
+type SlowWrite = { readonly number: number; readonly ms: number };
+
 /** The duration of the latest writes of one server. */
 export class DiskSpeed {
   readonly #timing: TimingOptions;
-  /** The durations of the latest writes, oldest first. Empty after a fast write. */
-  #slowWritesMs: readonly number[] = [];
+  /** The latest slow writes among the recent ones, oldest first. */
+  #slowWrites: readonly SlowWrite[] = [];
+  #writes = 0;
   #slowSince = 0;
   #measuredAt = 0;
 
@@ -30,26 +38,31 @@ export class DiskSpeed {
    */
   get stallMs(): number {
     const { adaptive, diskStallMs } = this.#timing;
-    return adaptive ? Math.max(diskStallMs, 2 * (this.#slowWritesMs.at(-1) ?? 0)) : diskStallMs;
+    const latestMs = this.#slowWrites.at(-1)?.ms ?? 0;
+    return adaptive ? Math.max(diskStallMs, 2 * latestMs) : diskStallMs;
   }
 
   /** Records a write that the disk began at `startedAt` and has completed at `now`. */
   onWritten(startedAt: number, now: number): void {
-    const wasSlow = this.#slowWritesMs.length > 0;
-    if (now - startedAt < this.#timing.heartbeatMs) {
-      if (wasSlow) this.#slowWritesMs = [];
-      return;
+    this.#writes += 1;
+    const [oldest] = this.#slowWrites;
+    if (oldest !== undefined && this.#writes - oldest.number >= RECENT_WRITES) {
+      this.#slowWrites = this.#slowWrites.slice(1);
     }
-    if (!wasSlow) this.#slowSince = startedAt;
-    this.#slowWritesMs = [...this.#slowWritesMs, now - startedAt].slice(-SLOW_WRITES);
+    const ms = now - startedAt;
+    if (ms < this.#timing.heartbeatMs) return;
+    if (this.#slowWrites.length === 0) {
+      this.#slowSince = startedAt;
+    }
+    this.#slowWrites = [...this.#slowWrites, { number: this.#writes, ms }].slice(-SLOW_WRITES);
     this.#measuredAt = now;
   }
 
-  /** Returns the shortest of the latest writes in whole ms if the disk is slow, else undefined. */
+  /** Returns the shortest of the latest slow writes in whole ms; undefined for a fast disk. */
   slowWriteMs(now: number): number | undefined {
-    const isSlow = this.#slowWritesMs.length === SLOW_WRITES;
+    const isSlow = this.#slowWrites.length === SLOW_WRITES;
     if (!isSlow || now - this.#measuredAt >= SLOW_FOR_MS) return undefined;
-    return Math.round(Math.min(...this.#slowWritesMs));
+    return Math.round(Math.min(...this.#slowWrites.map(({ ms }) => ms)));
   }
 
   /** Returns the time for which the disk has been slow; 0 if it is not slow. */

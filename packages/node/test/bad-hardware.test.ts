@@ -67,7 +67,7 @@ test("slow disks are named, a successor is elected, and fast timeouts return", a
   cluster.silence("a");
   expect(await cluster.write("b")).toBeLessThan(30 * 400);
   cluster.writeMs.clear();
-  await cluster.write("b");
+  for (let count = 0; count < 7; count += 1) await cluster.write("b");
   const status = cluster.node("b").raft.currentStatus();
   expect(status).toMatchObject({ electionBackoffMs: 0, slowWriteMs: undefined });
 });
@@ -126,6 +126,30 @@ test("a leader with a slow disk hands over, and its priority does not bring it b
   await cluster.clock.run(8000);
   expect(cluster.leader).not.toBe("a");
   expect(await cluster.write("b")).toBeLessThan(20);
+});
+
+test.each([[[900, 900, 0]], [[900, 0]], [[900, 0, 0]]])(
+  "a leader whose writes take %j ms in turn is named and hands over",
+  async (pattern) => {
+    const cluster = await SlowCluster.start();
+    for (let count = 0; count < 18; count += 1) {
+      cluster.writeMs.set("a", pattern[count % pattern.length] ?? 0);
+      await cluster.write("b");
+      await cluster.clock.run(1000);
+    }
+    expect(cluster.leader).not.toBe("a");
+    expect(cluster.problemsOf("a")).toContain("QUORATE_DISK_SLOW a");
+  },
+);
+
+test("a leader with an occasional slow write keeps its role", async () => {
+  const cluster = await SlowCluster.start();
+  for (let count = 0; count < 40; count += 1) {
+    cluster.writeMs.set("a", count % 10 === 0 ? 900 : 0);
+    await cluster.write("b");
+  }
+  expect(cluster.leader).toBe("a");
+  expect(cluster.problemsOf("a")).toEqual([]);
 });
 
 test.each([2000, 2060, 2120, 2180, 2240])(

@@ -12,7 +12,7 @@ export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Gen
   const [minTimeoutMs] = electionTimeoutMs;
   for (const { id: member, slowWriteMs = 0 } of [status, ...status.peers]) {
     if (slowWriteMs < 2 * heartbeatMs) continue;
-    const detail = `the disk of ${member} is slow: each write takes ${slowWriteMs} ms or more`;
+    const detail = `the disk of ${member} is slow: many writes take ${slowWriteMs} ms or more`;
     yield { code: "QUORATE_DISK_SLOW", detail, ...(member !== id && { peer: member }) };
   }
   for (const { id: peer } of status.peers) {
