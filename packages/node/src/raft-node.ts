@@ -37,6 +37,7 @@ import { parseFormUntil } from "./members/form-until.ts";
 import { Members } from "./members/members.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { measure, type Measurements } from "./monitor/measurements.ts";
+import { SlownessWarnings } from "./monitor/slowness-warnings.ts";
 import {
   changesShape,
   checkCommand,
@@ -70,6 +71,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #log: LogWork;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #operations: Measurements["operations"] | undefined;
+  readonly #slowness: SlownessWarnings | undefined;
   /** Committed entries that are applied before the next input. */
   #committed: readonly Entry[] = [];
   #state: NodeStatus["state"] = "running";
@@ -133,6 +135,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#snapshots =
       snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
+    const status = () => this.currentStatus();
+    this.#slowness = monitor && new SlownessWarnings({ monitor, status, publish: loop.publish });
   }
 
   /**
@@ -405,6 +409,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#log.checkSpace(now);
     this.#perform(this.#raft.ready(now), now);
     this.#calls.expire(now);
+    this.#slowness?.check(now);
     const resendAtMs = this.#snapshots?.tick(now) ?? Number.POSITIVE_INFINITY;
     const deadline = Math.min(
       this.#raft.nextDeadline(),

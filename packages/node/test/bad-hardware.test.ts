@@ -54,6 +54,13 @@ class SlowCluster extends Cluster {
     this.links.set({ to: id }, { drop: 1 });
   }
 
+  /** Returns the warnings that a member has recorded for its log. */
+  warningsOf(id: string): readonly string[] {
+    const events = this.node(id).monitor.history.after();
+    const warnings = events.filter((event) => event.type === "nodeWarning");
+    return warnings.map(({ code, peer = id }) => `${code} ${peer}`);
+  }
+
   problemsOf(id: string): readonly string[] {
     return healthOf(this.node(id)).problems.map(({ code, peer = id }) => `${code} ${peer}`);
   }
@@ -98,6 +105,7 @@ test("slow links are named, and a follower still answers linearizable reads", as
   const read = cluster.node(follower).read.counters.get("hits", { timeoutMs: 20_000 });
   expect(await cluster.settle(read)).toBe(1);
   expect(cluster.problemsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
+  expect(cluster.warningsOf(cluster.leader)).toContain(`QUORATE_LINK_SLOW ${follower}`);
 });
 
 test.each([160, 400, 900])("a transfer succeeds on links of %i ms", async (delayMs) => {
@@ -115,6 +123,24 @@ test("an event loop that stalls repeatedly is named until that ends", async () =
   expect(cluster.problemsOf("a")).toContain("QUORATE_LOOP_SLOW a");
   await cluster.clock.run(10_000);
   expect(cluster.problemsOf("a")).toEqual([]);
+  expect(cluster.warningsOf("a")).toContain("QUORATE_LOOP_SLOW a");
+});
+
+test("a slow disk causes a warning when it begins, at most once a minute", async () => {
+  const cluster = await SlowCluster.start();
+  const warningsAfter = async (writeMs: number, writes: number) => {
+    cluster.writeMs.set("c", writeMs);
+    for (let count = 0; count < writes; count += 1) {
+      await cluster.write("a");
+      await cluster.clock.run(1000);
+    }
+    return cluster.warningsOf("c");
+  };
+  const warning = "QUORATE_DISK_SLOW c";
+  expect(await warningsAfter(400, 6)).toEqual([warning]);
+  await warningsAfter(0, 10);
+  expect(await warningsAfter(400, 6), "it returns within a minute").toEqual([warning]);
+  expect(await warningsAfter(400, 110), "it lasts").toEqual([warning, warning]);
 });
 
 test("a leader with a slow disk hands over, and its priority does not bring it back", async () => {

@@ -1,0 +1,49 @@
+// Warns when a disk, a link or the event loop becomes slow. The health of a node shows only the
+// present, so without a warning the log would not explain why calls were slow last night.
+
+import { errorCatalogue } from "@quorate/contracts";
+import type { NodeStatus, NodeWarning } from "../api.ts";
+import type { NodeMonitor } from "./monitor.ts";
+import { slownessProblems } from "./slowness.ts";
+
+const CHECK_EVERY_MS = 1000;
+/** A problem that comes and goes causes at most one warning in this time. */
+const REPEAT_AFTER_MS = 60_000;
+
+type Parts = {
+  readonly monitor: NodeMonitor;
+  readonly status: () => NodeStatus;
+  readonly publish: (warning: NodeWarning) => void;
+};
+
+/** The problems of speed that one node has warned of. */
+export class SlownessWarnings {
+  readonly #parts: Parts;
+  /** By code and peer. */
+  readonly #warned = new Map<string, { readonly atMs: number; hasEnded: boolean }>();
+  #nextCheckMs = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Warns of the problems that have begun. Called once per turn. */
+  check(nowMs: number): void {
+    if (nowMs < this.#nextCheckMs) return;
+    this.#nextCheckMs = nowMs + CHECK_EVERY_MS;
+    const { monitor, status, publish } = this.#parts;
+    const problems = [...slownessProblems(status(), monitor)];
+    const current = new Map(problems.map((each) => [`${each.code} ${each.peer ?? ""}`, each]));
+    for (const [key, warned] of this.#warned) {
+      warned.hasEnded ||= !current.has(key);
+      if (warned.hasEnded && nowMs - warned.atMs >= REPEAT_AFTER_MS) {
+        this.#warned.delete(key);
+      }
+    }
+    for (const [key, problem] of current) {
+      if (this.#warned.has(key)) continue;
+      this.#warned.set(key, { atMs: nowMs, hasEnded: false });
+      publish({ type: "nodeWarning", ...problem, hint: errorCatalogue[problem.code]?.hint ?? "" });
+    }
+  }
+}
