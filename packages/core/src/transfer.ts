@@ -55,8 +55,10 @@ export function continueTransfer(server: Server, leader: Leader): void {
   if (leader.peers.get(transfer.to)?.matchIndex !== server.log.lastIndex) return;
   transfer.isTargetTold = true;
   leader.lease.forfeit();
-  // Without a backoff, a slow target would give up its election before the votes arrive.
+  // Without a backoff, a slow target would give up its election before the votes arrive, and
+  // this server would start another one while the target still writes its vote.
   const backoffMs = Math.ceil(delayMsOf(leader, transfer.to) - server.minTimeoutMs);
+  server.backoff.raiseTo(backoffMs);
   const backoff = backoffMs > 0 && { backoffMs };
   server.send({ type: "timeoutNow", ...server.headerTo(transfer.to), ...backoff });
 }
@@ -66,6 +68,10 @@ export function onTransferTick(server: Server, leader: Leader): void {
   const { transfer } = leader;
   if (transfer === undefined || server.now < transfer.deadline) return;
   leader.transfer = undefined;
+  // An idle leader has no commit that would end the backoff of the transfer.
+  if (server.commitIndex >= leader.firstOwnIndex) {
+    server.backoff.reset();
+  }
   const { to, isTargetTold } = transfer;
   server.emit({ type: "transferAborted", to, term: server.term, isTargetTold });
 }

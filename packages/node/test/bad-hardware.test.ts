@@ -117,6 +117,15 @@ test.each([160, 400, 900])("a transfer succeeds on links of %i ms", async (delay
   expect(await cluster.settle(transferred)).toMatchObject({ leaderId: target });
 });
 
+test.each([400, 650, 900])("a transfer succeeds on disks of %i ms", async (writeMs) => {
+  const cluster = await SlowCluster.start();
+  for (const id of members) cluster.writeMs.set(id, writeMs);
+  for (let count = 0; count < 4; count += 1) await cluster.write("a");
+  await cluster.clock.run(2000);
+  const transferred = cluster.node("a").raft.transferLeadership("b");
+  expect(await cluster.settle(transferred)).toMatchObject({ leaderId: "b", term: 2 });
+});
+
 test("an event loop that stalls repeatedly is named until that ends", async () => {
   const cluster = await SlowCluster.start();
   for (let count = 0; count < 3; count += 1) await cluster.clock.jump(600);
