@@ -41,6 +41,8 @@ const codec = plainCodec();
 const identityOf = (nodeId: string) => ({ clusterName: "c-1", nodeId, incarnation: `${nodeId}-i` });
 
 const helloOn = (lane: Lane) => ({
+  maxMessageBytes: 8 * 1024 * 1024,
+  keepAliveMs: 10,
   ...identityOf("n1"),
   expects: "n2",
   lane,
