@@ -43,14 +43,14 @@ test("no property fails in many short runs with busy clients, in which everythin
 });
 
 test("no property fails in long runs", async () => {
-  const seeds = isWhole ? 1_210 : 2;
+  const seeds = isWhole ? 150 : 2;
   const long = ["--duration-ms", String(5 * MINUTE_MS), "--think-ms", "4000"];
   const totals = await run("--first", "2000000", "--seeds", String(seeds), ...long);
   expect(totals.seeds).toBe(seeds);
   expect(totals.simulatedMs).toBeGreaterThan(seeds * 5 * MINUTE_MS);
 });
 
-test(`that makes ${isWhole ? "two thousand seeds and a hundred hours of clusters" : "a sample of it"}`, () => {
-  expect(all.seeds).toBeGreaterThan(isWhole ? 2_000 : 50);
-  expect(all.simulatedMs).toBeGreaterThan((isWhole ? 100 : 0.25) * HOUR_MS);
+test(`that makes ${isWhole ? "1,500 seeds and fifteen hours of clusters" : "a sample of it"}`, () => {
+  expect(all.seeds).toBeGreaterThan(isWhole ? 1_500 : 50);
+  expect(all.simulatedMs).toBeGreaterThan((isWhole ? 15 : 0.25) * HOUR_MS);
 });

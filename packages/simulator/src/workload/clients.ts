@@ -119,7 +119,12 @@ export class Clients {
   }
 
   #think(client: Client): void {
-    this.#cluster.world.after(client.random.between(0, this.#cluster.settings.thinkMs), () => {
+    const { world, settings } = this.#cluster;
+    // After the faults, the time until a client is served must measure the cluster. A client with
+    // long pauses could spend that time on a few servers that are not members.
+    const isRecovering = world.nowMs >= settings.durationMs;
+    const maxMs = isRecovering ? Math.min(settings.thinkMs, PAUSE_MS) : settings.thinkMs;
+    world.after(client.random.between(0, maxMs), () => {
       if (!this.isClosing) this.#invoke(client);
     });
   }
