@@ -54,13 +54,16 @@ export function reportedStatus(
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
-/** Returns the other voters that have responded to this leader within the last `withinMs` milliseconds. */
+/**
+ * Returns the other voters that have responded to this leader within the last `withinMs`
+ * milliseconds. An idle leader asks less often than that, so its longer timeout counts too.
+ */
 export function respondingVoters(
-  { configuration, peers }: RaftStatus,
+  { configuration, peers, contactTimeoutMs }: RaftStatus,
   withinMs: number,
 ): readonly NodeId[] {
   const responding = peers
-    .filter(({ lastContactMs }) => lastContactMs < withinMs)
+    .filter(({ lastContactMs }) => lastContactMs < Math.max(withinMs, contactTimeoutMs))
     .map(({ id }) => id);
   return responding.filter((id) => configuration.voters.includes(id));
 }

@@ -117,6 +117,8 @@ test("a call fails in its time when there is no majority, with an outcome that i
 
 test("new versions are put in force when all members that answer are updated, and an old one stops until it is", async () => {
   await started();
+  // The first call puts the old program in force.
+  await cluster.settle(cluster.node("a").ready());
   const add = (id: string) => cluster.settle(cluster.node(id).call.counters.add(hit));
   const update = async (id: string) => {
     await cluster.node(id).close();
