@@ -31,23 +31,40 @@ export function formedConfiguration(
 }
 
 /**
- * Returns a member that could form a second cluster beside `target`, if a change to `target`
+ * Returns the members that could form a second cluster beside `target`, if a change to `target`
  * changes the voters.
  *
  * Example: a starts alone and lists only itself. Then b and c become voters. If a loses its disk,
- * it forms a new cluster alone, while b and c continue the old one. Both clusters grant the same
- * lock.
+ * it forms a new cluster alone, while b and c continue the old one. Both grant the same lock.
  */
-export function findShortList(server: Server, target: Configuration): NodeId | undefined {
+export function findShortLists(server: Server, target: Configuration): readonly NodeId[] {
   const { voters } = server.configuration;
   const keepsVoters =
     target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
-  if (keepsVoters) return undefined;
+  if (keepsVoters) return [];
   // Voters that are readmitted are learners for a moment. They count here, because their promotions
-  // could otherwise wait for each other.
+  // could otherwise wait for each other. Even then, the other voters must be no majority.
   const eventualVoters = withPromisedVoters(target);
-  return membersOf(target).find(
-    (id) => listsTooFew(server, id, target.voters) && listsTooFew(server, id, eventualVoters),
+  const isTooShort = (id: NodeId) =>
+    listsTooFew(server, id, target.voters) && listsTooFew(server, id, eventualVoters);
+  return membersOf(target).filter(
+    (id) => isTooShort(id) || omitsMajority(server, id, target.voters),
+  );
+}
+
+/**
+ * Returns the members that could form a second cluster after a readmission, but not before it.
+ *
+ * Example: a, b and c list each other, and d and e were added. If a and b were both learners, d and
+ * e would be a majority without any founder. So b is readmitted only when a votes again.
+ */
+export function findShortListsAfterReadmission(
+  server: Server,
+  target: Configuration,
+): readonly NodeId[] {
+  const { voters } = server.configuration;
+  return membersOf(target).filter(
+    (id) => omitsMajority(server, id, target.voters) && !omitsMajority(server, id, voters),
   );
 }
 
@@ -67,4 +84,11 @@ function listsTooFew(server: Server, member: NodeId, voters: readonly NodeId[]):
   if (founders === undefined) return false;
   const listed = voters.filter((voter) => founders.includes(voter));
   return listed.length < majorityOf(voters);
+}
+
+function omitsMajority(server: Server, member: NodeId, voters: readonly NodeId[]): boolean {
+  const founders = server.foundersByMember.get(member);
+  if (founders === undefined) return false;
+  const omitted = voters.filter((voter) => !founders.includes(voter));
+  return omitted.length >= majorityOf(voters);
 }

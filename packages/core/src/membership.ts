@@ -15,7 +15,7 @@ import {
   withoutStaleRecords,
   withRecord,
 } from "./configuration.ts";
-import { findShortList } from "./forming.ts";
+import { findShortLists, findShortListsAfterReadmission } from "./forming.ts";
 import { Progress } from "./progress.ts";
 import { majorityOf } from "./quorum.ts";
 import type { ChangeResult, InvalidChangeReason } from "./ready.ts";
@@ -84,10 +84,9 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     lastIncarnationOf(server, leader, id),
   );
   if ("invalid" in target) return refuse(target.invalid, target.id);
-  // A readmission only takes a vote that no longer counts, and is the way back to the old voters.
   const isReadmission = request.changes.every(({ type }) => type === "readmit");
-  const shortList = isReadmission ? undefined : findShortList(server, target);
-  if (shortList !== undefined) return refuse("listsTooFew", shortList);
+  const ids = (isReadmission ? findShortListsAfterReadmission : findShortLists)(server, target);
+  if (ids.length > 0) return { accepted: false, reason: "listsTooFew", leaderId: server.id, ids };
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
     if (lagging !== undefined) return refuse("notCaughtUp", lagging);
@@ -185,8 +184,10 @@ export function concludeChange(server: Server, leader: Leader): void {
 export function maintainMembership(server: Server, leader: Leader): void {
   const { records = [] } = server.configuration;
   if (records.length === 0) return;
-  const change = dueReadmission(server, leader) ?? duePromotion(server, leader);
-  if (change !== undefined) proposeChange(server, { changes: [change] });
+  // A readmission may have to wait for a promotion, so a refusal must not prevent the next change.
+  for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
+    if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
+  }
 }
 
 function dueReadmission(server: Server, leader: Leader): MembershipChange | undefined {

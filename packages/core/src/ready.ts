@@ -84,7 +84,7 @@ export type ReadIndexResult =
 export type ChangeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
   /** `id` is the server that the reason refers to. */
-  | (Refused<ChangeRefusal> & { readonly id?: NodeId });
+  | (Refused<ChangeRefusal> & { readonly id?: NodeId; readonly ids?: readonly NodeId[] });
 
 type ChangeRefusal =
   | "notLeader"
@@ -100,7 +100,7 @@ type ChangeRefusal =
   | "wouldLoseQuorum"
   /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
   | "readmitAlone"
-  /** The member `id` could form a second cluster after the change; see `Raft.reportFounders`. */
+  /** The members `ids` could form a second cluster after the change; see `Raft.reportFounders`. */
   | "listsTooFew"
   | InvalidChangeReason;
 

@@ -41,7 +41,7 @@ export class PendingCalls<Query, Answer, Result> {
     if (!result.accepted) {
       if (result.reason === "notLeader") throw notLeader(raft.status());
       if (result.reason === "transferring") throw transferring(raft.status());
-      throw changeRefused(result.reason, result.id);
+      throw changeRefused(result.reason, result);
     }
     this.#change = new Waiting(clock.now(), options, "unknown");
     scheduleTurn();
@@ -188,7 +188,8 @@ const changeRefusals: Readonly<
   ],
   listsTooFew: [
     "would list less than a majority of the voters, and could form a second cluster",
-    "restart that member with all members in its list, or with a formUntil that has passed",
+    "restart each of them with all members in its list, or with a formUntil that has passed. " +
+      "Remove those that are gone for good, all in one change",
     "QUORATE_MEMBERS_OUTDATED",
   ],
   alreadyMember: ["is a member already"],
@@ -210,13 +211,17 @@ const changeRefusals: Readonly<
   ],
 };
 
-function changeRefused(reason: Refusal<ChangeResult>, id: NodeId | undefined): QuorateError {
+function changeRefused(
+  reason: Refusal<ChangeResult>,
+  { id, ids }: { readonly id?: NodeId; readonly ids?: readonly NodeId[] },
+): QuorateError {
+  const subject = ids?.join(", ") ?? id;
   const [problem, hint, code] = changeRefusals[reason];
   return new QuorateError({
     code: code ?? "QUORATE_CHANGE_REFUSED",
-    message: `the membership was not changed: ${id === undefined ? "" : `${id} `}${problem}`,
+    message: `the membership was not changed: ${subject === undefined ? "" : `${subject} `}${problem}`,
     hint: hint ?? "compare the change with the members that the status shows",
     retryable: reason === "notYetCommitted" || reason === "changeInProgress",
-    details: { reason, id },
+    details: { reason, id, ...(ids && { ids }) },
   });
 }

@@ -87,14 +87,13 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
   });
 }
 
-/**
- * A leader lacks entries that are committed here. Raft excludes that unless a store was set back.
- */
-export function contradiction(leaderId: NodeId, { id, commitIndex }: RaftStatus): QuorateError {
+/** The leader `leaderId` lacks entries that this node has committed up to `commitIndex`. */
+export type LostWrites = { readonly leaderId: NodeId; readonly commitIndex: number };
+
+export function writesLost(details: LostWrites): QuorateError {
   const message =
-    `acknowledged writes are lost: ${id} has committed the log up to index ${commitIndex}, ` +
-    `but the leader ${leaderId} has other entries there`;
-  const details = { leaderId, commitIndex };
+    `acknowledged writes are lost: this node has committed the log up to index ` +
+    `${details.commitIndex}, but the leader ${details.leaderId} has other entries there`;
   return new QuorateError({ code: "QUORATE_WRITES_LOST", message, details });
 }
 

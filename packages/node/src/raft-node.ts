@@ -24,7 +24,6 @@ import {
   aborted,
   closeAfter,
   closeAll,
-  contradiction,
   failureOf,
   lostEntries,
   stopped,
@@ -121,6 +120,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       notes,
       formUntilMs: parseFormUntil(options.formUntil),
       peerAddress: options.peerAddress,
+      isReceivingSnapshot: () => this.#snapshots?.incoming !== undefined,
       wallClock: options.wallClock ?? (() => clock.wallTime()),
       random,
     });
@@ -372,8 +372,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "message": {
         const result = this.#raft.step(input.message, input.now);
         if (result.handled) return;
-        if (result.reason === "contradictsCommitted")
-          throw contradiction(input.message.from, this.#raft.status());
+        if (result.reason === "contradictsCommitted") {
+          this.#members.onContradiction(input.message.from);
+        }
         if (result.reason === "lostEntries")
           throw lostEntries(input.message.from, this.#raft.status());
         return;
@@ -421,8 +422,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   #perform(ready: Ready, now: number): void {
     this.#options.monitor?.onReady(ready, now);
-    this.#log.perform(ready);
     this.#members.perform(ready, now);
+    this.#log.perform(ready);
     for (const message of ready.messages) this.#members.send(message);
     for (const event of ready.events) this.#loop.publish(event);
     this.#calls.perform(ready, now);
@@ -463,7 +464,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   async #close(): Promise<void> {
-    if (this.#state === "running") this.#stop("closed");
+    if (this.#state === "running") {
+      this.#stop("closed");
+      this.#members.close();
+    }
     const { transport, storage } = this.#options;
     const errors = [
       ...(await closeAll([transport, this.#snapshots])),

@@ -9,7 +9,7 @@ import {
 } from "@quorate/contracts";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
-import { storeOutdated } from "./errors.ts";
+import { storeOutdated, writesLost } from "./errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "./members/notes.ts";
 import { randomId, secureRandom } from "./members/random-id.ts";
 import { withNewRun } from "./members/store-history.ts";
@@ -40,13 +40,14 @@ export async function recover(options: Options): Promise<Recovered> {
   const identity = await claimIdentity(stored, snapshot, options);
   const previous = parseNotes(stored.notes);
   if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
+  if (previous?.lostWrites !== undefined) throw writesLost(previous.lostWrites);
   // An empty store may have adopted the id of a cluster that is gone, or may be a clone. If it
   // formed a cluster with that id, two clusters would have one id.
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
   const { incarnation } = identity;
-  const notes = { clusterId, incarnation, history, peers: previous?.peers ?? [], promiseMs };
+  const notes = { peers: [], ...previous, clusterId, incarnation, history, promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));

@@ -104,17 +104,9 @@ export class Lives {
     if (previous === undefined) this.formedMs = this.#world.nowMs;
     if (previous !== undefined) {
       this.#world.reached.clustersFormedAgain += 1;
-      if (founders.voters.some((id) => this.#waitsForVote(id))) this.abandon(previous.clusterId);
-      else this.#end(previous, leader);
+      this.#end(previous, leader);
     }
     this.begin(clusterId, founders, entry.index);
-  }
-
-  /** The rule about short lists counts such a learner as a voter, but a majority does not need it. */
-  #waitsForVote(id: NodeId): boolean {
-    const sources = [this.current, ...this.holders];
-    const records = sources.flatMap((source) => source?.configuration.records ?? []);
-    return records.some((record) => record.id === id && record.promotes === true);
   }
 
   #end({ clusterId, isLost }: Life, successor: NodeId): void {

@@ -44,7 +44,10 @@ test("voters do not change while a member lists less than a majority of them", (
   const demotion = { changes: [{ type: "demote", id: other }], force: true } as const;
   leader.reportFounders(new Map([[short, [short, other]]]));
   expect(leader.membersThatListTooFew).toEqual([]);
-  expect(leader.proposeConfiguration(demotion)).toMatchObject({ reason: "listsTooFew", id: short });
+  expect(leader.proposeConfiguration(demotion)).toMatchObject({
+    reason: "listsTooFew",
+    ids: [short],
+  });
   leader.reportFounders(new Map());
   expect(leader.proposeConfiguration(demotion)).toMatchObject({ accepted: true });
 });

@@ -63,7 +63,12 @@ const listUpTo = (length: number, element: shape.Shape): shape.Shape => {
 };
 const name = textUpTo(256);
 const address = textUpTo(1024);
-const version = object<StoreVersion>({ incarnation: name, generation: count, run: count });
+const version = object<StoreVersion>({
+  incarnation: name,
+  generation: count,
+  run: count,
+  mark: count,
+});
 
 const helloShape = object<Hello>({
   clusterId: name,

@@ -13,7 +13,7 @@ import { findKnownStore, type Notebook, withKnownStore } from "./notes.ts";
 import { isOfOtherCluster } from "./other-clusters.ts";
 import { addressIn, incarnationIn, type Peer, type PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
-import { continues, currentRun, stampOf } from "./store-history.ts";
+import { continues, currentRun, stampOf, type StoreVersion, versionOf } from "./store-history.ts";
 import type { Received } from "./waiting-messages.ts";
 import { peerWasOlderCopy } from "./warnings.ts";
 
@@ -131,14 +131,18 @@ export class Hellos {
     const { loop, identity, notebook, contacts, duplicates } = this.#parts;
     const { nodeId, incarnation, hello } = received;
     const { history, founders } = hello;
-    if (hello.isOlderCopy)
+    if (hello.isOlderCopy) {
       return loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+    }
     duplicates.onHello(nodeId, currentRun(history), nowMs);
     this.#learnAddress(peer, received, nowMs);
     const known = findKnownStore(notebook.latest, received);
     // This hello is delayed, or comes from an older copy. No message with its stamp is accepted.
     // The next hello to the sender names the later generation, and stops an older copy.
     if (known !== undefined && !continues(history, known)) return peer.question.askSoon(nowMs);
+    if (known !== undefined && this.#mayBeClone(peer, received, known)) {
+      return peer.question.askSoon(nowMs);
+    }
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
     // Shows whether the sender is at the address in use. An empty node acts only on recent answers.
@@ -147,12 +151,21 @@ export class Hellos {
       ? !Number.isFinite(contact.answeredAtMs)
       : nowMs - contact.answeredAtMs >= RETRY_MS;
     if (needsAnswer) peer.question.askSoon(nowMs);
-    const { generation } = history;
-    const store = { nodeId, incarnation, generation, run: currentRun(history), founders };
+    const store = { nodeId, ...versionOf(incarnation, history), founders };
     if (JSON.stringify(store) !== JSON.stringify(known)) {
       notebook.change(withKnownStore(notebook.latest, store));
     }
     if (hello.stage === "member") this.#learnMembers(hello, nowMs);
+  }
+
+  /**
+   * True for a new run of a known store at another address, until it answers. It may be a clone of a
+   * member that still runs. If this node stored that run, the member would stop as an older copy.
+   */
+  #mayBeClone({ route }: Peer, { hello, isAnswer }: ReceivedHello, known: StoreVersion): boolean {
+    if (isAnswer || known.run === currentRun(hello.history)) return false;
+    const address = this.#parts.peers.peerAddressOf(hello.address);
+    return address !== undefined && address !== route.address;
   }
 
   #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
@@ -162,7 +175,7 @@ export class Hellos {
     peer.route.onStarted(peers.peerAddressOf(hello.address), nowMs);
   }
 
-  /** Uses the members of a peer whose configuration is not older than this node's. */
+  /** Uses the members of a peer. Only a newer configuration adds servers to the book. */
   #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
     const { loop, peers } = this.#parts;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
@@ -206,6 +219,6 @@ export class Hellos {
   #storesOf(receiver: NodeId): Hello["known"] {
     const stores = this.#parts.notebook.latest.peers.filter(({ nodeId }) => nodeId === receiver);
     const latest = stores.slice(-MAX_LISTED);
-    return latest.map(({ incarnation, generation, run }) => ({ incarnation, generation, run }));
+    return latest.map(({ nodeId: _nodeId, founders: _founders, ...version }) => version);
   }
 }

@@ -18,7 +18,9 @@ import {
   surveyEndMs,
 } from "./forming.ts";
 import type { Introduction, Stage } from "./hello.ts";
-import type { Notebook } from "./notes.ts";
+import { withCommittedIndex } from "./lost-writes.ts";
+import type { KnownStore, Notebook } from "./notes.ts";
+import { incarnationIn } from "./peer-book.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
 import { notFormed } from "./warnings.ts";
@@ -29,6 +31,8 @@ export type IdentityOptions = {
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
   readonly random: Random;
+  /** True while a snapshot from a leader is received or installed. */
+  readonly isReceivingSnapshot: () => boolean;
 };
 
 type Parts = IdentityOptions & {
@@ -50,7 +54,7 @@ export class Identity {
   #hasData = false;
   /** True if the id came from another node. Otherwise this node has drawn it. */
   #hasAdopted = false;
-  #hasBegunSnapshot = false;
+  #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #mayCampaign = false;
   #isLeftOut = false;
   #obstacle: { readonly cause: Obstacle; readonly text: MemberWarning } | undefined;
@@ -113,16 +117,20 @@ export class Identity {
     const { loop, notebook } = this.#parts;
     const own = { nodeId: loop.raft.options.id, founders: this.introduction().founders };
     const byMember = new Map<NodeId, readonly NodeId[]>();
-    for (const { nodeId, founders } of [...notebook.latest.peers, own]) {
+    const { configuration } = loop.raft.status();
+    // The report of the member itself counts, even if a duplicate has reported later.
+    const isMember = ({ nodeId, incarnation }: KnownStore) =>
+      incarnationIn(configuration, nodeId) === incarnation;
+    const { peers } = notebook.latest;
+    for (const { nodeId, founders } of [...peers, ...peers.filter(isMember), own]) {
       if (founders === undefined) byMember.delete(nodeId);
       else byMember.set(nodeId, founders);
     }
     return byMember;
   }
 
-  /** A snapshot is stored beside the log. Once it arrives, the id must not change under it. */
-  onSnapshotChunk(): void {
-    this.#hasBegunSnapshot = true;
+  onSnapshotChunk(nowMs: number): void {
+    this.#snapshotChunkAtMs = nowMs;
   }
 
   /** Must be called after the messages of a turn, because they may have filled the store. */
@@ -130,7 +138,7 @@ export class Identity {
     const { loop, notebook } = this.#parts;
     if (nowMs >= this.#nextGenerationMs) {
       this.#nextGenerationMs = nowMs + GENERATION_MS;
-      notebook.change({ ...notebook.latest, history: withNewGeneration(notebook.latest.history) });
+      this.#beginGeneration(notebook.latest.clusterId);
     }
     if (!this.hasData) return this.#reviewEmptyStore(nowMs);
     this.#obstacle = undefined;
@@ -160,7 +168,9 @@ export class Identity {
       nowMs,
     };
     const adopted = clusterIdToAdopt(node);
-    if (!this.#hasBegunSnapshot) this.#chooseClusterId(node, adopted);
+    // A snapshot is stored beside the log. While it arrives, the id must not change under it.
+    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < PATIENCE_MS;
+    if (!hasRecentChunk && !this.#parts.isReceivingSnapshot()) this.#chooseClusterId(node, adopted);
     this.#isLeftOut = isLeftOut(node);
     const own = ownObstacle(node);
     const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
@@ -181,14 +191,15 @@ export class Identity {
     }
   }
 
-  /**
-   * The new generation has a new stamp, so peers can tell for which cluster a message was meant.
-   */
+  /** A new generation has a new stamp, so peers can tell for which cluster a message was meant. */
   #changeClusterId(clusterId: string): void {
-    const { notebook } = this.#parts;
-    const notes = notebook.latest;
-    if (clusterId === notes.clusterId) return;
-    notebook.change({ ...notes, clusterId, history: withNewGeneration(notes.history) });
+    if (clusterId !== this.#parts.notebook.latest.clusterId) this.#beginGeneration(clusterId);
+  }
+
+  #beginGeneration(clusterId: string): void {
+    const { loop, notebook, random } = this.#parts;
+    const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
+    notebook.change({ ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history });
   }
 
   #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {

@@ -5,7 +5,8 @@
 //   contacts.ts, admission.ts           whose messages are accepted
 //   identity.ts, forming.ts             how a store gets its cluster id
 //   other-clusters.ts, duplicates.ts    servers with the same name
-//   store-history.ts, notes.ts          older copies of a store
+//   store-history.ts, lost-writes.ts    older copies of a store
+//   notes.ts                            the facts that survive a restart
 //   peer-book.ts, route.ts, moves.ts    addresses
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
@@ -17,6 +18,7 @@ import { Contacts } from "./contacts.ts";
 import { Duplicates } from "./duplicates.ts";
 import { Hellos } from "./hellos.ts";
 import { Identity, type IdentityOptions } from "./identity.ts";
+import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-writes.ts";
 import { dueMoves } from "./moves.ts";
 import { Notebook, type Notes } from "./notes.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
@@ -168,9 +170,11 @@ export class Members {
     return isScheduled ? Number.POSITIVE_INFINITY : this.#reviewAtMs;
   }
 
-  /** Follows the events of the core. Called before the messages of the same `Ready` are sent. */
+  /** Follows the events of the core. Called before any other output of the same `Ready`. */
   perform({ events }: Ready, nowMs: number): void {
-    for (const { type } of events) {
+    for (const event of events) {
+      const { type } = event;
+      checkTruncation(this.#notebook, event);
       if (type === "configurationChanged") {
         this.#peers.followConfiguration(nowMs);
         this.#peers.updateTransport();
@@ -178,6 +182,18 @@ export class Members {
       if (type === "commitAdvanced" && this.#peers.onCommit(nowMs)) this.#reviewSoon();
       if (type === "configurationChanged" || type === "leaderChanged") this.#reviewSoon();
     }
+  }
+
+  /** Throws `QUORATE_WRITES_LOST`, for a leader whose entries contradict committed entries. */
+  onContradiction(leaderId: NodeId): never {
+    const { commitIndex } = this.#loop.raft.status();
+    return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
+  }
+
+  /** Begins a last write of the notes. Closing the storage waits for it. */
+  close(): void {
+    const notes = withCommittedIndex(this.#notebook.latest, this.#loop.raft);
+    if (notes !== this.#notebook.latest) this.#notebook.changeAtOnce(notes);
   }
 
   onNotesStored(notes: Notes): void {
@@ -209,7 +225,7 @@ export class Members {
     const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
     const admission = admissionOf(message, sender, this.#receiver);
     if (admission === "accept") {
-      if (message.type === "snapshotRequest") this.#identity.onSnapshotChunk();
+      if (message.type === "snapshotRequest") this.#identity.onSnapshotChunk(nowMs);
       // The sender may be a leader that this node's log does not contain yet.
       if (!this.#peers.isMember(message.from)) this.#peers.keep(message.from, nowMs);
       this.#hasTakenPart = true;

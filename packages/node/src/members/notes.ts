@@ -4,7 +4,7 @@
 import { maxNotesBytes, type StoredState } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { OlderCopy } from "../errors.ts";
+import type { LostWrites, OlderCopy } from "../errors.ts";
 import { encodeJson } from "../json.ts";
 import type { Loop } from "../loop.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
@@ -31,9 +31,15 @@ export type Notes = {
   readonly promiseMs?: number;
   /** Set if a peer has recognised this store as an older copy. No node starts from it again. */
   readonly refusal?: OlderCopy;
+  /** An index up to which the log of this store was committed. No leader may replace that part. */
+  readonly committedIndex?: number;
+  /** Set if a leader has tried to. No node starts from the store again, so the entries are kept. */
+  readonly lostWrites?: LostWrites;
 };
 
 const MAX_KNOWN_STORES = 64;
+/** A peer that restarts on empty disks again and again must not displace the other peers. */
+const MAX_STORES_PER_PEER = 8;
 /** Leaves room for the other notes. */
 const MAX_KNOWN_STORES_BYTES = maxNotesBytes - 8 * 1024;
 
@@ -68,7 +74,9 @@ export function findKnownStore(
 /** Returns the notes with this report in place of the previous report of the same store. */
 export function withKnownStore(notes: Notes, store: KnownStore): Notes {
   const previous = findKnownStore(notes, store);
-  const others = notes.peers.filter((known) => known !== previous);
+  const siblings = notes.peers.filter((known) => known.nodeId === store.nodeId);
+  const displaced = previous ?? siblings.at(-MAX_STORES_PER_PEER);
+  const others = notes.peers.filter((known) => known !== displaced);
   const peers = [...others, store].slice(-MAX_KNOWN_STORES);
   while (encodeJson(peers).byteLength > MAX_KNOWN_STORES_BYTES) peers.shift();
   return { ...notes, peers };

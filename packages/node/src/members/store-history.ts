@@ -3,9 +3,10 @@
 // and nothing in it is damaged.
 //
 // Every store counts its generations: a new one at each start, and one every minute while the node
-// runs. Each start also draws a random run id. Peers store the last generation and run that a node
-// reported to them. A store continues what a peer knows only if the same generation belongs to the
-// same run in its history.
+// runs. Each start draws a random run id, and each generation a random mark. Peers store the last
+// generation that a node reported to them. A store continues what a peer knows only if that
+// generation has the same run and the same mark in its history. The mark exposes a machine that was
+// set back with its memory: it stays in its run, and counts the same generations again.
 //
 // A peer without a later generation accepts an older copy, and acknowledged writes can then be
 // lost. To prevent that, a restart would have to wait for more than a majority. "Restored backups
@@ -22,6 +23,8 @@ export type StoreHistory = {
   readonly generation: number;
   /** The latest runs, ascending. The last run contains `generation`. */
   readonly runs: readonly StoreRun[];
+  /** The marks of the latest generations. The last mark is that of `generation`. */
+  readonly marks: readonly number[];
 };
 
 /** One generation of one store. */
@@ -29,20 +32,39 @@ export type StoreVersion = {
   readonly incarnation: string;
   readonly generation: number;
   readonly run: number;
+  readonly mark: number;
 };
 
 /** A peer that had no contact during so many starts may no longer recognise an older copy. */
 const MAX_RUNS = 64;
+const MAX_MARKS = 64;
 
 /** Returns the history with a new run. `history` is undefined for a store that was never used. */
 export function withNewRun(history: StoreHistory | undefined, random: Random): StoreHistory {
   const generation = (history?.generation ?? 0) + 1;
   const run = { firstGeneration: generation, id: Math.floor(random() * 2 ** 48) };
-  return { generation, runs: [...(history?.runs ?? []), run].slice(-MAX_RUNS) };
+  const runs = [...(history?.runs ?? []), run].slice(-MAX_RUNS);
+  const marks = [...(history?.marks ?? []), run.id].slice(-MAX_MARKS);
+  return { generation, runs, marks };
 }
 
-export function withNewGeneration(history: StoreHistory): StoreHistory {
-  return { ...history, generation: history.generation + 1 };
+/**
+ * Returns the history with a new generation. The random numbers of a machine that was set back can
+ * repeat, so the mark also depends on the exact time.
+ */
+export function withNewGeneration(
+  history: StoreHistory,
+  random: Random,
+  nowMs: number,
+): StoreHistory {
+  const mark = Math.floor(random() * 2 ** 48 + Math.abs(nowMs) * 1000) % 2 ** 48;
+  const marks = [...history.marks, mark].slice(-MAX_MARKS);
+  return { ...history, generation: history.generation + 1, marks };
+}
+
+export function versionOf(incarnation: string, history: StoreHistory): StoreVersion {
+  const { generation, marks } = history;
+  return { incarnation, generation, run: currentRun(history), mark: marks.at(-1) ?? 0 };
 }
 
 export function currentRun({ runs }: StoreHistory): number {
@@ -51,12 +73,14 @@ export function currentRun({ runs }: StoreHistory): number {
 
 /** Returns the number that a node puts on its messages during the current generation. */
 export function stampOf(history: StoreHistory): number {
-  return currentRun(history) + history.generation;
+  return (history.marks.at(-1) ?? 0) + history.generation;
 }
 
 /** False if the store has forgotten the generation that a peer knows: then it is an older copy. */
 export function continues(history: StoreHistory, known: StoreVersion): boolean {
   if (known.generation > history.generation) return false;
+  const mark = history.marks.at(known.generation - history.generation - 1);
+  if (mark !== undefined && mark !== known.mark) return false;
   const run = history.runs.findLast(({ firstGeneration }) => firstGeneration <= known.generation);
   // The generation is older than all runs that are kept, so it cannot be compared.
   if (run === undefined) return true;
@@ -65,7 +89,11 @@ export function continues(history: StoreHistory, known: StoreVersion): boolean {
 
 const bounded = shape.wholeNumber({ from: 0, to: 2 ** 48 });
 const runShape = shape.object<StoreRun>({ firstGeneration: bounded, id: bounded });
-const fields = shape.object<StoreHistory>({ generation: bounded, runs: shape.listOf(runShape) });
+const fields = shape.object<StoreHistory>({
+  generation: bounded,
+  runs: shape.listOf(runShape),
+  marks: shape.listOf(bounded),
+});
 // `historyShape` applies this shape only to values that have the fields.
 const ascending = shape.is("ascending runs", (value) => hasAscendingRuns(value as StoreHistory));
 
@@ -73,7 +101,8 @@ const ascending = shape.is("ascending runs", (value) => hasAscendingRuns(value a
 export const historyShape: shape.Shape = (value, path) =>
   fields(value, path) ?? ascending(value, path);
 
-function hasAscendingRuns({ generation, runs }: StoreHistory): boolean {
+function hasAscendingRuns({ generation, runs, marks }: StoreHistory): boolean {
+  if (marks.length === 0 || marks.length > MAX_MARKS) return false;
   if (runs.length === 0 || runs.length > MAX_RUNS) return false;
   const starts = runs.map(({ firstGeneration }) => firstGeneration);
   return starts.every((start, at) => start > (starts[at - 1] ?? 0) && start <= generation);

@@ -69,8 +69,8 @@ export function otherCluster(
     peer: namesake.nodeId,
     detail: `${clusterOf(namesake)}, but ${own.id} belongs to cluster ${own.clusterId}`,
     hint:
-      "check the volumes and the addresses of both nodes. Start the node that is in the wrong " +
-      "cluster with its own data directory, or with an empty one",
+      "check the volumes and the addresses of both nodes, and delete no data until you know which " +
+      "is wrong. Start that node with its own data directory, or with an empty one",
   };
 }
 
@@ -88,7 +88,7 @@ export function wrongDisk(
       `members (${list(peers)}) belongs to cluster ${otherClusterId} of the same name`,
     hint:
       `start ${own.id} with its own data directory, or with an empty one. If this directory is ` +
-      "the right one, such as after a restore, stop the other nodes and empty their directories",
+      "the right one, such as after a restore, stop the other nodes and move their data away",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }

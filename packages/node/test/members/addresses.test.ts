@@ -133,3 +133,12 @@ test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
     expect(peer?.lastContactMs).toBeGreaterThan(2500);
   },
 );
+
+test("a fresh clone at another address does not make the running member an older copy", async () => {
+  const [, b, c] = await site.form(2);
+  await site.start("c", { disk: structuredClone(c.disk), members: { ...listOf("abc"), c: "c2" } });
+  await site.run(10_000);
+  expect(failureOf(c)).toBeUndefined();
+  expect(await site.hitsAt(c)).toBe(2);
+  expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
+});

@@ -1,6 +1,7 @@
 // When empty nodes form a cluster, and when they must not.
 
 import type { Message } from "@quorate/contracts";
+import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { MembershipChange } from "../../src/index.ts";
 import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
@@ -188,7 +189,7 @@ describe("a first member that lists only itself", () => {
     const change = a.raft.changeMembership([{ type: "promote", id: "b" }], { force });
     await expect(change).rejects.toMatchObject({
       code: "QUORATE_MEMBERS_OUTDATED",
-      details: { id: "a" },
+      details: { ids: ["a"] },
       hint: expect.stringContaining("all members in its list"),
     });
   });
@@ -241,4 +242,63 @@ test("a wiped member is not ready while its vote does not count", async () => {
   await expect(site.settle(wiped.ready({ timeoutMs: 5000 }))).rejects.toMatchObject({
     code: "QUORATE_MEMBER_BEHIND",
   });
+});
+
+test("the voters that the founders do not list never become a majority by readmissions", async () => {
+  const [a, b, c] = await site.form(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await closeAll([a, b]);
+  site.tamper = (message) =>
+    message.type === "appendRequest" && "ab".includes(message.to) ? undefined : message;
+  await startEach("ab");
+  await site.run(5000);
+  expect(votersOf(c)).toMatch(/^[ab]cde$/);
+});
+
+test("a refusal names all members whose lists are too short", async () => {
+  await site.form(1);
+  const later = await startEach("de", { members: listOf("abcde") });
+  await site.settle(site.leader.raft.changeMembership(additions("de")));
+  for (const member of later) await site.settle(member.ready());
+  await expect(
+    site.leader.raft.changeMembership([{ type: "remove", id: "c" }]),
+  ).rejects.toMatchObject({
+    message: expect.stringContaining("a, b would list less than a majority"),
+    hint: expect.stringContaining("all in one change"),
+  });
+});
+
+test("the short list of a duplicate does not count for the member", async () => {
+  const [a] = await site.form(1);
+  const second = await site.start("c", { members: { a: "a", c: "c2", x: "x", y: "y" } });
+  await site.run(500);
+  await second.close();
+  await site.start("d", { members: listOf("abcd") });
+  await site.settle(a.raft.changeMembership(additions("d")));
+  await site.run(2000);
+  expect(votersOf(a)).toBe("abcd");
+});
+
+test("a part of a snapshot does not bind an empty store to a cluster that is gone", async () => {
+  const disk = memoryDisk();
+  const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0 };
+  const a = await site.start("a", { disk, snapshots });
+  const [b, c] = [await site.start("b"), await site.start("c")];
+  await site.settle(a.ready());
+  await c.close();
+  await site.settle(a.call.counters.add(hit));
+  await site.settle(a.raft.takeSnapshot());
+  site.tamper = (message) => {
+    if (message.type !== "snapshotRequest") return message;
+    return message.offsetBytes === 0 ? { ...message, data: message.data.slice(0, 1) } : undefined;
+  };
+  const empty = await site.start("c");
+  await site.run(2000);
+  expect(empty.raft.currentStatus().incomingSnapshot).toBeDefined();
+  await closeAll([a, b]);
+  const [first] = await startEach("ab");
+  await site.run(70_000);
+  expect(first?.raft.clusterId).toBeDefined();
 });

@@ -58,17 +58,6 @@ test("messages of an earlier generation of the same run are not accepted", async
   expect(peer?.lastContactMs).toBeGreaterThan(2500);
 });
 
-test("a loss that could not be prevented is reported by the node that has the writes", async () => {
-  const { a } = await revert({ cSeesLaterLife: false });
-  site.tamper = (message) => (message.type === "hello" ? undefined : message);
-  a.plugIn();
-  await site.run(5000);
-  expect(failureOf(a)).toMatchObject({
-    code: "QUORATE_WRITES_LOST",
-    hint: expect.stringContaining("Keep this data directory"),
-  });
-});
-
 test("a copy that is recognised too late reports the possible loss, at every start", async () => {
   const { a, b } = await revert({ cSeesLaterLife: false });
   await site.restart(a);
@@ -88,3 +77,57 @@ test("a copy that is recognised at its start reports no loss", async () => {
   await site.run(1000);
   expect(failureOf(restored)).toMatchObject({ details: { writesMayBeLost: false } });
 });
+
+test("a machine that counts the same generations again is still recognised", async () => {
+  const [, b] = await site.form(0);
+  await b.close();
+  // Equal disks and equal random numbers give two processes the same run.
+  const start = () => site.start("b", { disk: structuredClone(b.disk), random: () => 0.5 });
+  const later = await start();
+  await site.run(70_000);
+  await later.close();
+  const reverted = await start();
+  site.unplug("b");
+  await site.run(70_000);
+  reverted.plugIn();
+  await site.run(3000);
+  expect(failureOf(reverted)).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+});
+
+test("a peer that restarts empty again and again does not displace the record of another", async () => {
+  const [, b, c] = await site.form(0);
+  const copy = structuredClone(b.disk);
+  const later = await site.restart(b);
+  await site.run(1000);
+  await closeAll([later, c]);
+  for (let start = 0; start < 70; start += 1) {
+    const empty = await site.start("c");
+    await site.run(20);
+    await empty.close();
+  }
+  const restored = await site.start("b", { disk: copy });
+  await site.run(1000);
+  expect(failureOf(restored)).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
+});
+
+test.each(["was cut off", "was stopped"])(
+  "a node with lost writes that %s keeps them, however often it is started",
+  async (absence) => {
+    const [a, b, c] = await site.form(0);
+    const copy = structuredClone(b.disk);
+    site.unplug("c");
+    for (let count = 0; count < 10; count += 1) await site.settle(a.call.counters.add(hit));
+    await b.close();
+    site.unplug("a");
+    c.plugIn();
+    await site.start("b", { disk: copy });
+    await site.run(3000);
+    const entries = structuredClone(a.disk.entries);
+    a.plugIn();
+    const returned = absence === "was stopped" ? await site.restart(a) : a;
+    await site.run(3000);
+    expect(failureOf(returned)).toMatchObject({ code: "QUORATE_WRITES_LOST" });
+    await expect(site.restart(returned)).rejects.toMatchObject({ code: "QUORATE_WRITES_LOST" });
+    expect(a.disk.entries).toEqual(entries);
+  },
+);

@@ -25,8 +25,8 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         file: "forming.ts",
-        find: "if (keepsVoters) return undefined;",
-        replace: "return undefined;",
+        find: "if (keepsVoters) return [];",
+        replace: "return [];",
       },
     ],
   },
