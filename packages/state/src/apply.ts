@@ -68,7 +68,11 @@ export function applyEntry(
       if (answers.close(entry.session)) return answered(contents);
       return refused(contents, "QUORATE_SESSION_UNKNOWN", { session: entry.session });
     case "conditions":
-      if (entry.rules !== undefined) contents.enforce(entry.rules);
+      // A leader that has just restarted sees no rules until it has applied its log. If its rules
+      // counted, it would put its versions in force although other members lack them.
+      if (entry.rules !== undefined && !(entry.areFirstRules && contents.rules !== undefined)) {
+        contents.enforce(entry.rules);
+      }
       // Time never runs backwards, whatever clock the next leader has.
       contents.now = Math.max(now, entry.now);
       contents.termMs = Math.max(contents.termMs, entry.termMs);

@@ -53,6 +53,8 @@ export type Entry =
       readonly now: number;
       readonly termMs: number;
       readonly rules: Data | undefined;
+      /** True if the leader saw no rules in force. */
+      readonly areFirstRules: boolean;
     };
 
 type PathFilter = (path: string) => boolean;
@@ -169,8 +171,9 @@ export function encodeCloseSession(session: number): Uint8Array {
 export function encodeConditions(
   { now, termMs }: { now: number; termMs: number },
   rules?: Data,
+  areFirstRules = false,
 ): Uint8Array {
-  return encodeEntry(kind.conditions, now, termMs, rules);
+  return encodeEntry(kind.conditions, now, termMs, rules, areFirstRules);
 }
 
 /** Returns the entry that runs `onRestore` of all definitions. `restoredAt` counts ms since 1970. Callers cannot propose it. */
@@ -237,6 +240,7 @@ function readEntry(reader: DataReader, needsInput: PathFilter): Entry | undefine
         now: reader.wholeNumber(0),
         termMs: reader.wholeNumber(0),
         rules: reader.value(),
+        areFirstRules: reader.value() === true,
       };
     case RESTORE:
       return { type: "restore", restoredAt: reader.wholeNumber(0) };

@@ -186,6 +186,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, CallResult> 
     return encodeConditions(
       { now: time, termMs: this.#proposedTermMs },
       isNew ? wanted : undefined,
+      inForce === undefined,
     );
   }
 
