@@ -1,4 +1,5 @@
-// A host that uses Hono itself has replaced `Request` and `Response` before it imports this package.
+// A host that uses Hono itself has replaced `Request` and `Response` before it imports this
+// package.
 
 import { getRequestListener } from "@hono/node-server";
 import { expect, onTestFinished, test, vi } from "vitest";

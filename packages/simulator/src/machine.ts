@@ -201,7 +201,9 @@ export class Machine implements ObservedNode {
     world.trace.note("wipe", this.id);
   }
 
-  /** The process dies, and a store that this machine has not written takes the place of the disk. */
+  /**
+   * The process dies, and a store that this machine has not written takes the place of the disk.
+   */
   mount(store: LogImage): void {
     const { world, inspector } = this.#cluster;
     this.crash();
@@ -320,8 +322,8 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
-          // A process that was set back breaks the promises of its later life. No peer may count its
-          // messages, so the checkers take them as never sent.
+          // A process that was set back breaks the promises of its later life. No peer may count
+          // its messages, so the checkers take them as never sent.
           if (boot.isReverted) return;
           // Calls between members have no term and promise nothing.
           if (message.type !== "callRequest" && message.type !== "callResponse")

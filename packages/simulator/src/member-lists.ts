@@ -44,7 +44,8 @@ export class MemberLists {
     // Founders need equal lists.
     if (lives.current === undefined) return machine.list;
     // The rule about short lists protects only nodes that stay members. A removed founder must not
-    // start on an empty disk with its old list: it would form a cluster with other removed founders.
+    // start on an empty disk with its old list: it would form a cluster with other removed
+    // founders.
     const isOutsider = !machine.log.hasData && lives.outsiders.has(machine.id);
     const isChanged = settings.changingLists && this.#random.chance(CHANGE_SHARE);
     if (!isOutsider && !isChanged) return machine.list;

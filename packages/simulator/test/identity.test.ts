@@ -1,5 +1,5 @@
-// Each mistake of an operator with disks and clusters, once and without other faults. The properties
-// hold, and the counters show that the nodes refused what they must refuse.
+// Each mistake of an operator with disks and clusters, once and without other faults. The
+// properties hold, and the counters show that the nodes refused what they must refuse.
 import { describe, expect, test } from "vitest";
 import { registers, type Settings, simulate, type TimedAction } from "../src/index.ts";
 

@@ -76,7 +76,8 @@ describe("every property holds, and the cluster recovers", () => {
       const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
       everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
     }
-    // Founders outlive their lists, or run into the rule about short lists, only in a growing cluster.
+    // Founders outlive their lists, or run into the rule about short lists, only in a growing
+    // cluster.
     for (const seed of seedsOf(1, 8)) {
       const faults = { membership: 240, wipeFounders: 12, foreignStore: 30 };
       const growing = { nodes: 1, spares: 3, formUntil: seed % 2 === 0, changingLists: seed > 4 };

@@ -1,5 +1,5 @@
-// Bundles as renewals leave them behind: each contains a valid chain, beside certificates that do not
-// count. A program must accept every one of them.
+// Bundles as renewals leave them behind: each contains a valid chain, beside certificates that do
+// not count. A program must accept every one of them.
 
 import { Authority, type Wish } from "./authority.ts";
 

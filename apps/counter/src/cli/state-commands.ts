@@ -270,7 +270,9 @@ async function* changed(cli: Cli, { collection, prefix }: Selection): AsyncItera
   }
 }
 
-/** The client reports every lost watch as unreachable, even if a node answers that it has no leader. */
+/**
+ * The client reports every lost watch as unreachable, even if a node answers that it has no leader.
+ */
 function explainLostWatch(error: unknown): never {
   const cause = error instanceof QuorateError ? codeOf(error.cause) : undefined;
   if (cause !== "QUORATE_STALE_TOO_OLD" && cause !== "QUORATE_NO_LEADER") throw error;

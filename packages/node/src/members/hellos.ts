@@ -159,8 +159,8 @@ export class Hellos {
   }
 
   /**
-   * True for a new run of a known store at another address, until it answers. It may be a clone of a
-   * member that still runs. If this node stored that run, the member would stop as an older copy.
+   * True for a new run of a known store at another address, until it answers. It may be a clone of
+   * a member that still runs. If this node stored that run, the member would stop as an older copy.
    */
   #mayBeClone({ route }: Peer, { hello, isAnswer }: ReceivedHello, known: StoreVersion): boolean {
     if (isAnswer || known.run === currentRun(hello.history)) return false;

@@ -69,8 +69,8 @@ export function otherCluster(
     peer: namesake.nodeId,
     detail: `${clusterOf(namesake)}, but ${own.id} belongs to cluster ${own.clusterId}`,
     hint:
-      "check the volumes and the addresses of both nodes, and delete no data until you know which " +
-      "is wrong. Start that node with its own data directory, or with an empty one",
+      "check the volumes and the addresses of both nodes, and delete no data until you know " +
+      "which is wrong. Start that node with its own data directory, or with an empty one",
   };
 }
 

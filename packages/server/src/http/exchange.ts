@@ -26,7 +26,9 @@ export type Arrival = {
   readonly request: Request;
   readonly caller: Caller;
   readonly body?: Uint8Array | undefined;
-  /** True if the node's own port received the request. Only that port accepts deferred responses. */
+  /**
+   * True if the node's own port received the request. Only that port accepts deferred responses.
+   */
   readonly isFromListener?: boolean;
 };
 

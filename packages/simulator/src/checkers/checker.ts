@@ -77,7 +77,9 @@ export type Surroundings = {
   readonly nodes: readonly ObservedNode[];
   /** The initial configuration of the cluster. */
   readonly founders: Configuration;
-  /** The log of one cluster id, by index. Grows when a node's commit index passes everything known. */
+  /**
+   * The log of one cluster id, by index. Grows when a node's commit index passes everything known.
+   */
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
   readonly nowMs: () => number;

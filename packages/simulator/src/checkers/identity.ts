@@ -1,5 +1,5 @@
-// The properties of cluster ids. They are not in the thesis, which assumes that every server belongs
-// to one cluster for ever. "One cluster at a time" is checked in lives.ts.
+// The properties of cluster ids. They are not in the thesis, which assumes that every server
+// belongs to one cluster for ever. "One cluster at a time" is checked in lives.ts.
 
 import type { Message, NodeId } from "@quorate/contracts";
 import { type Checkers, getOrInsert, isElected } from "./checker.ts";

@@ -1,5 +1,6 @@
-// Connects the nodes to the checkers. The properties of a server are checked once for the whole run.
-// Those of a log are checked for each cluster id, because two clusters use the same indexes and terms.
+// Connects the nodes to the checkers. The properties of a server are checked once for the whole
+// run. Those of a log are checked for each cluster id, because two clusters use the same indexes
+// and terms.
 
 import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
@@ -93,7 +94,9 @@ export class Inspector {
     }
   };
 
-  /** Begins the history of a store that was made from one of `parentId`, with what was committed. */
+  /**
+   * Begins the history of a store that was made from one of `parentId`, with what was committed.
+   */
   inherit({ clusterId, base }: LogImage, parentId: string): void {
     const { committed } = this.#historyOf(clusterId);
     for (const [index, entry] of this.#historyOf(parentId).committed) {

@@ -316,7 +316,9 @@ export class Clients {
     this.#knownIndexes = { ...this.#knownIndexes, [clusterId]: index };
   }
 
-  /** Workloads keep their sessions by the number of the client, so a new number ends the session. */
+  /**
+   * Workloads keep their sessions by the number of the client, so a new number ends the session.
+   */
   #replace(client: Client): void {
     this.#cluster.world.reached.callersOutlived += 1;
     client.number = this.#numbers++;
