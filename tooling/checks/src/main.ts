@@ -11,6 +11,6 @@ const total = await runSteps(workspacePackages().map(({ folder }) => ({ folder, 
 mkdirSync(join(root, "reports"), { recursive: true });
 writeFileSync(
   join(root, "reports/summary.json"),
-  `${JSON.stringify(total, ["passed", "failed"])}\n`,
+  `${JSON.stringify(total, ["passed", "failed", "skips"])}\n`,
 );
 finish(total);

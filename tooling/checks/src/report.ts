@@ -72,7 +72,8 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
       ? { ...nothing, passed: 1 }
       : failure(`${name} ended with exit code ${code}`);
   });
-  const { passed, failed } = fieldsOf(summary);
+  const { passed, failed, skips: listed } = fieldsOf(summary);
+  const skips = Array.isArray(listed) ? listed.map(String) : [];
   if (!isCount(passed) || !isCount(failed))
     return addResults([failure("the tests left no summary"), ...others]);
   const problems: string[] = [];
@@ -81,7 +82,7 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
     problems.push(`the test command ended with exit code ${testCode}`);
   if (passed === 0) problems.push("no test passed");
   return addResults([
-    { passed, failed: Math.max(failed, problems.length), problems, skips: [] },
+    { passed, failed: Math.max(failed, problems.length), problems, skips },
     ...others,
   ]);
 }
@@ -107,8 +108,8 @@ export function failure(problem: string): Result {
   return { ...nothing, failed: 1, problems: [problem] };
 }
 
-export function describeCounts({ passed, failed }: Pick<Result, "passed" | "failed">): string {
-  return `${passed} passed, ${failed} failed`;
+export function describeCounts({ passed, failed, skips }: Result): string {
+  return `${passed} passed, ${failed} failed, ${skips.length} skipped`;
 }
 
 function isReasonedSkip({ status, fullName }: Assertion): boolean {

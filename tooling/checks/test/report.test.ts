@@ -1,6 +1,6 @@
 // The summary must not turn green over anything that is not a passed test.
 import { expect, test } from "vitest";
-import { addResults, countReport, describeCounts } from "../src/report.ts";
+import { addResults, combine, countReport, describeCounts } from "../src/report.ts";
 
 const passed = { status: "passed", fullName: "works" };
 
@@ -80,5 +80,11 @@ test("an error outside of all tests counts as failed", () => {
 
 test("results add up to one line", () => {
   const total = addResults([countReport("p", report({})), countReport("q", undefined)]);
-  expect(describeCounts(total)).toBe("1 passed, 1 failed");
+  expect(describeCounts(total)).toBe("1 passed, 1 failed, 0 skipped");
+});
+
+test("the last line of CI counts the tests that were skipped with a reason", () => {
+  const summary = JSON.stringify({ passed: 2, failed: 0, skips: ["p: a law (skipped: a reason)"] });
+  const total = combine({ testCode: "0", summary, checks: ["demo=0"] });
+  expect(describeCounts(total)).toBe("3 passed, 0 failed, 1 skipped");
 });
