@@ -117,13 +117,15 @@ describe.each(wires)("over %s", (wire) => {
     await cluster.settle(client.call.counters.add(hit));
     for (const id of cluster.followers) cluster.suspend(id);
     const startMs = cluster.clock.now();
-    const error = await cluster.settle(rejectionOf(client.call.counters.add(hit)));
-    expect(error).toMatchObject({
+    const rejection = rejectionOf(client.call.counters.add(hit));
+    // `settle` may go on to the next timer before it returns.
+    const tookMs = rejection.then(() => cluster.clock.now() - startMs);
+    expect(await cluster.settle(rejection)).toMatchObject({
       code: "QUORATE_PROPOSAL_TIMEOUT",
       outcome: "unknown",
       retryable: true,
     });
-    expect(cluster.clock.now() - startMs).toBeLessThan(2100);
+    expect(await tookMs).toBeLessThan(2100);
     // By now the leader has stepped down, and refuses what it cannot replicate.
     await cluster.clock.run(1000);
     const next = await cluster.settle(rejectionOf(client.read.counters.get("hits")));
