@@ -309,6 +309,7 @@ export class Machine implements ObservedNode {
       inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
     };
     const handle = { process, disk: this.disk, onSubmit };
+    const isOlderCopy = this.disk.isOutdated;
     return {
       clusterName,
       nodeId: this.id,
@@ -322,9 +323,9 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
-          // A process that was set back breaks the promises of its later life. No peer may count
-          // its messages, so the checkers take them as never sent.
-          if (boot.isReverted) return;
+          // An older copy, and a process that was set back, break the promises of their later life.
+          // No peer may count their messages, so the checkers take them as never sent.
+          if (isOlderCopy || boot.isReverted) return;
           // Calls between members have no term and promise nothing.
           if (message.type !== "callRequest" && message.type !== "callResponse")
             inspector.notify("onSend", this, message);

@@ -2,13 +2,13 @@
 // remedies of the users' guides.
 
 import type { NodeId } from "@quorate/contracts";
-import { isMember } from "../checkers/configurations.ts";
+import { isMember, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { ActionOf } from "./action.ts";
-import { decidesAlone, mayForget, mayLose, mayPutBack } from "./budget.ts";
+import { decidesAlone, isIntact, mayForget, mayLose, mayPutBack } from "./budget.ts";
 import { storeOfNamesake } from "./namesake.ts";
 import { recoverStore } from "./recover.ts";
 
@@ -127,13 +127,23 @@ export class Operator {
    */
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
-    if (lives.current?.isLost === true) this.#formAgain();
+    if (lives.current?.isLost === true || this.#isLostBeforeFirstCommit()) this.#formAgain();
     for (const machine of machines) {
       if (machine.isRetired) continue;
       const isForeign = lives.isForeign(machine);
       if (isForeign) machine.replaceDisk();
       if (isForeign || machine.running?.isOutvoted === true) machine.start();
     }
+  }
+
+  /** True if a cluster has won its first election, and then lost a majority of its disks. */
+  #isLostBeforeFirstCommit(): boolean {
+    const cluster = this.#cluster;
+    if (cluster.lives.current !== undefined) return false;
+    const holders = cluster.machines.filter((each) => each.log.hasData && !each.needsEmptyDisk);
+    return holders.some(
+      ({ configuration }) => !isQuorum(configuration, (id) => isIntact(cluster, id, configuration)),
+    );
   }
 
   #startRestored(machine: Machine, store: LogImage): void {
