@@ -26,8 +26,7 @@ type Range = { readonly firstSeed?: number; readonly seeds: number };
  */
 export async function hunt(mutant: Mutant, range: Range): Promise<Finding> {
   const finding = await huntAnything(mutant, range);
-  if (!finding.found || finding.property !== "unexpected stop" || mutant.isNoticed === true)
-    return finding;
+  if (!finding.found || finding.property !== "unexpected stop") return finding;
   const seeds = range.seeds - finding.seeds;
   const later =
     seeds > 0 ? await hunt(mutant, { ...range, firstSeed: finding.seed + 1, seeds }) : finding;

@@ -154,7 +154,6 @@ export const stateMutants: readonly Mutant[] = [
   },
   {
     name: "cuts its log off where a bit has changed on the disk",
-    isNoticed: true,
     edits: [
       {
         package: "simulator",
