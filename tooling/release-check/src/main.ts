@@ -2,7 +2,7 @@
 // users would. Prints one line for each check, and the counts as its last line.
 import { mkdirSync, realpathSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { describeCounts } from "../../checks/src/report.ts";
+import { describeCounts, nothing } from "../../checks/src/report.ts";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { check, counts } from "./checks.ts";
 import { checkContents } from "./contents.ts";
@@ -52,5 +52,5 @@ await check("all selected stages ran", async () => {
     await stage(rehearsal);
   }
 });
-console.log(`\n${describeCounts(counts)}`);
+console.log(`\n${describeCounts({ ...nothing, ...counts })}`);
 process.exitCode = counts.failed === 0 ? 0 : 1;

@@ -13,8 +13,7 @@ row("---", "---", "---");
 for (const mutant of chosen) {
   const finding = await hunt(mutant, { seeds: Number(seeds) });
   // A mistake that only breaks the program says nothing about the checkers: it has to be made anew, so that it runs.
-  const isBroken =
-    finding.found && finding.property === "unexpected stop" && mutant.isNoticed !== true;
+  const isBroken = finding.found && finding.property === "unexpected stop";
   if (!finding.found || isBroken) survivors += 1;
   if (finding.found) row(mutant.name, finding.property, String(finding.seeds));
   else row(mutant.name, "**nothing**", `> ${finding.seeds}`);
