@@ -14,6 +14,8 @@ export type {
 } from "@quorate/core";
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
+export type * from "./durable-state-machine.ts";
+export type * from "./engine.ts";
 export * from "./error-catalogue.ts";
 export {
   codeOf,
