@@ -39,7 +39,7 @@ export { laneOf, lanes } from "./transport.ts";
 export { notStartable, printable, Reports } from "./transport-reports.ts";
 
 // State machines
-export { applyBatch } from "./apply-batch.ts";
+export { applyBatch, startBatch } from "./apply-batch.ts";
 export { joined, snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
 // Options, arguments and errors

@@ -1,6 +1,7 @@
 // Applies a batch of committed commands, for nodes, wrappers and simulators. A state machine that breaks its contract is
 // stopped here, with an error that names the commands.
 
+import type { DurableStateMachine } from "./durable-state-machine.ts";
 import { isQuorateError, messageOf, QuorateError } from "./errors.ts";
 import { checkArgument, is, port } from "./shape.ts";
 import type { CommittedCommand, StateMachine } from "./state-machine.ts";
@@ -27,17 +28,7 @@ export function applyBatch<Result>(
   machine: Pick<StateMachine<never, unknown, Result>, "apply">,
   batch: readonly CommittedCommand[],
 ): readonly Result[] {
-  checkArgument(machineShape, "machine", machine);
-  checkArgument(batchShape, "batch", batch);
-  // Check the results at run time: state machines are also written in plain JavaScript.
-  let results: unknown;
-  try {
-    results = machine.apply(batch);
-  } catch (cause) {
-    // The error has its own code and remedy. The error of a nested applyBatch also names the commands more precisely.
-    if (isQuorateError(cause)) throw cause;
-    throw applyFailed(batch, { problem: `threw: ${messageOf(cause)}`, cause });
-  }
+  const results = callApply(machine, batch);
   if (results instanceof Promise) {
     // Handle the rejection: otherwise it would end the process before the error is reported.
     results.catch(() => undefined);
@@ -45,6 +36,54 @@ export function applyBatch<Result>(
       "apply must be synchronous: return the results themselves, and do IO outside of the state machine";
     throw applyFailed(batch, { problem: "returned a promise", hint });
   }
+  return checkResults(results, batch);
+}
+
+/**
+ * Like {@link applyBatch}, for a machine that may apply asynchronously. Returns a promise only if
+ * the machine does, and that promise rejects with the same errors.
+ */
+export function startBatch<Result>(
+  machine: Pick<DurableStateMachine<never, unknown, Result>, "apply">,
+  batch: readonly CommittedCommand[],
+): readonly Result[] | Promise<readonly Result[]> {
+  const results = callApply(machine, batch);
+  if (!isThenable(results)) return checkResults(results, batch);
+  return Promise.resolve(results).then(
+    (settled) => checkResults(settled, batch),
+    (cause: unknown) => Promise.reject(applyThrew(cause, batch)),
+  );
+}
+
+function callApply<Results>(
+  machine: { apply(batch: readonly CommittedCommand[]): Results },
+  batch: readonly CommittedCommand[],
+): Results {
+  checkArgument(machineShape, "machine", machine);
+  checkArgument(batchShape, "batch", batch);
+  try {
+    return machine.apply(batch);
+  } catch (cause) {
+    throw applyThrew(cause, batch);
+  }
+}
+
+/** Promises of another realm or library are no instances of `Promise`. */
+function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Value> {
+  return typeof value === "object" && value !== null && "then" in value;
+}
+
+/** A `QuorateError` has its own code and remedy, or comes from a nested call with fewer commands. */
+function applyThrew(cause: unknown, batch: readonly CommittedCommand[]): unknown {
+  if (isQuorateError(cause)) return cause;
+  return applyFailed(batch, { problem: `threw: ${messageOf(cause)}`, cause });
+}
+
+/** Checks the results at run time: state machines are also written in plain JavaScript. */
+function checkResults<Result>(
+  results: readonly Result[],
+  batch: readonly CommittedCommand[],
+): readonly Result[] {
   if (!Array.isArray(results) || results.length !== batch.length) {
     const returned = Array.isArray(results) ? `${results.length} results` : typeof results;
     const hint =

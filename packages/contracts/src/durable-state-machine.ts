@@ -7,8 +7,8 @@ import type { CommittedCommand } from "./state-machine.ts";
 /**
  * A state machine that decides how its state becomes durable. Thesis 5.1 and 5.2.
  *
- * A node calls no method while `apply` or `install` is in progress. It continues to call `apply`
- * and `query` while `persist` is in progress.
+ * A node calls none of these methods while `apply` or `install` is in progress, but it continues to
+ * use `snapshots`. While `persist` is in progress, it calls every method except `persist`.
  */
 export type DurableStateMachine<Query, Answer, Result> = {
   /** Applies a batch in order and returns one result for each command. An error stops the node. */
@@ -26,6 +26,12 @@ export type DurableStateMachine<Query, Answer, Result> = {
    * `load` returns the persisted position, `openLatest` streams that state to a peer, and `create`
    * receives the state of the leader. Undefined for a machine that keeps nothing: the node then
    * keeps its whole log, and calls neither `persist` nor `install`.
+   *
+   * - After `load` and `install`, the state has nothing that was applied after that position. If
+   *   `load` finds no snapshot, the state is empty.
+   * - A received snapshot changes the state only by `install`. The node omits that call if its log
+   *   has overtaken the snapshot, and receives no other snapshot until the call has ended.
+   * - The node calls `close` after a running `apply`. It must end `persist` and `install`.
    */
   readonly snapshots: SnapshotStore | undefined;
   /**

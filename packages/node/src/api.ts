@@ -2,6 +2,7 @@
 
 import type {
   Clock,
+  DurableStateMachine,
   LogStorage,
   Random,
   SnapshotStore,
@@ -58,9 +59,18 @@ export type RaftNodeOptions<Query, Answer, Result> = {
   readonly formUntil?: string | undefined;
   readonly storage: LogStorage;
   readonly transport: Transport;
-  readonly stateMachine: StateMachine<Query, Answer, Result>;
-  /** Where snapshots are kept and how often they are taken. Without it the log is kept whole. */
-  readonly snapshots?: SnapshotOptions;
+  /** A machine that applies synchronously and restores from one array of bytes. */
+  readonly stateMachine?: StateMachine<Query, Answer, Result> | undefined;
+  /**
+   * A machine that may keep its own state and apply asynchronously. Pass either this option or
+   * `stateMachine`. The node owns its `snapshots`, as it owns `storage`.
+   */
+  readonly durableStateMachine?: DurableStateMachine<Query, Answer, Result> | undefined;
+  /**
+   * When snapshots are taken. A `stateMachine` also needs `store`; without this option, its log is
+   * kept whole. A `durableStateMachine` has its own store.
+   */
+  readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
   /** Takes the address for peers out of what the log keeps as a member's address. Default: it is just that. */
   readonly peerAddress?: PeerAddress;
   /**
@@ -113,7 +123,7 @@ export type Consistency =
   | "linearizable"
   /** The same, as long as no clock drifts more than `maxClockDrift`; falls back to `linearizable`. Thesis 6.4.1. */
   | "lease"
-  /** Answered at once from this server's state, which may be old. */
+  /** Answered from this server's state, which may be old, as soon as no batch is being applied. */
   | "stale";
 
 /** An answer and the position of the state it was computed from. */
@@ -234,17 +244,25 @@ export type IncomingSnapshot = {
   readonly sizeBytes: number;
 };
 
+/** Where the snapshots of a `StateMachine` are kept, and when they are taken. */
+export type SnapshotOptions = SnapshotTuning & { readonly store: SnapshotStore };
+
 /**
  * When snapshots are taken and how much of the log stays behind them. A snapshot is taken when the log since the latest one
  * has twice its size, but at least 16 MiB and at most 1 GiB.
  */
-export type SnapshotOptions = {
-  readonly store: SnapshotStore;
+export type SnapshotTuning = {
   /** Take one after this many entries, if that comes first. No limit by default. */
   readonly everyEntries?: number;
-  /** Entries that stay in the log behind a snapshot, for peers that lag a little. Default 10 000. */
+  /**
+   * Entries that stay in the log behind a snapshot, for peers that lag a little. Default 10 000, or
+   * with a durable log one for each KiB of the snapshot, if that is more.
+   */
   readonly retainEntries?: number;
-  /** Bytes of entries that stay in the log behind a snapshot, if that is less. Default 32 MiB. */
+  /**
+   * Bytes of entries that stay in the log behind a snapshot, if that is less. Default 32 MiB, or
+   * with a durable log the size of the snapshot, if that is more.
+   */
   readonly retainBytes?: number;
   /**
    * Bytes of entries that stay in the log for a peer that is being sent an older snapshot. Beyond it the log is cut, and the

@@ -12,6 +12,7 @@ export { RaftNode } from "./raft-node.ts";
 export { isInPlace } from "./readiness.ts";
 export { startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
+export { asStreaming, type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
 
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";

@@ -23,7 +23,8 @@ export type Input =
   | {
       readonly type: "snapshotReceived";
       readonly snapshot: StoredSnapshot;
-      readonly content: Uint8Array;
+      /** Called when the snapshot is installed, or was found to be outdated. */
+      readonly onHandled: () => void;
     }
   | { readonly type: "notesStored"; readonly notes: Notes }
   | { readonly type: "storageFailed"; readonly error: unknown };

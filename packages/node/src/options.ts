@@ -1,6 +1,7 @@
 // Validates the options and arguments of a node for callers without a type checker, and derives the options of the core. Invalid
 // values are rejected before they have any effect, with an error that names them.
 
+import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import {
   type Configuration,
@@ -41,17 +42,38 @@ const storage = port(
   "compact",
   "close",
 );
-const snapshotStore = port("a snapshot store", "load", "create", "openLatest", "close");
+export const snapshotStoreShape: shape.Shape = port(
+  "a snapshot store",
+  "load",
+  "create",
+  "openLatest",
+  "close",
+);
+export const clockShape: shape.Shape = port("a clock", "now", "wallTime", "schedule", "defer");
+export const stateMachineShape: shape.Shape = port(
+  "a state machine",
+  "apply",
+  "query",
+  "snapshot",
+  "restore",
+);
+
+const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
+const durableStore = object({ snapshots: optional(snapshotStoreShape) });
 
 /** A log storage and a snapshot store. */
-export const storesShape: shape.Shape = object({ storage, snapshots: snapshotStore });
+export const storesShape: shape.Shape = object({ storage, snapshots: snapshotStoreShape });
 
-const snapshots = object<api.SnapshotOptions>({
-  store: snapshotStore,
+const tuningFields = {
   everyEntries: count,
   retainEntries: fromZero,
   retainBytes: fromZero,
   pinnedBytes: fromZero,
+};
+const snapshots = object<api.SnapshotOptions>({ store: snapshotStoreShape, ...tuningFields });
+const snapshotTuning = object<api.SnapshotOptions>({
+  store: is("absent, because a durableStateMachine has its own", (store) => store === undefined),
+  ...tuningFields,
 });
 
 export const configurationShape: shape.Shape = object<Configuration>({
@@ -97,19 +119,29 @@ const commonOptions = {
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
   raft: optional(raft),
   limits: optional(limits),
-  clock: optional(port("a clock", "now", "wallTime", "schedule", "defer")),
+  clock: optional(clockShape),
   random: optional(callback),
 };
 
-const nodeOptions = object<api.RaftNodeOptions<unknown, unknown, unknown>>({
+type NodeOptions = api.RaftNodeOptions<never, unknown, unknown>;
+
+const nodeFields = {
   clusterName: text,
   nodeId: text,
   configuration: configurationShape,
   ...commonOptions,
   transport,
-  stateMachine: port("a state machine", "apply", "query", "snapshot", "restore"),
+  stateMachine: optional(stateMachineShape),
+  durableStateMachine: optional(
+    (value, path) => durableMethods(value, path) ?? durableStore(value, path),
+  ),
   peerAddress: optional(callback),
   onCall: optional(callback),
+};
+const nodeOptions = object<NodeOptions>(nodeFields);
+const durableNodeOptions = object<NodeOptions>({
+  ...nodeFields,
+  snapshots: optional(snapshotTuning),
 });
 
 const startOptions = object({
@@ -132,8 +164,19 @@ export function checkStartOptions(options: unknown): void {
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of a node that has another type than it should. */
-export function checkNodeOptions(options: unknown): void {
-  check(nodeOptions, { name: "", value: options, hint: "correct this option of RaftNode.start" });
+export function checkNodeOptions(options: NodeOptions): void {
+  const checked = { name: "", value: options, hint: "correct this option of RaftNode.start" };
+  check(object({}), checked);
+  const isDurable = options.durableStateMachine !== undefined;
+  check(isDurable ? durableNodeOptions : nodeOptions, checked);
+  if (isDurable !== (options.stateMachine !== undefined)) return;
+  const found = isDurable ? "both stateMachine and" : "neither stateMachine nor";
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `the options have ${found} durableStateMachine`,
+    hint: "pass exactly one of them to RaftNode.start",
+    details: { option: "stateMachine" },
+  });
 }
 
 const callFields = { timeoutMs: optional(duration), signal: optional(signal) };

@@ -85,6 +85,18 @@ export class Proposals<Result> {
     }
   }
 
+  /** A snapshot has replaced the entries up to `lastIndex`. It does not show their results. */
+  replacedBySnapshot(lastIndex: number): void {
+    for (const [index, waiting] of this.#byIndex.entries()) {
+      if (index > lastIndex) continue;
+      this.#byIndex.delete(index);
+      for (const { term, caller } of waiting) {
+        const message = `a snapshot of the leader has replaced index ${index} (term ${term})`;
+        caller.reject(outcomeUnknown(message, { index, term }));
+      }
+    }
+  }
+
   /** After a loss of leadership: proposals that the next leader does not decide by `deadlineMs` have an unknown outcome. */
   shortenDeadlines(deadlineMs: number): void {
     for (const waiting of this.#byIndex.values()) {

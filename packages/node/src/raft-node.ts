@@ -3,13 +3,21 @@
 // next batch, so throughput rises with load and a single write is not delayed.
 
 import {
+  type DurableStateMachine,
   type QuorateError,
   rootCauseOf,
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
 import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/adapter-kit";
-import { type Entry, type MembershipChange, type NodeId, Raft, type Ready } from "@quorate/core";
+import {
+  type Entry,
+  type EntryId,
+  type MembershipChange,
+  type NodeId,
+  Raft,
+  type Ready,
+} from "@quorate/core";
 import type {
   CallOptions,
   ChangeOptions,
@@ -51,6 +59,7 @@ import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "./snapshots.ts";
 import { reportedStatus, StatusFeed } from "./status.ts";
+import { durableMachineOf } from "./streaming-machine.ts";
 import { Waiting } from "./waiting.ts";
 
 /** A running member of a cluster: a core, its storage, its transport and a state machine. */
@@ -71,26 +80,28 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #snapshots: SnapshotWork | undefined;
   readonly #operations: Measurements["operations"] | undefined;
   readonly #slowness: SlownessWarnings | undefined;
-  /** Committed entries that are applied before the next input. */
-  #committed: readonly Entry[] = [];
   #state: NodeStatus["state"] = "running";
   #failure: QuorateError | undefined;
   #closing: Promise<void> | undefined;
 
   /** Use {@link RaftNode.start}. */
-  constructor(options: RaftNodeOptions<Query, Answer, Result>, recovered: Recovered) {
+  constructor(
+    options: RaftNodeOptions<Query, Answer, Result>,
+    recovered: Recovered,
+    machine: DurableStateMachine<Query, Answer, Result>,
+  ) {
     checkConstruction(options, recovered);
     const {
       storage,
       transport,
-      snapshots,
+      snapshots = {},
       monitor,
       onEvent = printProblem,
       clock = systemClock,
       random = secureRandom,
     } = options;
     const { identity, restored, lastApplied, snapshotBytes, notes } = recovered;
-    const replica = new Replica(options.stateMachine, lastApplied);
+    const replica = this.#newReplica(machine, lastApplied);
     const loop: Loop = {
       raft: new Raft(coreOptions(options, identity.incarnation), restored),
       clock,
@@ -132,8 +143,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       random,
     });
     this.#log = new LogWork(loop);
+    const store = machine.snapshots;
     this.#snapshots =
-      snapshots && new SnapshotWork({ ...loop, options: snapshots, replica }, snapshotBytes);
+      store && new SnapshotWork({ ...loop, store, options: snapshots, replica }, snapshotBytes);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
     const status = () => this.currentStatus();
     this.#slowness = monitor && new SlownessWarnings({ monitor, status, publish: loop.publish });
@@ -151,12 +163,13 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     options: RaftNodeOptions<Query, Answer, Result>,
   ): Promise<RaftNode<Query, Answer, Result>> {
     checkNodeOptions(options);
+    const machine = durableMachineOf(options);
     try {
-      const node = new RaftNode(options, await recover(options));
+      const node = new RaftNode(options, await recover(options, machine), machine);
       await node.#join();
       return node;
     } catch (error) {
-      throw await closeAfter(error, [options.transport, options.storage, options.snapshots?.store]);
+      throw await closeAfter(error, [options.transport, options.storage, machine.snapshots]);
     }
   }
 
@@ -272,6 +285,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     );
     return {
       ...status,
+      lastApplied: this.#replica.last.index,
       clusterName,
       clusterId: this.#members.clusterId,
       warnings: this.#members.warnings,
@@ -333,8 +347,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   /**
-   * Stops, settles every waiting call, and closes transport and storage. Idempotent. Hands nothing over: a leader that is
-   * not to be missed calls `transferLeadership` first.
+   * Stops, settles every waiting call, waits for an asynchronous `apply`, and closes transport and
+   * stores. Idempotent. To avoid an election, call `transferLeadership` first.
    */
   close(): Promise<void> {
     return (this.#closing ??= this.#close());
@@ -344,9 +358,19 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return this.close();
   }
 
+  #newReplica(machine: DurableStateMachine<Query, Answer, Result>, lastApplied: EntryId) {
+    return new Replica(machine, lastApplied, {
+      resume: (work) => this.#resume(work),
+      onEntry: (entry, result) => this.#calls.proposals.decided(entry, result),
+      onBatch: (entries) => this.#onApplied(entries),
+      onInstalled: (index) => this.#calls.proposals.replacedBySnapshot(index),
+      onIdle: () => this.#calls.reads.answerWaiting(),
+    });
+  }
+
   async #join(): Promise<void> {
     const { clusterName, nodeId, incarnation } = this.#identity;
-    const { storage, transport, snapshots } = this.#options;
+    const { storage, transport } = this.#options;
     this.#members.start(this.#loop.clock.now());
     await transport.start({
       identity: { clusterName, nodeId, incarnation },
@@ -355,12 +379,19 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     });
     const { term, lastIndex } = this.#raft.status();
     this.#loop.publish({ type: "started", term, lastIndex, incarnation });
-    if (storage.supports.durable && snapshots === undefined) this.#loop.publish(endlessLog(nodeId));
+    if (storage.supports.durable && this.#snapshots === undefined) {
+      this.#loop.publish(endlessLog(nodeId));
+    }
     this.#turns.scheduleTurn();
   }
 
   #input(input: Input | Proposal<Result>): void {
     this.#run(() => this.#handle(input));
+    this.#turns.scheduleTurn();
+  }
+
+  #resume(work: () => void): void {
+    this.#run(work);
     this.#turns.scheduleTurn();
   }
 
@@ -387,7 +418,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       case "snapshotStored":
         return this.#snapshots?.onStored(input.index);
       case "snapshotReceived":
-        return this.#snapshots?.onReceived(input.snapshot, input.content);
+        return this.#snapshots?.onReceived(input.snapshot, input.onHandled);
       case "notesStored":
         return this.#members.onNotesStored(input.notes);
       case "transportEvent":
@@ -427,20 +458,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     for (const message of ready.messages) this.#members.send(message);
     for (const event of ready.events) this.#loop.publish(event);
     this.#calls.perform(ready, now);
-    this.#committed = ready.committed;
+    this.#replica.enqueue(ready.committed);
     // Writes and messages leave first, so that disk and peers work while the entries are applied.
-    if (ready.write === undefined && ready.messages.length === 0) this.#apply();
+    if (ready.write === undefined && ready.messages.length === 0) this.#replica.apply();
     else if (ready.committed.length > 0) this.#turns.scheduleTurn();
     this.#snapshots?.perform(ready);
     this.#calls.reads.perform(ready);
     this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
   }
 
-  #apply(): void {
-    const entries = this.#committed;
-    if (entries.length === 0 || this.#state !== "running") return;
-    this.#committed = [];
-    this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result));
+  #onApplied(entries: readonly Entry[]): void {
     this.#raft.applied(this.#replica.last.index);
     this.#snapshots?.afterApply(entries);
     this.#turns.scheduleTurn();
@@ -449,7 +476,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Applies the committed entries, then runs `work`. An exception stops the node, also one of the state machine. */
   #run(work?: () => void): void {
     try {
-      this.#apply();
+      this.#replica.apply();
       if (this.#state === "running") work?.();
     } catch (error) {
       this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED"));
@@ -469,8 +496,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#members.close();
     }
     const { transport, storage } = this.#options;
+    this.#snapshots?.close();
     const errors = [
-      ...(await closeAll([transport, this.#snapshots])),
+      ...(await closeAll([transport, this.#replica])),
       ...(await closeAll([storage])),
     ];
     this.#events.close();
@@ -480,6 +508,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #stop(state: "failed" | "closed"): void {
     this.#state = state;
     this.#turns.stop();
+    this.#replica.stop(stopped(this.#identity.nodeId, "none", this.#failure));
     this.#statuses.close();
     this.peerCalls.rejectAll();
     this.#calls.rejectAll((outcome) => stopped(this.#identity.nodeId, outcome, this.#failure));

@@ -30,7 +30,7 @@ export class PendingReads<Query, Answer> {
   readonly #replica: Replica<Query, Answer, unknown>;
   readonly #leaseClock: LeaseClock;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
-  /** These wait only for the state machine to reach an index. */
+  /** These wait only for the state machine: until it has reached an index, and is not busy. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
 
   constructor(loop: Loop, replica: Replica<Query, Answer, unknown>) {
@@ -46,8 +46,10 @@ export class PendingReads<Query, Answer> {
   /** Answers, or waits until it can. Throws or rejects with the error that the caller gets. */
   run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     if (options.consistency === "stale") return this.#stale(query, options);
-    const underLease =
-      options.consistency === "lease" ? this.#underLease(query, options) : undefined;
+    if (options.consistency !== "lease") return this.#linearizable(query, options);
+    const underLease = this.#replica.isBusy
+      ? this.#leasedLater(query, options)
+      : this.#underLease(query, options);
     return underLease ?? this.#linearizable(query, options);
   }
 
@@ -66,7 +68,12 @@ export class PendingReads<Query, Answer> {
         ?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
       this.#unconfirmed.delete(readId);
     }
-    if (this.#confirmed.length === 0) return;
+    this.answerWaiting();
+  }
+
+  /** Answers the reads whose index is applied, unless the state machine is busy. */
+  answerWaiting(): void {
+    if (this.#confirmed.length === 0 || this.#replica.isBusy) return;
     for (const { index, read } of this.#confirmed)
       if (index <= this.#replica.last.index) this.#answer(read);
     this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
@@ -112,21 +119,36 @@ export class PendingReads<Query, Answer> {
     return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
   }
 
+  /** The lease replaces the confirmation by a majority. Returns undefined without a lease. */
+  #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Answer>> | undefined {
+    const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
+    if (index === undefined) return undefined;
+    return this.#waitFor(index, query, options);
+  }
+
   #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     const { minIndex = 0, maxAgeMs } = options;
-    if (this.#replica.last.index >= minIndex) {
+    const { last, isBusy } = this.#replica;
+    if (last.index >= minIndex) {
       if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs))
         return this.#afterHeartbeat(query, options);
       this.#refuseIfOlder(maxAgeMs);
-      return this.#replica.answer(query, "stale");
+      if (!isBusy) return this.#replica.answer(query, "stale");
     }
-    this.#refuseBeyondLimit();
-    const read = this.#pending(query, "stale", options);
-    this.#confirmed.push({ index: minIndex, read });
-    return read.caller.promise.then((answered) => {
+    // The core knows only the age of its commit index, and a busy machine may be far behind that.
+    const index = maxAgeMs !== undefined && isBusy ? this.#loop.raft.status().commitIndex : 0;
+    return this.#waitFor(index, query, options).then((answered) => {
       this.#refuseIfOlder(maxAgeMs);
       return answered;
     });
+  }
+
+  /** Answers when the state machine has applied `index` and the caller's `minIndex`. */
+  #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    this.#refuseBeyondLimit();
+    const read = this.#pending(query, options.consistency ?? "stale", options);
+    this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
+    return read.caller.promise;
   }
 
   /** True if the state counts as too old only because the leader has slowed its heartbeats. */

@@ -2,6 +2,7 @@
 // cluster must not vote, so its identity is checked before the node sends any message.
 
 import {
+  type DurableStateMachine,
   QuorateError,
   type StoredSnapshot,
   type StoredState,
@@ -13,7 +14,6 @@ import { storeOutdated, writesLost } from "./errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "./members/notes.ts";
 import { randomId, secureRandom } from "./members/random-id.ts";
 import { withNewRun } from "./members/store-history.ts";
-import { readSnapshot } from "./snapshot-bytes.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** Where a node goes on. */
@@ -30,13 +30,16 @@ export type Recovered = {
 
 type Options = RaftNodeOptions<never, unknown, unknown>;
 
-/** Reads log and snapshot, checks whose they are and that they fit together, and restores the state machine. */
-export async function recover(options: Options): Promise<Recovered> {
-  const { storage, snapshots, stateMachine, random = secureRandom } = options;
+/** Reads log and snapshot, checks their owner and that they fit, and installs the snapshot. */
+export async function recover(
+  options: Options,
+  machine: DurableStateMachine<never, unknown, unknown>,
+): Promise<Recovered> {
+  const { storage, random = secureRandom } = options;
   const stored = await storage.load();
   const { hardState, configurations } = stored;
   refuseForgottenTerm(stored);
-  const snapshot = await snapshots?.store.load();
+  const snapshot = await machine.snapshots?.load();
   const identity = await claimIdentity(stored, snapshot, options);
   const previous = parseNotes(stored.notes);
   if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
@@ -51,7 +54,7 @@ export async function recover(options: Options): Promise<Recovered> {
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
-  if (snapshot === undefined || snapshots === undefined) {
+  if (snapshot === undefined) {
     refuseGap(stored.log.base.index, 0);
     const restored = {
       hardState,
@@ -71,7 +74,7 @@ export async function recover(options: Options): Promise<Recovered> {
     raised && storage.write({ hardState: raised, entries: [] }),
     log === stored.log ? undefined : storage.compact(log.base),
   ]);
-  stateMachine.restore(await readSnapshot(snapshots.store));
+  await machine.install(snapshot);
   const kept = configurations.filter(
     (entry) => entry.index > log.base.index && entry.index <= log.lastIndex,
   );

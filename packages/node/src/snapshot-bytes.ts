@@ -1,10 +1,10 @@
 // The bytes of a snapshot: a state machine produces them in slices of limited size, and a store returns them in chunks.
 
 import {
+  isQuorateError,
   QuorateError,
   type SnapshotContent,
   type SnapshotReader,
-  type SnapshotStore,
 } from "@quorate/contracts";
 import { messageOf, snapshotBytes, snapshotPieces } from "@quorate/contracts/adapter-kit";
 
@@ -13,53 +13,76 @@ export const SLICE_BYTES: number = 64 * 1024;
 /** Bytes that are read from the store at once. */
 const READ_BYTES = 256 * 1024;
 
-/** Yields the content in slices of at most `SLICE_BYTES`, each of which is made when it is asked for. */
-export function* slicesOf(content: SnapshotContent): Generator<Uint8Array> {
-  for (const bytes of joinedPieces(content)) {
-    for (let offset = 0; offset < bytes.byteLength; offset += SLICE_BYTES) {
-      yield bytes.subarray(offset, offset + SLICE_BYTES);
-    }
-  }
-}
+/** The state of one moment in slices of at most `SLICE_BYTES`, which are made on demand. */
+export class SnapshotSlices {
+  /** Undefined after the last piece. */
+  #pieces: Iterator<Uint8Array> | undefined;
+  /** Bytes that the machine has produced, and that no slice contains yet. */
+  #rest: Uint8Array = new Uint8Array(0);
+  #isReleased = false;
 
-/** Joins the state machine's pieces until they fill a slice. */
-function* joinedPieces(content: SnapshotContent): Generator<Uint8Array> {
-  let pieces: Uint8Array[] = [];
-  let sizeBytes = 0;
-  try {
-    for (const piece of snapshotPieces(content)) {
-      pieces.push(piece);
-      sizeBytes += piece.byteLength;
-      if (sizeBytes < SLICE_BYTES) continue;
-      yield snapshotBytes(pieces);
-      pieces = [];
-      sizeBytes = 0;
-    }
-  } catch (cause) {
-    throw snapshotFailed(cause);
+  /** Calls `snapshot` at once. */
+  constructor(snapshot: () => SnapshotContent) {
+    this.#pieces = inMachine(() => snapshotPieces(snapshot())[Symbol.iterator]());
   }
-  yield snapshotBytes(pieces);
+
+  /** Returns undefined after the last slice. Throws `QUORATE_SNAPSHOT_STALE` after `release`. */
+  next(): Uint8Array | undefined {
+    if (this.#isReleased) {
+      const message = "a later snapshot has replaced the state while it was being written";
+      throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
+    }
+    if (this.#rest.byteLength === 0) this.#rest = inMachine(() => this.#joinPieces());
+    const slice = this.#rest.subarray(0, SLICE_BYTES);
+    this.#rest = this.#rest.subarray(SLICE_BYTES);
+    return slice.byteLength > 0 ? slice : undefined;
+  }
+
+  /** Lets the machine free the state, even if no piece was requested yet. Idempotent. */
+  release(): void {
+    const pieces = this.#pieces;
+    this.#isReleased = true;
+    this.#pieces = undefined;
+    this.#rest = new Uint8Array(0);
+    inMachine(() => pieces?.return?.());
+  }
+
+  /** Joins the next pieces until they fill a slice. */
+  #joinPieces(): Uint8Array {
+    const pieces: Uint8Array[] = [];
+    let sizeBytes = 0;
+    while (this.#pieces !== undefined && sizeBytes < SLICE_BYTES) {
+      const step = this.#pieces.next();
+      if (step.done === true) {
+        this.#pieces = undefined;
+        break;
+      }
+      pieces.push(step.value);
+      sizeBytes += step.value.byteLength;
+    }
+    return snapshotBytes(pieces);
+  }
 }
 
 /** Marks an error of the state machine, to distinguish it from a disk failure. */
-export function snapshotFailed(cause: unknown): QuorateError {
-  const message = `the state machine could not make its snapshot: ${messageOf(cause)}`;
-  const hint =
-    "a state machine must not throw while it is asked for its state: fix it before restarting";
-  return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
+function inMachine<Value>(work: () => Value): Value {
+  try {
+    return work();
+  } catch (cause) {
+    if (isQuorateError(cause)) throw cause;
+    const message = `the state machine could not make its snapshot: ${messageOf(cause)}`;
+    const hint =
+      "a state machine must not throw while it is asked for its state: fix it before restarting";
+    throw new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
+  }
 }
 
-/** Returns the whole content of the latest snapshot. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
-export async function readSnapshot(store: SnapshotStore): Promise<Uint8Array> {
-  const reader = await store.openLatest();
-  if (reader === undefined) throw incomplete();
-  const content = new Uint8Array(reader.snapshot.sizeBytes);
-  let offset = 0;
-  for await (const chunk of chunksOf(reader)) {
-    content.set(chunk, offset);
-    offset += chunk.byteLength;
-  }
-  return content;
+/** Marks an error of the state machine's `restore`, unless it has a code of its own. */
+export function restoreFailed(cause: unknown): unknown {
+  if (isQuorateError(cause)) return cause;
+  const message = `the state machine could not restore a snapshot: ${messageOf(cause)}`;
+  const hint = "start the node with a state machine that can read the snapshots of this cluster";
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
 }
 
 /** Yields the bytes of an open snapshot, and closes it when the iteration ends. */

@@ -12,7 +12,6 @@ import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { NodeId, SnapshotRequest, SnapshotResponse } from "@quorate/core";
 import type { IncomingSnapshot } from "./api.ts";
 import type { Loop } from "./loop.ts";
-import { readSnapshot } from "./snapshot-bytes.ts";
 
 /** Room that a message needs around a chunk. */
 const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
@@ -205,9 +204,10 @@ export class SnapshotReceiver {
     }
     this.#current = undefined;
     const snapshot = await writer.commit({ sizeBytes, checksum });
-    // The store rejects this snapshot from now on, so a repeated transfer cannot mend a failed read.
-    const onRead = (content: Uint8Array) => input({ type: "snapshotReceived", snapshot, content });
-    await readSnapshot(this.#store).then(onRead, this.#onError);
+    // The next snapshot waits: it would replace this one in the store before it is installed.
+    await new Promise<void>((onHandled) =>
+      input({ type: "snapshotReceived", snapshot, onHandled }),
+    );
   }
 
   /** The writer of the snapshot that the chunk belongs to; a newer snapshot takes the place of an unfinished one. */

@@ -1,11 +1,10 @@
 // The snapshots of a node: takes, sends, receives and installs them, and compacts the log behind them. Thesis chapter 5.
 
-import { codeOf, type SnapshotContent, type StoredSnapshot } from "@quorate/contracts";
+import { codeOf, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
-import type { IncomingSnapshot, SnapshotOptions } from "./api.ts";
+import type { IncomingSnapshot, SnapshotTuning } from "./api.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
-import { SLICE_BYTES, slicesOf, snapshotFailed } from "./snapshot-bytes.ts";
 import { SnapshotReceiver, SnapshotSender } from "./snapshot-transfer.ts";
 
 const MiB = 2 ** 20;
@@ -18,11 +17,14 @@ const MIN_GROWTH_BYTES = 16 * MiB;
 const MAX_GROWTH_BYTES = 1024 * MiB;
 /** Counted for each entry besides its data, so that the limits in bytes also limit the number of small entries. */
 const ENTRY_OVERHEAD_BYTES = 64;
+/** By default, one entry stays in the log for this many bytes of a large snapshot. */
+const STATE_BYTES_PER_RETAINED_ENTRY = 1024;
 /** How long after the disk had no space for a snapshot the next attempt is made. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
 type Parts = Loop & {
-  readonly options: SnapshotOptions;
+  readonly store: SnapshotStore;
+  readonly options: SnapshotTuning;
   readonly replica: Replica<never, unknown, unknown>;
 };
 
@@ -39,20 +41,20 @@ export class SnapshotWork {
   #previous: Promise<unknown> = Promise.resolve();
   /** No snapshot is taken or received before: the disk was full. Infinity if nothing is postponed. */
   #retryAtMs = Number.POSITIVE_INFINITY;
+  #isInstalling = false;
 
   /** `sizeBytes` is the size of the snapshot that the node started from; 0 without one. */
   constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
     this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
-    this.#sender = new SnapshotSender(parts, parts.options.store);
-    this.#receiver = new SnapshotReceiver(parts, parts.options.store, (error) =>
-      this.#onFailed(error),
-    );
+    this.#sender = new SnapshotSender(parts, parts.store);
+    this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
   }
 
   /** The snapshot that is being received or installed. */
   get incoming(): IncomingSnapshot | undefined {
     const { latest } = this.#receiver;
+    if (this.#isInstalling) return latest;
     return latest !== undefined && latest.index > this.#parts.raft.status().commitIndex
       ? latest
       : undefined;
@@ -86,7 +88,8 @@ export class SnapshotWork {
   /** Takes a snapshot now, or after the one under way, and lets the log forget what it contains, but for a tail. */
   async take(): Promise<StoredSnapshot | undefined> {
     this.#pending += 1;
-    const taken = this.#pending === 1 ? this.#store() : this.#previous.then(() => this.#store());
+    const persist = () => this.#parts.replica.whenIdle(() => this.#persist());
+    const taken = this.#pending === 1 ? persist() : this.#previous.then(persist);
     const onSettled = () => (this.#pending -= 1);
     this.#previous = taken.then(onSettled, onSettled);
     try {
@@ -102,8 +105,14 @@ export class SnapshotWork {
 
   /** Compacts the log behind a durable snapshot. */
   onStored(snapshotIndex: number): void {
-    const { raft, replica, options, publish } = this.#parts;
-    const { retainEntries = 10_000, retainBytes = 32 * MiB, pinnedBytes = 256 * MiB } = options;
+    const { raft, replica, storage, options, publish } = this.#parts;
+    // A log up to the size of the state is cheaper to send than the state. In memory it costs more.
+    const stateBytes = storage.supports.durable ? this.#latest.sizeBytes : 0;
+    const {
+      retainEntries = Math.max(10_000, Math.floor(stateBytes / STATE_BYTES_PER_RETAINED_ENTRY)),
+      retainBytes = Math.max(32 * MiB, stateBytes),
+      pinnedBytes = 256 * MiB,
+    } = options;
     const tail = Math.max(
       snapshotIndex - retainEntries,
       this.#volume.reach(snapshotIndex, retainBytes),
@@ -120,17 +129,22 @@ export class SnapshotWork {
   }
 
   /** Installs a snapshot from the leader, unless the log has overtaken it while it was stored. */
-  onReceived(snapshot: StoredSnapshot, content: Uint8Array): void {
+  onReceived(snapshot: StoredSnapshot, onHandled: () => void): void {
     const { raft, replica } = this.#parts;
     const { index, term, configuration } = snapshot;
     this.#noteLatest(snapshot, this.#volume.totalBytes);
-    if (raft.snapshotInstalled({ index, term, configuration }))
-      replica.restore(content, { index, term });
+    // The core continues behind the snapshot at once, so a slow install delays no commit.
+    if (!raft.snapshotInstalled({ index, term, configuration })) return onHandled();
+    this.#isInstalling = true;
+    replica.install(snapshot, () => {
+      this.#isInstalling = false;
+      onHandled();
+    });
   }
 
-  close(): Promise<void> {
+  /** Ends all transfers to peers. */
+  close(): void {
     this.#sender.close();
-    return this.#parts.options.store.close();
   }
 
   get #isPostponed(): boolean {
@@ -147,34 +161,16 @@ export class SnapshotWork {
     if (isDue) this.take().catch((error: unknown) => this.#onFailed(error));
   }
 
-  /** Stores the state of this moment. Between two slices of it, the node continues to work. Thesis 5.1. */
-  async #store(): Promise<StoredSnapshot> {
-    const { raft, replica, options, clock } = this.#parts;
+  /** Makes the state of this moment durable. The node continues to work meanwhile. Thesis 5.1. */
+  async #persist(): Promise<StoredSnapshot> {
+    const { raft, replica, clusterId } = this.#parts;
     const { index, term } = replica.last;
     const { totalBytes } = this.#volume;
     const configuration = raft.configurationAt(index);
-    const position = { clusterId: this.#parts.clusterId(), index, term, configuration };
-    let content: SnapshotContent;
-    try {
-      content = replica.machine.snapshot();
-    } catch (cause) {
-      throw snapshotFailed(cause);
-    }
-    const writer = await options.store.create(position);
-    try {
-      for (const slice of slicesOf(content)) {
-        await writer.write(slice);
-        // Only yield to the event loop after a full slice. A shorter one is the last one or the rest of a split piece.
-        if (slice.byteLength === SLICE_BYTES)
-          await new Promise<void>((resolve) => clock.defer(resolve));
-      }
-      const stored = await writer.commit();
-      this.#noteLatest(stored, totalBytes);
-      return stored;
-    } catch (error) {
-      await writer.abort();
-      throw error;
-    }
+    const position = { clusterId: clusterId(), index, term, configuration };
+    const stored = await replica.machine.persist(position);
+    this.#noteLatest(stored, totalBytes);
+    return stored;
   }
 
   #noteLatest({ index, sizeBytes }: StoredSnapshot, totalBytes: number): void {

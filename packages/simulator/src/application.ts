@@ -101,7 +101,8 @@ async function startInstance<S extends State, Query, Answer, Result>(
         ...ports,
         clock: coarse,
         transport: own.transport,
-        stateMachine: watch(own.stateMachine),
+        stateMachine: own.stateMachine && watch(own.stateMachine),
+        durableStateMachine: own.durableStateMachine,
         onEvent: (event) => own.onEvent?.(event),
       }),
   });
