@@ -9,7 +9,7 @@ import type {
   SnapshotReader,
   SnapshotStore,
   SnapshotWriter,
-  StoredSnapshot,
+  ChecksummedSnapshot,
 } from "./snapshot-store.ts";
 import { outOfRange, snapshotCorrupt, storeClosed, writeRefused } from "./store-errors.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
@@ -21,7 +21,7 @@ import { isCount } from "./whole-number.ts";
  */
 export type SnapshotDisk = {
   /** The latest snapshot at the time of loading, verified. */
-  readonly found: StoredSnapshot | undefined;
+  readonly found: ChecksummedSnapshot | undefined;
   /** The size of every block except the last. Default: each written chunk is a block. */
   readonly blockBytes?: number;
   /** A faster implementation of `crc32`, such as that of `node:zlib`. */
@@ -38,9 +38,9 @@ export type SnapshotDraft = {
   /** Stores the next block, and may keep its buffer. Blocks are numbered from 0. */
   append(block: Uint8Array, blockNumber: number): Promise<void>;
   /** Does slow work before `install`, such as a sync, while other calls go on. */
-  finish?(stored: StoredSnapshot): Promise<void>;
+  finish?(stored: ChecksummedSnapshot): Promise<void>;
   /** Makes the draft the latest snapshot, atomically and durably. */
-  install(stored: StoredSnapshot): Promise<void>;
+  install(stored: ChecksummedSnapshot): Promise<void>;
   /** Deletes the blocks. Errors are ignored: loading the disk must delete unfinished snapshots too. */
   discard(): Promise<void>;
 };
@@ -73,7 +73,7 @@ class DiskSnapshotStore implements SnapshotStore {
     this.#lifecycle = new StoreLifecycle(path);
   }
 
-  async load(): Promise<StoredSnapshot | undefined> {
+  async load(): Promise<ChecksummedSnapshot | undefined> {
     const { found } = await this.#lifecycle.load(this.#load);
     this.#latestIndex = found?.index ?? 0;
     return found;
@@ -249,6 +249,9 @@ function serialQueue(): <Result>(call: () => Promise<Result>) => Promise<Result>
   };
 }
 
-function describe({ sizeBytes, checksum }: Pick<StoredSnapshot, "sizeBytes" | "checksum">): string {
+function describe({
+  sizeBytes,
+  checksum,
+}: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">): string {
   return `${sizeBytes} bytes with checksum ${checksum}`;
 }

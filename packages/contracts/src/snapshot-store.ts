@@ -19,9 +19,15 @@ export type SnapshotPosition = {
 /** A complete, durable snapshot. */
 export type StoredSnapshot = SnapshotPosition & {
   readonly sizeBytes: number;
-  /** CRC-32 of the whole content, as an unsigned number; see `crc32`. */
-  readonly checksum: number;
+  /**
+   * CRC-32 of the whole content, as an unsigned number; see `crc32`. A store may omit it if only
+   * reading everything would tell it, as with a database file. Then only `read` can detect damage.
+   */
+  readonly checksum?: number;
 };
+
+/** A snapshot whose checksum is known, because all its bytes passed through a writer. */
+export type ChecksummedSnapshot = StoredSnapshot & { readonly checksum: number };
 
 /**
  * Writes a new snapshot, which becomes visible when `commit` has resolved. After `commit` or `abort`, further calls of

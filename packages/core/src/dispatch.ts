@@ -85,9 +85,14 @@ function areOfLeader({ term, prevLogTerm, entries }: AppendRequest): boolean {
   );
 }
 
-/** True if the chunk lies within the snapshot, and the snapshot's last term does not exceed the leader's. */
+/**
+ * True if the chunk lies within the snapshot, the last chunk has a checksum, and the snapshot's
+ * last term does not exceed the leader's.
+ */
 function isPartOfSnapshot(message: SnapshotRequest): boolean {
   const { term, lastIncludedTerm, sizeBytes, offsetBytes, data, configuration } = message;
   if (lastIncludedTerm > term || offsetBytes + data.byteLength > sizeBytes) return false;
+  const hasLastByte = data.byteLength > 0 && offsetBytes + data.byteLength === sizeBytes;
+  if (hasLastByte && message.checksum === undefined) return false;
   return decodeConfiguration({ data: configuration }) !== undefined;
 }

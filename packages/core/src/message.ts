@@ -132,8 +132,9 @@ export type TimeoutNow = Header & {
 };
 
 /**
- * A chunk of the snapshot that ends with (`lastIncludedIndex`, `lastIncludedTerm`). Each chunk repeats the metadata of the
- * snapshot, so that chunks of different snapshots cannot be combined. Thesis figure 5.3.
+ * A chunk of the snapshot that ends with (`lastIncludedIndex`, `lastIncludedTerm`). Each chunk
+ * repeats the metadata of the snapshot, so that chunks of different snapshots cannot be combined.
+ * A request without data and checksum is a probe: it only asks for a response. Thesis figure 5.3.
  */
 export type SnapshotRequest = Header & {
   readonly type: "snapshotRequest";
@@ -143,18 +144,23 @@ export type SnapshotRequest = Header & {
   readonly configuration: Uint8Array;
   /** Length of the whole snapshot. */
   readonly sizeBytes: number;
-  /** CRC-32 of the whole snapshot. */
-  readonly checksum: number;
+  /** CRC-32 of the whole snapshot. Only the last chunk has it, like `done` in the thesis. */
+  readonly checksum?: number;
   /** Position of `data` in the snapshot. */
   readonly offsetBytes: number;
   readonly data: Uint8Array;
+  /** Grows with each request of the sender, also with a repetition. */
+  readonly sequence: number;
 };
 
 /** Reports how much of a snapshot was received. After the last chunk, an accepted append response is sent instead. */
 export type SnapshotResponse = Header & {
   readonly type: "snapshotResponse";
   readonly lastIncludedIndex: number;
+  /** The bytes that are written, from the start of the snapshot and without a gap. */
   readonly receivedBytes: number;
+  /** The `sequence` of the request. Several requests are in flight, and some may be lost. */
+  readonly sequence: number;
 };
 
 /** Requests the read index for linearizable reads at a follower. Thesis 6.4. */

@@ -55,7 +55,10 @@ export type Ready = {
   readonly compactTo: EntryId | undefined;
   /** Peers that need a snapshot: send the latest one in chunks. Each peer is listed once per term of the leader. */
   readonly snapshotNeeded: readonly NodeId[];
-  /** Chunks of a snapshot from the leader: store them, respond with the received size, and install the complete snapshot. */
+  /**
+   * Chunks of a snapshot from the leader: store them, respond with the received size and the
+   * `sequence` of the chunk, and install the complete snapshot.
+   */
   readonly snapshotChunks: readonly SnapshotRequest[];
   /** Responses of peers to snapshot chunks. */
   readonly snapshotAnswers: readonly SnapshotResponse[];

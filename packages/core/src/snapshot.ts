@@ -24,6 +24,7 @@ export function onSnapshotRequest(
       ...server.headerTo(from),
       lastIncludedIndex,
       receivedBytes: 0,
+      sequence: message.sequence,
     });
   }
   if (refusal !== undefined) return refusal;
@@ -36,7 +37,7 @@ export function onSnapshotRequest(
   return undefined;
 }
 
-/** Passes a peer's response to a chunk on to the driver, which sends the next one. */
+/** Passes a peer's response to a chunk on to the driver, which sends further chunks. */
 export function onSnapshotResponse(
   server: Server,
   progress: Progress,

@@ -43,8 +43,9 @@ const samples: readonly Message[] = [
     checksum: 1,
     offsetBytes: 0,
     data: bytes("abc"),
+    sequence: 1,
   },
-  { type: "snapshotResponse", ...header, lastIncludedIndex: 3, receivedBytes: 1 },
+  { type: "snapshotResponse", ...header, lastIncludedIndex: 3, receivedBytes: 1, sequence: 1 },
   { type: "readIndexRequest", ...header, requestId: 1 },
   { type: "readIndexResponse", ...header, requestId: 1, index: 3 },
 ];

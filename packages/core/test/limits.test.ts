@@ -214,6 +214,7 @@ test("what a snapshot's receiver has is told to the driver, but only while a sna
     term: 1,
     lastIncludedIndex: 5,
     receivedBytes: 7,
+    sequence: 1,
   } as const;
   expect(server.raft.step(progress, server.now)).toEqual({
     handled: false,

@@ -1,7 +1,12 @@
 // Log storage and snapshots in memory: short, correct adapters to copy. All data is lost with the process, so a server that
 // uses them must not restart under the same id. Tests pass a disk object, which outlives its server, to simulate a restart.
 
-import type { LogStorage, SnapshotReader, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
+import type {
+  LogStorage,
+  SnapshotReader,
+  SnapshotStore,
+  ChecksummedSnapshot,
+} from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
 import {
   changeLog,
@@ -22,7 +27,7 @@ export type MemoryDisk = LogContent & {
 };
 
 /** A snapshot and its content. */
-export type MemorySnapshot = { readonly stored: StoredSnapshot; readonly content: Uint8Array };
+export type MemorySnapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
 /** An empty disk. */
 export function memoryDisk(): MemoryDisk {

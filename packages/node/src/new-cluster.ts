@@ -29,8 +29,8 @@ import { chunksOf } from "./snapshot-bytes.ts";
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
 /** A snapshot and its bytes, from a store or a file. */
-export type SnapshotSource = {
-  readonly snapshot: StoredSnapshot;
+export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
+  readonly snapshot: Snapshot;
   readonly chunks: () => AsyncIterable<Uint8Array>;
 };
 
@@ -230,7 +230,7 @@ async function writeSnapshot(
   const writer = await snapshots.create({ clusterId, index, term, configuration });
   try {
     for await (const chunk of source.chunks()) await writer.write(chunk);
-    await writer.commit({ sizeBytes, checksum });
+    await writer.commit(checksum === undefined ? undefined : { sizeBytes, checksum });
   } catch (error) {
     await writer.abort();
     throw error;

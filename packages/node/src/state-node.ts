@@ -1,6 +1,6 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import type { Clock, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
+import type { ChecksummedSnapshot, Clock, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import {
@@ -41,6 +41,7 @@ import type { RaftNode } from "./raft-node.ts";
 import { untilInPlace } from "./readiness.ts";
 import { SessionOpening } from "./session-opening.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
+import { ChecksumReader } from "./snapshot-checksum.ts";
 import { respondingVoters } from "./status.ts";
 import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
@@ -226,10 +227,17 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /** Like `takeSnapshot`, but opens the snapshot. It is closed when the iteration over its chunks ends: the caller must begin one. */
-  async openSnapshot(): Promise<SnapshotSource | undefined> {
+  async openSnapshot(): Promise<SnapshotSource<ChecksummedSnapshot> | undefined> {
     await this.raft.takeSnapshot();
     const reader = await this.#parts.snapshots?.openLatest();
-    return reader && { snapshot: reader.snapshot, chunks: () => chunksOf(reader) };
+    if (reader === undefined) return undefined;
+    try {
+      const snapshot = await new ChecksumReader(reader, this.#parts.clock).describe();
+      return { snapshot, chunks: () => chunksOf(reader) };
+    } catch (error) {
+      await reader.close();
+      throw error;
+    }
   }
 
   /** Stops the node and settles every waiting call. Idempotent. */

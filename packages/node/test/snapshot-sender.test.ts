@@ -38,7 +38,10 @@ test("a piece that was being read when its transfer ended is no failure of the d
   const errors: unknown[] = [];
   const onStorageFailed = (error: unknown): void => void errors.push(error);
   // A sender that never gets a piece uses no other part of the loop.
-  const loop = { clock: systemClock, transport: { maxMessageBytes: 20 }, onStorageFailed } as Loop;
+  const raft = { options: { id: "n1", timing: { heartbeatMs: 50 } }, status: () => ({ term: 1 }) };
+  const transport = { maxMessageBytes: 20 };
+  const parts: unknown = { raft, clock: systemClock, transport, send: () => {}, onStorageFailed };
+  const loop = parts as Loop;
   const sender = new SnapshotSender(loop, store);
   sender.begin("n2");
   await reading;

@@ -1,6 +1,6 @@
 // Snapshots: the log stays short, a restart begins from one, and a node that lags too far gets one.
 import type { SnapshotStore, Transport } from "@quorate/contracts";
-import { memorySnapshotStore } from "@quorate/memory";
+import { faultyNetwork, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
 import type { NodeEvent } from "../src/index.ts";
 import { rejectionOf, TestCluster, type TestNode, WordList, word } from "./support/cluster.ts";
@@ -170,6 +170,25 @@ test("a large snapshot travels in chunks and goes on where a cut link stopped it
   expect(machines.get(down)?.words.length).toBe(60);
   expect(machines.get(down)?.words).toEqual(machines.get(leader.currentStatus().id)?.words);
 });
+
+test("a snapshot of 200 chunks needs far fewer than 200 round trips of 20 ms", async () => {
+  const leader = await startAll(3, { transport: (id) => distant(id, 0) });
+  const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
+  const { term } = leader.currentStatus();
+  await cluster.node(down).close();
+  await write(leader, 400, "x".repeat(2_048));
+  await start(down, { transport: (id) => distant(id, 20) });
+  await cluster.clock.run(800);
+  expect(machines.get(down)?.words).toHaveLength(400);
+  expect(leader.currentStatus().term).toBe(term);
+});
+
+/** A transport for chunks of 4 KiB, which delays the messages that it sends. */
+function distant(id: string, delayMs: number): Transport {
+  const network = faultyNetwork({ clock: cluster.clock });
+  if (delayMs > 0) network.set({}, { delayMs: [delayMs, delayMs] });
+  return network.wrap({ ...cluster.network.transport(id), maxMessageBytes: 8 * 1024 });
+}
 
 test("a node reports the snapshot that it receives until it is installed", async () => {
   const leader = await startAll(3, { everyEntries: 40 });

@@ -3,12 +3,12 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { codeOf, QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import { codeOf, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { SnapshotSource } from "@quorate/node";
 
 /** The metadata in the first line. */
-export type SavedSnapshot = StoredSnapshot & {
+export type SavedSnapshot = ChecksummedSnapshot & {
   readonly format: typeof format;
   readonly version: number;
   /** Whose state it is, and which node gave it. */
@@ -23,7 +23,7 @@ const newline = 10;
 
 /** The first line of a saved snapshot. */
 export function encodeHeader(
-  of: StoredSnapshot & { readonly cluster: string; readonly node: string },
+  of: ChecksummedSnapshot & { readonly cluster: string; readonly node: string },
 ): Uint8Array {
   checkArgument(
     shape.object({

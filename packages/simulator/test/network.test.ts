@@ -20,7 +20,7 @@ function chunk(lastIncludedIndex: number, offsetBytes: number): Message {
     sizeBytes: 20,
     checksum: 7,
   };
-  return { ...header, ...snapshot, offsetBytes, data: new Uint8Array(10) };
+  return { ...header, ...snapshot, offsetBytes, sequence: 1, data: new Uint8Array(10) };
 }
 
 /** Starts n1 and n2. `drain` returns the messages and new links that they have received since. */

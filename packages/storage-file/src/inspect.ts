@@ -5,7 +5,7 @@ import {
   type EntryId,
   type HardState,
   isQuorateError,
-  type StoredSnapshot,
+  type ChecksummedSnapshot,
   type StoreIdentity,
 } from "@quorate/contracts";
 import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
@@ -91,7 +91,7 @@ export type SnapshotReport = {
   readonly file: string;
   readonly index: number;
   /** The description in the file's header; undefined if the header cannot be read. */
-  readonly stored: StoredSnapshot | undefined;
+  readonly stored: ChecksummedSnapshot | undefined;
   /** Undefined if the file is intact. */
   readonly damage: Damage | undefined;
 };

@@ -3,7 +3,7 @@
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import type { SnapshotPosition, ChecksummedSnapshot } from "@quorate/contracts";
 import { formatUnsupported, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
 import {
   type FileSystem,
@@ -31,7 +31,7 @@ const verifiedAtOnceBytes = 1024 * 1024;
 /** A snapshot file and its header. */
 export type SnapshotFile = {
   readonly path: string;
-  readonly stored: StoredSnapshot;
+  readonly stored: ChecksummedSnapshot;
   /** A random id, chosen when the snapshot is begun. The checksums of its blocks include it. */
   readonly id: Uint8Array;
   readonly headerBytes: number;
@@ -70,7 +70,7 @@ export function encodeBlock(id: Uint8Array, block: number, content: Uint8Array):
   return bytes;
 }
 
-export function encodeSnapshotHeader(stored: StoredSnapshot, id: Uint8Array): Uint8Array {
+export function encodeSnapshotHeader(stored: ChecksummedSnapshot, id: Uint8Array): Uint8Array {
   const cluster = encodeCluster(stored);
   const bytes = new Uint8Array(fixedBytes + cluster.length + CRC_BYTES);
   const view = viewOf(bytes);

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { StoredSnapshot } from "@quorate/contracts";
+import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import { blockCrc, encodeSnapshotHeader } from "../src/snapshot-file.ts";
 import { codeOfRejection } from "./logs.ts";
@@ -14,7 +14,7 @@ import { TestDisk } from "./test-disk.ts";
 const index = 1_125_899_906_842;
 const id = Uint8Array.from({ length: 16 }, (_, position) => position + 1);
 const content = new TextEncoder().encode("the state of the machine");
-const stored: StoredSnapshot = {
+const stored: ChecksummedSnapshot = {
   clusterId: "0123456789abcdef",
   index,
   term: 2 ** 40 + 2,

@@ -3,7 +3,7 @@
 // unfinished or replaced snapshots.
 
 import { crc32 } from "node:zlib";
-import type { StoredSnapshot } from "@quorate/contracts";
+import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { Database, type DatabasePlace } from "./database.ts";
 import { blockBytes, snapshotDatabase } from "./formats.ts";
 
@@ -11,7 +11,7 @@ import { blockBytes, snapshotDatabase } from "./formats.ts";
 type SnapshotKey = { readonly number: number; readonly id: string };
 
 /** A complete snapshot. */
-export type InstalledSnapshot = { readonly key: SnapshotKey; readonly stored: StoredSnapshot };
+export type InstalledSnapshot = { readonly key: SnapshotKey; readonly stored: ChecksummedSnapshot };
 
 /** Maximum number of blocks of a snapshot: a tebibyte. */
 const maxBlocks = 2 ** 24;

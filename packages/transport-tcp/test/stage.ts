@@ -107,6 +107,7 @@ export function chunk(from: string, to: string, dataBytes: number): Message {
     checksum: 0,
     offsetBytes: 0,
     data: new Uint8Array(dataBytes).fill(7),
+    sequence: 1,
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { readdirSync, statSync } from "node:fs";
 import { basename } from "node:path";
-import type { StoredSnapshot } from "@quorate/contracts";
+import type { ChecksummedSnapshot } from "@quorate/contracts";
 import type {
   Damage,
   LogReport,
@@ -256,7 +256,7 @@ function describeStored({
   configuration,
   sizeBytes,
   checksum,
-}: StoredSnapshot): string {
+}: ChecksummedSnapshot): string {
   const { voters, learners, outgoing } = configuration;
   const leaving =
     outgoing === undefined ? "" : `; leaving joint consensus with ${outgoing.join(", ")}`;

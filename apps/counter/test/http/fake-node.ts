@@ -1,7 +1,12 @@
 // A node without Raft: it applies what is proposed at once, or fails as it is told. Lets tests meet every answer of the HTTP
 // interface without sockets, clocks or elections.
 
-import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
+import {
+  type ChecksummedSnapshot,
+  type Clock,
+  QuorateError,
+  systemClock,
+} from "@quorate/contracts";
 import {
   AddressBook,
   type CallOptions,
@@ -45,7 +50,7 @@ export class FakeService {
   /** How long ago any entry was committed. */
   lagMs: number | undefined = 70;
   /** What the node gives as its snapshot. */
-  snapshot: SnapshotSource | undefined;
+  snapshot: SnapshotSource<ChecksummedSnapshot> | undefined;
   /** The changes of members that were asked for. */
   readonly changes: { readonly changes: readonly MembershipChange[]; readonly options: object }[] =
     [];

@@ -148,9 +148,14 @@ export function snapshotAt(index: number, sizeBytes: number): SnapshotToWrite {
   return { position: { clusterId: `cluster-ñ-${index}`, index, term: 3, configuration }, content };
 }
 
-/** Returns the description that a store must report for a snapshot. */
-export function storedOf({ position, content }: SnapshotToWrite): StoredSnapshot {
-  return { ...position, sizeBytes: content.length, checksum: crc32(content) };
+/** Fails unless a store's description fits the snapshot. The checksum may be absent, not wrong. */
+export function assertDescribes(
+  found: StoredSnapshot | undefined,
+  { position, content }: SnapshotToWrite,
+  what: string,
+): void {
+  const checksum = found?.checksum === undefined ? {} : { checksum: crc32(content) };
+  assertEqual(found, { ...position, sizeBytes: content.length, ...checksum }, what);
 }
 
 /** Writes a whole snapshot, in chunks of this size, and makes it the latest. */
@@ -175,7 +180,7 @@ export async function openedLatest(store: SnapshotStore): Promise<SnapshotReader
 /** Fails unless the latest snapshot of the store is this one, by description and content. */
 export async function assertLatest(store: SnapshotStore, expected: SnapshotToWrite): Promise<void> {
   const reader = await openedLatest(store);
-  assertEqual(reader.snapshot, storedOf(expected), "latest snapshot");
+  assertDescribes(reader.snapshot, expected, "latest snapshot");
   assertEqual(
     await reader.read(0, expected.content.length + 1),
     expected.content,
@@ -198,6 +203,6 @@ async function assertLoaded(
   { store, loaded }: SnapshotSession,
   expected: SnapshotToWrite,
 ): Promise<void> {
-  assertEqual(loaded, storedOf(expected), "the result of load");
+  assertDescribes(loaded, expected, "the result of load");
   await assertLatest(store, expected);
 }

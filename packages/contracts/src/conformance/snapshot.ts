@@ -5,12 +5,12 @@ import type { SnapshotStore, SnapshotWriter } from "../snapshot-store.ts";
 import { assertEqual, assertRejects, declareSuite, inFlight, range } from "./harness.ts";
 import type { Check, TestFramework } from "./harness.ts";
 import {
+  assertDescribes,
   assertKept,
   assertLatest,
   declareHazardLaws,
   openedLatest,
   snapshotAt,
-  storedOf,
   writeSnapshot,
 } from "./snapshot-hazards.ts";
 import type {
@@ -62,9 +62,9 @@ function declareContentLaws({ law }: SnapshotSuite): void {
 
   for (const chunkBytes of [1000, 65_536, 200_000]) {
     law(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
-      assertEqual(
+      assertDescribes(
         await writeSnapshot(session.store, second, chunkBytes),
-        storedOf(second),
+        second,
         "the result of commit",
       );
       await assertKept(session, second);
@@ -253,7 +253,7 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     assertEqual(await reader.read(0, 100), first.content.slice(0, 100), "the beginning");
     await writeSnapshot(store, second);
     assertEqual(await reader.read(100, 50_000), first.content.slice(100), "the rest");
-    assertEqual(reader.snapshot, storedOf(first), "snapshot of the reader");
+    assertDescribes(reader.snapshot, first, "snapshot of the reader");
     await reader.close();
     await assertLatest(store, second);
   });
@@ -262,11 +262,9 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     await writeSnapshot(store, first);
     const committed = inFlight((await uncommitted(store, second)).commit());
     const reader = await openedLatest(store);
-    assertEqual(
-      crc32(await reader.read(0, 200_000)),
-      reader.snapshot.checksum,
-      "checksum of what was read",
-    );
+    const opened = reader.snapshot.index === first.position.index ? first : second;
+    assertDescribes(reader.snapshot, opened, "snapshot of the reader");
+    assertEqual(await reader.read(0, 200_000), opened.content, "content of the reader");
     await committed;
     await reader.close();
   });

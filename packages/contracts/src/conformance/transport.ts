@@ -58,6 +58,7 @@ const snapshotChunk: Message = {
   checksum: 77,
   offsetBytes: 0,
   data: Uint8Array.of(1, 2, 3, 250, 255),
+  sequence: 9,
 };
 
 function declareDelivery({ law }: TransportSuite): void {

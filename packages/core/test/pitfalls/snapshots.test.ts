@@ -13,8 +13,19 @@ function chunk(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): S
     lastIncludedTerm,
     configuration: encodeConfiguration(configuration),
   };
-  const content = { sizeBytes: 3, checksum: 1, offsetBytes: 0, data: new Uint8Array(3) };
+  const content = {
+    sizeBytes: 3,
+    checksum: 1,
+    offsetBytes: 0,
+    sequence: 1,
+    data: new Uint8Array(3),
+  };
   return { type: "snapshotRequest", from: "n2", to: "n1", term, ...place, ...content };
+}
+
+function withoutChecksum(request: SnapshotRequest): SnapshotRequest {
+  const { checksum: _, ...rest } = request;
+  return rest;
 }
 
 /** A leader of three whose ten entries are applied everywhere but at n3, which has the first one. */
@@ -134,6 +145,7 @@ describe("an installed snapshot", () => {
       { ...chunk(7, 3), configuration: bytes("{}") },
       "malformed",
     ],
+    ["that ends the snapshot without a checksum", withoutChecksum(chunk(9, 4)), "malformed"],
   ])("a piece %s is refused", (_, message, reason) => {
     const server = new LoneServer({ term: 1 });
     expect(server.raft.step(message, server.now)).toEqual({ handled: false, reason });

@@ -238,7 +238,13 @@ export class Chaos {
       if (mode !== "snapshot" || !this.#chance(0.1)) continue;
       const { index: lastIncludedIndex, term: lastIncludedTerm } = position;
       const configuration = encodeConfiguration(position.configuration);
-      const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
+      const content = {
+        sizeBytes: 0,
+        checksum: 0,
+        offsetBytes: 0,
+        sequence: 1,
+        data: new Uint8Array(0),
+      };
       const place = { lastIncludedIndex, lastIncludedTerm, configuration };
       const message = {
         type: "snapshotRequest",

@@ -179,7 +179,13 @@ export class Soup {
       term: lastIncludedTerm,
       configuration,
     } = disk.snapshot.position;
-    const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
+    const content = {
+      sizeBytes: 0,
+      checksum: 0,
+      offsetBytes: 0,
+      sequence: 1,
+      data: new Uint8Array(0),
+    };
     const place = {
       lastIncludedIndex,
       lastIncludedTerm,

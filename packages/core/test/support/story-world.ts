@@ -157,7 +157,13 @@ export class StoryWorld {
     const { raft, snapshot } = this.server(from);
     if (snapshot === undefined) throw new Error(`${from} has no snapshot`);
     const { index: lastIncludedIndex, term: lastIncludedTerm, configuration } = snapshot.position;
-    const content = { sizeBytes: 0, checksum: 0, offsetBytes: 0, data: new Uint8Array(0) };
+    const content = {
+      sizeBytes: 0,
+      checksum: 0,
+      offsetBytes: 0,
+      sequence: 1,
+      data: new Uint8Array(0),
+    };
     const place = {
       lastIncludedIndex,
       lastIncludedTerm,

@@ -13,7 +13,13 @@ function piece(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): S
     lastIncludedTerm,
     configuration: encodeConfiguration(configuration),
   };
-  const content = { sizeBytes: 3, checksum: 1, offsetBytes: 0, data: new Uint8Array(3) };
+  const content = {
+    sizeBytes: 3,
+    checksum: 1,
+    offsetBytes: 0,
+    sequence: 1,
+    data: new Uint8Array(3),
+  };
   return { type: "snapshotRequest", from: "n2", to: "n1", term, ...place, ...content };
 }
 

@@ -2,12 +2,12 @@
 // visible one, and the one that would survive a loss of power.
 
 import type { Configuration, Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
-import type { StoredSnapshot, StoreIdentity } from "@quorate/contracts";
+import type { ChecksummedSnapshot, StoreIdentity } from "@quorate/contracts";
 import type { LogContent } from "@quorate/contracts/adapter-kit";
 import { configurationOf } from "../checkers/configurations.ts";
 
 /** A snapshot with its content. */
-export type SnapshotImage = { readonly stored: StoredSnapshot; readonly content: Uint8Array };
+export type SnapshotImage = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
 export type PlacedConfiguration = { readonly index: number; readonly configuration: Configuration };
 

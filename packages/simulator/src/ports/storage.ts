@@ -1,7 +1,7 @@
 // The log storage and the snapshot store that a node sees: one process's handles on a disk. A snapshot takes its place in one
 // flush of the disk, so a crash leaves the old one or the new one, whole.
 
-import { type LogStorage, QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import { type LogStorage, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
 import type {
   SnapshotPosition,
   SnapshotReader,
@@ -96,7 +96,7 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
 
   const install = async (
     snapshot: SnapshotImage,
-    expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">,
+    expected: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">,
   ) => {
     refuseUnusable();
     refuseUnexpected(snapshot.stored, expected);
@@ -156,8 +156,8 @@ function readableOn({ snapshotRot, durable }: Disk): SnapshotImage | undefined {
 }
 
 function refuseUnexpected(
-  { sizeBytes, checksum }: StoredSnapshot,
-  expected: Pick<StoredSnapshot, "sizeBytes" | "checksum">,
+  { sizeBytes, checksum }: ChecksummedSnapshot,
+  expected: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">,
 ): void {
   if (sizeBytes === expected.sizeBytes && checksum === expected.checksum) return;
   throw snapshotCorrupt(

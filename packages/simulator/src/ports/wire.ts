@@ -2,6 +2,7 @@
 // Snapshot chunks are counted when they are lost, repeated, or mixed with those of another snapshot.
 
 import { type Codec, codeOf, type Message } from "@quorate/contracts";
+import type { SnapshotRequest } from "@quorate/core";
 import { isSameBytes } from "../checkers/checker.ts";
 import type { ReachedCounters } from "../reached.ts";
 
@@ -56,15 +57,14 @@ export class ChunkWatch {
     this.#counters = counters;
   }
 
-  lost({ type }: Message): void {
-    if (type === "snapshotRequest") this.#counters.chunksLost += 1;
+  lost(message: Message): void {
+    if (isChunk(message)) this.#counters.chunksLost += 1;
   }
 
   arrived(message: Message): void {
-    if (message.type !== "snapshotRequest") return;
-    const { to, lastIncludedIndex, lastIncludedTerm, checksum, offsetBytes, sizeBytes, data } =
-      message;
-    const name = [lastIncludedIndex, lastIncludedTerm, checksum].join();
+    if (!isChunk(message)) return;
+    const { to, lastIncludedIndex, lastIncludedTerm, from, offsetBytes, sizeBytes, data } = message;
+    const name = [lastIncludedIndex, lastIncludedTerm, from].join();
     const before = this.#transfers.get(to);
     if (before !== undefined && before.name !== name && !before.isWhole)
       this.#counters.chunksMixed += 1;
@@ -75,4 +75,9 @@ export class ChunkWatch {
     transfer.isWhole ||= offsetBytes + data.byteLength >= sizeBytes;
     this.#transfers.set(to, transfer);
   }
+}
+
+/** Probes are not counted: they have no data, and every transfer repeats them. */
+function isChunk(message: Message): message is SnapshotRequest {
+  return message.type === "snapshotRequest" && message.data.byteLength > 0;
 }
