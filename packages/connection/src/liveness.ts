@@ -23,6 +23,11 @@ type LivenessParts = {
   readonly clock: Clock;
   readonly timeouts: LivenessTimeouts;
   readonly reader: FrameReader;
+  /**
+   * Checks at multiples of `keepAliveMs`, so that an idle process wakes once for all connections.
+   * Not for thousands of connections, whose checks would block the process. Default false.
+   */
+  readonly isAligned?: boolean;
   /** Called at every check at which the connection is alive: time for a ping. */
   readonly onCheck: () => void;
   /** Called once; the connection is to be ended. */
@@ -33,6 +38,7 @@ const partsShape = shape.object<LivenessParts>({
   clock: shape.port("a clock", "now", "schedule"),
   timeouts: shape.anyObject,
   reader: shape.anyObject,
+  isAligned: shape.optional(shape.flag),
   onCheck: shape.callback,
   onOverdue: shape.callback,
 });
@@ -82,8 +88,12 @@ export class Liveness {
   }
 
   #checkLater(): void {
-    const dueMs = this.#parts.clock.now() + this.#parts.timeouts.keepAliveMs;
-    this.#cancel = this.#parts.clock.schedule(dueMs, () => this.#check(dueMs));
+    const { clock, timeouts, isAligned = false } = this.#parts;
+    const { keepAliveMs } = timeouts;
+    const nowMs = clock.now();
+    const sinceMs = isAligned ? Math.floor(nowMs / keepAliveMs) * keepAliveMs : nowMs;
+    const dueMs = sinceMs + keepAliveMs;
+    this.#cancel = clock.schedule(dueMs, () => this.#check(dueMs));
   }
 
   #check(dueMs: number): void {

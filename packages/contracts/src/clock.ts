@@ -20,6 +20,11 @@ export type Random = () => number;
 
 /** The longest delay that timers accept. Longer delays use several timers in sequence. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
+/**
+ * Timers of this length get a spare millisecond. Without it, about every third timer fires early,
+ * and wakes an idle process twice.
+ */
+const LONG_DELAY_MS = 100;
 
 /** The clocks and timers of this process, in Node and in browsers. */
 export const systemClock: Clock = {
@@ -28,12 +33,12 @@ export const systemClock: Clock = {
   schedule(atMs, callback) {
     let timer: ReturnType<typeof setTimeout>;
     const arm = (): void => {
-      timer = setTimeout(
-        onTimer,
-        Math.min(Math.max(0, Math.ceil(atMs - performance.now())), MAX_TIMER_MS),
-      );
+      const delayMs = Math.max(0, Math.ceil(atMs - performance.now()));
+      const spareMs = delayMs >= LONG_DELAY_MS ? 1 : 0;
+      timer = setTimeout(onTimer, Math.min(delayMs + spareMs, MAX_TIMER_MS));
     };
-    // The runtime measures whole milliseconds with a clock of its own, so a timer may fire before `now` has reached `atMs`.
+    // The runtime measures whole milliseconds with a clock of its own, so a timer may fire before
+    // `now` has reached `atMs`.
     const onTimer = (): void => (performance.now() < atMs ? arm() : callback());
     arm();
     return () => clearTimeout(timer);

@@ -16,6 +16,14 @@ test("restarts a timer that the runtime fires early", async () => {
   expect(now).toHaveBeenCalledTimes(4);
 });
 
+test("adds a spare millisecond to a long timer, but not to a short timer", () => {
+  vi.spyOn(performance, "now").mockReturnValue(0);
+  const timers = vi.spyOn(globalThis, "setTimeout");
+  const cancellations = [5, 250].map((atMs) => systemClock.schedule(atMs, () => {}));
+  for (const cancel of cancellations) cancel();
+  expect(timers.mock.calls.map(([, delayMs]) => delayMs)).toEqual([5, 251]);
+});
+
 test("the suite detects a clock that calls back early", async () => {
   const early: Clock = {
     now: () => 0,

@@ -19,6 +19,8 @@ import type { Listener } from "./listener.ts";
 import { maxBytesOn } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
 
+const aliveFrame = frameOf("alive");
+
 /** Receives from one server on one lane. */
 export class AcceptedConnection {
   readonly #context: Context;
@@ -47,6 +49,7 @@ export class AcceptedConnection {
       clock,
       timeouts,
       reader: this.#reader,
+      isAligned: true,
       onCheck: () => {},
       onOverdue,
     });
@@ -134,7 +137,7 @@ export class AcceptedConnection {
     if (this.#isEnded || nowMs - this.#answeredMs < keepAliveMs / 2) return;
     this.#answeredMs = nowMs;
     // Bounds the memory for a peer that sends but never reads.
-    if (this.#socket.writableLength === 0) this.#socket.write(frameOf("alive"));
+    if (this.#socket.writableLength === 0) this.#socket.write(aliveFrame);
   }
 
   #onOverdue(what: Overdue): void {

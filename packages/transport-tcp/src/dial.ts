@@ -37,6 +37,7 @@ const socketProblems: readonly (readonly [RegExp, string])[] = [
   [/^(EHOSTUNREACH|ENETUNREACH)$/, ": the network has no way there"],
   [/^(ECONNRESET|EPIPE)$/, " broke the connection"],
 ];
+const pingFrame = frameOf("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /** A connection that this server opened: messages go out, signs of life come back. */
@@ -85,6 +86,7 @@ export class DialledConnection {
       clock: settings.clock,
       timeouts: settings.timeouts,
       reader: this.#reader,
+      isAligned: true,
       onCheck: () => this.#pingIfQuiet(),
       onOverdue: (what) => this.#onOverdue(what),
     });
@@ -223,7 +225,7 @@ export class DialledConnection {
 
   #pingIfQuiet(): void {
     // A socket that is still full has something to carry already.
-    if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(frameOf("ping"));
+    if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(pingFrame);
     this.#hasWritten = false;
   }
 

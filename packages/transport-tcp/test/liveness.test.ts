@@ -92,6 +92,17 @@ test("a connection that carries nothing any more, without a word to either side,
   });
 });
 
+test("connections that were opened at different times are checked at the same moments", async () => {
+  await using stage = new Stage();
+  await using peer = await RawServer.listen("n2");
+  const { clock, n1 } = await dialledPeer(stage, peer);
+  clock.advance(700);
+  const accepted = await RawPeer.dial(addressOf(n1));
+  accepted.socket.write(helloBytes());
+  await eventually(() => expect(accepted.count("welcome")).toBe(1));
+  expect(clock.dueTimesMs).toEqual([2000]);
+});
+
 describe("a connection that was opened to us", () => {
   test("is closed when the handshake is not complete in time", async () => {
     await using stage = new Stage();

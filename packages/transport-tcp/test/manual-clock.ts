@@ -13,6 +13,11 @@ export class ManualClock implements Clock {
     return this.#nowMs;
   }
 
+  /** The different times at which timers are due. */
+  get dueTimesMs(): readonly number[] {
+    return [...new Set([...this.#timers].map(({ atMs }) => atMs))];
+  }
+
   wallTime(): number {
     return this.#nowMs;
   }
