@@ -5,7 +5,7 @@ import type { Configuration, NodeId } from "@quorate/contracts";
 import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
-import { generationIn, type LogImage, readNotes } from "../ports/log-image.ts";
+import type { LogImage } from "../ports/log-image.ts";
 
 /** For so long after a wipe, a voter may still vote for the lost store, in ms. */
 const RECENT_MS = 5_000;
@@ -58,7 +58,7 @@ export function decidesAlone({ id, list }: Machine, store: LogImage): boolean {
 export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
   return machines.every(({ id: other, durable, disk }) => {
     if (other === id) return true;
-    const needsWitness = disk.isOutdated && readNotes(durable.notes).refusal === undefined;
+    const needsWitness = disk.isOutdated && durable.parsedNotes.refusal === undefined;
     if (copy === undefined) return !needsWitness;
     return knowsLater(durable, id, copy) && (!needsWitness || knowsLater(copy, other, durable));
   });
@@ -66,11 +66,11 @@ export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): b
 
 /** True if the notes of `witness` have a later generation of this store of the server `id`. */
 function knowsLater(witness: LogImage, id: NodeId, store: LogImage): boolean {
-  const { peers = [] } = readNotes(witness.notes);
+  const { peers = [] } = witness.parsedNotes;
   const known = peers.find(
     (peer) => peer.nodeId === id && peer.incarnation === store.identity?.incarnation,
   );
-  return (known?.generation ?? 0) > generationIn(store.notes);
+  return (known?.generation ?? 0) > store.generation;
 }
 
 function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {

@@ -4,7 +4,7 @@
 import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Planned, World } from "../world/world.ts";
-import { type DiskOperation, generationIn, LogImage } from "./log-image.ts";
+import { type DiskOperation, LogImage } from "./log-image.ts";
 
 const MIN_FLUSH_MS = 0.3;
 const MAX_FLUSH_MS = 3;
@@ -167,13 +167,11 @@ export class Disk {
   }
 
   #persist(operation: DiskOperation): void {
-    if (
-      operation.kind === "notes" &&
-      generationIn(operation.notes) > generationIn(this.durable.notes)
-    ) {
-      this.copies = [...this.copies, this.durable.copy()].slice(-MAX_COPIES);
-    }
+    const before = operation.kind === "notes" ? this.durable.copy() : undefined;
     this.durable.take(operation);
+    if (before !== undefined && this.durable.generation > before.generation) {
+      this.copies = [...this.copies, before].slice(-MAX_COPIES);
+    }
   }
 
   /** Makes a random prefix of the operations under way durable, and drops the others. Returns how many it dropped. */

@@ -41,6 +41,8 @@ export class LogImage implements LogContent {
   base: EntryId = { index: 0, term: 0 };
   snapshot: SnapshotImage | undefined;
   notes: string | undefined;
+  /** The content of `notes`. */
+  parsedNotes: StoreNotes = {};
   /** The id in the notes. Before the first start it is "none". */
   clusterId = "none";
   entries: Entry[] = [];
@@ -53,6 +55,11 @@ export class LogImage implements LogContent {
   get configuration(): PlacedConfiguration | undefined {
     this.#newest ??= { found: this.#findNewest() };
     return this.#newest.found;
+  }
+
+  /** 0 before the first start. */
+  get generation(): number {
+    return this.parsedNotes.history?.generation ?? 0;
   }
 
   get lastIndex(): number {
@@ -102,7 +109,8 @@ export class LogImage implements LogContent {
 
   #writeNotes(notes: string): void {
     this.notes = notes;
-    this.clusterId = readNotes(notes).clusterId ?? this.clusterId;
+    this.parsedNotes = parseNotes(notes);
+    this.clusterId = this.parsedNotes.clusterId ?? this.clusterId;
   }
 
   #write({ hardState, truncateFrom, entries }: LogWrite): void {
@@ -135,15 +143,9 @@ export class LogImage implements LogContent {
   }
 }
 
-/** Returns the generation of a store; 0 before the first start. */
-export function generationIn(notes: string | undefined): number {
-  return readNotes(notes).history?.generation ?? 0;
-}
-
-/** Returns the generations in the notes of a store, by which peers recognise an older copy. */
-export function readNotes(notes: string | undefined): StoreNotes {
+function parseNotes(notes: string): StoreNotes {
   try {
-    return JSON.parse(notes ?? "{}") as StoreNotes;
+    return JSON.parse(notes) as StoreNotes;
   } catch {
     // To a storage, notes are any text.
     return {};
