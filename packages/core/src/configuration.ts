@@ -60,6 +60,7 @@ function textOf(ascii: Uint8Array): string {
   return text;
 }
 
+/** True if a value has the form of a configuration. */
 export function isConfiguration(value: unknown): value is Configuration {
   const { voters, learners, outgoing = voters, records = [] } = fieldsOf(value);
   if (!isIdList(voters) || !isIdList(learners) || !isIdList(outgoing)) return false;
@@ -92,6 +93,11 @@ export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRec
 /** Returns the incarnation of a member; undefined if any is accepted. */
 export function incarnationOf(configuration: Configuration, id: NodeId): string | undefined {
   return recordOf(configuration, id)?.incarnation;
+}
+
+/** Returns the address of a member; undefined if the configuration has none. */
+export function addressOf(configuration: Configuration, id: NodeId): string | undefined {
+  return recordOf(configuration, id)?.address;
 }
 
 /** Returns the leadership priority of a member. */

@@ -61,6 +61,15 @@ export class Raft {
   }
 
   /**
+   * Returns the milliseconds for which a server with these options promises its leader not to vote;
+   * 0 without lease reads. A driver that restarts a server with a smaller value must first wait for
+   * the difference. Throws a `RaftOptionsError` on invalid options.
+   */
+  static promiseMs(options: RaftOptions): number {
+    return promiseMsOf(completeOptions(options));
+  }
+
+  /**
    * Advances the time and handles expired timeouts. `now` is monotonic milliseconds; earlier values than the last are
    * ignored.
    */
@@ -245,6 +254,11 @@ export class Raft {
     return this.#server.configurations.asOf(index).configuration;
   }
 
+  /** The configuration that this server uses: the latest in its log, committed or not. */
+  get latestConfiguration(): PlacedConfiguration {
+    return this.#server.configurations.current;
+  }
+
   /**
    * The configurations that servers may use now, oldest first: the latest committed one and those after it. Messages from all
    * of their members must be accepted, because a leader continues until its own removal is committed. Thesis 4.2.2.
@@ -294,14 +308,6 @@ export class Raft {
   /** The options with all defaults filled in. */
   get options(): CompleteOptions {
     return this.#server.options;
-  }
-
-  /**
-   * Milliseconds for which this server promises its leader not to vote; 0 without lease reads.
-   * A driver that restarts a server with a smaller value must first wait for the difference.
-   */
-  get promiseMs(): number {
-    return promiseMsOf(this.#server.options);
   }
 
   /** True while this server is the leader of its term. A later term may already have another one. */

@@ -19,7 +19,7 @@ export async function outlastEarlierPromise(
 ): Promise<number> {
   const { clock = systemClock } = options;
   // The promise depends only on the settings, so any incarnation serves.
-  const { promiseMs } = new Raft(coreOptions(options, "any"));
+  const promiseMs = Raft.promiseMs(coreOptions(options, "any"));
   if (earlierPromiseMs > promiseMs) {
     const endMs = clock.now() + earlierPromiseMs - promiseMs;
     await new Promise<void>((resolve) => void clock.schedule(endMs, resolve));

@@ -21,6 +21,10 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     ],
   },
   {
+    reason: "Only the node calls them, with configurations that the core has checked.",
+    names: ["core/configuration"],
+  },
+  {
     reason:
       "Parts of the cluster page, which the server and the demo call. The page is bundled without other packages.",
     names: ["dashboard listOf", "dashboard nodeOf", "dashboard whyLine"],

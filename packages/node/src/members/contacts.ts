@@ -27,7 +27,8 @@ export type ReceivedHello = Pick<Contact, "nodeId" | "incarnation" | "hello"> & 
   readonly isAnswer: boolean;
 };
 
-const PREVIOUS_STAMP_MS = 5000;
+/** How long a message or a hello may be in flight. */
+const MAX_DELAY_MS = 5000;
 /** Remote hosts choose their ids, so the table is bounded. */
 const MAX_NODE_IDS = 256;
 const MAX_PROCESSES_PER_ID = 4;
@@ -89,11 +90,17 @@ export class Contacts {
 
   /** Returns the most recent contact of each node id. */
   latest(): readonly Contact[] {
-    return [...this.#byNodeId.values()].flatMap((contacts) => contacts.slice(0, 1));
+    const latest: Contact[] = [];
+    for (const [contact] of this.#byNodeId.values()) {
+      if (contact !== undefined) latest.push(contact);
+    }
+    return latest;
   }
 
-  all(): readonly Contact[] {
-    return [...this.#byNodeId.values()].flat();
+  filter(isWanted: (contact: Contact) => boolean): readonly Contact[] {
+    const wanted: Contact[] = [];
+    for (const contacts of this.#byNodeId.values()) wanted.push(...contacts.filter(isWanted));
+    return wanted;
   }
 
   #forgetOneNonMember(): void {
@@ -113,12 +120,12 @@ function isOvertaken(
 ): boolean {
   const { generation } = hello.history;
   if (generation !== known.history.generation) return generation < known.history.generation;
-  return hello.sequence <= known.sequence && nowMs - receivedAtMs < PREVIOUS_STAMP_MS;
+  return hello.sequence <= known.sequence && nowMs - receivedAtMs < MAX_DELAY_MS;
 }
 
 function previousStamp(earlier: Contact, hello: Hello, nowMs: number): Contact["previous"] {
   if (earlier.stamp === stampOf(hello.history)) return earlier.previous;
   // Messages that were meant for another cluster must not count for this one.
   if (earlier.hello.clusterId !== hello.clusterId) return undefined;
-  return { stamp: earlier.stamp, untilMs: nowMs + PREVIOUS_STAMP_MS };
+  return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
 }

@@ -1,16 +1,18 @@
 // Finds two processes that run with one node id at the same time, such as a cloned machine or a
 // mistake in a configuration. Only one of them counts as the member, so an operator must stop the
 // other one.
+//
+// `Contacts` cannot show a duplicate. It keeps one accepted hello for each store, but a clone has
+// the same store as the member, and its hellos are not accepted.
 
 import type { NodeId } from "@quorate/core";
+import { isRecent } from "./question.ts";
 
 /** The time in which hellos of one run have arrived. */
 type Sighting = { readonly run: number; readonly firstMs: number; lastMs: number };
 
 /** Hellos of an ended process can be delayed, so a short overlap proves nothing. */
 const MIN_OVERLAP_MS = 3000;
-/** A duplicate asks every second, because it gets no answers. */
-const CURRENT_MS = 5000;
 const MAX_RUNS_PER_ID = 4;
 
 /** The processes that were seen recently under each node id. */
@@ -27,13 +29,14 @@ export class Duplicates {
 
   /** Returns the ids that two processes claim now. */
   find(nowMs: number): readonly NodeId[] {
+    const duplicated: NodeId[] = [];
     for (const [id, sightings] of this.#sightings) {
-      const current = sightings.filter(({ lastMs }) => nowMs - lastMs < CURRENT_MS);
-      if (current.length === 0) this.#sightings.delete(id);
-      else this.#sightings.set(id, current);
+      const recent = sightings.filter(({ lastMs }) => isRecent(lastMs, nowMs));
+      if (recent.length === 0) this.#sightings.delete(id);
+      else if (recent.length < sightings.length) this.#sightings.set(id, recent);
+      if (haveOverlap(recent)) duplicated.push(id);
     }
-    const duplicated = [...this.#sightings].filter(([, sightings]) => haveOverlap(sightings));
-    return duplicated.map(([id]) => id);
+    return duplicated;
   }
 }
 

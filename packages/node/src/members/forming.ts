@@ -10,6 +10,7 @@
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "./contacts.ts";
 import type { Permission } from "./form-until.ts";
+import { isRecent } from "./question.ts";
 
 /** The knowledge of a node whose store is empty. */
 export type EmptyNode = {
@@ -34,8 +35,6 @@ export type Obstacle =
   | { readonly type: "peerWaits"; readonly peer: NodeId }
   | { readonly type: "noAnswer"; readonly peers: readonly NodeId[] };
 
-/** An empty node asks every second. A process that has not answered for so long may have ended. */
-const CURRENT_MS = 5000;
 /**
  * How long an empty node waits for all founders before it adopts the id of the only known leader.
  */
@@ -114,7 +113,7 @@ function silentFounders(node: EmptyNode): readonly NodeId[] {
 }
 
 function isCurrent({ answeredAtMs }: Contact, { nowMs }: EmptyNode): boolean {
-  return nowMs - answeredAtMs < CURRENT_MS;
+  return isRecent(answeredAtMs, nowMs);
 }
 
 function onlyClusterId(contacts: readonly Contact[]): string | undefined {

@@ -4,7 +4,7 @@
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../json.ts";
-import { historyShape, type StoreHistory, type StoreVersion } from "./store-history.ts";
+import { historyShape, stampOf, type StoreHistory, type StoreVersion } from "./store-history.ts";
 
 /**
  * - `forming`: the store is empty, and the node takes part in the first election of a cluster.
@@ -87,6 +87,25 @@ const helloShape = object<Hello>({
   recordedIncarnation: optional(name),
   excludedAtIndex: optional(count),
 });
+
+export function isSameIntroduction(one: Introduction, other: Introduction): boolean {
+  return (
+    one.clusterId === other.clusterId &&
+    one.stage === other.stage &&
+    stampOf(one.history) === stampOf(other.history) &&
+    isSameList(one.founders, other.founders) &&
+    one.configurationIndex === other.configurationIndex
+  );
+}
+
+/** True if both lists are missing, or have the same ids in the same order. */
+export function isSameList(
+  one: readonly NodeId[] | undefined,
+  other: readonly NodeId[] | undefined,
+): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  return one.length === other.length && one.every((id, at) => id === other[at]);
+}
 
 /** Returns undefined if no correct node can have written these bytes. */
 export function decodeHello(data: Uint8Array): Hello | undefined {

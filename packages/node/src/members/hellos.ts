@@ -2,18 +2,25 @@
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import { addressOf, incarnationOf } from "@quorate/core/configuration";
 import { storeOutdated } from "../errors.ts";
 import { encodeJson } from "../json.ts";
 import type { Loop } from "../loop.ts";
 import type { Contacts, ReceivedHello } from "./contacts.ts";
 import type { Duplicates } from "./duplicates.ts";
-import { decodeHello, type Hello, MAX_LISTED } from "./hello.ts";
+import {
+  decodeHello,
+  type Hello,
+  type Introduction,
+  isSameIntroduction,
+  MAX_LISTED,
+} from "./hello.ts";
 import type { Identity } from "./identity.ts";
 import { findKnownStore, type Notebook, withKnownStore } from "./notes.ts";
 import { isOfOtherCluster } from "./other-clusters.ts";
-import { addressIn, incarnationIn, type Peer, type PeerBook } from "./peer-book.ts";
+import type { Peer, PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
-import { continues, currentRun, stampOf, type StoreVersion, versionOf } from "./store-history.ts";
+import { continues, currentRun, type StoreVersion, versionOf } from "./store-history.ts";
 import type { Received } from "./waiting-messages.ts";
 import { peerWasOlderCopy } from "./warnings.ts";
 
@@ -42,8 +49,8 @@ export class Hellos {
   #nextSequence: number;
   /** The latest question of each peer that is still to be answered. */
   readonly #unanswered = new Map<NodeId, number>();
-  /** The introduction that the peers were last told, as JSON. */
-  #announced = "";
+  /** The introduction that the peers were last told. */
+  #announced: Introduction | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -81,10 +88,9 @@ export class Hellos {
   /** Sends the hellos that are due: answers, repetitions, and news of this node. */
   send(nowMs: number): void {
     const { identity, peers } = this.#parts;
-    const { history, ...facts } = identity.introduction();
-    // The history is long, and its stamp changes with it.
-    const introduction = JSON.stringify([facts, stampOf(history)]);
-    const hasNews = introduction !== this.#announced;
+    const introduction = identity.introduction();
+    const hasNews =
+      this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
     this.#announced = introduction;
     for (const { question, route } of peers.all()) {
       if (hasNews) question.askNow(nowMs);
@@ -93,15 +99,18 @@ export class Hellos {
     peers.updateTransport();
     for (const peer of peers.all()) {
       const isDue = nowMs >= peer.question.dueAtMs || this.#unanswered.has(peer.id);
-      if (isDue) this.#sendTo(peer, nowMs);
+      if (isDue) this.#sendTo(peer, introduction, nowMs);
     }
     this.#unanswered.clear();
   }
 
   /** When {@link send} must be called next. */
   nextDeadline(): number {
-    const dueTimes = [...this.#parts.peers.all()].map(({ question }) => question.dueAtMs);
-    return Math.min(...dueTimes);
+    let deadlineMs = Number.POSITIVE_INFINITY;
+    for (const { question } of this.#parts.peers.all()) {
+      deadlineMs = Math.min(deadlineMs, question.dueAtMs);
+    }
+    return deadlineMs;
   }
 
   /** A server of another cluster is answered and reported. Nothing else that it reports counts. */
@@ -113,7 +122,7 @@ export class Hellos {
   }
 
   #checkOwnStore({ from: peer, term }: Received, { known }: Hello, nowMs: number): void {
-    const { loop, incarnation, notebook, peers, hasTakenPart } = this.#parts;
+    const { loop, incarnation, identity, notebook, peers, hasTakenPart } = this.#parts;
     const version = known.find((each) => each.incarnation === incarnation);
     if (version === undefined || continues(notebook.latest.history, version)) return;
     // A later term means that this copy has helped to elect a leader, perhaps in an earlier
@@ -123,7 +132,7 @@ export class Hellos {
     // A supervisor restarts this node, and no peer may recognise the copy then. Closing the storage
     // waits for this write.
     notebook.changeAtOnce({ ...notebook.latest, refusal });
-    for (const each of peers.all()) this.#sendTo(each, nowMs);
+    for (const each of peers.all()) this.#sendTo(each, identity.introduction(), nowMs);
     throw storeOutdated(refusal);
   }
 
@@ -152,9 +161,7 @@ export class Hellos {
       : nowMs - contact.answeredAtMs >= RETRY_MS;
     if (needsAnswer) peer.question.askSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), founders };
-    if (JSON.stringify(store) !== JSON.stringify(known)) {
-      notebook.change(withKnownStore(notebook.latest, store));
-    }
+    notebook.change(withKnownStore(notebook.latest, store));
     if (hello.stage === "member") this.#learnMembers(hello, nowMs);
   }
 
@@ -179,28 +186,28 @@ export class Hellos {
   #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
     const { loop, peers } = this.#parts;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
-    const isNewer = configurationIndex > loop.raft.status().configurationIndex;
+    const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
     for (const { id, address } of routes) {
       const peer = isNewer ? peers.keep(id, nowMs) : peers.get(id);
       peer?.route.learn("reported", address);
     }
   }
 
-  #sendTo({ id: to, question }: Peer, nowMs: number): void {
-    const { loop, identity, notebook, peers, sentTerm } = this.#parts;
+  #sendTo({ id: to, question }: Peer, introduction: Introduction, nowMs: number): void {
+    const { loop, notebook, peers, sentTerm } = this.#parts;
     const { raft, transport } = loop;
-    const { id, configuration } = raft.status();
+    const { id } = raft.options;
     const hello: Hello = {
-      ...identity.introduction(),
+      ...introduction,
       sequence: this.#nextSequence++,
       isQuestion: nowMs >= question.dueAtMs,
       answers: this.#unanswered.get(to),
       isLeader: raft.isLeader,
       isOlderCopy: notebook.latest.refusal !== undefined,
-      address: addressIn(raft.options.configuration, id),
+      address: addressOf(raft.options.configuration, id),
       routes: this.#routesFor(to),
       known: this.#storesOf(to),
-      recordedIncarnation: incarnationIn(configuration, to),
+      recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
       excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
     };
     if (hello.isQuestion) question.onSent(hello.sequence, nowMs);
@@ -209,16 +216,22 @@ export class Hellos {
 
   #routesFor(receiver: NodeId): Hello["routes"] {
     const { peers } = this.#parts;
-    const members = [...peers.all()].filter(({ id }) => id !== receiver && peers.isMember(id));
-    const routes = members.flatMap(({ id, route: { address } }) =>
-      address ? { id, address } : [],
-    );
+    const routes: Hello["routes"][number][] = [];
+    for (const { id, route } of peers.all()) {
+      const { address } = route;
+      if (id !== receiver && peers.isMember(id) && address) routes.push({ id, address });
+    }
     return routes.slice(0, MAX_LISTED);
   }
 
   #storesOf(receiver: NodeId): Hello["known"] {
     const stores = this.#parts.notebook.latest.peers.filter(({ nodeId }) => nodeId === receiver);
     const latest = stores.slice(-MAX_LISTED);
-    return latest.map(({ nodeId: _nodeId, founders: _founders, ...version }) => version);
+    return latest.map(({ incarnation, generation, run, mark }) => ({
+      incarnation,
+      generation,
+      run,
+      mark,
+    }));
   }
 }

@@ -3,6 +3,7 @@
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import { incarnationOf } from "@quorate/core/configuration";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../loop.ts";
 import type { Contacts } from "./contacts.ts";
@@ -19,8 +20,7 @@ import {
 } from "./forming.ts";
 import type { Introduction, Stage } from "./hello.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
-import type { KnownStore, Notebook } from "./notes.ts";
-import { incarnationIn } from "./peer-book.ts";
+import type { Notebook } from "./notes.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
 import { notFormed } from "./warnings.ts";
@@ -44,7 +44,9 @@ type Parts = IdentityOptions & {
 /** How often a running node begins a new generation. A copy that is older is recognised. */
 const GENERATION_MS = 60_000;
 /** The founders of a new cluster do not start at one moment, so an obstacle may last this long. */
-const PATIENCE_MS = 3000;
+const WARN_AFTER_MS = 3000;
+/** A snapshot counts as arriving for this long after its latest chunk. */
+const CHUNK_PAUSE_MS = 3000;
 
 /** Who one node is. */
 export class Identity {
@@ -100,32 +102,31 @@ export class Identity {
   /** Returns the obstacle if it has lasted, and needs more than the start of another founder. */
   warnings(nowMs: number): readonly MemberWarning[] {
     if (this.#obstacle === undefined || this.#obstacle.cause.type === "noAnswer") return [];
-    return nowMs - this.#obstacleSinceMs >= PATIENCE_MS ? [this.#obstacle.text] : [];
+    return nowMs - this.#obstacleSinceMs >= WARN_AFTER_MS ? [this.#obstacle.text] : [];
   }
 
   introduction(): Introduction {
     const { loop, notebook } = this.#parts;
     const { clusterId, history } = notebook.durable;
-    const mayForm = this.#permission() !== "expired" && this.listed.includes(loop.raft.options.id);
-    const founders = mayForm ? this.listed : undefined;
-    const configurationIndex = loop.raft.configurationsInUse.at(-1)?.index ?? 0;
+    const configurationIndex = loop.raft.latestConfiguration.index;
+    const founders = this.#founders();
     return { clusterId, stage: this.#stage, history, founders, configurationIndex };
   }
 
   /** Returns the founders of this node, and those that each peer has reported last. */
   foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
     const { loop, notebook } = this.#parts;
-    const own = { nodeId: loop.raft.options.id, founders: this.introduction().founders };
+    const { configuration } = loop.raft.latestConfiguration;
     const byMember = new Map<NodeId, readonly NodeId[]>();
-    const { configuration } = loop.raft.status();
-    // The report of the member itself counts, even if a duplicate has reported later.
-    const isMember = ({ nodeId, incarnation }: KnownStore) =>
-      incarnationIn(configuration, nodeId) === incarnation;
+    const note = (id: NodeId, founders: readonly NodeId[] | undefined) =>
+      founders === undefined ? byMember.delete(id) : byMember.set(id, founders);
     const { peers } = notebook.latest;
-    for (const { nodeId, founders } of [...peers, ...peers.filter(isMember), own]) {
-      if (founders === undefined) byMember.delete(nodeId);
-      else byMember.set(nodeId, founders);
+    for (const { nodeId, founders } of peers) note(nodeId, founders);
+    // The report of the member itself counts, even if a duplicate has reported later.
+    for (const { nodeId, incarnation, founders } of peers) {
+      if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, founders);
     }
+    note(loop.raft.options.id, this.#founders());
     return byMember;
   }
 
@@ -140,6 +141,7 @@ export class Identity {
       this.#nextGenerationMs = nowMs + GENERATION_MS;
       this.#beginGeneration(notebook.latest.clusterId);
     }
+    if (this.#stage === "member") return;
     if (!this.hasData) return this.#reviewEmptyStore(nowMs);
     this.#obstacle = undefined;
     // Other nodes adopt the id of a member. If the winner of the first election announced it before
@@ -169,7 +171,7 @@ export class Identity {
     };
     const adopted = clusterIdToAdopt(node);
     // A snapshot is stored beside the log. While it arrives, the id must not change under it.
-    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < PATIENCE_MS;
+    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
     if (!hasRecentChunk && !this.#parts.isReceivingSnapshot()) this.#chooseClusterId(node, adopted);
     this.#isLeftOut = isLeftOut(node);
     const own = ownObstacle(node);
@@ -217,6 +219,12 @@ export class Identity {
     if (isAllowed && !wasAllowed && isFirstFounder && raft.options.timing.adaptive) {
       raft.campaign(nowMs);
     }
+  }
+
+  /** See `Introduction.founders`. */
+  #founders(): readonly NodeId[] | undefined {
+    const isListed = this.listed.includes(this.#parts.loop.raft.options.id);
+    return isListed && this.#permission() !== "expired" ? this.listed : undefined;
   }
 
   #permission(): Permission {

@@ -22,7 +22,7 @@ import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-w
 import { dueMoves } from "./moves.ts";
 import { Notebook, type Notes } from "./notes.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
-import { addressIn, PeerBook } from "./peer-book.ts";
+import { PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
 import { stampOf } from "./store-history.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
@@ -124,7 +124,7 @@ export class Members {
     this.#loop.transport.send({ ...message, stamp });
   }
 
-  /** Keeps a message for the next turn. */
+  /** Keeps a message for the next turn. The core reads the incarnation from the message. */
   receive(message: Message, incarnation: string): void {
     this.#inbox.push({ ...message, incarnation });
     this.#loop.scheduleTurn();
@@ -161,6 +161,7 @@ export class Members {
     // The peers sent their last messages before their connections closed.
     for (const peer of this.#disconnected) this.#loop.raft.reportDisconnect(peer, nowMs);
     this.#disconnected.clear();
+    // Any message may fill an empty store, and no node may campaign on outdated answers.
     if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
   }
 
@@ -290,11 +291,11 @@ export class Members {
     if (clusterId === undefined) return [];
     const own = { id: this.#loop.raft.options.id, clusterId };
     const node = { clusterId, listed: this.#identity.listed, contacts: this.#contacts, nowMs };
-    const majority = majorityOfOtherCluster(node);
+    const namesakes = namesakesOf(node);
+    const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) throw wrongDisk(own, majority);
-    const namesakes = namesakesOf(node);
     for (const { nodeId } of namesakes) this.#peers.get(nodeId)?.question.poll(nowMs);
     return namesakes.map((namesake) => otherCluster(own, namesake));
   }
@@ -312,9 +313,7 @@ export class Members {
     const { raft } = this.#loop;
     const { clusterId } = this;
     if (!raft.isLeader || clusterId === undefined) return false;
-    const address = addressIn(raft.options.configuration, raft.options.id);
-    const parts = { contacts: this.#contacts, peers: this.#peers };
-    const changes = dueMoves({ status: raft.status(), clusterId, address, ...parts });
+    const changes = dueMoves({ raft, clusterId, contacts: this.#contacts, peers: this.#peers });
     if (changes.length > 0) raft.proposeConfiguration({ changes });
     return changes.length > 0;
   }

@@ -7,6 +7,7 @@ import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../errors.ts";
 import { encodeJson } from "../json.ts";
 import type { Loop } from "../loop.ts";
+import { isSameList } from "./hello.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
 
 /** The latest report of a peer's store. */
@@ -71,15 +72,28 @@ export function findKnownStore(
   return peers.find((known) => known.nodeId === nodeId && known.incarnation === incarnation);
 }
 
-/** Returns the notes with this report in place of the previous report of the same store. */
+/**
+ * Returns the notes with this report in place of the previous report of the same store. Returns
+ * `notes` itself if the report contains nothing new.
+ */
 export function withKnownStore(notes: Notes, store: KnownStore): Notes {
   const previous = findKnownStore(notes, store);
+  if (previous !== undefined && isSameReport(previous, store)) return notes;
   const siblings = notes.peers.filter((known) => known.nodeId === store.nodeId);
   const displaced = previous ?? siblings.at(-MAX_STORES_PER_PEER);
   const others = notes.peers.filter((known) => known !== displaced);
   const peers = [...others, store].slice(-MAX_KNOWN_STORES);
   while (encodeJson(peers).byteLength > MAX_KNOWN_STORES_BYTES) peers.shift();
   return { ...notes, peers };
+}
+
+function isSameReport(one: KnownStore, other: KnownStore): boolean {
+  return (
+    one.generation === other.generation &&
+    one.run === other.run &&
+    one.mark === other.mark &&
+    isSameList(one.founders, other.founders)
+  );
 }
 
 /** The notes of a running node. Changes that are made during a write share the next write. */
@@ -106,7 +120,9 @@ export class Notebook {
     return this.#durable;
   }
 
+  /** Does nothing if `notes` are the latest notes. */
   change(notes: Notes): void {
+    if (notes === this.#latest) return;
     this.#latest = notes;
     if (!this.#isWriting) this.#write();
   }

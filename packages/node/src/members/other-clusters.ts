@@ -5,6 +5,7 @@
 import type { NodeId } from "@quorate/core";
 import type { Contact, Contacts } from "./contacts.ts";
 import type { Hello } from "./hello.ts";
+import { isRecent } from "./question.ts";
 
 /** The knowledge of a node whose store has data. */
 export type NodeWithData = {
@@ -15,21 +16,16 @@ export type NodeWithData = {
   readonly nowMs: number;
 };
 
-/**
- * A node asks a server of another cluster every second. After so long without a hello, it is gone.
- */
-const CURRENT_MS = 5000;
-
 export function isOfOtherCluster(hello: Hello, clusterId: string): boolean {
   return hello.stage === "member" && hello.clusterId !== clusterId;
 }
 
 /** Returns the running processes that have the data of another cluster. */
 export function namesakesOf({ clusterId, contacts, nowMs }: NodeWithData): readonly Contact[] {
-  const isRunning = ({ receivedAtMs }: Contact) => nowMs - receivedAtMs < CURRENT_MS;
-  return contacts
-    .all()
-    .filter((each) => isRunning(each) && isOfOtherCluster(each.hello, clusterId));
+  return contacts.filter(
+    ({ hello, receivedAtMs }) =>
+      isOfOtherCluster(hello, clusterId) && isRecent(receivedAtMs, nowMs),
+  );
 }
 
 /**
@@ -40,7 +36,7 @@ export function namesakesOf({ clusterId, contacts, nowMs }: NodeWithData): reado
  */
 export function majorityOfOtherCluster(node: NodeWithData): readonly Contact[] | undefined {
   const { clusterId, listed, contacts, nowMs } = node;
-  const isAnswering = ({ answeredAtMs }: Contact) => nowMs - answeredAtMs < CURRENT_MS;
+  const isAnswering = ({ answeredAtMs }: Contact) => isRecent(answeredAtMs, nowMs);
   const others = listed.flatMap((id) => {
     const answering = contacts.of(id).filter(isAnswering);
     const hasOwnMember = answering.some(({ hello }) => !isOfOtherCluster(hello, clusterId));

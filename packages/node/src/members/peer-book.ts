@@ -3,7 +3,8 @@
 // hello. A lagging node's log may lack the newest members, and one of them may lead. Thesis 4.1.
 
 import type { PeerDirectory } from "@quorate/contracts";
-import type { Configuration, NodeId } from "@quorate/core";
+import type { NodeId } from "@quorate/core";
+import { addressOf, membersOf } from "@quorate/core/configuration";
 import type { PeerAddress } from "../api.ts";
 import type { Loop } from "../loop.ts";
 import { Question } from "./question.ts";
@@ -85,7 +86,7 @@ export class PeerBook {
     this.#committedIndex = configurationsInUse[0]?.index ?? 0;
     const logged = new Map<NodeId, string | undefined>();
     for (const { configuration } of configurationsInUse) {
-      for (const id of membersOf(configuration)) logged.set(id, addressIn(configuration, id));
+      for (const id of membersOf(configuration)) logged.set(id, addressOf(configuration, id));
     }
     this.#members = new Set(logged.keys());
     logged.delete(options.id);
@@ -139,21 +140,9 @@ export class PeerBook {
     if (known !== undefined) return known;
     const peer = { id, route: new Route(), question: new Question(), keptUntilMs: nowMs };
     const { configuration } = this.#loop.raft.options;
-    peer.route.learn("configured", this.peerAddressOf(addressIn(configuration, id)));
+    peer.route.learn("configured", this.peerAddressOf(addressOf(configuration, id)));
     peer.question.askNow(nowMs);
     this.#peers.set(id, peer);
     return peer;
   }
-}
-
-export function membersOf({ voters, learners, outgoing = [] }: Configuration): readonly NodeId[] {
-  return [...voters, ...outgoing, ...learners];
-}
-
-export function addressIn({ records = [] }: Configuration, id: NodeId): string | undefined {
-  return records.find((record) => record.id === id)?.address;
-}
-
-export function incarnationIn({ records = [] }: Configuration, id: NodeId): string | undefined {
-  return records.find((record) => record.id === id)?.incarnation;
 }

@@ -6,6 +6,14 @@ export const RETRY_MS = 1000;
 /** Between two hellos to a peer whose messages cannot be accepted. */
 const MIN_PAUSE_MS = 100;
 
+/**
+ * True if a process whose last hello arrived at `helloAtMs` counts as running. Empty nodes,
+ * namesakes and duplicates exchange hellos every {@link RETRY_MS}, and a few hellos may be lost.
+ */
+export function isRecent(helloAtMs: number, nowMs: number): boolean {
+  return nowMs - helloAtMs < 5 * RETRY_MS;
+}
+
 /** The question of a node to one peer. */
 export class Question {
   /** Since when an answer is missing; undefined if none is needed. */
