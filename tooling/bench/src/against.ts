@@ -1,6 +1,9 @@
-// Compares the benchmarks of this folder with those of another commit, which it installs in a temporary folder. The two versions run
-// in turns, and each pair of runs gives one ratio. Other work on the machine then affects both alike.
-import { existsSync, readFileSync, rmSync } from "node:fs";
+// Compares the packages of this folder with those of another commit, which it installs in a
+// temporary folder. Both are measured by the benchmarks of this folder: a change of a benchmark
+// would otherwise look like a change of speed, and a new benchmark could not be compared at all.
+// The two versions run in turns, and each pair of runs gives one ratio. Other work on the machine
+// then affects both alike.
+import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../checks/src/workspace.ts";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
@@ -37,6 +40,12 @@ type Reading = Pick<Result, "name" | "unit" | "median">;
 export type Side = () => Promise<readonly Reading[]>;
 
 const main = "tooling/bench/src/main.ts";
+/** The benchmarks, and the tools that they import by path. */
+const benchmarkSources = [
+  "tooling/bench/src",
+  "tooling/programs/src",
+  "tooling/checks/src/workspace.ts",
+];
 
 /** Rejects with {@link CannotCompare}. */
 export async function compareAgainst({
@@ -57,7 +66,7 @@ export async function compareAgainst({
     const lastLines = `${ended.stdout}${ended.stderr}`.trimEnd().split("\n").slice(-20);
     throw new CannotCompare(`${title} failed:\n${lastLines.join("\n")}`);
   };
-  /** Runs a version's own benchmark program, with the Node of this process. It runs the sources, or builds what it needs. */
+  /** Runs the benchmarks in a workspace, with this Node. They build what they need. */
   const run = async (cwd: string, version: string): Promise<readonly Reading[]> => {
     const all = ["--conditions=quorate-source", join(cwd, main), ...args, "--json", file];
     const { memoryBytes } = await must(
@@ -93,6 +102,8 @@ export async function compareAgainst({
     cwd: other,
   });
 
+  copyBenchmarks(other);
+
   const sides = { here: () => run(root, "this version"), there: () => run(other, commit) };
   const { comparisons, unmatched } = await comparePairs(sides, pairs, (pair) =>
     onProgress(`pair ${pair} of ${pairs}`),
@@ -100,6 +111,13 @@ export async function compareAgainst({
   if (unmatched.length > 0)
     onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
   return comparisons;
+}
+
+/** The copies import `@quorate/…` from the workspace that they are in. */
+function copyBenchmarks(workspace: string): void {
+  for (const path of benchmarkSources) {
+    cpSync(join(root, path), join(workspace, path), { recursive: true });
+  }
 }
 
 /** Runs both versions `pairs` times, and compares their values by name. `unmatched` names those that only one version reports. */

@@ -1,22 +1,39 @@
 // Every benchmark, in the order of the report.
-import { coreBenchmarks, simulatorBenchmark, stateBenchmarks } from "./benchmarks/computing.ts";
-import { incrementBenchmarks } from "./benchmarks/increments.ts";
-import { lockBenchmarks } from "./benchmarks/locks.ts";
-import { machineBenchmarks } from "./benchmarks/machines.ts";
-import { codecBenchmarks, transportBenchmarks } from "./benchmarks/messages.ts";
-import { serviceBenchmarks } from "./benchmarks/service.ts";
-import { storageBenchmarks } from "./benchmarks/storage.ts";
 import type { Benchmark } from "./measure.ts";
 
-export const allBenchmarks: readonly Benchmark[] = [
-  ...coreBenchmarks,
-  ...stateBenchmarks,
-  ...codecBenchmarks,
-  ...transportBenchmarks,
-  ...storageBenchmarks,
-  ...incrementBenchmarks,
-  simulatorBenchmark,
-  ...machineBenchmarks,
-  ...serviceBenchmarks(),
-  ...lockBenchmarks,
-];
+/**
+ * Leaves out a file that cannot be loaded, and prints the reason. With `--against`, these files run
+ * on the packages of another commit. An export that is missing there must not stop all benchmarks.
+ */
+export async function loadBenchmarks({
+  keys,
+}: {
+  readonly keys: number;
+}): Promise<readonly Benchmark[]> {
+  const files = await Promise.allSettled([
+    import("./benchmarks/computing.ts").then((file) => [
+      ...file.coreBenchmarks,
+      ...file.stateBenchmarks,
+      file.simulatorBenchmark,
+    ]),
+    import("./benchmarks/messages.ts").then((file) => [
+      ...file.codecBenchmarks,
+      ...file.transportBenchmarks,
+    ]),
+    import("./benchmarks/storage.ts").then((file) => file.storageBenchmarks),
+    import("./benchmarks/increments.ts").then((file) => file.incrementBenchmarks),
+    import("./benchmarks/machines.ts").then((file) => file.machineBenchmarks),
+    import("./benchmarks/calls.ts").then((file) => [
+      ...file.embeddedBenchmarks(),
+      ...file.portBenchmarks(),
+    ]),
+    import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
+    import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
+    import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
+  ]);
+  return files.flatMap((file) => {
+    if (file.status === "fulfilled") return file.value;
+    console.error("some benchmarks cannot be loaded:", file.reason);
+    return [];
+  });
+}

@@ -1,4 +1,4 @@
-// Generates load. The same loops drive every system, so that ratios between systems are fair.
+// Generates load in this process. `native-load.ts` has the generators that are written in C.
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sample } from "./measure.ts";
 
@@ -6,7 +6,10 @@ import type { Sample } from "./measure.ts";
 export type Operation = (caller: number) => Promise<unknown>;
 
 export interface Load {
+  /** Operations that have ended, including the failed ones. */
   readonly completed: number;
+  /** Absent if the generator rejects at the first failure. */
+  readonly failed?: number;
   readonly perSecond: number;
   readonly latenciesMs: { readonly p50: number; readonly p99: number };
 }
@@ -71,7 +74,7 @@ export function sampleOf({ perSecond, latenciesMs: { p50, p99 } }: Load): Sample
   return { value: perSecond, details: { p50: [p50, "ms"], p99: [p99, "ms"] } };
 }
 
-function loadOf(latencies: readonly number[], elapsedMs: number): Load {
+export function loadOf(latencies: readonly number[], elapsedMs: number): Load {
   const sorted = Float64Array.from(latencies).toSorted();
   const at = (share: number): number => sorted[Math.floor(sorted.length * share)] ?? 0;
   const completed = sorted.length;

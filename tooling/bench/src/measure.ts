@@ -1,5 +1,6 @@
 // Runs benchmarks in turns: one sample of each per round. On a machine that others use too, a slow moment then hits all
 // of them, and the ratios keep their meaning when the absolute numbers do not.
+import type { ProgramName } from "../../programs/src/programs.ts";
 
 export interface Benchmark {
   readonly name: string;
@@ -8,6 +9,8 @@ export interface Benchmark {
   readonly comparedTo?: string | undefined;
   /** The benchmarks of a group take turns. Groups run one after the other, so that their servers do not compete. */
   readonly group?: string;
+  /** The programs of other projects that it starts. It is left out if one of them is missing. */
+  readonly needs?: readonly ProgramName[] | undefined;
   /** Prepares what the samples share. `resources` is disposed after the last sample of the group. */
   readonly open: (resources: AsyncDisposableStack) => Sampler | Promise<Sampler>;
 }

@@ -1,7 +1,7 @@
 // Runs a program to its end and keeps its output. Reads the memory and the processor time of processes from /proc, which only Linux has.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { globSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { cleanUp } from "../../programs/src/clean-up.ts";
 
@@ -83,6 +83,15 @@ export function cpuMs(pids: readonly number[]): number {
   } catch {
     return Number.NaN;
   }
+}
+
+/** The processor time of this process and of its ended children, in ms; NaN if it is unknown. */
+export function ownCpuMs(): number {
+  if (!existsSync("/proc/self/stat")) return Number.NaN;
+  // proc(5): fields 14 to 17, in ticks of 10 ms. Field 2 may contain spaces, and ends with ")".
+  const stat = readFileSync("/proc/self/stat", "utf8");
+  const fieldsFromThird = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  return fieldsFromThird.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
 }
 
 /** `undefined` for a process that has ended meanwhile, and for threads of the kernel. */

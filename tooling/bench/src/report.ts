@@ -1,5 +1,4 @@
 // The results as tables, and the report on the service: a table, a picture, and the figures in the README and the documents.
-import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
@@ -40,15 +39,15 @@ export function describeComparisons(comparisons: readonly Comparison[], commit: 
 /** Prints the report and writes it to `reports/`. Does nothing if the service was not measured. */
 export function publishReport(
   series: readonly Series[],
-  { toDocuments }: { readonly toDocuments: boolean },
+  {
+    toDocuments,
+    versions,
+  }: { readonly toDocuments: boolean; readonly versions: readonly string[] },
 ): void {
   const figures = figuresOf(series);
   if (figures.length === 0) return;
-  const cells = [
-    ["What", "Quorate", "Compared with", "Ratio", "Goal", "Result"],
-    ...figures.map(cellsOf),
-  ];
-  const conditions = describeConditions(series[0]?.samples.length ?? 0);
+  const cells = [["What", "Quorate", "Compared with", "Ratio"], ...figures.map(cellsOf)];
+  const conditions = describeConditions(series[0]?.samples.length ?? 0, versions);
   const report = `![${alternative}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
   const folder = join(root, "tooling/bench/reports");
   mkdirSync(folder, { recursive: true });
@@ -60,7 +59,8 @@ export function publishReport(
   if (!toDocuments) return;
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
   replaceFigures(join(root, "docs/scaling.md"), report);
-  const summary = `![${alternative}](docs/benchmarks.svg)\n\n${conditions} [All figures](docs/scaling.md).`;
+  const picture = `![${alternative}](docs/benchmarks.svg)`;
+  const summary = `${picture}\n\n${conditions}\n[All figures](docs/scaling.md).`;
   for (const name of readdirSync(root))
     if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
 }
@@ -109,15 +109,13 @@ function barsOf({ title, unit, value, other }: Figure): string {
   return `<text font-weight="700">${title}</text>${bar(8, "#0969da", { label: "Quorate", value })}${theirs}`;
 }
 
-function cellsOf({ title, unit, value, other, goal, verdict }: Figure): readonly string[] {
+function cellsOf({ title, unit, value, other }: Figure): readonly string[] {
   const ratio = other === undefined || other.value === 0 ? "" : `${short(value / other.value)}×`;
   return [
     title,
     `${short(value)} ${unit}`,
     other ? `${other.label}: ${short(other.value)}` : "",
     ratio,
-    goal,
-    verdict,
   ];
 }
 
@@ -134,16 +132,15 @@ function markdown([head = [], ...body]: readonly (readonly string[])[]): string 
   return [head, head.map(() => "---"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n");
 }
 
-function describeConditions(runs: number): string {
-  const versions = Object.entries({ etcd: "etcd-server", "redis-server": "redis-server" }).map(
-    ([program, debian]) => {
-      const { error, stdout } = spawnSync(program, ["--version"], { encoding: "utf8" });
-      return `${program} ${error ? `is not installed (\`apt-get install ${debian}\`)` : /\d+\.\d+\.\d+/.exec(stdout)?.[0]}`;
-    },
-  );
+function describeConditions(runs: number, versions: readonly string[]): string {
+  const date = new Date().toISOString().slice(0, 10);
+  const servers = "three servers, values of 128 bytes";
+  const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
+  const programs = [`Node ${process.versions.node}`, ...versions];
   return [
-    `Medians of ${runs} runs of \`pnpm bench service\` on ${new Date().toISOString().slice(0, 10)}: three servers, values of 128 bytes, fsync before every answer.`,
-    `Servers and load share ${availableParallelism()} cores (${cpus()[0]?.model}). Node ${process.versions.node}, ${versions.join(", ")}.`,
+    `Medians of ${runs} runs of \`pnpm bench service\` on ${date}: ${servers},`,
+    `fsync before every answer. Servers and load share ${cores}.`,
+    `${programs.join(", ")}.`,
   ].join("\n");
 }
 

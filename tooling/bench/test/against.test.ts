@@ -1,5 +1,6 @@
-// Another commit is installed in a temporary folder, and its own benchmark program runs there. No program is really started.
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+// Another commit is installed in a temporary folder, and this version's benchmarks run there.
+// No program is really started.
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { CannotCompare, compareAgainst } from "../src/against.ts";
@@ -12,6 +13,8 @@ const succeeded: Ended = { exitCode: 0, stdout: "", stderr: "", memoryBytes: und
 class Machine {
   readonly commands: string[] = [];
   readonly progress: string[] = [];
+  /** The texts of the benchmark programs that ran. */
+  readonly programs = new Set<string>();
   hasBenchmarks = true;
   failures: Readonly<Record<string, string>> = {};
   workspace = "";
@@ -51,6 +54,7 @@ class Machine {
   }
 
   #measure({ args, cwd }: Command): Ended {
+    this.programs.add(readFileSync(args[1] ?? "", "utf8"));
     const isThere = cwd === this.workspace;
     writeFileSync(
       args.at(-1) ?? "",
@@ -77,6 +81,13 @@ test("both versions run the same benchmarks in turns, and their memory is compar
   ]);
   expect(machine.progress).toEqual(["installing v1 (0123456789)", "pair 1 of 2", "pair 2 of 2"]);
   expect(existsSync(machine.workspace)).toBe(false);
+});
+
+test("the other commit is measured by this version's benchmarks, which it may lack", async () => {
+  const machine = new Machine();
+  await machine.compare();
+  const own = readFileSync(join(import.meta.dirname, "../src/main.ts"), "utf8");
+  expect([...machine.programs]).toEqual([own]);
 });
 
 test.each([

@@ -4,8 +4,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { allBenchmarks } from "../src/all-benchmarks.ts";
+import { loadBenchmarks } from "../src/all-benchmarks.ts";
 
+const allBenchmarks = await loadBenchmarks({ keys: 1000 });
 const main = resolve(import.meta.dirname, "../src/main.ts");
 
 function bench(...args: string[]) {
@@ -60,6 +61,7 @@ test.each([
   "no-such-benchmark",
   "--runs 0",
   "--runs many",
+  "--keys 0",
   "--sample-ms -1",
   "--against HEAD --pairs 0",
   "--pairs 3",

@@ -1,4 +1,4 @@
-// The report shows what was measured, compares it with the goals, and changes only its own part of a document.
+// The report shows what was measured, and changes only its own part of a document.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,16 +16,24 @@ const figures = (measured: Readonly<Record<string, number[]>>) =>
     })),
   );
 
-test.each([
-  [{ write: [39], "write-etcd": [10] }, "missed"],
-  [{ write: [1, 40, 90], "write-etcd": [10] }, "reached"],
-  [{ write: [60], "write-etcd": [10] }, "aim reached"],
-  [{ write: [60] }, ""],
-  [{ start: [601] }, "missed"],
-  [{ start: [400] }, "aim reached"],
-  [{ "starved-failed": [0, 0, 1] }, "missed"],
-])("the result of %j is %j", (measured, verdict) => {
-  expect(figures(measured)[0]?.verdict).toBe(verdict);
+test("a figure compares the medians of two series", () => {
+  expect(figures({ read: [1, 40, 90], "read-etcd": [10] })).toEqual([
+    {
+      title: "Linearizable reads, 256 in flight",
+      unit: "/s",
+      value: 40,
+      other: { label: "etcd", value: 10 },
+    },
+  ]);
+});
+
+test("the processor time of the servers is a figure", () => {
+  const measured = { "write-servers-cpu": [30], "write-etcd-servers-cpu": [90] };
+  expect(figures(measured)).toMatchObject([{ value: 30, other: { value: 90 } }]);
+});
+
+test("failed writes are summed, so that a single one shows", () => {
+  expect(figures({ "starved-failed": [0, 0, 1] })).toMatchObject([{ value: 1 }]);
 });
 
 test("the bars of the picture have the ratio of their values", () => {

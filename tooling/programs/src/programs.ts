@@ -3,7 +3,14 @@
 import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
 
 /** A program that can be started. */
-export type Program = { readonly path: string; readonly env: NodeJS.ProcessEnv };
+export type Program = {
+  readonly path: string;
+  readonly env: NodeJS.ProcessEnv;
+  /** Such as `3.4.23`. */
+  readonly version: string | undefined;
+};
+
+export type ProgramName = keyof typeof programs;
 
 /** Each program with the package that contains it. */
 export const programs = {
@@ -15,10 +22,22 @@ export const programs = {
     path: "usr/sbin/nats-server",
     packages: ["nats-server"],
   },
+  etcd: { program: "etcd", path: "usr/bin/etcd", packages: ["etcd-server"] },
+  h2load: { program: "h2load", path: "usr/bin/h2load", packages: ["nghttp2-client"] },
+  "redis-server": {
+    program: "redis-server",
+    path: "usr/bin/redis-server",
+    packages: ["redis-server"],
+  },
+  "redis-benchmark": {
+    program: "redis-benchmark",
+    path: "usr/bin/redis-benchmark",
+    packages: ["redis-tools"],
+  },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 
 /** Finds a program, and gets Debian's package if it must. Rejects with what went wrong. */
-export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program> {
+export async function getProgram(name: ProgramName): Promise<Program> {
   const { path, libraries } = await provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
     throw new Error(
@@ -27,6 +46,7 @@ export async function getProgram(name: "strace" | "mkfs.ext4"): Promise<Program>
     );
   });
   const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
-  await execute(path, ["-V"], { env });
-  return { path, env };
+  const versionFlag = name === "mkfs.ext4" ? "-V" : "--version";
+  const { stdout, stderr } = await execute(path, [versionFlag], { env });
+  return { path, env, version: /\d+(\.\d+)+/.exec(stdout + stderr)?.[0] };
 }

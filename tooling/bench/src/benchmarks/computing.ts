@@ -3,13 +3,11 @@ import assert from "node:assert";
 import { type Message, Raft } from "@quorate/core";
 import { serviceState } from "@quorate/counter";
 import { registers, simulate } from "@quorate/simulator";
-import { encodeCall, ReplicatedState } from "@quorate/state";
-import { repeating } from "../load.ts";
+import { localState } from "@quorate/state";
+import { closedLoop, repeating } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 
-const APPLY_BATCH = 64;
-/** Commands that are made in advance: enough of them that their keys are spread over a large state. */
-const PREPARED_COMMANDS = 128 * 1024;
+const BATCH = 100;
 
 /** How fast three cores agree when disk and network cost nothing: the upper bound that the algorithm itself sets. */
 export const coreBenchmarks: readonly Benchmark[] = [
@@ -24,7 +22,7 @@ export const coreBenchmarks: readonly Benchmark[] = [
 
 /** The cost per command: with few keys, and with so many that each command misses the processor's caches. */
 export const stateBenchmarks: readonly Benchmark[] = [1000, 1_000_000].map((keys) => {
-  return { name: `apply-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
+  return { name: `local-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
 });
 
 export const simulatorBenchmark: Benchmark = {
@@ -81,22 +79,22 @@ function perform(core: Raft): readonly Message[] {
   }
 }
 
-/** Increments of random counters, in batches as a node applies them. */
-function increments(keys: number): Sampler {
-  const increment = (key: number) =>
-    encodeCall({ path: "counters.add", input: { name: `counter-${key}`, by: 1 } });
-  const machine = new ReplicatedState(serviceState);
-  let [index, at] = [0, 0];
-  const apply = (commands: readonly Uint8Array[]) =>
-    machine.apply(commands.map((data) => ({ index: (index += 1), term: 1, data })));
-  for (let key = 0; key < keys; key += 1) apply([increment(key)]);
-  const prepared = Array.from({ length: PREPARED_COMMANDS }, () =>
-    increment(Math.floor(Math.random() * keys)),
-  );
-  return repeating(APPLY_BATCH, () => {
-    apply(prepared.slice(at, at + APPLY_BATCH));
-    at = (at + APPLY_BATCH) % PREPARED_COMMANDS;
-  });
+/** Increments of random counters, in batches. Includes encoding the calls and their results. */
+async function increments(keys: number): Promise<Sampler> {
+  const { batch } = localState(serviceState);
+  const increment = async (keyAt: (position: number) => number): Promise<void> => {
+    const names = Array.from({ length: BATCH }, (_, position) => `counter-${keyAt(position)}`);
+    const results = await batch(({ counters }) =>
+      names.map((name) => counters.add({ name, by: 1 })),
+    );
+    for (const result of results) if (result.status === "rejected") throw result.reason;
+  };
+  for (let first = 0; first < keys; first += BATCH) await increment((position) => first + position);
+  const anyKey = () => Math.floor(Math.random() * keys);
+  return async (sampleMs) => {
+    const { perSecond } = await closedLoop(() => increment(anyKey), 1, sampleMs);
+    return BATCH * perSecond;
+  };
 }
 
 /** Five nodes, busy clients, all faults at once. Measured in CPU time, because a run needs one core and nothing else. */

@@ -6,7 +6,7 @@ import { closedLoop, sampleOf } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { echo } from "../systems/echo.ts";
 import { quorate } from "../systems/quorate.ts";
-import { Deployment, type System } from "../systems/system.ts";
+import { type Deployment, sharing } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 
 const onEcho = sharing(echo, 1);
@@ -18,36 +18,18 @@ const onCluster = sharing(
 
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
   const [bare, http] = [`http-echo-${inFlight}`, `http-write-${inFlight}`];
+  const requests = (servers: Deployment) => overHttp(servers, inFlight);
   return [
-    { name: bare, unit: "requests/s", open: onEcho(overHttp, inFlight) },
-    { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(overHttp, inFlight) },
+    { name: bare, unit: "requests/s", open: onEcho(requests) },
+    { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(requests) },
     {
       name: `client-write-${inFlight}`,
       unit: "writes/s",
       comparedTo: http,
-      open: onCluster(withClient, inFlight),
+      open: onCluster((servers, resources) => withClient(servers, inFlight, resources)),
     },
   ];
 });
-
-type Open = (
-  servers: Deployment,
-  inFlight: number,
-  resources: AsyncDisposableStack,
-) => Promise<Sampler>;
-
-/** Lets benchmarks share servers. The first one starts them. */
-function sharing(
-  system: System,
-  count: number,
-): (open: Open, inFlight: number) => Benchmark["open"] {
-  const running = new WeakMap<AsyncDisposableStack, Deployment>();
-  return (open, inFlight) => async (resources) => {
-    const servers = running.get(resources) ?? resources.use(await Deployment.start(system, count));
-    running.set(resources, servers);
-    return open(servers, inFlight, resources);
-  };
-}
 
 async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler> {
   const { member } = await servers.leader();

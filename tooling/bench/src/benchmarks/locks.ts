@@ -23,15 +23,14 @@ const contenders: readonly (readonly [kind: string, system: System, count: numbe
   ["etcd", etcd, 3],
 ];
 
-export const lockBenchmarks: readonly Benchmark[] = contenders
-  .filter(([, system]) => system.isInstalled)
-  .map(([kind, system, count]) => ({
-    group: "lock",
-    name: `lock-${kind}`,
-    unit: "ms",
-    comparedTo: etcd.isInstalled && kind !== "etcd" ? "lock-etcd" : undefined,
-    open: on(system, (servers, resources) => handover(kind, servers, resources), count),
-  }));
+export const lockBenchmarks: readonly Benchmark[] = contenders.map(([kind, system, count]) => ({
+  group: "lock",
+  name: `lock-${kind}`,
+  unit: "ms",
+  comparedTo: kind === "etcd" ? undefined : "lock-etcd",
+  needs: system.program && [system.program],
+  open: on(system, (servers, resources) => handover(kind, servers, resources), count),
+}));
 
 async function handover(
   kind: string,

@@ -1,166 +1,185 @@
-// The built service beside etcd and Redis, where they are installed. Each benchmark has a new cluster of its own.
-import { setTimeout as delay } from "node:timers/promises";
-import { closedLoop, type Load, openLoop, sampleOf } from "../load.ts";
-import type { Benchmark, Sampler } from "../measure.ts";
-import { cpuMs, highestPeakMiB } from "../processes.ts";
+// The built service beside etcd and Redis. Each benchmark has a new cluster of its own. Systems
+// that are compared get the same numbers of connections and of requests in flight.
+import { closedLoop } from "../load.ts";
+import type { Benchmark } from "../measure.ts";
+import type { NativeClient } from "../native-load.ts";
 import { echo } from "../systems/echo.ts";
-import { etcd } from "../systems/etcd.ts";
-import { type BatchStore, builtCommand, overHttp, quorate } from "../systems/quorate.ts";
-import { redis } from "../systems/redis.ts";
+import { etcd, etcdReads, etcdWrites } from "../systems/etcd.ts";
 import {
-  type Deployment,
-  on,
-  type ReadableStore,
-  smallValue,
-  type Store,
-  type System,
-} from "../systems/system.ts";
-import { coldStart, failover, idle, latencyFloor, separately, starved } from "./situations.ts";
+  builtCommand,
+  httpWrites,
+  overHttp,
+  quorate,
+  type ServiceStore,
+} from "../systems/quorate.ts";
+import { redis, redisWrites } from "../systems/redis.ts";
+import { on, separately, smallValue, type Store, type System } from "../systems/system.ts";
+import {
+  loaded,
+  loadedBy,
+  MIN_WARM_UP_IN_FLIGHT,
+  type Shape,
+  WARM_UP_LENGTH,
+} from "../workloads.ts";
+import { coldStart, failover, type Failure, idle, latencyFloor, starved } from "./situations.ts";
 
-interface Workload<S> {
-  readonly operation: (store: S, caller: number) => Promise<unknown>;
-  readonly inFlight: number;
-  /** Begins operations at this rate instead of waiting for earlier ones. */
-  readonly perSecond?: number;
-  /** Calls in an operation. */
-  readonly callsEach?: number;
-  /** Of a sample, as a multiple of `--sample-ms`. */
-  readonly length?: number;
-  /** Runs before the warm-up. */
-  readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
-}
+type Service = System<ServiceStore>;
+/** How a benchmark starts its servers and its load. */
+type Setup = Pick<Benchmark, "open" | "needs">;
 
 const KEYS = 1000;
 const MANY_KEYS = 1_000_000;
 const BATCH = 100;
-const WARM_UP_LENGTH = 10;
 const largeValue = "v".repeat(512 * 1024);
-const anyKey = (keys = KEYS): string => `key-${Math.floor(Math.random() * keys)}`;
+const unit = "writes/s";
+
+const usual: Shape = { inFlight: 256, connections: 4 };
+const oneConnection: Shape = { inFlight: 256, connections: 1 };
+const manyConnections: Shape = { inFlight: 256, connections: 256 };
+const oneInFlight: Shape = { inFlight: 1, connections: 1 };
+const fewInFlight: Shape = { inFlight: 8, connections: 4 };
+
+const failures: Readonly<Record<string, Failure>> = {
+  "busy-killed": { signal: "SIGKILL", isIdle: false },
+  "busy-silent": { signal: "SIGSTOP", isIdle: false },
+  "idle-killed": { signal: "SIGKILL", isIdle: true },
+  "idle-silent": { signal: "SIGSTOP", isIdle: true },
+};
+
+export const anyKey = (keys = KEYS): string => `key-${Math.floor(Math.random() * keys)}`;
 const anyBatch = () => Array.from({ length: BATCH }, () => anyKey());
 const keysFrom = (first: number) => Array.from({ length: KEYS }, (_, at) => `key-${first + at}`);
 const put = (store: Store, caller: number) => store.put(caller, anyKey(), smallValue);
 
-const writes = loaded({ inFlight: 256, operation: put });
-const single = loaded({
-  inFlight: 1,
+export const writes = (shape: Shape) => loaded({ ...shape, operation: put });
+export const singleWrites = loaded({
+  ...oneInFlight,
   operation: put,
-  // One write at a time would need half a minute until V8 has compiled its path.
   fill: (store, sampleMs) =>
-    closedLoop((caller) => put(store, caller), 64, 2 * WARM_UP_LENGTH * sampleMs),
+    closedLoop(
+      (caller) => put(store, caller),
+      MIN_WARM_UP_IN_FLIGHT,
+      2 * WARM_UP_LENGTH * sampleMs,
+    ),
 });
-const steady = loaded({ inFlight: 4, perSecond: 2000, operation: put });
+const steady = loaded({ ...usual, perSecond: 2000, operation: put });
 const large = loaded({
-  inFlight: 8,
+  ...fewInFlight,
   operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue),
 });
-const batches = loaded<BatchStore>({
+const batches = loaded<ServiceStore>({
+  ...usual,
   inFlight: 32,
   callsEach: BATCH,
-  operation: (store) => store.putAll(anyBatch(), smallValue),
+  operation: (store, caller) => store.putAll(caller, anyBatch(), smallValue),
 });
-const million = loaded<BatchStore>({
-  inFlight: 256,
+const million = loaded<ServiceStore>({
+  ...usual,
   // Long enough that five samples include a snapshot.
   length: 20,
   operation: (store, caller) => store.put(caller, anyKey(MANY_KEYS), smallValue),
   async fill(store) {
-    for (let from = 0; from < MANY_KEYS; from += KEYS)
-      await store.putAll(keysFrom(from), smallValue);
+    for (let from = 0; from < MANY_KEYS; from += KEYS) {
+      await store.putAll(0, keysFrom(from), smallValue);
+    }
   },
 });
-const reads = loaded<ReadableStore>({
-  inFlight: 256,
+const reads = loaded<ServiceStore>({
+  ...usual,
   operation: (store, caller) => store.get(caller, anyKey()),
-  fill: (store) => Promise.all(keysFrom(0).map((key) => store.put(0, key, smallValue))),
+  fill: (store) => store.putAll(0, keysFrom(0), smallValue),
 });
-const killed = (cluster: Deployment) => failover(cluster, "SIGKILL");
-const paused = (cluster: Deployment) => failover(cluster, "SIGSTOP");
 
 /** `program` returns the command `quorate`. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours = quorate(program);
-  const beside = (
-    group: string,
-    unit: string,
-    open: (system: System<ReadableStore>) => Benchmark["open"],
-  ) => [
-    {
-      group,
-      unit,
-      name: `service-${group}`,
-      comparedTo: `service-${group}-etcd`,
-      open: open(ours),
-    },
-    ...(etcd.isInstalled ? [{ group, unit, name: `service-${group}-etcd`, open: open(etcd) }] : []),
-  ];
-  const unit = "writes/s";
+  return [...writeRates(ours), ...otherLoads(ours), ...situations(ours)];
+}
+
+function writeRates(ours: Service): readonly Benchmark[] {
+  const besideEtcdAt = (group: string, shape: Shape) =>
+    besideEtcd({ group, unit }, on(ours, writes(shape)), etcdUnder(etcdWrites(smallValue), shape));
   const write = { group: "write", unit, comparedTo: "service-write" };
+  const many = { group: "connections-256", unit, comparedTo: "service-connections-256" };
   return [
-    ...beside("start", "ms", (system) => () => coldStart(system)),
-    ...beside("write", unit, (system) => on(system, writes)),
-    ...(redis.isInstalled
-      ? [{ ...write, name: "service-write-redis", open: on(redis, writes) }]
-      : []),
+    ...besideEtcdAt("write", usual),
+    { ...write, name: "service-write-redis", ...redisAt(usual) },
     { ...write, name: "service-million", open: on(ours, million) },
-    {
-      ...write,
-      name: "service-http",
-      comparedTo: "service-write-etcd",
-      open: on(overHttp(ours), writes),
-    },
     { ...write, name: "service-batch", open: on(ours, batches) },
+    ...besideEtcdAt("connections-1", oneConnection),
+    ...besideEtcdAt("connections-256", manyConnections),
+    { ...many, name: "service-connections-256-redis", ...redisAt(manyConnections) },
     {
-      group: "single",
-      name: "service-single",
-      unit,
-      comparedTo: "service-single-floor",
-      open: on(ours, single),
+      ...many,
+      name: "service-connections-256-redis-wait",
+      needs: ["redis-server"],
+      open: on(redis, writes(manyConnections)),
     },
-    { group: "single", name: "service-single-floor", unit, open: on(echo, latencyFloor, 1) },
-    ...beside("steady", unit, (system) => on(system, steady)),
-    ...beside("read", "reads/s", (system) => on(system, reads)),
-    ...beside("idle", "% of a core", (system) => on(system, idle)),
-    { group: "killed", name: "service-killed", unit: "ms", open: on(ours, killed) },
-    { group: "paused", name: "service-paused", unit: "ms", open: () => separately(ours, paused) },
-    { ...write, group: "5", name: "service-nodes-5", open: on(ours, writes, 5) },
-    { ...write, group: "7", name: "service-nodes-7", open: on(ours, writes, 7) },
-    { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
-    ...beside("large", unit, (system) => on(system, large)),
-    // Not selected by `service`, because it takes another minute.
-    ...(etcd.isInstalled
-      ? [{ group: "etcd", name: "etcd-starved", unit, open: on(etcd, starved) }]
-      : []),
+    {
+      ...many,
+      name: "service-http",
+      comparedTo: "service-connections-256-etcd",
+      needs: ["h2load"],
+      open: on(ours, loadedBy(httpWrites, manyConnections)),
+    },
+    { ...write, group: "5", name: "service-nodes-5", open: on(ours, writes(usual), 5) },
+    { ...write, group: "7", name: "service-nodes-7", open: on(ours, writes(usual), 7) },
   ];
 }
 
-function loaded<S extends Store = Store>(
-  workload: Workload<S>,
-): (cluster: Deployment<S>) => Sampler {
-  const { inFlight, perSecond, callsEach = 1, length = 5, fill } = workload;
-  const run = (operation: (caller: number) => Promise<unknown>, forMs: number): Promise<Load> =>
-    perSecond === undefined
-      ? closedLoop(operation, inFlight, forMs)
-      : openLoop(operation, { perSecond, forMs });
-  return (cluster) => async (sampleMs, isWarmUp) => {
-    // New connections for each sample, because servers close idle ones.
-    using store = await cluster.connect(inFlight);
-    if (isWarmUp) await fill?.(store, sampleMs);
-    await cluster.retry(() => workload.operation(store, 0));
-    let failed = 0;
-    // An election on a busy machine fails some operations. They do not count as work.
-    const operation = (caller: number) =>
-      workload.operation(store, caller).catch(() => delay(20, (failed += 1)));
-    const [serversBefore, clientBefore] = [cpuMs(cluster.pids), cpuMs([process.pid])];
-    const load = await run(operation, sampleMs * (isWarmUp ? WARM_UP_LENGTH : length));
-    const perCall = (ms: number) =>
-      [(1000 * ms) / (load.completed * callsEach), "µs/call"] as const;
-    const details = {
-      ...sampleOf(load).details,
-      "servers-cpu": perCall(cpuMs(cluster.pids) - serversBefore),
-      "client-cpu": perCall(cpuMs([process.pid]) - clientBefore),
-      memory: [highestPeakMiB(cluster.pids), "MiB"] as const,
-      failed: [failed, "operations"] as const,
-    };
-    return { value: load.perSecond * callsEach * (1 - failed / load.completed), details };
+function otherLoads(ours: Service): readonly Benchmark[] {
+  const single = { group: "single", unit };
+  return [
+    ...besideEtcd(single, on(ours, singleWrites), etcdUnder(etcdWrites(smallValue), oneInFlight)),
+    { ...single, name: "service-single-floor", open: on(echo, latencyFloor, 1) },
+    ...besideEtcd({ group: "steady", unit }, on(ours, steady), { open: on(etcd, steady) }),
+    ...besideEtcd({ group: "read", unit: "reads/s" }, on(ours, reads), etcdUnder(etcdReads, usual)),
+    ...besideEtcd(
+      { group: "large", unit },
+      on(ours, large),
+      etcdUnder(etcdWrites(largeValue), fewInFlight),
+    ),
+  ];
+}
+
+function situations(ours: Service): readonly Benchmark[] {
+  const both = (group: string, groupUnit: string, open: (system: System) => Benchmark["open"]) =>
+    besideEtcd({ group, unit: groupUnit }, open(ours), { open: open(etcd) });
+  // Servers extend their timeouts after a failover, so each sample has new ones.
+  const failovers = Object.entries(failures).flatMap(([name, failure]) =>
+    both(`failover-${name}`, "ms", (system) =>
+      separately(system, (cluster) => failover(cluster, failure)),
+    ),
+  );
+  return [
+    ...both("start", "ms", (system) => () => coldStart(system)),
+    ...both("idle", "% of a core", (system) => on(system, idle)),
+    ...failovers,
+    { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
+    // Not selected by `service`, because it takes another minute.
+    { group: "etcd", name: "etcd-starved", unit, needs: ["etcd"], open: on(etcd, starved) },
+  ];
+}
+
+function besideEtcd(
+  row: { readonly group: string; readonly unit: string },
+  open: Benchmark["open"],
+  theirs: Setup,
+): readonly Benchmark[] {
+  const name = `service-${row.group}`;
+  return [
+    { ...row, name, comparedTo: `${name}-etcd`, open },
+    { ...row, name: `${name}-etcd`, needs: ["etcd"], ...theirs },
+  ];
+}
+
+function etcdUnder(client: NativeClient, shape: Shape): Setup {
+  return { needs: ["etcd", "h2load"], open: on(etcd, loadedBy(client, shape)) };
+}
+
+function redisAt(shape: Shape): Setup {
+  return {
+    needs: ["redis-server", "redis-benchmark"],
+    open: on(redis, loadedBy(redisWrites(KEYS), shape)),
   };
 }

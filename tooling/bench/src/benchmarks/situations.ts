@@ -41,30 +41,52 @@ export function idle(cluster: Deployment): Sampler {
   };
 }
 
-/** The time from a signal to the leader until a client that was writing has its next write acknowledged, in ms. */
-export function failover(cluster: Deployment, signal: "SIGKILL" | "SIGSTOP"): Sampler {
+export interface Failure {
+  /** SIGKILL closes the connections. SIGSTOP leaves them open, as a vanished machine does. */
+  readonly signal: "SIGKILL" | "SIGSTOP";
+  /** No client has written for two seconds, at the default length of a sample. */
+  readonly isIdle: boolean;
+}
+
+/**
+ * The time from a signal to the leader until the next write is acknowledged, in ms. The leader does
+ * not come back, so each sample needs new servers.
+ */
+export function failover(cluster: Deployment, { signal, isIdle }: Failure): Sampler {
   return async (sampleMs) => {
-    using store = await cluster.connect(1);
-    const put = () => store.put(0, "key", smallValue);
-    await closedLoop(put, 1, (3 + Math.random()) * sampleMs);
-    const { member } = await cluster.leader();
-    const start = performance.now();
-    const signalled = cluster.signal(member, signal);
-    await put();
-    const elapsedMs = performance.now() - start;
-    await signalled;
-    if (signal === "SIGKILL") cluster.launch(member);
-    else await cluster.signal(member, "SIGCONT");
-    return elapsedMs;
+    for (;;) {
+      const { leader, follower, term } = await cluster.roles();
+      // A client of etcd stays with its first member, so that member must survive.
+      using store = await cluster.connect(1, follower);
+      const put = () => store.put(0, "key", smallValue);
+      await cluster.retry(put);
+      // The random part puts the signal anywhere between two heartbeats.
+      if (isIdle) await delay((7 + 4 * Math.random()) * sampleMs);
+      else await closedLoop(put, 1, (3 + Math.random()) * sampleMs);
+      // After an election, the signal might reach a follower.
+      if ((await cluster.roles()).term !== term) continue;
+      const start = performance.now();
+      void cluster.signal(leader, signal);
+      await firstSuccess(put);
+      return performance.now() - start;
+    }
   };
 }
 
-/** Takes each sample on new servers. They extend their timeouts after a stall of the machine, which would change later samples too. */
-export function separately(system: System, open: (cluster: Deployment) => Sampler): Sampler {
-  return async (sampleMs, isWarmUp) => {
-    await using cluster = await Deployment.start(system);
-    return await open(cluster)(sampleMs, isWarmUp);
-  };
+/**
+ * Begins an attempt every 20 ms until one succeeds, without waiting for the earlier ones. etcd
+ * loses a write that it forwards to a failed leader, and reports that only after seconds.
+ */
+async function firstSuccess(attempt: () => Promise<unknown>): Promise<void> {
+  const outcome = Promise.withResolvers<unknown>();
+  let cause: unknown;
+  const begin = () => void attempt().then(outcome.resolve, (error: unknown) => (cause = error));
+  const giveUp = () => outcome.reject(new Error("no write succeeded within a minute", { cause }));
+  using timers = new DisposableStack();
+  timers.use(setInterval(begin, 20));
+  timers.use(setTimeout(giveUp, 60_000));
+  begin();
+  await outcome.promise;
 }
 
 /** Writes with 64 callers while other programs take most of every core. Five samples of the default length are one minute. */

@@ -4,7 +4,6 @@ import { Wire } from "../wire.ts";
 import { smallValue, type System } from "./system.ts";
 
 export const echo: System = {
-  isInstalled: true,
   command: ({ http, client }) => [
     process.execPath,
     join(import.meta.dirname, "../echo-server.ts"),

@@ -1,14 +1,17 @@
-// etcd with its default configuration. The client writes gRPC directly on node:http2, which costs less than a gRPC library.
+// etcd with its default configuration, and two clients.
+//
+// Rates are measured with h2load. A client in Node takes so much of the shared processors that
+// etcd reaches about half of its rate. The client on node:http2 is for light loads and failovers.
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
-import { isOnPath, type ReadableStore, type System } from "./system.ts";
+import { h2load, type NativeClient } from "../native-load.ts";
+import { type Member, smallValue, type System } from "./system.ts";
 
-const MAX_CONNECTIONS = 4;
+const KEY = "key-0";
 const url = (port: number): string => `http://127.0.0.1:${port}`;
 
-export const etcd: System<ReadableStore> = {
-  isInstalled: isOnPath("etcd"),
+export const etcd: System = {
+  program: "etcd",
   command: ({ id, peer, client }, members) => [
-    "etcd",
     `--name=${id}`,
     `--listen-client-urls=${url(client)}`,
     `--advertise-client-urls=${url(client)}`,
@@ -20,37 +23,70 @@ export const etcd: System<ReadableStore> = {
     "--logger=zap",
     "--log-level=error",
   ],
-  async status({ client }) {
-    const answer = await fetch(`${url(client)}/v3/maintenance/status`, {
-      method: "POST",
-      body: "{}",
-    });
-    // The StatusResponse of etcd's API.
-    const status = (await answer.json()) as {
-      header: { member_id: string };
-      leader?: string;
-      raftTerm: string;
-    };
-    return { isLeader: status.leader === status.header.member_id, term: Number(status.raftTerm) };
+  async status(member) {
+    const { header, leader, raftTerm } = await statusOf(member);
+    return { isLeader: leader === header.member_id, term: Number(raftTerm) };
   },
-  connect({ client }, _members, callers) {
+  connect({ client }, _members, connections) {
     // Each request of a session reports the session's error.
     const open = () => connect(url(client), { maxSessionMemory: 1000 }).on("error", () => {});
-    const sessions = Array.from({ length: Math.min(callers, MAX_CONNECTIONS) }, open);
+    const sessions = Array.from({ length: connections }, open);
     const of = (caller: number) => (sessions[caller % sessions.length] ??= open());
     return {
-      put: (caller, key, value) => call(of(caller), "Put", messageOf([key, value])),
-      get: (caller, key) => call(of(caller), "Range", messageOf([key])),
+      put: (caller, key, value) => put(of(caller), messageOf([key, value])),
       [Symbol.dispose]: () => sessions.forEach((session) => session.destroy()),
     };
   },
 };
 
-function call(session: ClientHttp2Session, method: string, message: Buffer): Promise<void> {
+/** Returns a client in C that writes `value`. h2load repeats one request, so there is one key. */
+export function etcdWrites(value: string): NativeClient {
+  return async (member, plan) => {
+    const before = await statusOf(member);
+    const load = await h2load(grpcRequest(member, "Put", [KEY, value]), plan);
+    const after = await statusOf(member);
+    // gRPC reports errors with the HTTP status 200, so the revision counts the successful writes.
+    const written = Number(after.header.revision) - Number(before.header.revision);
+    return { ...load, failed: Math.max(0, load.completed - written) };
+  };
+}
+
+/** A client in C that sends linearizable reads of one key. */
+export const etcdReads: NativeClient = async (member, plan) => {
+  using store = await etcd.connect(member, [], 1);
+  await store.put(0, KEY, smallValue);
+  const load = await h2load(grpcRequest(member, "Range", [KEY]), plan);
+  // An error has the HTTP status 200 too, but no body.
+  const answered = Math.floor(load.bodyBytes / smallValue.length);
+  return { ...load, failed: Math.max(0, load.completed - answered) };
+};
+
+function grpcRequest({ client }: Member, method: string, fields: readonly string[]) {
+  return {
+    url: `${url(client)}/etcdserverpb.KV/${method}`,
+    flags: ["--header=content-type: application/grpc", "--header=te: trailers"],
+    body: messageOf(fields),
+  };
+}
+
+async function statusOf({ client }: Member) {
+  const answer = await fetch(`${url(client)}/v3/maintenance/status`, {
+    method: "POST",
+    body: "{}",
+  });
+  // The StatusResponse of etcd's API.
+  return (await answer.json()) as {
+    header: { member_id: string; revision: string };
+    leader?: string;
+    raftTerm: string;
+  };
+}
+
+function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
   return new Promise((resolve, reject) => {
     const headers = {
       ":method": "POST",
-      ":path": `/etcdserverpb.KV/${method}`,
+      ":path": "/etcdserverpb.KV/Put",
       "content-type": "application/grpc",
     };
     let last: IncomingHttpHeaders = {};

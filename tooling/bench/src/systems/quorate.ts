@@ -1,28 +1,37 @@
 // The service with its default configuration, called by the binary client or over HTTP.
+import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { root } from "../../../checks/src/workspace.ts";
+import { h2load, type NativeClient } from "../native-load.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
-import type { Member, ReadableStore, System } from "./system.ts";
+import { type Member, smallValue, type Store, type System } from "./system.ts";
 
-export interface BatchStore extends ReadableStore {
-  readonly putAll: (keys: readonly string[], value: string) => Promise<void>;
+export interface ServiceStore extends Store {
+  /** A linearizable read. */
+  readonly get: (caller: number, key: string) => Promise<unknown>;
+  readonly increment: (caller: number, name: string) => Promise<unknown>;
+  readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
 }
 
 let isBuilt = false;
 
-/** Builds the service once, and returns its command as users run it. */
-export function builtCommand(): readonly string[] {
-  const [turbo, env] = [
-    join(root, "node_modules/.bin/turbo"),
-    { ...process.env, TURBO_TELEMETRY_DISABLED: "1" },
-  ];
-  const args = ["run", "build", "--filter=@quorate/counter"];
-  if (!isBuilt) execFileSync(turbo, args, { cwd: root, encoding: "utf8", env, stdio: "pipe" });
+/** Builds the service and the packages that it uses, once. */
+export function build(): void {
+  if (isBuilt) return;
+  const turbo = join(root, "node_modules/.bin/turbo");
+  const env = { ...process.env, TURBO_TELEMETRY_DISABLED: "1" };
+  const args = ["run", "build", "--filter=@quorate/counter..."];
+  execFileSync(turbo, args, { cwd: root, encoding: "utf8", env, stdio: "pipe" });
   isBuilt = true;
+}
+
+/** Builds the service, and returns its command as users run it. */
+export function builtCommand(): readonly string[] {
+  build();
   return [process.execPath, join(root, "apps/counter/dist/bin.js")];
 }
 
@@ -30,9 +39,8 @@ export function builtCommand(): readonly string[] {
 export function quorate(
   program: () => readonly string[],
   settings: object = {},
-): System<BatchStore> {
+): System<ServiceStore> {
   return {
-    isInstalled: true,
     command({ id }, members, directory) {
       const config = {
         cluster: "bench",
@@ -48,19 +56,22 @@ export function quorate(
       const { role, term } = (await answer.json()) as { role: string; term: number }; // the published interface
       return { isLeader: role === "leader", term };
     },
-    connect(first, members) {
+    connect(first, members, connections) {
       const endpoints = [first, ...members].map((member) => `tcp://127.0.0.1:${member.client}`);
-      const client = connect<ServiceState>({ endpoints, timeoutMs: 60_000 });
+      const open = () => connect<ServiceState>({ endpoints, timeoutMs: 60_000 });
+      const clients = Array.from({ length: connections }, open);
+      const of = (caller: number) => clients[caller % connections] ?? assert.fail();
       return {
-        put: (_caller, key, value) => client.call.registers.set({ key, value }),
-        get: (_caller, key) => client.read.registers.get(key),
-        async putAll(keys, value) {
-          const results = await client.batch(({ registers: { set } }) =>
+        put: (caller, key, value) => of(caller).call.registers.set({ key, value }),
+        get: (caller, key) => of(caller).read.registers.get(key),
+        increment: (caller, name) => of(caller).call.counters.add({ name, by: 1 }),
+        async putAll(caller, keys, value) {
+          const results = await of(caller).batch(({ registers: { set } }) =>
             keys.map((key) => set({ key, value })),
           );
           for (const result of results) if (result.status === "rejected") throw result.reason;
         },
-        [Symbol.dispose]: () => void client.close(),
+        [Symbol.dispose]: () => clients.forEach((client) => void client.close()),
       };
     },
   };
@@ -70,8 +81,8 @@ export function quorate(
 export function overHttp(system: System): System {
   return {
     ...system,
-    async connect(first, _members, callers) {
-      const http = await httpCallers(first.http, callers);
+    async connect(first, _members, connections) {
+      const http = await httpCallers(first.http, connections);
       return {
         ...http,
         put: (caller, key, value) =>
@@ -80,6 +91,16 @@ export function overHttp(system: System): System {
     },
   };
 }
+
+/** A client in C that writes one key over HTTP/1.1. Each request needs its own connection. */
+export const httpWrites: NativeClient = ({ http }, plan) => {
+  const request = {
+    url: `http://127.0.0.1:${http}/v1/registers/key-0`,
+    flags: ["--h1", "--header=:method: PUT", "--header=content-type: application/json"],
+    body: JSON.stringify({ value: smallValue }),
+  };
+  return h2load(request, plan);
+};
 
 function entryOf({ id, peer, http, client }: Member): readonly [string, object] {
   return [

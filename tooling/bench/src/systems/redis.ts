@@ -1,18 +1,22 @@
-// A Redis primary with two replicas and `appendfsync always`. A write is SET and WAIT 1: on the primary's disk and in the memory of a
-// replica. That is less than consensus guarantees. WAIT blocks its connection, so each caller has one.
+// A Redis primary with two replicas and `appendfsync always`, and two clients.
+//
+// `put` sends SET and WAIT 1: the write is on the primary's disk and in the memory of a replica.
+// That is less than consensus guarantees. WAIT blocks its connection, so each caller needs one.
+// redis-benchmark is faster, but it cannot send WAIT, so its writes do not wait for a replica.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { type NativeClient, redisBenchmark } from "../native-load.ts";
 import { Wire } from "../wire.ts";
-import { isOnPath, type System } from "./system.ts";
+import { smallValue, type System } from "./system.ts";
 
 export const redis: System = {
-  isInstalled: isOnPath("redis-server"),
+  program: "redis-server",
   command({ id, client }, [primary], directory) {
     mkdirSync(join(directory, id));
     const durable = "--appendonly yes --appendfsync always --repl-diskless-sync-delay 0";
     const role = id === primary?.id ? "" : ` --replicaof 127.0.0.1 ${primary?.client}`;
     return [
-      ...`redis-server --bind 127.0.0.1 --port ${client} --dir ${id} ${durable}${role}`.split(" "),
+      ...`--bind 127.0.0.1 --port ${client} --dir ${id} ${durable}${role}`.split(" "),
       "--save",
       "",
     ];
@@ -22,9 +26,9 @@ export const redis: System = {
     const info = await wire.ask("INFO replication\r\n").finally(() => wire.close());
     return { isLeader: info.match(/state=online/g)?.length === 2, term: 0 };
   },
-  async connect({ client }, _members, callers) {
+  async connect({ client }, _members, connections) {
     const wires = await Promise.all(
-      Array.from({ length: callers }, () =>
+      Array.from({ length: connections }, () =>
         Wire.open(client, (answer) => /\n.*\r\n$/.test(answer)),
       ),
     );
@@ -41,3 +45,8 @@ export const redis: System = {
     };
   },
 };
+
+/** Returns a client in C that writes `keys` random keys. */
+export function redisWrites(keys: number): NativeClient {
+  return redisBenchmark(["-r", `${keys}`, "SET", "key-__rand_int__", smallValue]);
+}

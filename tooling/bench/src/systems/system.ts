@@ -1,11 +1,12 @@
 // A replicated store under measurement, and its processes on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
 import { cleanUp, temporaryFolder } from "../../../programs/src/clean-up.ts";
+import type { Program, ProgramName } from "../../../programs/src/programs.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
+import { foreignProgram } from "../foreign-programs.ts";
+import { cpuMs } from "../processes.ts";
 
 export const smallValue: string = "v".repeat(128);
 
@@ -17,20 +18,26 @@ export type Member = {
   readonly client: number;
 };
 
-/** The connections of a number of callers. */
+export interface Roles {
+  readonly leader: Member;
+  /** The first of the followers. */
+  readonly follower: Member;
+  readonly term: number;
+}
+
+/** Connections to a system. The callers are numbered, and spread evenly over the connections. */
 export interface Store extends Disposable {
   /** Resolves when the write is acknowledged. */
   readonly put: (caller: number, key: string, value: string) => Promise<unknown>;
 }
 
-export interface ReadableStore extends Store {
-  /** A linearizable read. */
-  readonly get: (caller: number, key: string) => Promise<unknown>;
-}
-
 export interface System<S extends Store = Store> {
-  readonly isInstalled: boolean;
-  /** Returns the program and the arguments of a server, which runs in `directory`. */
+  /** The server, if it is the program of another project. */
+  readonly program?: ProgramName;
+  /**
+   * Returns the command of a server, which runs in `directory`. With `program`, it returns only the
+   * arguments.
+   */
   readonly command: (
     member: Member,
     members: readonly Member[],
@@ -40,22 +47,50 @@ export interface System<S extends Store = Store> {
   readonly status: (
     member: Member,
   ) => Promise<{ readonly isLeader: boolean; readonly term: number }>;
-  readonly connect: (first: Member, members: readonly Member[], callers: number) => S | Promise<S>;
+  readonly connect: (
+    first: Member,
+    members: readonly Member[],
+    connections: number,
+  ) => S | Promise<S>;
 }
 
-export function isOnPath(program: string): boolean {
-  return (process.env["PATH"] ?? "")
-    .split(delimiter)
-    .some((folder) => existsSync(join(folder, program)));
-}
+type Open<S extends Store> = (
+  servers: Deployment<S>,
+  resources: AsyncDisposableStack,
+) => Sampler | Promise<Sampler>;
 
 /** Opens a benchmark on new servers of a system. */
 export function on<S extends Store>(
   system: System<S>,
-  open: (servers: Deployment<S>, resources: AsyncDisposableStack) => Sampler | Promise<Sampler>,
+  open: Open<S>,
   count?: number,
 ): Benchmark["open"] {
   return async (resources) => open(resources.use(await Deployment.start(system, count)), resources);
+}
+
+/** Like `on`, but all benchmarks of a group share the servers. The first one starts them. */
+export function sharing<S extends Store>(
+  system: System<S>,
+  count?: number,
+): (open: Open<S>) => Benchmark["open"] {
+  const running = new WeakMap<AsyncDisposableStack, Deployment<S>>();
+  return (open) => async (resources) => {
+    const servers = running.get(resources) ?? resources.use(await Deployment.start(system, count));
+    running.set(resources, servers);
+    return open(servers, resources);
+  };
+}
+
+/** Takes each sample on new servers, so there is nothing to warm up. */
+export function separately<S extends Store>(
+  system: System<S>,
+  open: (servers: Deployment<S>) => Sampler,
+): Benchmark["open"] {
+  return () => async (sampleMs, isWarmUp) => {
+    if (isWarmUp) return Number.NaN;
+    await using servers = await Deployment.start(system);
+    return await open(servers)(sampleMs, isWarmUp);
+  };
 }
 
 /** The running servers of a system, with their data in a temporary folder. */
@@ -70,11 +105,13 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     Member,
     { readonly child: ChildProcess; readonly closed: Promise<unknown> }
   >();
+  readonly #program: Program | undefined;
   #errorOutput = "";
   readonly #killer = cleanUp(() => this.#running.forEach(({ child }) => child.kill("SIGKILL")));
 
-  constructor(system: System<S>, members: readonly Member[]) {
+  constructor(system: System<S>, members: readonly Member[], program: Program | undefined) {
     this.#system = system;
+    this.#program = program;
     this.members = members;
     this.#commands = new Map(
       members.map((member) => [member, system.command(member, members, this.folder.path)]),
@@ -85,22 +122,31 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
 
   /** Starts the processes without waiting for them. */
   static async start<S extends Store>(system: System<S>, servers = 3): Promise<Deployment<S>> {
+    const program = system.program && (await foreignProgram(system.program));
     const ports = await findFreePorts(3 * servers);
     const members = Array.from({ length: servers }, (_, at) => {
       const [peer = 0, http = 0, client = 0] = ports.slice(3 * at);
       return { id: `n${at + 1}`, peer, http, client };
     });
-    return new Deployment(system, members);
+    return new Deployment(system, members, program);
   }
 
   get pids(): readonly number[] {
     return [...this.#running.values()].flatMap(({ child }) => child.pid ?? []);
   }
 
+  /** The processor time of a member's running process, in ms; NaN if it is unknown. */
+  cpuMsOf(member: Member): number {
+    const pid = this.#running.get(member)?.child.pid;
+    return pid === undefined ? Number.NaN : cpuMs([pid]);
+  }
+
   launch(member: Member): void {
-    const [program = "", ...args] = this.#commands.get(member) ?? [];
+    const command = this.#commands.get(member) ?? [];
+    const [program = "", ...args] = this.#program ? [this.#program.path, ...command] : command;
     const child = spawn(program, args, {
       cwd: this.folder.path,
+      env: this.#program?.env,
       stdio: ["ignore", "ignore", "pipe"],
     });
     const note = (text: Buffer | Error) =>
@@ -132,13 +178,20 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     });
   }
 
-  async connect(callers: number): Promise<S> {
-    return this.#system.connect((await this.leader()).member, this.members, callers);
+  async roles(): Promise<Roles> {
+    const { member: leader, term } = await this.leader();
+    const followers = this.members.filter((member) => member !== leader);
+    return { leader, follower: followers[0] ?? leader, term };
   }
 
-  /** Repeats an attempt every 20 ms until it succeeds, for at most a minute. */
-  async retry<T>(attempt: () => Promise<T>): Promise<T> {
-    for (const deadline = performance.now() + 60_000; ; await delay(20)) {
+  /** Connects to `first`, by default to the leader. */
+  async connect(connections: number, first?: Member): Promise<S> {
+    return this.#system.connect(first ?? (await this.leader()).member, this.members, connections);
+  }
+
+  /** Repeats an attempt every 20 ms until it succeeds, for at most `forMs`. */
+  async retry<T>(attempt: () => Promise<T>, { forMs = 60_000 } = {}): Promise<T> {
+    for (const deadline = performance.now() + forMs; ; await delay(20)) {
       try {
         return await attempt();
       } catch (cause) {

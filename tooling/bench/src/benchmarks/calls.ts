@@ -1,0 +1,80 @@
+// The cost of a call, in three built processes with files and TCP. In `embedded`, an application
+// calls its own member. In `port`, one binary client calls the service. Both are short, so that
+// `--against` can repeat them.
+import type { OperationName } from "../embedded-member.ts";
+import { type Benchmark, median, type Sampler } from "../measure.ts";
+import { ask, embedded } from "../systems/embedded.ts";
+import { builtCommand, quorate, type ServiceStore } from "../systems/quorate.ts";
+import { type Deployment, sharing } from "../systems/system.ts";
+import { loaded, MIN_WARM_UP_IN_FLIGHT, SAMPLE_LENGTH, withCosts } from "../workloads.ts";
+import { anyKey, singleWrites, writes } from "./service.ts";
+
+interface Calls {
+  readonly operation: OperationName;
+  readonly at: "leader" | "follower";
+  readonly inFlight: number;
+}
+
+const KEYS = 1000;
+const unit = "writes/s";
+const embeddedWrites: Readonly<Record<string, Calls>> = {
+  "put-at-leader": { operation: "put", at: "leader", inFlight: 256 },
+  "put-at-follower": { operation: "put", at: "follower", inFlight: 256 },
+  "increment-at-leader": { operation: "increment", at: "leader", inFlight: 256 },
+  "increment-at-follower": { operation: "increment", at: "follower", inFlight: 256 },
+  single: { operation: "put", at: "leader", inFlight: 1 },
+};
+
+export function embeddedBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
+  const onCluster = sharing(embedded({ keys: KEYS, measuresStalls: false, usesSources }));
+  const group = "embedded";
+  return [
+    ...Object.entries(embeddedWrites).map(([name, calls]) => {
+      const open = onCluster((cluster) => writesInside(cluster, calls));
+      return { group, name: `embedded-${name}`, unit, open };
+    }),
+    { group, name: "embedded-stale-read", unit: "µs/read", open: onCluster(staleReads) },
+  ];
+}
+
+/** `program` returns the command `quorate`. */
+export function portBenchmarks(program = builtCommand): readonly Benchmark[] {
+  const onCluster = sharing(quorate(program));
+  const shape = { inFlight: 256, connections: 1 };
+  const increments = loaded<ServiceStore>({
+    ...shape,
+    operation: (store, caller) => store.increment(caller, anyKey()),
+  });
+  const group = "port";
+  return [
+    { group, name: "port-put", unit, open: onCluster(writes(shape)) },
+    { group, name: "port-increment", unit, open: onCluster(increments) },
+    { group, name: "port-single", unit, open: onCluster(singleWrites) },
+  ];
+}
+
+function writesInside(cluster: Deployment, { operation, at, inFlight }: Calls): Sampler {
+  return async (sampleMs, isWarmUp) => {
+    const roles = await cluster.roles();
+    const caller = roles[at];
+    const plan = {
+      operation,
+      inFlight: isWarmUp ? Math.max(inFlight, MIN_WARM_UP_IN_FLIGHT) : inFlight,
+      forMs: SAMPLE_LENGTH * sampleMs,
+    };
+    return withCosts(cluster, { leader: roles.leader, caller }, () => ask(caller, "load", plan));
+  };
+}
+
+/** The mean time of a stale read at a follower, in µs. */
+async function staleReads(cluster: Deployment): Promise<Sampler> {
+  await ask((await cluster.roles()).leader, "fill", { from: 0, to: KEYS });
+  return async (sampleMs) => {
+    const { follower } = await cluster.roles();
+    // The reads never yield to the event loop. In long runs, the follower would miss heartbeats.
+    const plan = { operation: "staleRead", inFlight: 1, forMs: sampleMs / 10 } as const;
+    const rates: number[] = [];
+    while (rates.length < 10) rates.push((await ask(follower, "load", plan)).perSecond);
+    return 1e6 / median(rates);
+  };
+}

@@ -1,0 +1,140 @@
+// An application with an embedded member, files and TCP: `embedded-member SETTINGS_AS_JSON`. The
+// benchmarks control it over HTTP: the path names an action, and the body is its argument.
+// It uses only the public API, so that `--against` can run it on the packages of other commits.
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { startNode } from "@quorate/node";
+import { defineState, table } from "@quorate/state";
+import { files } from "@quorate/storage-file";
+import { tcp } from "@quorate/transport-tcp";
+import { closedLoop } from "./load.ts";
+import { StallMeter } from "./stall-meter.ts";
+
+export interface Settings {
+  readonly id: string;
+  readonly members: Readonly<Record<string, string>>;
+  readonly controlPort: number;
+  readonly maxStateBytes: number;
+  /** Off when rates are measured, because its timer costs processor time. */
+  readonly measuresStalls: boolean;
+}
+
+export type Actions = typeof actions;
+export type OperationName = keyof typeof operations;
+type Entry = { readonly key: string; readonly value: string };
+
+const KEYS = 1000;
+const FILL_BATCH = 100;
+const FILL_IN_FLIGHT = 8;
+const smallValue = "v".repeat(128);
+/** A stall or an election must not fail a call. */
+const patiently = { timeoutMs: 240_000 };
+const stale = { consistency: "stale" } as const;
+const anyKey = (): string => `key-${Math.floor(Math.random() * KEYS)}`;
+
+const store = defineState({
+  tables: { texts: table<string>("texts"), counters: table<number>("counters") },
+  commands: {
+    put({ texts }, { key, value }: Entry) {
+      texts.set(key, value);
+    },
+    increment({ counters }, name: string) {
+      const value = (counters.get(name) ?? 0) + 1;
+      counters.set(name, value);
+      return value;
+    },
+  },
+  queries: { get: ({ texts }, key: string) => texts.get(key) },
+});
+
+const settings: Settings = JSON.parse(process.argv[2] ?? "");
+const stalls = new StallMeter();
+if (settings.measuresStalls) stalls.start();
+// Loading the modules does not count as a part of the start.
+const startedAtMs = performance.now();
+const cpuAtStart = process.cpuUsage();
+const node = await startNode({
+  cluster: "bench",
+  id: settings.id,
+  members: settings.members,
+  state: { store },
+  stateLimits: { maxStateBytes: settings.maxStateBytes },
+  ...files(settings.id),
+  transport: tcp({ codec: msgpackCodec() }),
+});
+
+const operations = {
+  put: () => node.call.store.put({ key: anyKey(), value: smallValue }, patiently),
+  increment: () => node.call.store.increment(anyKey(), patiently),
+  staleRead: () => node.read.store.get(anyKey(), stale),
+};
+
+const actions = {
+  status() {
+    const { role, term, firstIndex } = node.raft.currentStatus();
+    return { isLeader: role === "leader", term, isLogCompacted: firstIndex > 1 };
+  },
+
+  put: (entry: Entry) => node.call.store.put(entry, patiently),
+
+  load: (plan: { operation: OperationName; inFlight: number; forMs: number }) =>
+    closedLoop(operations[plan.operation], plan.inFlight, plan.forMs),
+
+  /** Writes the keys with the numbers from `from` to `to`, exclusive. */
+  async fill({ from, to }: { from: number; to: number }) {
+    let next = from;
+    const writeBatches = async (): Promise<void> => {
+      while (next < to) {
+        const first = next;
+        next = Math.min(to, first + FILL_BATCH);
+        await putAll(Array.from({ length: next - first }, (_, at) => `key-${first + at}`));
+      }
+    };
+    await Promise.all(Array.from({ length: FILL_IN_FLIGHT }, writeBatches));
+  },
+
+  async snapshot() {
+    await node.raft.takeSnapshot();
+  },
+
+  /** Waits until this member has the entry. Returns the time and the CPU time since its start. */
+  async catchUp({ key, value }: Entry) {
+    // A member may refuse reads while it loads a snapshot.
+    const read = () => node.read.store.get(key, stale).catch(() => undefined);
+    while ((await read()) !== value) await delay(10);
+    const { user, system } = process.cpuUsage(cpuAtStart);
+    return { elapsedMs: performance.now() - startedAtMs, cpuMs: (user + system) / 1000 };
+  },
+
+  takeLongestStallMs: () => stalls.takeLongestMs(),
+
+  /** Returns the resident memory after a full collection, which does not count as a stall. */
+  async residentBytes() {
+    globalThis.gc?.();
+    stalls.takeLongestMs();
+    // Other threads return the freed pages to the system.
+    await delay(200);
+    return process.memoryUsage.rss();
+  },
+};
+
+async function putAll(keys: readonly string[]): Promise<void> {
+  const results = await node.batch(
+    (call) => keys.map((key) => call.store.put({ key, value: smallValue })),
+    patiently,
+  );
+  for (const result of results) if (result.status === "rejected") throw result.reason;
+}
+
+createServer((request, response) => {
+  // Only `ask` of systems/embedded.ts sends requests, and its types match those of the actions.
+  const action = actions[request.url?.slice(1) as keyof Actions] as (input: unknown) => unknown;
+  // Without keep-alive: after a stall, the server would close a connection that is in use again.
+  response.setHeader("connection", "close");
+  json(request)
+    .then(action)
+    .then((result) => response.end(JSON.stringify(result ?? null)))
+    .catch((error: unknown) => response.writeHead(500).end(String(error)));
+}).listen(settings.controlPort, "127.0.0.1");

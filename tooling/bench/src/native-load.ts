@@ -1,0 +1,98 @@
+// Generates load with programs in C. They leave the shared processors to the servers.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { temporaryFolder } from "../../programs/src/clean-up.ts";
+import { run, start } from "../../programs/src/processes.ts";
+import { foreignProgram } from "./foreign-programs.ts";
+import { type Load, loadOf } from "./load.ts";
+import type { Member } from "./systems/system.ts";
+
+export interface Plan {
+  /** Requests in flight on all connections together; a multiple of `connections`. */
+  readonly inFlight: number;
+  readonly connections: number;
+  readonly forMs: number;
+}
+
+/** Keeps requests to one server in flight. */
+export type NativeClient = (member: Member, plan: Plan) => Promise<Load>;
+
+export interface HttpRequest {
+  readonly url: string;
+  /** Further arguments of h2load, such as headers. */
+  readonly flags: readonly string[];
+  readonly body: string | Uint8Array;
+}
+
+const MIN_H2LOAD_MS = 200;
+
+/** Repeats one request. `bodyBytes` is the size of the bodies of all responses. */
+export async function h2load(
+  request: HttpRequest,
+  plan: Plan,
+): Promise<Load & { readonly bodyBytes: number }> {
+  const { inFlight, connections } = plan;
+  const forMs = Math.max(MIN_H2LOAD_MS, Math.ceil(plan.forMs));
+  const { path, env } = await foreignProgram("h2load");
+  using folder = temporaryFolder("h2load");
+  writeFileSync(join(folder.path, "body"), request.body);
+  const args = [
+    `--clients=${connections}`,
+    `--max-concurrent-streams=${inFlight / connections}`,
+    `--duration=${forMs}ms`,
+    "--data=body",
+    "--log-file=log",
+    ...request.flags,
+    request.url,
+  ];
+  // h2load never exits if one of its connections opens after the end of the duration.
+  const place = { cwd: folder.path, env, deadlineMs: forMs + 3000 };
+  const { exitCode, output } = await start([path, ...args], place).ended;
+  // A line has the start time, the HTTP status (-1 without a response), and the latency in µs.
+  const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
+  const lines = log.split("\n").slice(0, -1);
+  if (lines.length === 0) {
+    if (forMs > 5000) throw new Error(`h2load got no response from ${request.url}:\n${output}`);
+    // The sample may have been shorter than the first request.
+    return h2load(request, { ...plan, forMs: 2 * forMs });
+  }
+  const columns = lines.map((line) => line.split("\t"));
+  const latenciesMs = columns.map(([, , micros]) => Number(micros) / 1000);
+  return {
+    ...loadOf(latenciesMs, forMs),
+    failed: columns.filter(([, status]) => !status?.startsWith("2")).length,
+    bodyBytes: Number(/\((\d+)\) data$/m.exec(output)?.[1]),
+  };
+}
+
+/** Returns a client that repeats a command of Redis. It rejects at the first error. */
+export function redisBenchmark(command: readonly string[]): NativeClient {
+  // The program takes a number of requests, not a duration. The previous rate converts them.
+  let perSecond = 20_000;
+  return async ({ client }, { inFlight, connections, forMs }) => {
+    const completed = inFlight * Math.ceil((perSecond * forMs) / 1000 / inFlight);
+    const { path, env } = await foreignProgram("redis-benchmark");
+    const args = [
+      "--csv",
+      "-p",
+      client,
+      "-c",
+      connections,
+      "-P",
+      inFlight / connections,
+      "-n",
+      completed,
+    ];
+    const output = await run([path, ...args.map(String), ...command], { env });
+    // The columns: command, requests per second, and the mean, min, p50, p95, p99 and max in ms.
+    const columns = output.trimEnd().split("\n").at(-1)?.split('","') ?? [];
+    const rate = Number(columns[1]);
+    if (!Number.isFinite(rate)) throw new Error(`redis-benchmark reports no rate:\n${output}`);
+    perSecond = rate;
+    return {
+      completed,
+      perSecond,
+      latenciesMs: { p50: Number(columns[4]), p99: Number(columns[6]) },
+    };
+  };
+}

@@ -1,0 +1,53 @@
+// Applications that embed a member with `startNode`. The load is generated inside one of them.
+import { join } from "node:path";
+import type { Actions, Settings } from "../embedded-member.ts";
+import { build } from "./quorate.ts";
+import type { Member, System } from "./system.ts";
+
+export interface EmbeddedOptions {
+  /** The number of keys that the state must have room for. */
+  readonly keys: number;
+  readonly measuresStalls: boolean;
+  /** Runs the sources instead of the built packages. Only for tests: it changes the figures. */
+  readonly usesSources: boolean;
+}
+
+/** More than a key with a value of 128 bytes takes in the quota, or in the heap. */
+const BYTES_PER_KEY = 400;
+const MiB = 2 ** 20;
+
+export function embedded({ keys, measuresStalls, usesSources }: EmbeddedOptions): System {
+  const maxStateBytes = 64 * MiB + keys * BYTES_PER_KEY;
+  const nodeFlags = [
+    "--expose-gc",
+    `--max-old-space-size=${Math.max(4096, Math.ceil((2 * maxStateBytes) / MiB))}`,
+    ...(usesSources ? ["--conditions=quorate-source"] : []),
+  ];
+  return {
+    command({ id, http }, all) {
+      if (!usesSources) build();
+      const members = Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`]));
+      const settings: Settings = { id, members, controlPort: http, maxStateBytes, measuresStalls };
+      const program = join(import.meta.dirname, "../embedded-member.ts");
+      return [process.execPath, ...nodeFlags, program, JSON.stringify(settings)];
+    },
+    status: (member) => ask(member, "status"),
+    connect: (first) => ({
+      put: (_caller, key, value) => ask(first, "put", { key, value }),
+      [Symbol.dispose]: () => {},
+    }),
+  };
+}
+
+/** Runs an action in a member's process. Rejects with its error, or after five minutes. */
+export async function ask<Name extends keyof Actions>(
+  { id, http }: Member,
+  action: Name,
+  ...[input]: Parameters<Actions[Name]>
+): Promise<Awaited<ReturnType<Actions[Name]>>> {
+  const body = JSON.stringify(input ?? null);
+  const response = await fetch(`http://127.0.0.1:${http}/${action}`, { method: "POST", body });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${action} failed at ${id}: ${text}`);
+  return JSON.parse(text);
+}

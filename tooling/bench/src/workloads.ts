@@ -1,0 +1,112 @@
+// Puts load on running servers, and measures its rate, its latencies and its cost.
+import { setTimeout as delay } from "node:timers/promises";
+import { closedLoop, type Load, openLoop, sampleOf } from "./load.ts";
+import type { Sample, Sampler } from "./measure.ts";
+import type { NativeClient, Plan } from "./native-load.ts";
+import { highestPeakMiB, ownCpuMs } from "./processes.ts";
+import type { Deployment, Member, Store } from "./systems/system.ts";
+
+/** The lengths of a sample and of the warm-up, as multiples of `--sample-ms`. */
+export const SAMPLE_LENGTH = 5;
+export const WARM_UP_LENGTH = 10;
+/** One call at a time would need half a minute until V8 has compiled its path. */
+export const MIN_WARM_UP_IN_FLIGHT = 64;
+
+/** Systems that are compared get the same shape. */
+export type Shape = Pick<Plan, "inFlight" | "connections">;
+
+export interface Workload<S> extends Shape {
+  readonly operation: (store: S, caller: number) => Promise<unknown>;
+  /** Begins operations at this rate instead of waiting for earlier ones. */
+  readonly perSecond?: number;
+  /** Calls in an operation. */
+  readonly callsEach?: number;
+  /** Of a sample, as a multiple of `--sample-ms`. */
+  readonly length?: number;
+  /** Runs before the warm-up. */
+  readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
+}
+
+/** Measures a workload that this process generates. */
+export function loaded<S extends Store = Store>(
+  workload: Workload<S>,
+): (cluster: Deployment<S>) => Sampler {
+  const { connections, callsEach = 1, length = SAMPLE_LENGTH, fill } = workload;
+  return (cluster) => async (sampleMs, isWarmUp) => {
+    const { leader } = await cluster.roles();
+    // New connections for each sample, because servers close idle ones.
+    using store = await cluster.connect(connections, leader);
+    if (isWarmUp) await fill?.(store, sampleMs);
+    const open = (_: unknown, caller: number) =>
+      cluster.retry(() => workload.operation(store, caller));
+    await Promise.all(Array.from({ length: connections }, open));
+    const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : length);
+    return await withCosts(cluster, { leader, callsEach }, () => generate(workload, store, forMs));
+  };
+}
+
+/** Measures the load of a client in C. */
+export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployment) => Sampler {
+  return (cluster) => async (sampleMs, isWarmUp) => {
+    const { leader } = await cluster.roles();
+    const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : SAMPLE_LENGTH);
+    return withCosts(cluster, { leader }, () => client(leader, { ...shape, forMs }));
+  };
+}
+
+interface Accounting {
+  readonly leader: Member;
+  /** The member that makes the calls. Its time does not count as that of a follower. */
+  readonly caller?: Member;
+  readonly callsEach?: number;
+}
+
+/** Runs a load. Returns the rate of its successful calls, and the processor time for each one. */
+export async function withCosts(
+  cluster: Deployment,
+  { leader, caller, callsEach = 1 }: Accounting,
+  run: () => Promise<Load>,
+): Promise<Sample> {
+  const { members } = cluster;
+  const before = members.map((member) => cluster.cpuMsOf(member));
+  const clientBefore = ownCpuMs();
+  const load = await run();
+  const clientMs = ownCpuMs() - clientBefore;
+  const usedMs = members.map((member, at) => cluster.cpuMsOf(member) - (before[at] ?? 0));
+  const usedBy = (some: readonly Member[]) =>
+    some.reduce((sum, member) => sum + (usedMs[members.indexOf(member)] ?? 0), 0);
+
+  const { completed, failed = 0 } = load;
+  if (failed >= completed) throw new Error(`all ${completed} operations failed`);
+  const calls = (completed - failed) * callsEach;
+  const perCall = (ms: number) => [(1000 * ms) / calls, "µs/call"] as const;
+  const followers = members.filter((member) => member !== leader && member !== caller);
+  return {
+    value: (load.perSecond * calls) / completed,
+    details: {
+      ...sampleOf(load).details,
+      "servers-cpu": perCall(usedBy(members)),
+      "leader-cpu": perCall(usedBy([leader])),
+      "follower-cpu": perCall(usedBy(followers) / followers.length),
+      "client-cpu": perCall(caller === undefined ? clientMs : usedBy([caller])),
+      memory: [highestPeakMiB(cluster.pids), "MiB"],
+      failed: [failed, "operations"],
+    },
+  };
+}
+
+async function generate<S>(workload: Workload<S>, store: S, forMs: number): Promise<Load> {
+  const { inFlight, perSecond } = workload;
+  let failed = 0;
+  // An election on a busy machine fails some operations. They do not count as work.
+  const operation = (caller: number) =>
+    workload.operation(store, caller).catch(() => {
+      failed += 1;
+      return delay(20);
+    });
+  const load =
+    perSecond === undefined
+      ? await closedLoop(operation, inFlight, forMs)
+      : await openLoop(operation, { perSecond, forMs });
+  return { ...load, failed };
+}

@@ -1,0 +1,28 @@
+// A missing program stops only the benchmarks that need it.
+import { expect, test } from "vitest";
+import { withoutMissingPrograms } from "../src/foreign-programs.ts";
+import type { Benchmark } from "../src/measure.ts";
+
+const benchmark = (name: string, needs?: Benchmark["needs"]): Benchmark => ({
+  name,
+  unit: "x",
+  needs,
+  open: () => () => 1,
+});
+
+test("a benchmark without its program is left out, and the reason is reported", async () => {
+  const all = [
+    benchmark("ours"),
+    benchmark("rate", ["etcd", "h2load"]),
+    benchmark("idle", ["etcd"]),
+  ];
+  const reports: string[] = [];
+  const provide = async (name: string) => {
+    if (name === "h2load") throw new Error("h2load is not installed");
+  };
+
+  const left = await withoutMissingPrograms(all, (text) => reports.push(text), provide);
+
+  expect(left.map(({ name }) => name)).toEqual(["ours", "idle"]);
+  expect(reports).toEqual(["not measured: rate\nh2load is not installed"]);
+});
