@@ -22,6 +22,16 @@ export function forgetEntries(server: Server): void {
   server.log.evict(unneededHere, maxCachedBytes);
 }
 
+/**
+ * Evicts committed entries that wait for a slow state machine, beyond `maxCachedBytes`. Otherwise
+ * they would fill the memory during a long `apply` or install. They are read again from storage.
+ */
+export function forgetBacklog(server: Server): void {
+  if (server.lastApplied >= server.handedOver) return;
+  const upTo = Math.min(server.commitIndex, server.durability.durableIndex);
+  server.log.evict(upTo, server.options.limits.maxCachedBytes);
+}
+
 /** Returns the last index that all peers have; Infinity for other roles, because only a leader sends entries. */
 function lowestMatchIndex({ role }: Server): number {
   if (role.name !== "leader") return Number.POSITIVE_INFINITY;

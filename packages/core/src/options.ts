@@ -70,7 +70,10 @@ export type LimitOptions = {
   readonly maxInflightBytes: number;
   /** Bytes of committed entries handed over for application at once. Default 1 MiB. */
   readonly maxApplyBytes: number;
-  /** Bytes of durable and applied entries that stay in memory while a peer lacks them. Default 16 MiB. */
+  /**
+   * Bytes of durable, committed entries that stay in memory while a peer or the state machine lacks
+   * them. Default 16 MiB.
+   */
   readonly maxCachedBytes: number;
 };
 

@@ -12,7 +12,7 @@ import { wake } from "./idle-leader.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
 import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads } from "./leader.ts";
 import { promiseMsOf } from "./lease.ts";
-import { areInLog, forgetEntries } from "./log-reads.ts";
+import { areInLog, forgetBacklog, forgetEntries } from "./log-reads.ts";
 import {
   type ChangeRequest,
   concludeChange,
@@ -225,6 +225,7 @@ export class Raft {
       onCandidateDurable(server);
       // The leader's own entries count only once they are durable.
       if (server.role.name === "leader") advanceCommit(server, server.role);
+      forgetBacklog(server);
     });
   }
 

@@ -133,6 +133,17 @@ describe("what is no longer in memory", () => {
     expect(readsFor("n4", 14)).toMatchObject([{ firstIndex: 2 }]);
   });
 
+  test("is the backlog of a slow state machine beyond the cache", () => {
+    const { raft } = leader({ maxCachedBytes: 5 * (64 + 8) });
+    for (let index = 2; index <= 50; index++) {
+      raft.propose(new Uint8Array(8));
+      raft.persisted(raft.ready().write?.sequence ?? 0);
+      raft.step({ ...accepted, from: "n2", to: "n1", term: 1, matchIndex: index }, 0);
+    }
+    raft.applied(2);
+    expect(raft.ready().logReads).toContainEqual(expect.objectContaining({ firstIndex: 3 }));
+  });
+
   test("is read again for the state machine of a server that restarts", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell({
