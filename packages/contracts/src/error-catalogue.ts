@@ -208,7 +208,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "Use the latest snapshot. No action is necessary.",
   ),
   QUORATE_SNAPSHOT_FAILED: permanent(
-    "No snapshot was taken",
+    "A snapshot was not taken or restored",
     "Correct the cause in the message. The log grows until a snapshot succeeds.",
   ),
 

@@ -3,6 +3,8 @@
 export { clockConformance, type ClockConformance } from "./clock.ts";
 export { codecConformance, type CodecConformance } from "./codec.ts";
 export { fuzzCodec, type CodecFuzz, type CodecFuzzReport } from "./codec-fuzz.ts";
+export type { DurableStateMachineConformance, MachineDisk } from "./durable-session.ts";
+export { durableStateMachineConformance } from "./durable-state-machine.ts";
 export { sampleEnvelopes } from "./envelopes.ts";
 export type { TestFramework } from "./harness.ts";
 export type { StorageCrash, StoreFiles, StoreHazards } from "./stores.ts";
