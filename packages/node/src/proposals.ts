@@ -31,6 +31,9 @@ export class Proposals<Result> {
     { readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]
   >();
 
+  /** The commands of this node's latest term as the leader that are not applied yet. */
+  #unapplied = { term: 0, sizeBytes: 0 };
+
   constructor(raft: Raft) {
     this.#raft = raft;
   }
@@ -42,12 +45,15 @@ export class Proposals<Result> {
   /** Passes a proposal to the core. */
   submit({ data, caller }: Proposal<Result>): void {
     if (this.#isFull) return caller.reject(busy("uncommitted proposals"));
+    if (this.#isMachineBehind) return caller.reject(busy("unapplied proposals"));
     const result = this.#raft.propose(data);
     if (!result.accepted) {
       this.#isFull = result.reason === "busy";
       return caller.reject(this.#refusal(result.reason, data.byteLength));
     }
     const { index, term } = result;
+    if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
+    this.#unapplied.sizeBytes += data.byteLength;
     const others = this.#byIndex.get(index);
     if (others === undefined) this.#byIndex.set(index, [{ term, caller }]);
     else others.push({ term, caller });
@@ -75,6 +81,7 @@ export class Proposals<Result> {
 
   /** `entry` is committed and applied; `result` is what the state machine answered, if it was a command. */
   decided(entry: Entry, result: Result | undefined): void {
+    this.#countApplied(entry);
     const waiting = this.#byIndex.get(entry.index);
     if (waiting === undefined) return;
     this.#byIndex.delete(entry.index);
@@ -129,6 +136,19 @@ export class Proposals<Result> {
     for (const waiting of this.#byIndex.values())
       for (const { caller } of waiting) caller.reject(error("unknown"));
     this.#byIndex.clear();
+  }
+
+  /** The core limits only uncommitted entries. A slow state machine would fall behind for ever. */
+  get #isMachineBehind(): boolean {
+    const { isLeader, options } = this.#raft;
+    return isLeader && this.#unapplied.sizeBytes > 2 * options.limits.maxUncommittedBytes;
+  }
+
+  #countApplied({ term, kind, data }: Entry): void {
+    const unapplied = this.#unapplied;
+    // No entry of an earlier term follows, so the remaining proposals are lost.
+    if (term > unapplied.term) unapplied.sizeBytes = 0;
+    if (term === unapplied.term && kind === "command") unapplied.sizeBytes -= data.byteLength;
   }
 
   #refusal(

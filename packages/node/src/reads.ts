@@ -15,6 +15,7 @@ type PendingRead<Query, Answer> = {
   readonly consistency: Consistency;
   /** The index that the caller requires to be applied; 0 by default. */
   readonly minIndex: number;
+  readonly forward: boolean;
   readonly caller: Waiting<Queried<Answer>>;
 };
 
@@ -74,9 +75,10 @@ export class PendingReads<Query, Answer> {
   /** Answers the reads whose index is applied, unless the state machine is busy. */
   answerWaiting(): void {
     if (this.#confirmed.length === 0 || this.#replica.isBusy) return;
-    for (const { index, read } of this.#confirmed)
-      if (index <= this.#replica.last.index) this.#answer(read);
-    this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
+    const lastApplied = this.#replica.last.index;
+    const due = this.#confirmed.filter(({ index }) => index <= lastApplied);
+    this.#confirmed = this.#confirmed.filter(({ index }) => index > lastApplied);
+    for (const { read } of due) this.#answer(read);
   }
 
   /** Rejects reads whose time is over, and forgets aborted ones. */
@@ -100,13 +102,19 @@ export class PendingReads<Query, Answer> {
   }
 
   #linearizable(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
-    const { raft } = this.#loop;
     this.#refuseBeyondLimit();
-    const result = raft.readIndex({ forward: options.forward === true });
-    if (!result.accepted) throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
+    const readId = this.#requestConfirmation(options);
     const read = this.#pending(query, "linearizable", options);
-    this.#unconfirmed.set(result.readId, read);
+    this.#unconfirmed.set(readId, read);
     return read.caller.promise;
+  }
+
+  /** Asks the core to confirm the leader with a majority. Returns the id of that read. */
+  #requestConfirmation({ forward }: Pick<QueryOptions, "forward">): number {
+    const { raft } = this.#loop;
+    const result = raft.readIndex({ forward: forward === true });
+    if (result.accepted) return result.readId;
+    throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
   }
 
   /** Returns undefined if no lease covers the read from its beginning to its end: this machine may be stopped at any point. */
@@ -119,7 +127,7 @@ export class PendingReads<Query, Answer> {
     return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
   }
 
-  /** The lease replaces the confirmation by a majority. Returns undefined without a lease. */
+  /** Answers after the running `apply`, if the lease lasts. Returns undefined without a lease. */
   #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Answer>> | undefined {
     const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
     if (index === undefined) return undefined;
@@ -129,14 +137,14 @@ export class PendingReads<Query, Answer> {
   #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     const { minIndex = 0, maxAgeMs } = options;
     const { last, isBusy } = this.#replica;
+    // The core knows only the age of its commit index, and a slow machine may be far behind that.
+    const index = maxAgeMs === undefined ? 0 : this.#loop.raft.status().commitIndex;
     if (last.index >= minIndex) {
       if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs))
         return this.#afterHeartbeat(query, options);
       this.#refuseIfOlder(maxAgeMs);
-      if (!isBusy) return this.#replica.answer(query, "stale");
+      if (!isBusy && last.index >= index) return this.#replica.answer(query, "stale");
     }
-    // The core knows only the age of its commit index, and a busy machine may be far behind that.
-    const index = maxAgeMs !== undefined && isBusy ? this.#loop.raft.status().commitIndex : 0;
     return this.#waitFor(index, query, options).then((answered) => {
       this.#refuseIfOlder(maxAgeMs);
       return answered;
@@ -179,23 +187,39 @@ export class PendingReads<Query, Answer> {
     consistency: Consistency,
     options: QueryOptions,
   ): PendingRead<Query, Answer> {
-    const { minIndex = 0 } = options;
+    const { minIndex = 0, forward = false } = options;
     this.#loop.scheduleTurn();
     return {
       query,
       consistency,
       minIndex,
+      forward,
       caller: new Waiting(this.#loop.clock.now(), options, "none"),
     };
   }
 
   /** If the state machine throws on a query, only that query is rejected. */
-  #answer({ query, consistency, caller }: PendingRead<Query, Answer>): void {
+  #answer(read: PendingRead<Query, Answer>): void {
+    const { query, consistency, caller } = read;
+    if (caller.isSettled) return;
     try {
-      if (!caller.isSettled) caller.resolve(this.#replica.answer(query, consistency));
+      const answer = this.#replica.answer(query, consistency);
+      if (consistency === "lease" && !this.#hasLease()) this.#confirmInstead(read);
+      else caller.resolve(answer);
     } catch (error) {
       caller.reject(error);
     }
+  }
+
+  #hasLease(): boolean {
+    return this.#loop.raft.leaseReadIndex(this.#leaseClock.now()) !== undefined;
+  }
+
+  /** Makes a read linearizable whose lease has ended while it waited for the state machine. */
+  #confirmInstead(read: PendingRead<Query, Answer>): void {
+    const readId = this.#requestConfirmation(read);
+    this.#unconfirmed.set(readId, { ...read, consistency: "linearizable" });
+    this.#loop.scheduleTurn();
   }
 
   #refuseIfOlder(maxAgeMs: number | undefined): void {

@@ -36,7 +36,9 @@ class SizedState implements StateMachine<"all", readonly string[], number> {
 
 async function start(stateMachine: SizedState): Promise<TestNode> {
   const store = memorySnapshotStore(cluster.disks.get("n1"));
-  await cluster.start("n1", { stateMachine, snapshots: { store } });
+  // A large snapshot is installed over many turns of the clock.
+  const started = cluster.start("n1", { stateMachine, snapshots: { store } });
+  await Promise.all([started, cluster.clock.run(100)]);
   return cluster.node(await cluster.elect());
 }
 
