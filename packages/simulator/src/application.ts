@@ -3,7 +3,14 @@
 
 import type { Clock, Random } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
-import { RaftNode, type RaftNodeOptions, startNode, type StateNode } from "@quorate/node";
+import {
+  asStreaming,
+  RaftNode,
+  type RaftNodeOptions,
+  startNode,
+  type StateNode,
+  withSnapshots,
+} from "@quorate/node";
 import { ReplicatedState, type State } from "@quorate/state";
 import type { Build, Host } from "./builds/build.ts";
 import type { SimulationOptions } from "./options.ts";
@@ -85,8 +92,11 @@ async function startInstance<S extends State, Query, Answer, Result>(
       clock.schedule(Math.max(atMs, clock.now() + TIMER_STEP_MS * (stretch - 1)), work),
     defer: (work) => clock.defer(work),
   };
+  const { durableStateMachine, snapshots: tuning, ...otherPorts } = ports;
+  const store = durableStateMachine?.snapshots;
   const node = await startNode({
-    ...ports,
+    ...otherPorts,
+    ...(store !== undefined && { snapshots: { ...tuning, store } }),
     cluster: ports.clusterName,
     id: ports.nodeId,
     members: {},
@@ -95,14 +105,15 @@ async function startInstance<S extends State, Query, Answer, Result>(
     state,
     wallClock: () => clock.wallTime(),
     onCommandFailed: ({ path, error }) => report("commands", `${path} threw ${String(error)}`),
-    startRaft: (own) =>
+    startRaft: ({ stateMachine, snapshots: _withStore, ...own }) =>
       RaftNode.start({
         ...own,
         ...ports,
         clock: coarse,
         transport: own.transport,
-        stateMachine: own.stateMachine && watch(own.stateMachine),
-        durableStateMachine: own.durableStateMachine,
+        stateMachine: undefined,
+        durableStateMachine:
+          stateMachine && withSnapshots(watch(asStreaming(stateMachine)), { store, clock }),
         onEvent: (event) => own.onEvent?.(event),
       }),
   });

@@ -1,7 +1,13 @@
 // One node of the cluster: a persistent disk, and the successive processes that run a `RaftNode` on simulated ports.
 
 import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
-import type { NodeEvent, NodeStatus, RaftNodeOptions } from "@quorate/node";
+import {
+  asStreaming,
+  type NodeEvent,
+  type NodeStatus,
+  type RaftNodeOptions,
+  withSnapshots,
+} from "@quorate/node";
 import type { SimulatedNode } from "./builds/build.ts";
 import type { ObservedNode } from "./checkers/checker.ts";
 import type { Cluster } from "./cluster.ts";
@@ -11,10 +17,16 @@ import { Disk } from "./ports/disk.ts";
 import type { DiskOperation, LogImage } from "./ports/log-image.ts";
 import { Process } from "./ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
-import { WatchedStateMachine } from "./watched-state-machine.ts";
+import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "./world/random.ts";
 
 const CLUSTER_NAME = "simulated";
+
+/** The pauses of a slow state machine. The longest ones outlast several elections. */
+const pauses = {
+  apply: { fault: "slowApply", typicalMs: 10, maxMs: 1000 },
+  restore: { fault: "slowInstall", typicalMs: 300, maxMs: 3000 },
+} as const;
 
 /** One start of a machine, until its crash. */
 export type Boot = {
@@ -244,6 +256,7 @@ export class Machine implements ObservedNode {
     world.trace.note("start", this.id, this.#boots);
     inspector.notify("onWipe", this);
     inspector.notify("onRevert", this);
+    inspector.notify("onRestore", this, boot.stateMachine.appliedIndex);
     boot.clock.wake();
     boot.process.resume();
     network.rejoin(this.id, boot.process);
@@ -266,7 +279,7 @@ export class Machine implements ObservedNode {
   }
 
   #newBoot(clusterName: string): Boot {
-    const { world, inspector, settings } = this.#cluster;
+    const { world, inspector, settings, report } = this.#cluster;
     const random = this.#random;
     const process = new Process(world, {
       afterTurn: () => this.#afterTurn(boot),
@@ -282,9 +295,12 @@ export class Machine implements ObservedNode {
       originMs,
       rate: random.chance(0.5) ? drift : 1 / drift,
     });
-    const stateMachine = new WatchedStateMachine(this.#cluster.stateMachine(), {
+    const stateMachine = new WatchedStateMachine(asStreaming(this.#cluster.stateMachine()), {
       ballastBytes: settings.snapshots === false ? 0 : (settings.snapshots.ballastBytes ?? 0),
       process,
+      pause: (call) => this.#pauseIn(call, process),
+      onOverlap: (method, running) =>
+        report("one call at a time", `${this.id} called ${method} during ${running}`),
       onApply: (command, result) => inspector.notify("onApply", this, command, result),
       onRestore: (appliedIndex) => inspector.notify("onRestore", this, appliedIndex),
       onThrow: () => {
@@ -294,6 +310,14 @@ export class Machine implements ObservedNode {
     });
     const boot: Boot = { clusterName, process, clock, stateMachine };
     return boot;
+  }
+
+  /** Draws whether a call of the state machine pauses, and returns the end of that pause. */
+  #pauseIn(call: SlowCall, process: Process): Promise<void> | undefined {
+    const { fault, typicalMs, maxMs } = pauses[call];
+    if (!process.isAlive || !this.#cluster.world.strikes(fault, this.#random)) return undefined;
+    const pauseMs = this.#random.heavyTail(typicalMs, maxMs);
+    return new Promise((resolve) => process.postResult(pauseMs, resolve));
   }
 
   /** Returns the ports of a process. They report each effect to the inspector before it happens. */
@@ -309,6 +333,7 @@ export class Machine implements ObservedNode {
       inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
     };
     const handle = { process, disk: this.disk, onSubmit };
+    const store = snapshots === false ? undefined : simulatedSnapshots(handle);
     const isOlderCopy = this.disk.isOutdated;
     return {
       clusterName,
@@ -332,10 +357,8 @@ export class Machine implements ObservedNode {
         },
       }),
       clock,
-      stateMachine,
-      ...(snapshots !== false && {
-        snapshots: { store: simulatedSnapshots(handle), ...snapshots },
-      }),
+      durableStateMachine: withSnapshots(stateMachine, { store, clock }),
+      ...(snapshots !== false && { snapshots }),
       random: this.#random.next,
       ...this.settings,
       onEvent: (event) => this.#onEvent(boot, event),
@@ -435,6 +458,9 @@ export class Machine implements ObservedNode {
   #bury(): void {
     const { world, network, inspector } = this.#cluster;
     if (this.#boot !== undefined) network.leave(this.id, this.#boot.process);
+    const call = this.#boot?.stateMachine.running;
+    if (call === "apply") world.reached.crashesInApply += 1;
+    if (call === "restore") world.reached.crashesInInstall += 1;
     this.disk.crash();
     inspector.notify("onCrash", this);
     world.trace.note("crash", this.id, this.#boots);

@@ -99,6 +99,10 @@ export const nothingReached = {
   restartsMidChange: 0,
   /** A state machine threw an error. */
   applyFailures: 0,
+  /** A process crashed in the middle of an asynchronous batch. */
+  crashesInApply: 0,
+  /** A process crashed while its state machine installed a snapshot. */
+  crashesInInstall: 0,
   /** A client repeated an operation after its session had expired. Only in workloads with sessions. */
   expiredSessions: 0,
   /** Operations that were refused with the guarantee that they have no effect. */

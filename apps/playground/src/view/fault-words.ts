@@ -29,7 +29,12 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     wrongCluster: "wrong cluster name",
   },
   Operator: { transfer: "leadership transfer", membership: "membership changes" },
-  Time: { clockDrift: "clocks drift apart", slowLoop: "slow event loop" },
+  Time: {
+    clockDrift: "clocks drift apart",
+    slowLoop: "slow event loop",
+    slowApply: "slow state machine",
+    slowInstall: "slow install of a snapshot",
+  },
   Disks: {
     slowFlush: "slow flush",
     lateReport: "late reports",
@@ -52,6 +57,7 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
 /** Describes the faults that are injected at random during the whole run; they are in no script. */
 export function ambientFaults(faults: FaultOptions): readonly string[] {
   const { loss, duplicate, replay, delay, clockDrift, slowLoop, slowFlush, lateReport } = faults;
+  const { slowApply, slowInstall } = faults;
   const said: readonly (readonly [number, string])[] = [
     [loss, `${percent(loss)} of messages lost`],
     [duplicate, `${percent(duplicate)} doubled`],
@@ -59,6 +65,8 @@ export function ambientFaults(faults: FaultOptions): readonly string[] {
     [delay, `${percent(delay)} late`],
     [clockDrift, `clocks up to ${percent(clockDrift)} off`],
     [slowLoop, `event loops up to ${slowLoop} ms late`],
+    [slowApply, `${percent(slowApply)} of batches are applied slowly`],
+    [slowInstall, `${percent(slowInstall)} of snapshots are installed slowly`],
     [slowFlush, `${percent(slowFlush)} of disk flushes slow`],
     [lateReport, `${percent(lateReport)} reported late`],
   ];

@@ -1,7 +1,7 @@
 // A version of the code that nodes can run. Clusters are updated from one version to another during a run.
 
-import type { Codec, Random, StateMachine } from "@quorate/contracts";
-import { RaftNode, type RaftNodeOptions } from "@quorate/node";
+import type { Codec, Random } from "@quorate/contracts";
+import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/node";
 import { invalidOption } from "../invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
@@ -13,8 +13,10 @@ export type Host = {
   readonly process: Process;
   readonly clock: ProcessClock;
   readonly random: Random;
-  /** Replaces the state machine that the checkers observe. Returns the one to pass to the node. */
-  readonly watch: <Q, A, R>(machine: StateMachine<Q, A, R>) => StateMachine<Q, A, R>;
+  /** Replaces the state machine that the checkers observe. Pass the result to `withSnapshots`. */
+  readonly watch: <Q, A, R>(
+    machine: StreamingStateMachine<Q, A, R>,
+  ) => StreamingStateMachine<Q, A, R>;
   readonly report: (property: string, message: string) => void;
 };
 

@@ -131,7 +131,6 @@ export const replicationCheckers: Checkers = {
     const appliedUpTo = new Map<NodeId, number>();
     return {
       onStart: ({ id }) => appliedUpTo.set(id, 0),
-      onRevert: ({ id, status }) => appliedUpTo.set(id, status?.lastApplied ?? 0),
       onRestore: ({ id }, appliedIndex) => appliedUpTo.set(id, appliedIndex),
       onCommit: ({ id }, entry) => {
         const first = committed.get(entry.index)?.entry;

@@ -50,6 +50,14 @@ export const faultClasses: readonly FaultClass[] = [
     "clocks run apart": ["clockDrift", "leaseReads"],
     "the event loop is late": ["slowLoop", "pause"],
     "a state machine throws in the middle of a batch": ["applyError", "applyFailures"],
+    "a state machine applies slowly, and its process dies meanwhile": [
+      "slowApply",
+      "crashesInApply",
+    ],
+    "a snapshot is installed slowly, and its process dies meanwhile": [
+      "slowInstall",
+      "crashesInInstall",
+    ],
   }),
   ...classesOf("disk", {
     "writes that were not synced are lost or torn": ["lostWrites", "tornWrites"],

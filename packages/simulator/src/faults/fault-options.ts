@@ -84,6 +84,10 @@ const kinds = {
   wipeFounders: { usual: 1, max: 600 },
   /** Times a minute: an operator creates a new cluster from the data of one node. */
   recover: { usual: 1, max: 600 },
+  /** Probability that a state machine pauses in the middle of a batch, for up to 1 s. */
+  slowApply: { usual: 0.2, max: 1 },
+  /** Probability that a state machine needs long to install a snapshot, up to 3 s. */
+  slowInstall: { usual: 0.4, max: 1 },
 };
 
 /** The name of a fault. */

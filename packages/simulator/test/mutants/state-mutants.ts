@@ -15,6 +15,30 @@ export const stateMutants: readonly Mutant[] = [
     ],
   },
   {
+    name: "answers reads in the middle of an asynchronous batch",
+    faults: { slowApply: 0.5 },
+    edits: [
+      {
+        package: "node",
+        file: "reads.ts",
+        find: " || this.#replica.isBusy) return;",
+        replace: ") return;",
+      },
+    ],
+  },
+  {
+    name: "applies entries while it installs a snapshot",
+    faults: { slowInstall: 1, isolate: 30 },
+    edits: [
+      {
+        package: "node",
+        file: "replica.ts",
+        find: "if (entries.length === 0 || this.isBusy) return;",
+        replace: "if (entries.length === 0) return;",
+      },
+    ],
+  },
+  {
     name: "leaves the sessions out of its snapshots",
     workload: "sessions",
     edits: [
