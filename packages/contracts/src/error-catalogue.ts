@@ -337,12 +337,24 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The node that led reports the error. Correct the command, or the input that it cannot handle.",
   ),
   QUORATE_COMMAND_UNKNOWN: permanent(
-    "There is no such command",
-    "Use a command of the state's definition; start the latest version of the program on all servers.",
+    "The release of the leader has no such command",
+    "Use a command of the state's definition. During a rolling update, retry when it is complete.",
   ),
-  QUORATE_COMMAND_NOT_IN_FORCE: retryable(
-    "The command belongs to a version that is not in force yet",
-    "Retry when all servers run the new version.",
+  QUORATE_COMMAND_ABANDONED: permanent(
+    "The command did not finish on a leader, and is not run again",
+    "The call had no effect. If this repeats, look for an endless loop or a large allocation.",
+  ),
+  QUORATE_RELEASE_OUTDATED: retryable(
+    "The release of this member lacks a breaking migration that the cluster has begun",
+    "Call another member, and deploy the release with that migration to this one.",
+  ),
+  QUORATE_RESTORE_FAILED: permanent(
+    "onRestore threw an error, so the restored cluster refuses writes",
+    "Correct onRestore and deploy the correction. The next leader runs it again.",
+  ),
+  QUORATE_CURSOR_EXPIRED: permanent(
+    "The change feed no longer has the changes after this cursor",
+    "Follow the feed without a cursor: it begins with a copy of the table.",
   ),
   QUORATE_QUERY_UNKNOWN: permanent(
     "There is no such query",
@@ -373,20 +385,20 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "Delete keys, or raise the limit maxStateBytes. Reads and deletions still work.",
   ),
   QUORATE_VERSION_UNKNOWN: permanent(
-    "The state needs a later version of the program",
-    "Start the latest version on this server; it continues where it stopped.",
+    "A later version of Quorate has written the log or the snapshot",
+    "Start this server with that version of Quorate; it continues where it stopped.",
   ),
   QUORATE_STATE_DIVERGED: permanent(
-    "The state differs from that of the other servers",
-    "Start the node with an empty directory: the others send it their data. If this repeats, a command depends on chance, a clock or a variable outside of the tables: correct it first.",
+    "The checksum of the state differs from that of the leader",
+    "Compare stateHash of all members. Start the member that differs with an empty directory.",
+  ),
+  QUORATE_STATE_CORRUPT: permanent(
+    "A record in the memory of this member does not match its checksum",
+    "Check the memory of the machine, and start the member again.",
   ),
   QUORATE_WRITE_OUTSIDE_COMMAND: permanent(
     "A table was written outside of a command",
     "Write tables in commands only, and before the command returns.",
-  ),
-  QUORATE_EXHAUSTED: permanent(
-    "A command has exhausted the stack or the memory",
-    "Restart the server with more memory. If this repeats, limit the recursion and the data of the command.",
   ),
   QUORATE_CALL_FAILED: permanent(
     "The call failed on another server",
@@ -404,11 +416,6 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   QUORATE_KEY_REUSED: permanent(
     "The idempotency key belongs to another request",
     "Use a new key for each request, and the same key only to repeat it.",
-  ),
-  QUORATE_KEY_EXPIRED: permanent(
-    "The idempotency key is older than the time for which answers are kept",
-    "Read the state to see whether the call took effect. Check the caller's clock if the key is new.",
-    "unknown",
   ),
   QUORATE_SESSION_UNKNOWN: permanent(
     "The session was closed, or was not used for too long",

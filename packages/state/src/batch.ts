@@ -1,23 +1,19 @@
-// Batches: several calls in one entry of the log, each with its own result. The answer of the entry is one value of bytes, so it is
-// stored, repeated and sent like any other answer. For each call it holds: the code of the refusal, or undefined · answer or facts
+// Batches: several calls in one request, each with its own outcome. The answer of the request is
+// one value of bytes, the outcomes in order. So it is kept, repeated and sent like any answer.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Batch, PlannedCalls } from "./definition.ts";
-import { DataReader, DataWriter } from "./encoding.ts";
-import { type Call, maxBatchCalls } from "./entry.ts";
-import { answerOf, type CallResult, errorOf, type Place, refused } from "./result.ts";
-
-/** Once the results of a batch have this size, its remaining calls are refused: small calls may have large answers. */
-const MAX_RESULT_BYTES = 1024 * 1024;
-
-const writer = new DataWriter();
+import { DataReader } from "./encoding.ts";
+import { type Call, maxBatchCalls } from "./call.ts";
+import { errorOf, readOutcome } from "./outcome.ts";
+import { answerOf, type CallResult } from "./result.ts";
 
 /**
  * Returns the function `batch` of a caller.
  *
  * @param planned The commands of the state as functions that return their `Call`.
- * @param submit Sends the calls as one entry.
+ * @param submit Sends the calls as one request.
  */
 export function batchCaller<S, Options>(
   planned: PlannedCalls<S>,
@@ -32,32 +28,12 @@ export function batchCaller<S, Options>(
   return batch as Batch<S, Options>; // each result has the type of its command
 }
 
-/** Runs the calls of a batch in order. Returns the answer of its entry. */
-export function runBatch(
-  calls: readonly Call[],
-  place: Place,
-  run: (call: Call) => CallResult,
-): Uint8Array {
-  // An error that stopped another node of this process may have left results behind.
-  if (writer.length > 0) writer.take();
-  for (const call of calls) {
-    const isFull = writer.length >= MAX_RESULT_BYTES;
-    const result = isFull
-      ? refused(place, "QUORATE_BATCH_FULL", { maxBytes: MAX_RESULT_BYTES })
-      : run(call);
-    writer.value(result.type === "refused" ? result.code : undefined);
-    writer.value(result.type === "refused" ? result.facts : result.answer);
-  }
-  return writer.take();
-}
-
 function readResults(result: CallResult, calls: readonly Call[]): PromiseSettledResult<unknown>[] {
-  const reader = new DataReader(answerOf(result) as Uint8Array); // made by `runBatch`
+  const reader = new DataReader(answerOf(result) as Uint8Array); // the answer of every batch
   return calls.map(() => {
-    const code = reader.value();
-    const value = reader.value();
-    if (typeof code !== "string") return { status: "fulfilled", value };
-    return { status: "rejected", reason: errorOf({ code, facts: value, index: result.index }) };
+    const outcome = readOutcome(reader);
+    if (outcome.type === "refused") return { status: "rejected", reason: errorOf(outcome) };
+    return { status: "fulfilled", value: outcome.answer };
   });
 }
 

@@ -4,7 +4,7 @@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
 import { definitionShape } from "./definition.ts";
-import type { Call } from "./entry.ts";
+import type { Call } from "./call.ts";
 
 /** Carries a call out. */
 export type Invoke<Options, Result = Promise<unknown>> = (

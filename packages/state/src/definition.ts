@@ -3,7 +3,7 @@
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
-import type { Call } from "./entry.ts";
+import type { Call } from "./call.ts";
 import type { Refusal } from "./refusal.ts";
 import type { ReadableTables, Tables, WritableTables } from "./table.ts";
 

@@ -70,6 +70,24 @@ export class DataWriter {
     for (const value of values) this.value(value);
   }
 
+  /** Appends bytes as they are, without their length. */
+  raw(bytes: Uint8Array): void {
+    this.#reserve(bytes.length);
+    this.#bytes.set(bytes, this.#length);
+    this.#length += bytes.length;
+  }
+
+  /** Appends bytes with their length, for `DataReader.block`. */
+  block(bytes: Uint8Array): void {
+    this.#number(bytes.length);
+    this.raw(bytes);
+  }
+
+  /** Discards what was written. */
+  clear(): void {
+    this.#length = 0;
+  }
+
   /** Returns a copy of what was written, and starts again. */
   take(): Uint8Array {
     const taken = this.#bytes.slice(0, this.#length);
@@ -130,9 +148,7 @@ export class DataWriter {
     if (value === null) return this.byte(tag.nil);
     if (value instanceof Uint8Array) {
       this.#count(tag.bytes, value.length);
-      this.#reserve(value.length);
-      this.#bytes.set(value, this.#length);
-      this.#length += value.length;
+      this.raw(value);
     } else if (isArray(value)) {
       if (value.length < 16) this.byte(SHORT_ARRAY + value.length);
       else this.#count(tag.array32, value.length);
@@ -272,6 +288,22 @@ export class DataReader {
     this.#isSkipping = false;
   }
 
+  /** Reads what `DataWriter.block` wrote. The result shares the memory of the source. */
+  block(): Uint8Array {
+    const length = this.wholeNumber(0);
+    const start = this.#take(length);
+    return this.#bytes.subarray(start, start + length);
+  }
+
+  /** Returns all remaining bytes. They share the memory of the source. */
+  rest(): Uint8Array {
+    return this.#bytes.subarray(this.#take(this.#bytes.length - this.#offset));
+  }
+
+  get isAtEnd(): boolean {
+    return this.#offset === this.#bytes.length;
+  }
+
   /** Reads a count, and then as many items. */
   list<Item>(readItem: () => Item): Item[] {
     const items: Item[] = [];
@@ -360,12 +392,9 @@ const sharedWriter = new DataWriter();
 
 /** Returns the bytes that `write` writes. Must not be nested. */
 export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
-  try {
-    write(sharedWriter);
-  } catch (error) {
-    sharedWriter.take();
-    throw error;
-  }
+  // An error or a time limit may have ended the previous use in the middle.
+  sharedWriter.clear();
+  write(sharedWriter);
   return sharedWriter.takePooled();
 }
 

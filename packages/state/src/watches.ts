@@ -4,7 +4,7 @@
 import type { Clock } from "@quorate/contracts";
 import { type HashParts, hashOf, isSameHash } from "./data-hash.ts";
 import type { Data } from "./data.ts";
-import type { Call } from "./entry.ts";
+import type { Call } from "./call.ts";
 import type { ReadObserver, Write } from "./journal.ts";
 import type { TableStore } from "./table-store.ts";
 

@@ -1,0 +1,20 @@
+// The parts that only Quorate's own packages use. They trust their arguments, and may change in any
+// release.
+
+export { encodeBody } from "./call.ts";
+export { CallerSession, type OpenedSession } from "./caller-session.ts";
+export { DataReader, DataWriter } from "./encoding.ts";
+export { type Memory, resolveLimits } from "./limits.ts";
+export { type CallOutcome, decodeOutcome, encodeOutcome, errorOf, rejection } from "./outcome.ts";
+export {
+  type CallRequest,
+  decodeRequest,
+  encodeRequest,
+  keyShape,
+  markRetry,
+  type NumberedCall,
+  type Request,
+  type SessionName,
+  TABLES,
+} from "./request.ts";
+export { resultOf } from "./result.ts";

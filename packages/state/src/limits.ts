@@ -1,0 +1,66 @@
+// The limits of a replicated state. The leader checks them when it runs a call, so members may have
+// different limits.
+
+import { check, shape } from "@quorate/contracts/adapter-kit";
+
+/** Limits of a replicated state. Those of the leader apply. */
+export type StateLimits = {
+  /**
+   * The memory of all records, in bytes. Beyond it, writes that make the state larger are refused.
+   * Default: a quarter of the memory that the process may use, at most 1 GiB.
+   */
+  readonly maxStateBytes: number;
+  /** The size of the writes and the answer of one call or batch, in bytes. Default 32 MiB. */
+  readonly maxEffectBytes: number;
+  /** The size of the latest writes that the change feed keeps, in bytes. Default 16 MiB. */
+  readonly feedBytes: number;
+  /**
+   * The memory of all answers that are kept for repetitions, in bytes. Beyond it, new calls with a
+   * session or a key are refused. Default: an eighth of the heap, at most 256 MiB.
+   */
+  readonly maxAnswerBytes: number;
+  /** How long the answer to a call with an idempotency key is kept, in ms. Default one minute. */
+  readonly keyWindowMs: number;
+  /** A session that is not used for this long ends, in ms. Default 10 minutes. */
+  readonly sessionTimeoutMs: number;
+  /** Open sessions. Beyond it, opening another one is refused. Default 10 000. */
+  readonly maxSessions: number;
+  /** How far a call may be ahead of the oldest unacknowledged one of its session. Default 10 000. */
+  readonly maxInFlight: number;
+};
+
+/** The memory that a process may use, in bytes. */
+export type Memory = { readonly processBytes: number; readonly heapBytes: number };
+
+const MiB = 1024 * 1024;
+const unlimited: Memory = { processBytes: Infinity, heapBytes: Infinity };
+
+/** Adds the defaults. Throws `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
+export function resolveLimits(
+  given: Partial<StateLimits> = {},
+  { processBytes, heapBytes }: Memory = unlimited,
+): StateLimits {
+  const defaults: StateLimits = {
+    maxStateBytes: Math.floor(Math.min(1024 * MiB, processBytes / 4)),
+    maxEffectBytes: Math.floor(Math.min(32 * MiB, processBytes / 32)),
+    feedBytes: Math.floor(Math.min(16 * MiB, processBytes / 64)),
+    maxAnswerBytes: Math.floor(Math.min(256 * MiB, processBytes / 16, heapBytes / 8)),
+    keyWindowMs: 60_000,
+    sessionTimeoutMs: 600_000,
+    maxSessions: 10_000,
+    maxInFlight: 10_000,
+  };
+  const limits = { ...defaults };
+  const hint = "correct the limits of the replicated state";
+  for (const [name, value] of Object.entries<unknown>(given)) {
+    check(shape.oneOf(...Object.keys(defaults)), {
+      name: "the name of a limit",
+      value: name,
+      hint,
+    });
+    if (value === undefined) continue;
+    check(shape.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
+    Object.assign(limits, { [name]: value });
+  }
+  return limits;
+}

@@ -1,0 +1,61 @@
+// How a call ended, and the bytes of that. The log, the kept answers and the messages to callers
+// all contain these bytes.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Data } from "./data.ts";
+import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
+import { refusalError } from "./refusal.ts";
+
+/** The call changed nothing. */
+export type Refused = {
+  readonly type: "refused";
+  readonly code: string;
+  readonly facts: Data | undefined;
+  /** Present if Quorate has refused the call, and absent if the command has. */
+  readonly message?: string;
+};
+
+export type CallOutcome =
+  | { readonly type: "answered"; readonly answer: Data | undefined }
+  | Refused;
+
+const kinds = { answered: 0, refused: 1 } as const;
+
+/** Returns a refusal by Quorate itself. Its caller gets `facts` as the details of the error. */
+export function rejection(
+  code: string,
+  message: string,
+  facts: { readonly [name: string]: Data } = {},
+): Refused {
+  return { type: "refused", code, facts, message: message.toWellFormed() };
+}
+
+/** The bytes may share a buffer with others. */
+export function encodeOutcome(outcome: CallOutcome): Uint8Array {
+  return bytesOf((writer) => writeOutcome(writer, outcome));
+}
+
+export function decodeOutcome(bytes: Uint8Array): CallOutcome {
+  return readOutcome(new DataReader(bytes));
+}
+
+export function writeOutcome(writer: DataWriter, outcome: CallOutcome): void {
+  writer.byte(kinds[outcome.type]);
+  if (outcome.type === "answered") writer.value(outcome.answer);
+  else writer.values(outcome.code, outcome.facts, outcome.message);
+}
+
+export function readOutcome(reader: DataReader): CallOutcome {
+  const kind = reader.byte();
+  if (kind === kinds.answered) return { type: "answered", answer: reader.value() };
+  if (kind !== kinds.refused) reader.fail(`unknown kind of outcome ${kind}`);
+  const refused = { type: "refused", code: reader.text(), facts: reader.value() } as const;
+  const message = reader.value();
+  return typeof message === "string" ? { ...refused, message } : refused;
+}
+
+/** Returns the error that a caller gets for a refusal. */
+export function errorOf({ code, facts, message }: Refused): QuorateError {
+  if (message === undefined) return refusalError(code, facts);
+  return new QuorateError({ code, message, details: Object.assign({}, facts) });
+}
