@@ -37,7 +37,7 @@ export {
   type Place,
 } from "./result.ts";
 export type { StateLimits } from "./limits.ts";
-export type { Watcher } from "./watches.ts";
+export type { Watcher } from "./watches/shared-watch.ts";
 export { maxPageEntries, table } from "./table.ts";
 export type {
   Page,

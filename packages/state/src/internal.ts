@@ -18,3 +18,6 @@ export {
   TABLES,
 } from "./request.ts";
 export { resultOf } from "./result.ts";
+export type { ReadObserver } from "./watches/read-observer.ts";
+export type { Watcher } from "./watches/shared-watch.ts";
+export { Watches } from "./watches/watches.ts";

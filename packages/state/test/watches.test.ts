@@ -1,165 +1,281 @@
-// Watches on queries: when they run again, and when not.
+// Watches on queries: when they run again, when not, and how much they may do in one turn.
 import type { Clock } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { defineState } from "../src/index.ts";
-import { Log } from "./log.ts";
-import { counters, service } from "./service-state.ts";
+import { type ReadObserver, Watches } from "../src/internal.ts";
+import { maxReadsPerTable, ReadSet } from "../src/watches/read-set.ts";
 
-/** Time that passes when the test says so. */
+type Timer = { readonly atMs: number; readonly callback: () => void };
+
+/** A virtual clock. Each callback is one turn. */
 class ManualClock implements Clock {
-  #now = 0;
-  #timers: { readonly at: number; readonly callback: () => void }[] = [];
+  nowMs = 0;
+  turn = 0;
+  readonly timers = new Set<Timer>();
+  now = () => this.nowMs;
+  wallTime = () => this.nowMs;
 
-  now(): number {
-    return this.#now;
-  }
-
-  wallTime(): number {
-    return this.#now;
-  }
-
-  schedule(at: number, callback: () => void): () => void {
-    this.#timers.push({ at, callback });
-    return () => {};
+  schedule(atMs: number, callback: () => void): () => void {
+    const timer = { atMs, callback };
+    this.timers.add(timer);
+    return () => void this.timers.delete(timer);
   }
 
   defer(callback: () => void): void {
-    this.schedule(this.#now, callback);
+    this.schedule(this.nowMs, callback);
   }
 
   pass(ms: number): void {
-    this.#now += ms;
-    const due = this.#timers.filter(({ at }) => at <= this.#now);
-    this.#timers = this.#timers.filter(({ at }) => at > this.#now);
-    for (const { callback } of due) callback();
+    const untilMs = this.nowMs + ms;
+    for (;;) {
+      const [next] = [...this.timers].toSorted((one, other) => one.atMs - other.atMs);
+      if (next === undefined || next.atMs > untilMs) break;
+      this.timers.delete(next);
+      this.nowMs = Math.max(this.nowMs, next.atMs);
+      this.turn += 1;
+      next.callback();
+    }
+    this.nowMs = Math.max(this.nowMs, untilMs);
   }
 }
 
-function watch(log: Log, path: string, input?: unknown) {
+/** One table of numbers, and queries on it. */
+function watchedTable() {
   const clock = new ManualClock();
-  const seen: unknown[] = [];
-  const indexes: number[] = [];
-  const stop = log.machine.watch(
-    { path, input },
-    {
-      clock,
-      onAnswer: (answer, index) => seen.push(answer) && indexes.push(index),
-      onError: (error) => seen.push(error),
+  const values = new Map<string, number>();
+  const state = { lastApplied: 0, canRead: true };
+  /** The turn of each run. */
+  const runs: number[] = [];
+  const get = (key: string, observer: ReadObserver) => {
+    observer.onKey("t", key);
+    return values.get(key);
+  };
+  const queries: Record<string, (input: string, observer: ReadObserver) => unknown> = {
+    get,
+    boxed: (key, observer) => ({ value: get(key, observer) }),
+    follow: (key, observer) => get(`to-${get(key, observer)}`, observer),
+    list(prefix, observer) {
+      observer.onScan("t", prefix);
+      return [...values.keys()].filter((key) => key.startsWith(prefix));
     },
-  );
-  clock.pass(0);
-  return { clock, seen, indexes, stop };
+    second(_, observer) {
+      observer.onTime();
+      return Math.floor(clock.nowMs / 1000);
+    },
+    slow(key, observer) {
+      clock.nowMs += 20;
+      return get(key.slice(0, 1), observer);
+    },
+    even(key, observer) {
+      if (get(key, observer) === 1) throw new Error("odd");
+      return true;
+    },
+  };
+  const watches = new Watches({
+    clock,
+    query({ path, input }, observer) {
+      runs.push(clock.turn);
+      return queries[path]?.(String(input), observer);
+    },
+    lastApplied: () => state.lastApplied,
+    canRead: () => state.canRead,
+  });
+  const set = (key: string, value: number) => {
+    values.set(key, value);
+    state.lastApplied += 1;
+    watches.written("t", key);
+  };
+  const watch = (path: string, input = "") => {
+    const seen: unknown[] = [];
+    const indexes: number[] = [];
+    const turns: number[] = [];
+    const onAnswer = (answer: unknown, index: number) => {
+      seen.push(answer);
+      indexes.push(index);
+      turns.push(clock.turn);
+    };
+    const stop = watches.add({ path, input }, { onAnswer, onError: (error) => seen.push(error) });
+    return { seen, indexes, turns, stop };
+  };
+  return { clock, values, state, runs, watches, set, watch };
 }
 
-const hit = { name: "hits", by: 1 };
+const times = <Item>(length: number, create: (at: number) => Item) =>
+  Array.from({ length }, (_, at) => create(at));
 
-test("a watch shows the first answer and every later one that differs", () => {
-  const log = new Log(service);
-  const { clock, seen, indexes, stop } = watch(log, "counters.get", "hits");
-  log.call("counters.add", hit);
-  log.call("counters.add", hit);
-  expect(seen, "nothing is answered while entries are applied").toEqual([undefined]);
+function mostInOneTurn(turns: readonly number[]): number {
+  const counts = new Map<number, number>();
+  for (const turn of turns) counts.set(turn, (counts.get(turn) ?? 0) + 1);
+  return Math.max(...counts.values());
+}
+
+test("a watch shows the first answer and every later one that differs, with its index", () => {
+  const { clock, set, watch } = watchedTable();
+  const { seen, indexes, stop } = watch("get", "a");
   clock.pass(0);
-  log.call("counters.add", { name: "hits", by: 0 });
-  log.call("counters.add", { name: "others", by: 1 });
+  set("a", 1);
+  set("a", 2);
+  expect(seen, "no query runs while a batch is applied").toEqual([undefined]);
+  clock.pass(0);
+  set("a", 2);
   clock.pass(0);
   stop();
-  log.call("counters.add", hit);
+  set("a", 3);
   clock.pass(0);
-  expect(seen).toEqual([undefined, 2]);
-  expect(indexes, "the last entry that each answer includes").toEqual([0, 2]);
+  expect({ seen, indexes }).toEqual({ seen: [undefined, 2], indexes: [0, 2] });
 });
 
-test("an answer comes with the index of the last entry that was applied before", () => {
-  const log = new Log(service);
-  const clock = new ManualClock();
-  const indexes: number[] = [];
-  const onAnswer = (_: unknown, index: number) => indexes.push(index);
-  log.machine.watch(
-    { path: "counters.get", input: "hits" },
-    { clock, onAnswer, onError: () => {} },
-  );
-  clock.pass(0);
-  const before = indexes.at(-1) ?? 0;
-  log.call("counters.add", hit);
-  log.call("counters.add", hit);
-  clock.pass(0);
-  expect(indexes).toEqual([before, before + 2]);
+test("a write that none of 10,000 watches reads starts no run and no timer", () => {
+  const { clock, set, watch, watches } = watchedTable();
+  times(10_000, (at) => watch(at % 2 === 0 ? "list" : "get", `user/${at}/`));
+  clock.pass(60_000);
+  set("user/1/x", 1);
+  set("user/", 1);
+  watches.written("other table", "user/2/x");
+  expect(clock.timers.size).toBe(0);
 });
 
-test("a query that walks a table runs again at most every 100 ms", () => {
-  const log = new Log(service);
-  const { clock, seen } = watch(log, "counters.sum");
-  log.call("counters.add", hit);
+test("a write concerns the watches on each of its prefixes, at most every 100 ms", () => {
+  const { clock, set, watch } = watchedTable();
+  const lists = ["", "a", "a/b", "a/bc", "b"].map((prefix) => watch("list", prefix));
+  clock.pass(0);
+  set("a/b", 1);
   clock.pass(99);
-  expect(seen).toEqual([0]);
+  expect(lists.map(({ seen }) => seen.length)).toEqual([1, 1, 1, 1, 1]);
   clock.pass(1);
-  expect(seen).toEqual([0, 1]);
+  expect(lists.map(({ seen }) => seen.length)).toEqual([2, 2, 2, 1, 1]);
 });
 
-test("a query that reads the time runs again when the log has a later one", () => {
-  const clocks = defineState({
-    tables: {},
-    commands: {},
-    queries: { second: (_tables, _input: undefined, { now }) => Math.floor(now / 1000) },
+test("only the reads of the latest run count", () => {
+  const { clock, set, watch, runs } = watchedTable();
+  set("pointer", 1);
+  const { seen } = watch("follow", "pointer");
+  clock.pass(0);
+  set("pointer", 2);
+  clock.pass(0);
+  set("to-1", 10);
+  clock.pass(0);
+  set("to-2", 20);
+  clock.pass(0);
+  expect({ seen, runs: runs.length }).toEqual({ seen: [undefined, 20], runs: 3 });
+});
+
+test("a query that reads the time runs again without any write", () => {
+  const { clock, watch } = watchedTable();
+  const { seen } = watch("second");
+  clock.pass(2000);
+  expect(seen).toEqual([0, 1, 2]);
+});
+
+test("no query runs while a snapshot is installed, and all run after it", () => {
+  const { clock, set, watch, state, values, watches } = watchedTable();
+  const early = watch("get", "a");
+  clock.pass(0);
+  set("a", 1);
+  state.canRead = false;
+  const late = watch("get", "b");
+  clock.pass(1000);
+  values.set("a", 5).set("b", 6);
+  state.canRead = true;
+  watches.replaced();
+  clock.pass(0);
+  expect([early.seen, late.seen]).toEqual([[undefined, 5], [6]]);
+});
+
+test("all equal watches end with the error of their query", () => {
+  const { clock, set, watch, watches } = watchedTable();
+  const both = times(2, () => watch("even", "a"));
+  clock.pass(0);
+  set("a", 1);
+  clock.pass(0);
+  expect(both.map(({ seen }) => seen)).toEqual(times(2, () => [true, new Error("odd")]));
+  expect(watches.size).toBe(0);
+});
+
+test("equal watches share one run, and their deliveries take several turns", () => {
+  const { clock, watch, runs } = watchedTable();
+  const turns = times(2000, () => watch("get", "a").turns);
+  clock.pass(1000);
+  expect(runs.length).toBe(1);
+  expect(turns.flat().length).toBe(2000);
+  expect(mostInOneTurn(turns.flat())).toBeLessThanOrEqual(400);
+});
+
+test("a watcher that changes its answer or throws does not affect an equal watch", () => {
+  const { clock, set, watch, watches } = watchedTable();
+  const errors: unknown[] = [];
+  const onAnswer = (answer: unknown) => {
+    Object.assign(answer as object, { value: "changed" });
+    throw new Error("in onAnswer");
+  };
+  const onError = (error: unknown) => {
+    errors.push(error);
+    throw new Error("in onError");
+  };
+  watches.add({ path: "boxed", input: "a" }, { onAnswer, onError });
+  const { seen } = watch("boxed", "a");
+  clock.pass(0);
+  set("a", 1);
+  clock.pass(0);
+  expect({ seen, errors }).toEqual({
+    seen: [{}, { value: 1 }],
+    errors: [new Error("in onAnswer")],
   });
-  const log = new Log({ clocks });
-  const { clock, seen } = watch(log, "clocks.second");
-  log.at(5000);
-  clock.pass(100);
-  expect(seen).toEqual([0, 5]);
 });
 
-test("a watch goes on with a restored state", () => {
-  const log = new Log(service);
-  const other = new Log(service);
-  other.call("counters.add", hit);
-  const { clock, seen } = watch(log, "counters.get", "hits");
-  log.machine.restore(Buffer.concat([...other.machine.snapshot()]));
+test("a watch that joins during deliveries gets no answer from before it joined", () => {
+  const { clock, set, watch } = watchedTable();
+  times(1000, () => watch("get", "a"));
   clock.pass(0);
-  log.call("counters.add", hit);
-  clock.pass(0);
-  expect(seen).toEqual([undefined, 1, 2]);
+  set("a", 1);
+  const { seen } = watch("get", "a");
+  clock.pass(1000);
+  expect(seen).toEqual([1]);
 });
 
-test("a watch ends with the error of its query", () => {
-  const failing = defineState({
-    tables: counters.tables,
-    commands: {},
-    queries: {
-      even(tables) {
-        if ((tables.counters.get("hits") ?? 0) % 2 === 1) throw new Error("odd");
-        return true;
-      },
-    },
-  });
-  const log = new Log({ counters, failing });
-  const { clock, seen } = watch(log, "failing.even");
-  log.call("counters.add", hit);
-  clock.pass(0);
-  log.call("counters.add", hit);
-  clock.pass(0);
-  expect(seen).toEqual([true, new Error("odd")]);
+test("500 scans that one write concerns take many turns, even if the clock stands still", () => {
+  const { clock, set, watch, runs } = watchedTable();
+  const key = "k".repeat(500);
+  const lists = times(500, (at) => watch("list", key.slice(0, at)));
+  clock.pass(5000);
+  set(key, 1);
+  clock.pass(5000);
+  expect(lists.map(({ seen }) => seen)).toEqual(times(500, () => [[], [key]]));
+  expect(mostInOneTurn(runs)).toBeLessThanOrEqual(16);
 });
 
-test("a watch on a page runs again only after writes to keys with its prefix", () => {
-  let runs = 0;
-  const pages = defineState({
-    tables: counters.tables,
-    commands: {},
-    queries: {
-      list(tables, prefix: string) {
-        runs += 1;
-        return tables.counters.page({ prefix }).entries;
-      },
-    },
-  });
-  const log = new Log({ counters, pages });
-  const { clock, seen } = watch(log, "pages.list", "a/");
-  clock.pass(100);
-  log.call("counters.add", { name: "b/1", by: 1 });
-  clock.pass(100);
-  log.call("counters.add", { name: "a/1", by: 2 });
-  clock.pass(100);
-  expect({ runs, seen }).toEqual({ runs: 2, seen: [[], [["a/1", 2]]] });
+test("expensive queries get a quarter of the time, in turns, and delay no cheap one", () => {
+  const { clock, set, watch, runs } = watchedTable();
+  const slow = times(10, (at) => watch("slow", `a${at}`));
+  const cheap = watch("get", "a");
+  clock.pass(2000);
+  runs.length = 0;
+  for (let value = 0; clock.nowMs < 12_000; value += 1) {
+    set("a", value);
+    clock.pass(10);
+    expect(cheap.seen.at(-1)).toBe(value);
+  }
+  const slowRuns = slow.map(({ seen }) => seen.length - 1);
+  expect(Math.min(...slowRuns)).toBe(12);
+  expect(Math.max(...slowRuns)).toBe(13);
+});
+
+test("closing ends all watches and leaves no timer", () => {
+  const { clock, watch, watches } = watchedTable();
+  times(100, (at) => watch("list", `${at}`));
+  watch("second");
+  clock.pass(50);
+  watches.close();
+  watch("second");
+  expect({ size: watches.size, timers: clock.timers.size }).toEqual({ size: 0, timers: 0 });
+});
+
+test("too many reads of a table are kept as the prefix that they share", () => {
+  const reads = new ReadSet();
+  times(100 * maxReadsPerTable, (at) => reads.onKey("large", `user/${at}`));
+  reads.onScan("large", "used");
+  reads.onKey("small", "a");
+  expect(reads.list()).toEqual([
+    { table: "large", text: "use", isPrefix: true },
+    { table: "small", text: "a", isPrefix: false },
+  ]);
 });

@@ -1,0 +1,74 @@
+// Finds the readers of a written key. The cost does not depend on the number of readers: one lookup
+// for the key, and one for each length of prefix that is in use in its table.
+
+import type { Read } from "./read-set.ts";
+
+/** The readers of each key or prefix. */
+type Readers<Reader> = Map<string, Set<Reader>>;
+
+type TableIndex<Reader> = {
+  readonly keys: Readers<Reader>;
+  readonly prefixesByLength: Map<number, Readers<Reader>>;
+};
+
+/** Maps keys and prefixes to their readers. */
+export class ReadIndex<Reader> {
+  readonly #tables = new Map<string, TableIndex<Reader>>();
+  readonly #onWritten: (reader: Reader) => void;
+
+  constructor(onWritten: (reader: Reader) => void) {
+    this.#onWritten = onWritten;
+  }
+
+  add(reader: Reader, { table, text, isPrefix }: Read): void {
+    const index = ensure(this.#tables, table, () => ({
+      keys: new Map(),
+      prefixesByLength: new Map(),
+    }));
+    const readers = isPrefix
+      ? ensure(index.prefixesByLength, text.length, (): Readers<Reader> => new Map())
+      : index.keys;
+    ensure(readers, text, () => new Set<Reader>()).add(reader);
+  }
+
+  delete(reader: Reader, { table, text, isPrefix }: Read): void {
+    const index = this.#tables.get(table);
+    if (index === undefined) return;
+    const { keys, prefixesByLength } = index;
+    const readers = isPrefix ? prefixesByLength.get(text.length) : keys;
+    if (readers === undefined) return;
+    readers.get(text)?.delete(reader);
+    if (readers.get(text)?.size === 0) readers.delete(text);
+    if (isPrefix && readers.size === 0) prefixesByLength.delete(text.length);
+    if (keys.size === 0 && prefixesByLength.size === 0) this.#tables.delete(table);
+  }
+
+  /**
+   * Calls `onWritten` for the readers of a key, and forgets the reads that matched. Otherwise a
+   * thousand writes under one prefix would visit each of its readers a thousand times.
+   */
+  written(table: string, key: string): void {
+    const index = this.#tables.get(table);
+    if (index === undefined) return;
+    if (index.keys.size > 0) this.#notify(index.keys, key);
+    for (const [length, readers] of index.prefixesByLength) {
+      if (length <= key.length) this.#notify(readers, key.slice(0, length));
+    }
+  }
+
+  #notify(readers: Readers<Reader>, text: string): void {
+    const found = readers.get(text);
+    if (found === undefined) return;
+    readers.delete(text);
+    for (const reader of found) this.#onWritten(reader);
+  }
+}
+
+function ensure<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
+  let value = map.get(key);
+  if (value === undefined) {
+    value = create();
+    map.set(key, value);
+  }
+  return value;
+}

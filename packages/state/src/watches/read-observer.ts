@@ -1,0 +1,11 @@
+// How a running query reports what it reads.
+
+/** Receives the reads of one run of a query. */
+export type ReadObserver = {
+  /** The query looked up a key, whether or not the table has it. */
+  onKey(table: string, key: string): void;
+  /** The query walked or counted the keys with a prefix. The prefix is empty for the whole table. */
+  onScan(table: string, prefix: string): void;
+  /** The query read `context.now` or `context.elapsedMs`. */
+  onTime(): void;
+};

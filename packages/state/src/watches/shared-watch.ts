@@ -1,0 +1,218 @@
+// One query with one input, and all its watchers. It alternates between a run and the deliveries
+// of that run's result, so frequent writes cannot starve the watchers at the end of the list.
+
+import type { Clock } from "@quorate/contracts";
+import { type Call, copyCall } from "../call.ts";
+import { type Data, transientData } from "../data.ts";
+import { bytesOf } from "../encoding.ts";
+import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
+import { fingerprintOf } from "./fingerprint.ts";
+import type { ReadIndex } from "./read-index.ts";
+import type { ReadObserver } from "./read-observer.ts";
+import { type Read, ReadSet } from "./read-set.ts";
+import type { Job, WorkQueue } from "./work-queue.ts";
+
+/** Receives the answers of a watched query. */
+export type Watcher = {
+  /**
+   * Called with the first answer, and with later ones that differ from the one before. The watcher
+   * owns `answer`. `index` is the last entry that was applied when the query ran.
+   */
+  onAnswer(answer: unknown, index: number): void;
+  /** Called when the query or `onAnswer` has thrown. The watch has ended. */
+  onError(error: unknown): void;
+};
+
+/** The state that is watched. */
+export type WatchedState = {
+  readonly clock: Clock;
+  /** Runs a query on the applied state, and reports its reads to the observer. */
+  query(call: Call, observer: ReadObserver): unknown;
+  lastApplied(): number;
+  /** False while a snapshot is being installed. A call of `Watches.replaced` follows. */
+  canRead(): boolean;
+};
+
+/** What all watches of a state have in common. */
+export type WatchContext = {
+  readonly state: WatchedState;
+  readonly readers: ReadIndex<SharedWatch>;
+  /** Separate queues keep a cheap watch, as on a lock, from waiting for hundreds of scans. */
+  readonly queues: Readonly<Record<"new" | "cheap" | "expensive", WorkQueue>>;
+};
+
+/** One call of `Watches.add`. */
+export type Subscription = Watcher & { end(): void };
+
+type Result = { readonly sizeBytes: number } & (
+  | { readonly answer: Data | undefined; readonly index: number; readonly fingerprint: string }
+  | { readonly error: unknown }
+);
+
+/** A query that scans would run after most writes, and one that reads the time without a pause. */
+export const rerunIntervalMs = 100;
+
+/** Runs a query whenever its answer may have changed, and delivers the answers. */
+export class SharedWatch implements Job {
+  readonly #call: Call;
+  readonly #context: WatchContext;
+  readonly #subscriptions = new Set<Subscription>();
+  /** They wait for the next run: an earlier result may lack a write that they have seen. */
+  #newcomers = new Set<Subscription>();
+  /** The latest result, until all its recipients have it. */
+  #delivery: { readonly result: Result; readonly recipients: Set<Subscription> } | undefined;
+  #fingerprint: string | undefined;
+  #reads: readonly Read[] = [];
+  #queue: WorkQueue;
+  #isDue = false;
+  /** The earliest time at which a write causes another run. Undefined: at once. */
+  #restsUntilMs: number | undefined;
+  #cancelRest: (() => void) | undefined;
+
+  constructor(call: Call, context: WatchContext) {
+    this.#call = call;
+    this.#context = context;
+    this.#queue = context.queues.new;
+  }
+
+  get isEmpty(): boolean {
+    return this.#subscriptions.size === 0;
+  }
+
+  add(subscription: Subscription): void {
+    this.#subscriptions.add(subscription);
+    this.#newcomers.add(subscription);
+    this.runSoon();
+  }
+
+  delete(subscription: Subscription): void {
+    this.#subscriptions.delete(subscription);
+    this.#newcomers.delete(subscription);
+    this.#delivery?.recipients.delete(subscription);
+    if (!this.isEmpty) return;
+    this.#cancelRest?.();
+    this.#queue.delete(this);
+    this.#replaceReads([]);
+  }
+
+  /** Plans a run, because the answer may have changed. */
+  invalidate(): void {
+    if (this.#isDue || this.#cancelRest !== undefined) return;
+    const { clock } = this.#context.state;
+    if (this.#restsUntilMs === undefined || this.#restsUntilMs <= clock.now()) {
+      this.runSoon();
+      return;
+    }
+    this.#cancelRest = clock.schedule(this.#restsUntilMs, () => this.runSoon());
+  }
+
+  /** Queues a run, without regard to `rerunIntervalMs`. */
+  runSoon(): void {
+    this.#cancelRest?.();
+    this.#cancelRest = undefined;
+    this.#isDue = true;
+    this.#queue.add(this);
+  }
+
+  /** Runs the query if no delivery is left, and then delivers to one watcher. */
+  step(): number {
+    let costMs = 0;
+    if (this.#delivery === undefined && this.#isDue) {
+      if (!this.#context.state.canRead()) return 0;
+      costMs += this.#run();
+    }
+    costMs += this.#deliverToNext();
+    const hasWork = this.#delivery !== undefined || this.#isDue;
+    if (hasWork && !this.isEmpty) this.#queue.add(this);
+    return costMs;
+  }
+
+  /** Returns the cost in ms. */
+  #run(): number {
+    const { state, queues } = this.#context;
+    const startedAtMs = state.clock.now();
+    const reads = new ReadSet();
+    const result = this.#query(reads);
+    this.#isDue = false;
+    this.#replaceReads(reads.list());
+    this.#planDelivery(result);
+
+    const endedAtMs = state.clock.now();
+    const isBroad = reads.readsTime || this.#reads.some((read) => read.isPrefix);
+    this.#restsUntilMs = isBroad ? endedAtMs + rerunIntervalMs : undefined;
+    if (reads.readsTime) this.invalidate();
+
+    const measuredMs = endedAtMs - startedAtMs;
+    const costMs = costOfRun({ measuredMs, reads, sizeBytes: result.sizeBytes });
+    this.#queue = costMs > maxCheapRunMs ? queues.expensive : queues.cheap;
+    return costMs;
+  }
+
+  #query(reads: ReadSet): Result {
+    const { state } = this.#context;
+    try {
+      // The query gets a copy, because it may change its input.
+      const answer = transientData(state.query(copyCall(this.#call), reads));
+      const bytes = bytesOf((writer) => writer.value(answer));
+      const fingerprint = fingerprintOf(bytes);
+      return { answer, index: state.lastApplied(), fingerprint, sizeBytes: bytes.length };
+    } catch (error) {
+      return { error, sizeBytes: 0 };
+    }
+  }
+
+  #replaceReads(reads: readonly Read[]): void {
+    const { readers } = this.#context;
+    for (const read of this.#reads) readers.delete(this, read);
+    for (const read of reads) readers.add(this, read);
+    this.#reads = reads;
+  }
+
+  #planDelivery(result: Result): void {
+    const fingerprint = "error" in result ? undefined : result.fingerprint;
+    const isUnchanged = fingerprint !== undefined && fingerprint === this.#fingerprint;
+    const recipients = isUnchanged ? this.#newcomers : new Set(this.#subscriptions);
+    this.#delivery = { result, recipients };
+    this.#fingerprint = fingerprint;
+    this.#newcomers = new Set();
+  }
+
+  /** Returns the cost in ms. */
+  #deliverToNext(): number {
+    if (this.#delivery === undefined) return 0;
+    const { result, recipients } = this.#delivery;
+    const [recipient] = recipients;
+    const isLast = recipients.size <= 1;
+    if (isLast) this.#delivery = undefined;
+    if (recipient === undefined) return 0;
+    recipients.delete(recipient);
+
+    const { clock } = this.#context.state;
+    const startedAtMs = clock.now();
+    if ("error" in result) {
+      fail(recipient, result.error);
+    } else {
+      // Each watcher may change its answer, so only the last one gets the original.
+      const answer = isLast ? result.answer : transientData(result.answer);
+      deliver(recipient, answer, result.index);
+    }
+    return costOfDelivery({ measuredMs: clock.now() - startedAtMs, sizeBytes: result.sizeBytes });
+  }
+}
+
+function deliver(subscription: Subscription, answer: unknown, index: number): void {
+  try {
+    subscription.onAnswer(answer, index);
+  } catch (error) {
+    fail(subscription, error);
+  }
+}
+
+function fail(subscription: Subscription, error: unknown): void {
+  subscription.end();
+  try {
+    subscription.onError(error);
+  } catch {
+    // The watcher has no further way to be told, and its error must not stop the other watches.
+  }
+}
