@@ -1,0 +1,154 @@
+// Keeps records, their two indexes and their sums in step: one tree for each table, by key, and one
+// tree of all records that have a deadline.
+
+import type { Checksum } from "./checksum.ts";
+import { field } from "./layout.ts";
+import { type Address, type BlockPool } from "./pages.ts";
+import { type RecordContent, Records } from "./records.ts";
+import { type Order, Tree } from "./tree.ts";
+
+export type TableIndex = {
+  /** Local to this process: members number their tables differently. */
+  readonly id: number;
+  readonly name: string;
+  readonly byKey: Tree;
+  size: number;
+};
+
+export const atStart: Order = () => -1;
+const atEnd: Order = () => 1;
+
+export class IndexedRecords {
+  readonly records: Records;
+  readonly byDeadline: Tree;
+  /** A new key gets this generation, and keeps it until it is deleted. */
+  generation = 0;
+  size = 0;
+  sizeBytes = 0;
+  #firstLane = 0;
+  #secondLane = 0;
+  readonly #tablesById: TableIndex[] = [];
+  readonly #tablesByName = new Map<string, TableIndex>();
+  #sortedTables: readonly TableIndex[] = [];
+
+  constructor(pool: BlockPool) {
+    this.records = new Records(pool, (from, to) => this.#onMove(from, to));
+    this.byDeadline = new Tree(this.records.pages, field.deadlineNode);
+  }
+
+  get checksum(): Checksum {
+    return [this.#firstLane, this.#secondLane];
+  }
+
+  table(name: string): TableIndex {
+    let table = this.#tablesByName.get(name);
+    if (table === undefined) {
+      const byKey = new Tree(this.records.pages, field.keyNode);
+      table = { id: this.#tablesById.length, name, byKey, size: 0 };
+      this.#tablesById.push(table);
+      this.#tablesByName.set(name, table);
+    }
+    return table;
+  }
+
+  /** Returns all tables by name, empty ones included. The list never changes afterwards. */
+  tables(): readonly TableIndex[] {
+    if (this.#sortedTables.length < this.#tablesById.length) {
+      this.#sortedTables = this.#tablesById.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    }
+    return this.#sortedTables;
+  }
+
+  tableOf(record: Address): TableIndex {
+    const table = this.#tablesById[this.records.tableIdOf(record)];
+    if (table === undefined) throw new RangeError(`the record at ${record} has no table`);
+    return table;
+  }
+
+  find(table: TableIndex, key: string): Address {
+    return table.byKey.find(this.records.atKey(key));
+  }
+
+  /** Adds a record whose key is not in the table. */
+  insert(table: TableIndex, content: RecordContent): void {
+    this.#add(table, content, this.records.atKey(content.key));
+  }
+
+  /** Adds a record whose key is behind all keys of the table. */
+  append(table: TableIndex, content: RecordContent): void {
+    this.#add(table, content, atEnd);
+  }
+
+  /** Replaces the content of a record. The key must be the same. */
+  update(old: Address, content: RecordContent): void {
+    this.#withdraw(old);
+    if (this.records.canOverwrite(old, content)) {
+      this.records.overwrite(old, content);
+      this.#enter(old);
+      return;
+    }
+    // The old record is freed last: that moves records, and the new value may be a view of one.
+    const table = this.tableOf(old);
+    const record = this.records.create(table.id, content);
+    table.byKey.replace(record, this.records.atKey(content.key));
+    this.#enter(record);
+    this.records.free(old);
+  }
+
+  remove(record: Address): void {
+    const table = this.tableOf(record);
+    table.byKey.remove(this.records.atKeyOf(record));
+    table.size -= 1;
+    this.#withdraw(record);
+    this.records.free(record);
+  }
+
+  #add(table: TableIndex, content: RecordContent, position: Order): void {
+    const record = this.records.create(table.id, content);
+    table.byKey.insert(record, position, this.generation);
+    table.size += 1;
+    this.#enter(record);
+  }
+
+  /** Adds a record to the sums and to the index of deadlines. */
+  #enter(record: Address): void {
+    this.#count(record, 1);
+    const position = this.#atDeadlineOf(record);
+    if (position !== undefined) this.byDeadline.insert(record, position, 0);
+  }
+
+  #withdraw(record: Address): void {
+    this.#count(record, -1);
+    const position = this.#atDeadlineOf(record);
+    if (position !== undefined) this.byDeadline.remove(position);
+  }
+
+  #count(record: Address, sign: 1 | -1): void {
+    const checksum = this.records.checksumOf(record);
+    this.#firstLane = (this.#firstLane + sign * checksum[0]) | 0;
+    this.#secondLane = (this.#secondLane + sign * checksum[1]) | 0;
+    this.sizeBytes += sign * this.records.sizeOf(record);
+    this.size += sign;
+  }
+
+  #onMove(from: Address, to: Address): void {
+    this.tableOf(from).byKey.replace(to, this.records.atKeyOf(from));
+    const position = this.#atDeadlineOf(from);
+    if (position !== undefined) this.byDeadline.replace(to, position);
+  }
+
+  /** Equal deadlines are ordered by table and key, so that all members have the same order. */
+  #atDeadlineOf(record: Address): Order | undefined {
+    const deadlineMs = this.records.deadlineOf(record);
+    if (deadlineMs === undefined) return undefined;
+    const table = this.tableOf(record);
+    const atKey = this.records.atKeyOf(record);
+    return (other) => {
+      const otherMs = this.records.deadlineOf(other) ?? Infinity;
+      if (deadlineMs !== otherMs) return deadlineMs < otherMs ? -1 : 1;
+      const otherTable = this.tableOf(other);
+      if (table !== otherTable) return table.name < otherTable.name ? -1 : 1;
+      return atKey(other);
+    };
+  }
+}

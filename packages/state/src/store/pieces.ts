@@ -1,0 +1,160 @@
+// The format of a snapshot's pieces. A piece is a sequence of items, and begins with a table.
+//
+//   table:   tag 1, name
+//   record:  tag 2, checksum (8 bytes), key, value
+//            tag 3, deadline (8 bytes), checksum (8 bytes), key, value
+//
+// A record belongs to the table before it. Names, keys and values begin with their length in bytes
+// (4 bytes). Numbers are big-endian, and strings are encoded as in `keys.ts`.
+
+import { QuorateError } from "@quorate/contracts";
+import { type Checksum, isSameChecksum, recordChecksum } from "./checksum.ts";
+import { keyBytesOf, MAX_KEY_LENGTH, readKey, writeKey } from "./keys.ts";
+import type { RecordContent } from "./records.ts";
+
+/** A piece ends with the record that reaches this size. */
+const PIECE_BYTES = 64 * 1024;
+/** Room for the last record, so that most pieces need no second buffer. */
+const SPARE_BYTES = 1024;
+const MAX_RECORD_OVERHEAD_BYTES = 25;
+const tag = { table: 1, record: 2, recordWithDeadline: 3 } as const;
+
+export class PieceWriter {
+  #bytes = new Uint8Array(PIECE_BYTES + SPARE_BYTES);
+  #view = new DataView(this.#bytes.buffer);
+  #length = 0;
+  #table: string | undefined;
+
+  get isFull(): boolean {
+    return this.#length >= PIECE_BYTES;
+  }
+
+  add(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
+    if (table !== this.#table) {
+      this.#table = table;
+      this.#reserve(5 + keyBytesOf(table));
+      this.#bytes[this.#length++] = tag.table;
+      this.#string(table);
+    }
+    this.#reserve(MAX_RECORD_OVERHEAD_BYTES + 3 * key.length + value.length);
+    this.#bytes[this.#length++] = deadlineMs === undefined ? tag.record : tag.recordWithDeadline;
+    if (deadlineMs !== undefined) {
+      this.#view.setFloat64(this.#length, deadlineMs);
+      this.#length += 8;
+    }
+    this.#integer(checksum[0]);
+    this.#integer(checksum[1]);
+    this.#string(key);
+    this.#integer(value.length);
+    this.#bytes.set(value, this.#length);
+    this.#length += value.length;
+  }
+
+  finish(): Uint8Array {
+    return this.#bytes.subarray(0, this.#length);
+  }
+
+  #integer(value: number): void {
+    this.#view.setInt32(this.#length, value);
+    this.#length += 4;
+  }
+
+  #string(text: string): void {
+    const start = this.#length + 4;
+    const end = writeKey(this.#bytes, start, text);
+    this.#integer(end - start);
+    this.#length = end;
+  }
+
+  #reserve(sizeBytes: number): void {
+    if (this.#length + sizeBytes <= this.#bytes.length) return;
+    const larger = new Uint8Array(this.#length + sizeBytes);
+    larger.set(this.finish());
+    this.#bytes = larger;
+    this.#view = new DataView(larger.buffer);
+  }
+}
+
+/** Calls `onRecord` for each verified record. Throws `QUORATE_SNAPSHOT_CORRUPT`. */
+export function readPiece(
+  piece: Uint8Array,
+  onRecord: (table: string, record: RecordContent) => void,
+): void {
+  const reader = new PieceReader(piece);
+  let table: string | undefined;
+  while (!reader.isAtEnd) {
+    const itemTag = reader.byte();
+    if (itemTag === tag.table) {
+      table = reader.string();
+      continue;
+    }
+    if (itemTag !== tag.record && itemTag !== tag.recordWithDeadline) {
+      throw corruptSnapshot(`an item has the unknown tag ${itemTag}`);
+    }
+    if (table === undefined) throw corruptSnapshot("a piece does not begin with a table");
+    const deadlineMs = itemTag === tag.record ? undefined : reader.float();
+    const checksum: Checksum = [reader.integer(), reader.integer()];
+    const key = reader.string();
+    const value = reader.bytes();
+    if (key.length > MAX_KEY_LENGTH) throw corruptSnapshot("a key is too long");
+    if (!isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) {
+      throw corruptSnapshot("a record does not match its checksum");
+    }
+    onRecord(table, { key, value, deadlineMs, checksum });
+  }
+}
+
+export function corruptSnapshot(reason: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: `the tables in the snapshot are damaged: ${reason}`,
+    hint: "Rebuild this member from the other members, or restore a backup.",
+  });
+}
+
+class PieceReader {
+  readonly #bytes: Uint8Array;
+  readonly #view: DataView;
+  #offset = 0;
+
+  constructor(piece: Uint8Array) {
+    this.#bytes = new Uint8Array(piece.buffer, piece.byteOffset, piece.length);
+    this.#view = new DataView(piece.buffer, piece.byteOffset, piece.length);
+  }
+
+  get isAtEnd(): boolean {
+    return this.#offset === this.#bytes.length;
+  }
+
+  byte(): number {
+    return this.#view.getUint8(this.#advance(1));
+  }
+
+  integer(): number {
+    return this.#view.getInt32(this.#advance(4));
+  }
+
+  float(): number {
+    return this.#view.getFloat64(this.#advance(8));
+  }
+
+  string(): string {
+    const start = this.#advance(this.integer());
+    return readKey(this.#bytes, start, this.#offset);
+  }
+
+  bytes(): Uint8Array {
+    const start = this.#advance(this.integer());
+    return this.#bytes.subarray(start, this.#offset);
+  }
+
+  /** Returns the offset of the bytes that it passes. */
+  #advance(sizeBytes: number): number {
+    const start = this.#offset;
+    if (sizeBytes < 0 || start + sizeBytes > this.#bytes.length) {
+      throw corruptSnapshot("an item reaches beyond the end of its piece");
+    }
+    this.#offset += sizeBytes;
+    return start;
+  }
+}

@@ -1,0 +1,173 @@
+// The committed records of all tables, as bytes outside of the JavaScript heap. From the bottom up:
+//
+//   pages.ts, slots.ts, chunks.ts   memory without fragmentation
+//   layout.ts, keys.ts, records.ts  the bytes of one record
+//   tree.ts, indexes.ts             records by key and by deadline
+//   snapshot.ts, pieces.ts          the state of one moment, read while writes go on
+//
+// The pages in use exceed `sizeBytes` by at most one page for each size of slot, about 4 MiB.
+
+import { type Checksum, recordChecksum } from "./checksum.ts";
+import { atStart, IndexedRecords, type TableIndex } from "./indexes.ts";
+import { MAX_KEY_LENGTH } from "./keys.ts";
+import { BlockPool, NONE } from "./pages.ts";
+import { corruptSnapshot, readPiece } from "./pieces.ts";
+import type { StoredRecord } from "./records.ts";
+import { Snapshot } from "./snapshot.ts";
+
+export { type Checksum, recordChecksum } from "./checksum.ts";
+export { recordSize } from "./layout.ts";
+export type { StoredRecord } from "./records.ts";
+
+export type RecordTable = {
+  readonly name: string;
+  readonly size: number;
+  get(key: string): StoredRecord | undefined;
+  /** Copies the value. The key has at most 4,096 code units. */
+  set(key: string, value: Uint8Array, deadlineMs: number | undefined): void;
+  /** Returns false if the key did not exist. */
+  delete(key: string): boolean;
+  /** Yields records from `firstKey` (inclusive) in the order of `<`. Do not write meanwhile. */
+  from(firstKey: string): Iterable<StoredRecord>;
+};
+
+type Deadline = { readonly table: string; readonly key: string; readonly deadlineMs: number };
+
+export class RecordStore {
+  readonly #pool = new BlockPool();
+  readonly #live = new IndexedRecords(this.#pool);
+  readonly #tables = new Map<string, Table>();
+  readonly #snapshots = new Set<Snapshot>();
+  #lastLoaded: { readonly table: string; readonly key: string } | undefined;
+
+  /** The number of records in all tables. */
+  get size(): number {
+    return this.#live.size;
+  }
+
+  /** The sum of `recordSize` over all records. */
+  get sizeBytes(): number {
+    return this.#live.sizeBytes;
+  }
+
+  /** The sum of `recordChecksum` over all records. */
+  get checksum(): Checksum {
+    return this.#live.checksum;
+  }
+
+  /** The earliest deadline, or `Infinity` if no record has one. */
+  get nextDeadlineMs(): number {
+    const first = this.#live.byDeadline.first();
+    return first === NONE ? Infinity : (this.#live.records.deadlineOf(first) ?? Infinity);
+  }
+
+  /** Returns a table, and creates it if necessary. Snapshots leave out empty tables. */
+  table(name: string): RecordTable {
+    let table = this.#tables.get(name);
+    if (table === undefined) {
+      table = new Table(this.#live, this.#live.table(name), this.#snapshots);
+      this.#tables.set(name, table);
+    }
+    return table;
+  }
+
+  /** Returns the tables that have records, by name. */
+  tables(): readonly RecordTable[] {
+    const filled = this.#live.tables().filter(({ size }) => size > 0);
+    return filled.map(({ name }) => this.table(name));
+  }
+
+  /** Yields the records that have a deadline, by deadline, table, key. Do not write meanwhile. */
+  *byDeadline(): Iterable<Deadline> {
+    const { records, byDeadline } = this.#live;
+    for (const record of byDeadline.ascending(atStart)) {
+      yield {
+        table: this.#live.tableOf(record).name,
+        key: records.keyOf(record),
+        deadlineMs: records.deadlineOf(record) ?? Infinity,
+      };
+    }
+  }
+
+  /**
+   * Returns the state at this call in pieces of about 64 KiB; a record is never split. Equal states
+   * give equal pieces. Writes may go on. Read to the end or call `return`: until then, writes save
+   * copies for the snapshot. `next` throws `QUORATE_STATE_CORRUPT` if a record is damaged.
+   */
+  snapshot(): IterableIterator<Uint8Array> {
+    const snapshot: Snapshot = new Snapshot(this.#live, this.#pool, () => {
+      this.#snapshots.delete(snapshot);
+    });
+    this.#snapshots.add(snapshot);
+    return snapshot;
+  }
+
+  /**
+   * Adds the next piece of a snapshot to a store that has had no other writes. Throws
+   * `QUORATE_SNAPSHOT_CORRUPT`; discard the store then. Compare `checksum` to detect lost pieces.
+   */
+  load(piece: Uint8Array): void {
+    readPiece(piece, (table, record) => {
+      const { key } = record;
+      const last = this.#lastLoaded;
+      if (last !== undefined && (table === last.table ? key <= last.key : table < last.table)) {
+        throw corruptSnapshot("the records are out of order");
+      }
+      this.#live.append(this.#live.table(table), record);
+      this.#lastLoaded = { table, key };
+    });
+  }
+}
+
+class Table implements RecordTable {
+  readonly name: string;
+  readonly #live: IndexedRecords;
+  readonly #index: TableIndex;
+  readonly #snapshots: ReadonlySet<Snapshot>;
+
+  constructor(live: IndexedRecords, index: TableIndex, snapshots: ReadonlySet<Snapshot>) {
+    this.name = index.name;
+    this.#live = live;
+    this.#index = index;
+    this.#snapshots = snapshots;
+  }
+
+  get size(): number {
+    return this.#index.size;
+  }
+
+  get(key: string): StoredRecord | undefined {
+    const record = this.#live.find(this.#index, key);
+    return record === NONE ? undefined : this.#live.records.read(record, key);
+  }
+
+  set(key: string, value: Uint8Array, deadlineMs: number | undefined): void {
+    if (key.length > MAX_KEY_LENGTH) {
+      throw new RangeError(`a key has ${key.length} code units; the limit is ${MAX_KEY_LENGTH}`);
+    }
+    const checksum = recordChecksum(this.name, key, value, deadlineMs);
+    const content = { key, value, deadlineMs, checksum };
+    const old = this.#live.find(this.#index, key);
+    if (old === NONE) {
+      this.#live.insert(this.#index, content);
+      return;
+    }
+    for (const snapshot of this.#snapshots) snapshot.preserve(this.#index, key, old);
+    this.#live.update(old, content);
+  }
+
+  delete(key: string): boolean {
+    const old = this.#live.find(this.#index, key);
+    if (old === NONE) return false;
+    for (const snapshot of this.#snapshots) snapshot.preserve(this.#index, key, old);
+    this.#live.remove(old);
+    return true;
+  }
+
+  *from(firstKey: string): Iterable<StoredRecord> {
+    const { records } = this.#live;
+    for (const record of this.#index.byKey.ascending(records.atKey(firstKey))) {
+      yield records.read(record);
+    }
+  }
+}

@@ -1,0 +1,132 @@
+// Reads the state of one moment while writes go on. A cursor moves through the live records by
+// table and key. Before a write changes a record ahead of the cursor, the snapshot saves a copy,
+// and frees the copy when the cursor passes it. Keys that were added later are skipped.
+//
+// So the extra memory is the size of the unread records that have changed, each counted once. It
+// never exceeds the unread part of the snapshot, however many writes there are.
+
+import { QuorateError } from "@quorate/contracts";
+import { isSameChecksum, recordChecksum } from "./checksum.ts";
+import { IndexedRecords, type TableIndex } from "./indexes.ts";
+import { type Address, type BlockPool, NONE } from "./pages.ts";
+import { PieceWriter } from "./pieces.ts";
+import type { RecordContent } from "./records.ts";
+
+export class Snapshot implements IterableIterator<Uint8Array> {
+  readonly #live: IndexedRecords;
+  /** Has pages of its own: freeing a copy must not move a live record that a reader has in view. */
+  readonly #saved: IndexedRecords;
+  readonly #generation: number;
+  readonly #tables: readonly TableIndex[];
+  readonly #onRelease: () => void;
+  /** The cursor: a position in `#tables`, and the lowest key there that is still unread. */
+  #tablePosition = 0;
+  #firstUnreadKey = "";
+
+  constructor(live: IndexedRecords, pool: BlockPool, onRelease: () => void) {
+    this.#live = live;
+    this.#saved = new IndexedRecords(pool);
+    this.#tables = live.tables();
+    this.#onRelease = onRelease;
+    this.#generation = live.generation;
+    live.generation += 1;
+  }
+
+  /** Must be called before a live record is changed or deleted. */
+  preserve(table: TableIndex, key: string, record: Address): void {
+    if (table.byKey.generationOf(record) > this.#generation || !this.#isUnread(table, key)) return;
+    const savedTable = this.#saved.table(table.name);
+    if (this.#saved.find(savedTable, key) !== NONE) return;
+    this.#saved.insert(savedTable, this.#live.records.read(record, key));
+  }
+
+  [Symbol.iterator](): this {
+    return this;
+  }
+
+  next(): IteratorResult<Uint8Array, undefined> {
+    try {
+      const piece = this.#readPiece();
+      return piece.length === 0 ? this.return() : { done: false, value: piece };
+    } catch (error) {
+      // A `for` loop does not call `return` when `next` throws.
+      this.return();
+      throw error;
+    }
+  }
+
+  return(): IteratorResult<Uint8Array, undefined> {
+    this.#tablePosition = this.#tables.length;
+    this.#saved.records.pages.close();
+    this.#onRelease();
+    return { done: true, value: undefined };
+  }
+
+  #isUnread(table: TableIndex, key: string): boolean {
+    const current = this.#tables[this.#tablePosition];
+    if (current === undefined) return false;
+    return table === current ? key >= this.#firstUnreadKey : table.name > current.name;
+  }
+
+  #readPiece(): Uint8Array {
+    const piece = new PieceWriter();
+    for (;;) {
+      const table = this.#tables[this.#tablePosition];
+      if (table === undefined) return piece.finish();
+      for (const record of this.#unreadRecords(table)) {
+        verify(table.name, record);
+        piece.add(table.name, record);
+        if (piece.isFull) {
+          this.#firstUnreadKey = `${record.key}\0`;
+          return piece.finish();
+        }
+      }
+      this.#tablePosition += 1;
+      this.#firstUnreadKey = "";
+    }
+  }
+
+  /** Merges the live and the saved records of a table. A saved record hides the live one. */
+  *#unreadRecords(table: TableIndex): Iterable<RecordContent> {
+    const { records } = this.#live;
+    const savedTable = this.#saved.table(table.name);
+    let savedKey = this.#firstSavedKey(savedTable);
+    const position = records.atKey(this.#firstUnreadKey);
+    for (const record of table.byKey.ascending(position, this.#generation)) {
+      const key = records.keyOf(record);
+      let isHidden = false;
+      while (savedKey !== undefined && savedKey <= key) {
+        isHidden = savedKey === key;
+        yield* this.#takeFirstSaved(savedTable);
+        savedKey = this.#firstSavedKey(savedTable);
+      }
+      if (!isHidden) yield records.read(record, key);
+    }
+    while (savedTable.size > 0) yield* this.#takeFirstSaved(savedTable);
+  }
+
+  #firstSavedKey(savedTable: TableIndex): string | undefined {
+    const first = savedTable.byKey.first();
+    return first === NONE ? undefined : this.#saved.records.keyOf(first);
+  }
+
+  /** Yields one record, and frees it after its use, even if the piece ends with it. */
+  *#takeFirstSaved(savedTable: TableIndex): Iterable<RecordContent> {
+    const first = savedTable.byKey.first();
+    try {
+      yield this.#saved.records.read(first);
+    } finally {
+      this.#saved.remove(first);
+    }
+  }
+}
+
+/** Without this check, damaged memory would reach the disk and other members. */
+function verify(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
+  if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;
+  throw new QuorateError({
+    code: "QUORATE_STATE_CORRUPT",
+    message: `a record of the table ${JSON.stringify(table)} does not match its checksum in memory`,
+    hint: "Restart this member. If the error returns, check the memory of its machine.",
+  });
+}
