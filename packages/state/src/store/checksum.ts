@@ -4,7 +4,10 @@
 /** Two 32-bit integers. A sum of checksums wraps around in each lane. */
 export type Checksum = readonly [number, number];
 
-const scratch = new DataView(new ArrayBuffer(8));
+/** Values are copied here to be read in words, which costs less than a `DataView` of each value. */
+const SCRATCH_BYTES = 8192;
+const scratchBytes = new Uint8Array(SCRATCH_BYTES);
+const scratch = new DataView(scratchBytes.buffer);
 
 /** Returns the checksum of a record. It is the same on every platform. */
 export function recordChecksum(
@@ -45,20 +48,27 @@ class Hash {
 
   addBytes(bytes: Uint8Array): void {
     this.add(bytes.length);
+    for (let start = 0; start < bytes.length; start += SCRATCH_BYTES) {
+      const isShort = bytes.length <= SCRATCH_BYTES;
+      const part = isShort ? bytes : bytes.subarray(start, start + SCRATCH_BYTES);
+      scratchBytes.set(part);
+      this.addScratch(part.length);
+    }
+  }
+
+  addScratch(sizeBytes: number): void {
     // Local variables stay in registers, and fields do not.
     let first = this.#first;
     let second = this.#second;
     let offset = 0;
-    for (; offset + 4 <= bytes.length; offset += 4) {
-      const low = (bytes[offset] ?? 0) | ((bytes[offset + 1] ?? 0) << 8);
-      const high = (bytes[offset + 2] ?? 0) | ((bytes[offset + 3] ?? 0) << 8);
-      const word = low | (high << 16);
+    for (; offset + 4 <= sizeBytes; offset += 4) {
+      const word = scratch.getInt32(offset, true);
       first = mixFirst(first, word);
       second = mixSecond(second, word);
     }
     this.#first = first;
     this.#second = second;
-    for (; offset < bytes.length; offset++) this.add(bytes[offset] ?? 0);
+    for (; offset < sizeBytes; offset++) this.add(scratch.getUint8(offset));
   }
 
   finish(): Checksum {

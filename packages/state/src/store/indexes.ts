@@ -54,7 +54,9 @@ export class IndexedRecords {
   /** Returns all tables by name, empty ones included. The list never changes afterwards. */
   tables(): readonly TableIndex[] {
     if (this.#sortedTables.length < this.#tablesById.length) {
-      this.#sortedTables = this.#tablesById.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+      const added = this.#tablesById.slice(this.#sortedTables.length);
+      const almostSorted = this.#sortedTables.concat(added);
+      this.#sortedTables = almostSorted.toSorted((a, b) => (a.name < b.name ? -1 : 1));
     }
     return this.#sortedTables;
   }

@@ -22,6 +22,8 @@ export class Tree {
   /** The offset of this tree's node in a slot. */
   readonly #field: number;
   #root: Address = NONE;
+  /** True once a change has reached a node whose ancestors it cannot affect. Saves their repair. */
+  #isSettled = false;
 
   constructor(pages: Pages, field: number) {
     this.#pages = pages;
@@ -67,11 +69,13 @@ export class Tree {
     this.#set(node, RIGHT, NONE);
     this.#set(node, GENERATION, generation);
     this.#summarize(node);
+    this.#isSettled = false;
     this.#root = this.#insertBelow(this.#root, node, order);
   }
 
   /** Removes the node at the position of `order`, which must exist. */
   remove(order: Order): void {
+    this.#isSettled = false;
     this.#root = this.#removeBelow(this.#root, order);
   }
 
@@ -105,25 +109,19 @@ export class Tree {
     }
   }
 
-  // The next four methods change the subtree under `top`, and return its new top.
+  // The next five methods change the subtree under `top`, and return its new top.
 
   #insertBelow(top: Address, node: Address, order: Order): Address {
     if (top === NONE) return node;
     const side = sideOf(order(top));
-    const child = this.#insertBelow(this.#get(top, side), node, order);
-    this.#set(top, side, child);
-    // Most insertions change nothing this far up, and reading the other child would miss the cache.
-    const isTaller = this.#height(child) >= this.#height(top);
-    const isOlder = this.#get(child, OLDEST) < this.#get(top, OLDEST);
-    return isTaller || isOlder ? this.#balance(top) : top;
+    return this.#reattach(top, side, this.#insertBelow(this.#get(top, side), node, order));
   }
 
   #removeBelow(top: Address, order: Order): Address {
     const sign = order(top);
     if (sign !== 0) {
       const side = sideOf(sign);
-      this.#set(top, side, this.#removeBelow(this.#get(top, side), order));
-      return this.#balance(top);
+      return this.#reattach(top, side, this.#removeBelow(this.#get(top, side), order));
     }
     const left = this.#get(top, LEFT);
     const right = this.#get(top, RIGHT);
@@ -132,7 +130,20 @@ export class Tree {
     const rest = this.#removeBelow(right, (node) => (node === successor ? 0 : -1));
     this.#set(successor, LEFT, left);
     this.#set(successor, RIGHT, rest);
+    this.#isSettled = false;
     return this.#balance(successor);
+  }
+
+  /** Links a changed subtree to its parent `top`. */
+  #reattach(top: Address, side: Side, child: Address): Address {
+    if (this.#isSettled) return top;
+    const height = this.#height(top);
+    const oldest = this.#get(top, OLDEST);
+    this.#set(top, side, child);
+    const newTop = this.#balance(top);
+    this.#isSettled =
+      newTop === top && height === this.#height(top) && oldest === this.#get(top, OLDEST);
+    return newTop;
   }
 
   /** Restores the rule that the heights of two siblings differ by at most 1. */

@@ -1,6 +1,7 @@
 // Compares the store with a plain map, under random writes and snapshots that are read meanwhile.
 
-import fc from "fast-check";
+import assert from "node:assert/strict";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RecordStore, recordChecksum, recordSize } from "../../src/store/record-store.ts";
 
@@ -92,7 +93,7 @@ class StoreAndModel {
       const loaded = new RecordStore();
       for (const piece of pieces) loaded.load(piece);
       expectContent(loaded, expected);
-      expect(areEqual(pieces, [...loaded.snapshot()])).toBe(true);
+      assert.ok(areEqual(pieces, [...loaded.snapshot()]));
     }
   }
 
@@ -107,8 +108,8 @@ class StoreAndModel {
   }
 
   #delete({ table, key }: { table: string; key: string }): void {
-    expect(this.#store.table(table).delete(key)).toBe(this.#model.delete(`${table}/${key}`));
-    expect(this.#store.table(table).get(key)).toBeUndefined();
+    assert.equal(this.#store.table(table).delete(key), this.#model.delete(`${table}/${key}`));
+    assert.equal(this.#store.table(table).get(key), undefined);
   }
 
   /** Writes a value that is a view of the store itself. */
@@ -116,14 +117,17 @@ class StoreAndModel {
     const entry = this.#sorted()[source % this.#model.size];
     if (entry === undefined) return;
     const view = this.#store.table(entry.table).get(entry.key)?.value;
-    expect(view).toBeDefined();
+    assert.ok(view);
     this.#set({ ...entry, table, key }, view);
   }
 
   #scan({ table, key }: { table: string; key: string }): void {
     const expected = this.#sorted().filter((entry) => entry.table === table && entry.key >= key);
     const found = [...this.#store.table(table).from(key)];
-    expect(found.map((record) => record.key)).toEqual(expected.map((entry) => entry.key));
+    assert.deepEqual(
+      found.map((record) => record.key),
+      expected.map((entry) => entry.key),
+    );
   }
 
   #sorted(): Entry[] {
