@@ -4,7 +4,7 @@
 //   the number of calls in a batch · command and input of each
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, transientData } from "./data.ts";
+import { type Data, maxDataBytes, transientData } from "./data.ts";
 import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
 
 /** A call of a command or query. */
@@ -59,7 +59,8 @@ export function writeBody(writer: DataWriter, call: PlainCall | readonly PlainCa
 
 /** Reads what `encodeBody` wrote. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
-  const reader = new DataReader(body);
+  // A megabyte of empty objects would otherwise take 64 MB of the leader's heap.
+  const reader = new DataReader(body, maxDataBytes);
   const count = reader.wholeNumber(0);
   if (count > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
   const call =

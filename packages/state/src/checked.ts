@@ -1,9 +1,8 @@
-// Checks the input of a command with a schema of any library that follows Standard Schema (valibot, zod, arktype and others).
+// Checks the input of a command with a schema of any library that follows Standard Schema.
 
-import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, transientData } from "./data.ts";
 import type { Answer, Context } from "./definition.ts";
+import { checkSynchronous, Rejected, shortened } from "./engine/failures.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {
@@ -26,11 +25,15 @@ type SchemaIssue = {
 /** The type that a schema's values have. */
 export type SchemaOutput<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>["output"];
 
+/** The refusal is logged and kept, and a long list can have an issue in every element. */
+const MAX_ISSUES = 20;
+
 const schemas = new WeakMap<object, StandardSchema>();
 
 /**
- * Returns the command with a schema for its input. The leader checks each call before it enters the log; the log holds the
- * checked input, with the defaults that the schema filled in. The schema must answer synchronously.
+ * Returns the command with a schema for its input. The leader checks the input, and the command
+ * gets the output of the schema, with its defaults. The schema must answer synchronously. The
+ * caller of an invalid input gets `QUORATE_INPUT_INVALID` with `details.issues`.
  *
  * @example
  * reserve: checked(v.object({ item: v.string(), count: v.optional(v.number(), 1) }), ({ stock }, { item, count }) => …)
@@ -53,40 +56,26 @@ export function checked<T, Result extends Answer, S extends StandardSchema>(
   return run;
 }
 
-/** Returns true if `checked` made the command. */
-export function hasSchema(command: object): boolean {
-  return schemas.has(command);
-}
-
 /**
  * Returns the input as the command's schema returns it, or as it is if the command has none.
  *
  * Throws `QUORATE_INPUT_INVALID` with the places and reasons that the schema names.
  */
-export function checkInput(
-  path: string,
-  command: object,
-  input: Data | undefined,
-): Data | undefined {
+export function checkInput(path: string, command: object, input: unknown): unknown {
   const schema = schemas.get(command);
   if (schema === undefined) return input;
-  const result = schema["~standard"].validate(input);
-  if (result instanceof Promise) {
-    throw new QuorateError({
-      code: "QUORATE_STATE_INVALID",
-      message: `the schema of ${path} answers asynchronously`,
-      hint: "use a schema without asynchronous checks",
-    });
-  }
-  if (result.issues === undefined) return transientData(result.value);
-  const issues = result.issues.map(({ message, path: place = [] }) => ({
-    path: place.map((step) => String(typeof step === "object" ? step.key : step)).join("."),
-    message,
-  }));
-  throw new QuorateError({
-    code: "QUORATE_INPUT_INVALID",
-    message: `${path}: ${issues.map((issue) => (issue.path === "" ? issue.message : `${issue.path}: ${issue.message}`)).join("; ")}`,
-    hint: "correct the input; nothing was changed",
-    details: { issues },
-  });
+  const returned = schema["~standard"].validate(input);
+  checkSynchronous(returned, `the schema of ${path}`);
+  const result = returned as SchemaResult<unknown>; // not a promise
+  if (result.issues === undefined) return result.value;
+  const issues = Array.from(result.issues.slice(0, MAX_ISSUES), plainIssue);
+  const problems = issues.map((issue) =>
+    issue.path === "" ? issue.message : `${issue.path}: ${issue.message}`,
+  );
+  throw new Rejected("QUORATE_INPUT_INVALID", `${path}: ${problems.join("; ")}`, { issues });
+}
+
+function plainIssue({ message, path = [] }: SchemaIssue): { path: string; message: string } {
+  const steps = path.map((step) => String(typeof step === "object" ? step.key : step));
+  return { path: shortened(steps.join(".")), message: shortened(message) };
 }

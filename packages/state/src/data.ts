@@ -1,5 +1,5 @@
-// Plain data: the values that tables, inputs and answers may hold. A value is accepted only if a snapshot and a message
-// reproduce it exactly, because a server that was restored must hold what the others hold.
+// Plain data: the values that tables, inputs and answers may hold. A value is accepted only if its
+// bytes reproduce it exactly, and if it needs a limited amount of heap when it is decoded.
 
 import { QuorateError } from "@quorate/contracts";
 
@@ -14,67 +14,51 @@ export type Data =
   | readonly Data[]
   | { readonly [member: string]: Data };
 
-/** Levels of nesting that data may have. Deeper data could exhaust the stack of one server and not of another. */
+/** The levels of nesting that data may have. Deeper data could exhaust the stack of a reader. */
 export const maxDataDepth = 128;
-/** The size of the largest value, as measured by `DataCopier`. */
-const maxDataBytes: number = 16 * 1024 * 1024;
+/** The memory of the largest value, as measured by `DataCopier`. */
+export const maxDataBytes: number = 16 * 1024 * 1024;
 
-const HEADER_BYTES = 24;
-const NUMBER_BYTES = 8;
+/** The approximate memory of decoded values in V8. One byte in the log can become an object. */
+export const heapBytes = { slot: 8, text: 24, container: 56, bytes: 184 } as const;
+
 /** Faster than `isWellFormed`, which calls the runtime of V8. */
 const halfPair = /\p{Surrogate}/u;
-/** For each length, the latest member name that was well-formed. Names repeat, and comparing them costs less than `halfPair`. */
+/** For each length, the latest well-formed member name. Comparing costs less than `halfPair`. */
 const checkedNames = Array.from({ length: 32 }, () => "");
 
-/** Copies values to plain data, frozen by default, and measures them. */
-export class DataCopier {
-  /** The approximate size of the latest copy in memory, in bytes. Equal on every server. */
-  sizeBytes = 0;
-  /** True if the latest copy holds bytes, which cannot be frozen. */
-  holdsBytes = false;
+/**
+ * Returns a copy of plain data, or undefined for undefined. Members that are undefined are left
+ * out, and -0 becomes 0. The copy has no getters, so encoding it runs no code of the user.
+ *
+ * Throws `QUORATE_DATA_INVALID` with the place of the first value that is not plain data.
+ */
+export function transientData(value: unknown): Data | undefined {
+  // A getter of the value may copy other data, so no copier is shared.
+  return value === undefined ? undefined : new DataCopier().copy(value, 0);
+}
+
+/** Copies and measures one value. */
+class DataCopier {
+  #sizeBytes = 0;
   readonly #path: (string | number)[] = [];
-  readonly #freezes: boolean;
 
-  /** Freezing is slow. A copy that is only hashed or encoded does not need it. */
-  constructor({ freezes = true }: { readonly freezes?: boolean } = {}) {
-    this.#freezes = freezes;
-  }
-
-  /**
-   * Returns a copy. Members that are undefined are left out, and -0 becomes 0. Numbers and text are returned as they are.
-   *
-   * Throws `QUORATE_DATA_INVALID` with the place of the first value that is not plain data.
-   */
-  copy(value: unknown): Data {
-    this.sizeBytes = 0;
-    this.holdsBytes = false;
-    return this.#copy(value, 0);
-  }
-
-  /** Like `copy`, but returns undefined for undefined, whose size is 0. */
-  copyOptional(value: unknown): Data | undefined {
-    if (value !== undefined) return this.copy(value);
-    this.sizeBytes = 0;
-    return undefined;
-  }
-
-  #copy(value: unknown, depth: number): Data {
+  copy(value: unknown, depth: number): Data {
+    this.#grow(heapBytes.slot, depth);
     switch (typeof value) {
       case "number":
         if (Number.isNaN(value)) throw this.#invalid("NaN", depth);
-        this.sizeBytes += NUMBER_BYTES;
         return value + 0;
       case "string":
         if (halfPair.test(value)) throw this.#invalid("text with half a surrogate pair", depth);
-        this.#grow(HEADER_BYTES + value.length, depth);
+        this.#grow(heapBytes.text + value.length, depth);
         return value;
       case "boolean":
-        this.sizeBytes += NUMBER_BYTES;
         return value;
       case "bigint":
         if (BigInt.asIntN(64, value) !== value)
           throw this.#invalid("a bigint of more than 64 bits", depth);
-        this.sizeBytes += HEADER_BYTES;
+        this.#grow(heapBytes.text, depth);
         return value;
       case "object":
         return this.#copyObject(value, depth);
@@ -87,19 +71,18 @@ export class DataCopier {
     if (value === null) return null;
     if (depth >= maxDataDepth)
       throw this.#invalid(`more than ${maxDataDepth} levels of nesting`, depth);
-    this.#grow(HEADER_BYTES, depth);
     if (value instanceof Uint8Array) {
-      this.#grow(value.byteLength, depth);
-      this.holdsBytes = true;
+      this.#grow(heapBytes.bytes + value.byteLength, depth);
       return new Uint8Array(value);
     }
+    this.#grow(heapBytes.container, depth);
     if (Array.isArray(value)) {
       const copy: Data[] = [];
       for (let at = 0; at < value.length; at += 1) {
         this.#path[depth] = at;
-        copy.push(this.#copy(value[at], depth + 1));
+        copy.push(this.copy(value[at], depth + 1));
       }
-      return this.#freezes ? Object.freeze(copy) : copy;
+      return copy;
     }
     const prototype: unknown = Object.getPrototypeOf(value);
     // The prototype of plain objects has none itself, also if they come from another realm.
@@ -117,22 +100,22 @@ export class DataCopier {
       if (member === undefined || !Object.prototype.hasOwnProperty.call(value, name)) continue;
       this.#path[depth] = name;
       this.#name(name, depth);
-      setMember(copy, name, this.#copy(member, depth + 1));
+      setMember(copy, name, this.copy(member, depth + 1));
     }
-    return this.#freezes ? Object.freeze(copy) : copy;
+    return copy;
   }
 
   #name(name: string, depth: number): void {
     const isShort = name.length < checkedNames.length;
     if (isShort && checkedNames[name.length] === name)
-      return this.#grow(HEADER_BYTES + name.length, depth);
-    this.#copy(name, depth);
+      return this.#grow(heapBytes.slot + heapBytes.text + name.length, depth);
+    this.copy(name, depth);
     if (isShort) checkedNames[name.length] = name;
   }
 
   #grow(bytes: number, depth: number): void {
-    this.sizeBytes += bytes;
-    if (this.sizeBytes > maxDataBytes)
+    this.#sizeBytes += bytes;
+    if (this.#sizeBytes > maxDataBytes)
       throw this.#invalid(`more than ${maxDataBytes} bytes`, depth);
   }
 
@@ -174,32 +157,4 @@ export function setMember(target: Record<string, Data>, name: string, value: Dat
       configurable: true,
       writable: true,
     });
-}
-
-/**
- * Returns a value that its receiver may keep: bytes cannot be frozen, so values that hold any are copied. Everything else is
- * returned as it is.
- */
-export function detached<Value extends Data | undefined>(value: Value): Value {
-  return holdsBytes(value) ? (new DataCopier().copy(value) as Value) : value; // a copy has the type of its original
-}
-
-function holdsBytes(value: Data | undefined): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  if (value instanceof Uint8Array) return true;
-  return (Array.isArray(value) ? value : Object.values(value)).some(holdsBytes);
-}
-
-const sharedCopier = new DataCopier();
-
-/** Returns a frozen copy of plain data. Throws `QUORATE_DATA_INVALID`. */
-export function plainData(value: unknown): Data | undefined {
-  return sharedCopier.copyOptional(value);
-}
-
-const transientCopier = new DataCopier({ freezes: false });
-
-/** Like `plainData`, for a copy that is only hashed or encoded. */
-export function transientData(value: unknown): Data | undefined {
-  return transientCopier.copyOptional(value);
 }

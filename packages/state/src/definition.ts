@@ -1,27 +1,26 @@
-// A part of a replicated state: tables, commands that change them and queries that read them, all plain functions. The types
-// here carry what callers need: names, inputs and answers.
+// A part of a replicated state: tables, commands that change them and queries that read them, all
+// plain functions. The types here carry what callers need: names, inputs and answers.
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
 import type { Call } from "./call.ts";
 import type { Refusal } from "./refusal.ts";
-import type { ReadableTables, Tables, WritableTables } from "./table.ts";
+import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
-/** The facts besides tables and input that a command or query may depend on. They are equal on every server. */
+/** The facts that a command or query gets besides its tables and its input. */
 export type Context = {
-  /** Milliseconds since 1970 as recorded in the log. Never decreases, and is up to 100 ms behind the leader's clock. */
-  readonly now: number;
-  /** The term of the leader that wrote the entry. */
-  readonly term: number;
   /**
-   * How long that leader had led, in ms of its monotonic clock, up to 100 ms behind. Use it for timeouts: unlike `now`, it does not
-   * jump or stop when a clock is set. It begins at 0 in each term.
+   * Counts the calls that write. A command gets the number that it will have if it writes, and a
+   * query gets the last committed number. It only grows, and a restored cluster skips many numbers.
    */
-  readonly termMs: number;
-  /** The index of the command's entry in the log; for a query, of the last applied entry. The commands of a batch share it. */
-  readonly index: number;
-  /** The version of the definition that is in force; see `defineState`. */
-  readonly version: number;
+  readonly revision: number;
+  /** The wall clock of the member that runs the function, in ms since 1970. It can go backwards. */
+  readonly now: number;
+  /**
+   * The time for which the cluster has had a leader, in ms. Use it for timeouts: it never runs
+   * faster than real time, even if a clock is set. A query on a follower gets an estimate.
+   */
+  readonly elapsedMs: number;
 };
 
 /** The answer of a command or query: plain data, returned at once. */
@@ -46,6 +45,32 @@ type Functions = {
   readonly [name: string]: (tables: never, input: never, context: Context) => unknown;
 };
 
+/** A step of a migration. It takes effect once, when `migrate()` is called. */
+export type Migration<T extends Tables = Tables> = (
+  | { [Name in keyof T & string]: RewriteStep<Name, ValueOf<T[Name]>> }[keyof T & string]
+  | DropStep
+) & {
+  /**
+   * True if earlier releases must not use the migrated data. Once the step has begun, a member
+   * that lacks it refuses commands and queries. So keep the step in all later releases.
+   */
+  readonly breaking?: boolean;
+};
+
+type RewriteStep<Name, Value> = {
+  /** The name of the table in `tables`. */
+  readonly table: Name;
+  /** Returns the new value of a record. The record keeps its time to live. */
+  each(value: Value, key: string): Value;
+  readonly drop?: undefined;
+};
+
+type DropStep = {
+  /** Deletes all records of the table that `table(name)` declared in an earlier release. */
+  readonly drop: string;
+  readonly table?: undefined;
+};
+
 /** Tables, commands and queries that belong together. */
 export type Definition<
   T extends Tables = Tables,
@@ -55,7 +80,7 @@ export type Definition<
   readonly tables: T;
   readonly commands: C;
   readonly queries: Q;
-  readonly version: number;
+  readonly migrations: { readonly [step: string]: Migration };
   /** The commands for which a service requires the role `admin`. */
   readonly adminCommands: readonly string[];
   onRestore?(tables: WritableTables<T>, restoredAt: number, context: Context): void;
@@ -65,15 +90,20 @@ export type Definition<
 export type State = { readonly [name: string]: Definition };
 
 /**
- * Defines replicated state: tables, commands that change them, and queries that read them. Commands and queries are plain
- * synchronous functions of tables, input and context. They run on every server, so they must depend on nothing else: no clock,
- * chance, IO or variables outside. A command that returns a refusal or throws has no effect.
+ * Defines replicated state: tables, commands that change them, and queries that read them. Commands
+ * and queries are synchronous functions of tables, input and context.
  *
- * `version` (default 1) grows when a command changes its behaviour. Commands read the version that is in force in their context
- * and keep the old behaviour until the new version is in force on all servers.
+ * A command runs on the leader, and the other members copy its writes. It can run several times,
+ * and only one run takes effect, so it must change nothing but its tables. It may read the clock
+ * and use random numbers. A command that returns a refusal or throws has no effect.
  *
- * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member, before its first command. It gets
- * the time of the machine that restored it, in ms since 1970. It may exceed `maxStateBytes`. If it throws, the server stops.
+ * `migrations` are steps that `migrate()` runs in the order of their declaration.
+ *
+ * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member,
+ * before its first command. It gets the time of the machine that restored it, in ms since 1970. It
+ * may exceed the limits of the state. If it throws, the cluster refuses writes.
+ *
+ * Throws `QUORATE_OPTIONS_INVALID` for a part of the definition that is wrong or unknown.
  *
  * @example
  * const counters = defineState({
@@ -90,44 +120,60 @@ export type State = { readonly [name: string]: Definition };
  */
 export function defineState<
   const T extends Tables,
-  C extends CommandsOf<T>,
-  Q extends QueriesOf<T>,
+  C extends CommandsOf<T> = NoFunctions,
+  Q extends QueriesOf<T> = NoFunctions,
 >(definition: {
   readonly tables: T;
-  readonly commands: C;
-  readonly queries: Q;
-  readonly version?: number;
+  // The intersections give the parameters of the functions their types, despite the defaults.
+  readonly commands?: C & CommandsOf<T>;
+  readonly queries?: Q & QueriesOf<T>;
+  readonly migrations?: { readonly [step: string]: Migration<NoInfer<T>> };
   readonly adminCommands?: readonly string[];
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
-  check(definitionShape, {
-    name: "",
-    value: definition,
-    hint: "pass { tables, commands, queries } to defineState",
-  });
-  const {
-    tables,
-    commands,
-    queries,
-    version = 1,
-    adminCommands = [],
-    onRestore = () => {},
-  } = definition;
-  const hint = "raise the version of a definition by one";
-  check(shape.wholeNumber({ from: 1 }), { name: "version", value: version, hint });
-  const commandNames = shape.listOf(shape.oneOf(...Object.keys(commands)));
-  check(commandNames, {
+  const hint = "pass { tables, commands, queries } to defineState";
+  check(shape.object({}), { name: "", value: definition, hint });
+  for (const part of Object.keys(definition)) {
+    check(partShape, { name: "a part of a definition", value: part, hint });
+  }
+  const { commands = {}, queries = {}, migrations = {}, adminCommands = [] } = definition;
+  const complete = { ...definition, commands, queries, migrations, adminCommands };
+  check(definitionShape, { name: "", value: complete, hint });
+  check(shape.listOf(shape.oneOf(...Object.keys(commands))), {
     name: "adminCommands",
     value: adminCommands,
     hint: "name commands of this definition",
   });
-  return Object.freeze({ tables, commands, queries, version, adminCommands, onRestore });
+  return Object.freeze(complete) as Definition<T, C, Q>; // an omitted part has no functions
 }
+
+type NoFunctions = Record<never, never>;
+
+const partShape = shape.oneOf(
+  "tables",
+  "commands",
+  "queries",
+  "migrations",
+  "adminCommands",
+  "onRestore",
+);
+
+const breaking = shape.optional(shape.flag);
+const absent = shape.is("absent in a step with drop", (value) => value === undefined);
+const rewriteShape = shape.object({ table: shape.text, each: shape.callback, breaking });
+const dropShape = shape.object({ drop: shape.text, table: absent, each: absent, breaking });
+
+const migrationShape: shape.Shape = (step, path) => {
+  const drops =
+    typeof step === "object" && step !== null && Reflect.get(step, "drop") !== undefined;
+  return drops ? dropShape(step, path) : rewriteShape(step, path);
+};
 
 export const definitionShape: shape.Shape = shape.object({
   tables: shape.recordOf(shape.object({ name: shape.text })),
   commands: shape.recordOf(shape.callback),
   queries: shape.recordOf(shape.callback),
+  migrations: shape.recordOf(migrationShape),
   onRestore: shape.optional(shape.callback),
 });
 
@@ -178,9 +224,10 @@ export type PlannedCalls<S> = {
 };
 
 /**
- * Sends up to 1,000 calls as one entry of the log. They run in order with nothing in between, and take effect once. Resolves like
- * `Promise.allSettled`, with a result for each call: a refusal of one does not undo the others. Rejects like a single call, and with
- * `QUORATE_ARGUMENT_INVALID`. If one command is unknown or its input is invalid, none runs.
+ * Sends up to 1,000 calls as one request. They run in order with nothing in between, and take
+ * effect once. Resolves like `Promise.allSettled`, with a result for each call: a refusal of one
+ * does not undo the others. Rejects like a single call, and with `QUORATE_ARGUMENT_INVALID`. If one
+ * command is unknown or its input is invalid, none runs.
  *
  * @example
  * const [hits] = await client.batch((call) => [call.counters.add({ name: "hits", by: 1 }), call.registers.set({ key, value })]);
@@ -209,6 +256,36 @@ export type Watches<S> = {
           WatchOptions,
           AsyncIterableIterator<AnswerOf<Q[Query]>>
         >;
+      }
+    : never;
+};
+
+/** Options of a change feed. */
+export type ChangesOptions = {
+  /** The cursor of the last item that was processed. Without it, the feed begins with a copy. */
+  readonly after?: string | undefined;
+  /** Ends the feed. */
+  readonly signal?: AbortSignal;
+};
+
+/** The writes of one call to one table, or a part of the first copy of that table. */
+export type Change<Value> = {
+  /** Continues the feed after this item, on any member. Undefined until the copy is complete. */
+  readonly cursor: string | undefined;
+  /** Apply them in order. `value` is undefined if the key was deleted or has expired. */
+  readonly writes: readonly { readonly key: string; readonly value: Value | undefined }[];
+};
+
+/**
+ * The tables of a state as functions that return their committed writes, in order and without a
+ * gap. A feed throws `QUORATE_CURSOR_EXPIRED` if it no longer has the writes after its cursor.
+ */
+export type Changes<S, Options = ChangesOptions> = {
+  readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
+    ? {
+        readonly [Alias in keyof T]: (
+          options?: ChangesOptions & Options,
+        ) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
       }
     : never;
 };

@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { BytePool, checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, maxDataDepth, setMember } from "./data.ts";
+import { type Data, heapBytes, maxDataDepth, setMember } from "./data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 
 /** The bytes of one number: a view of each entry would cost more than the few numbers that it holds. */
@@ -11,6 +11,8 @@ const scratch = new DataView(new ArrayBuffer(8));
 /** Short ASCII text is converted byte by byte, which costs less than a call of the platform. */
 const SHORT_TEXT = 32;
 const INITIAL_BYTES = 1024;
+/** A writer gives up a larger buffer when it starts again. */
+const MAX_KEPT_BYTES = 4 * 1024 * 1024;
 const pool = new BytePool();
 /** A list for each length of short text. */
 const unitLists = Array.from({ length: SHORT_TEXT }, (_, length) =>
@@ -40,10 +42,11 @@ const SHORT_ARRAY = 0x90;
 const SHORT_TEXT_TAG = 0xa0;
 const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
 
-/** Appends values to a buffer that grows. Values must be plain data: see `DataCopier`. */
+/** Appends values to a buffer that grows. Values must be plain data: see `transientData`. */
 export class DataWriter {
   #bytes: Uint8Array<ArrayBuffer> = new Uint8Array(INITIAL_BYTES);
   #view: DataView = new DataView(this.#bytes.buffer);
+  #viewed: Uint8Array = this.#bytes;
   #length = 0;
 
   /** The number of bytes written since the last `take`. */
@@ -86,12 +89,24 @@ export class DataWriter {
   /** Discards what was written. */
   clear(): void {
     this.#length = 0;
+    if (this.#bytes.length > MAX_KEPT_BYTES) {
+      this.#bytes = new Uint8Array(INITIAL_BYTES);
+    }
+    // A time limit can end a writer between the assignments of the bytes and of their view.
+    if (this.#viewed !== this.#bytes) {
+      this.#updateView();
+    }
+  }
+
+  /** Discards what was written after the first `length` bytes. */
+  truncate(length: number): void {
+    this.#length = length;
   }
 
   /** Returns a copy of what was written, and starts again. */
   take(): Uint8Array {
     const taken = this.#bytes.slice(0, this.#length);
-    this.#length = 0;
+    this.clear();
     return taken;
   }
 
@@ -100,7 +115,7 @@ export class DataWriter {
     // V8 keeps up to 64 bytes on its heap, without a buffer.
     if (this.#length <= 64) return this.take();
     const taken = pool.copy(this.#bytes.subarray(0, this.#length));
-    this.#length = 0;
+    this.clear();
     return taken;
   }
 
@@ -183,7 +198,12 @@ export class DataWriter {
     const grown = new Uint8Array(Math.max(needed, this.#bytes.length * 2));
     grown.set(this.#bytes);
     this.#bytes = grown;
-    this.#view = new DataView(grown.buffer);
+    this.#updateView();
+  }
+
+  #updateView(): void {
+    this.#view = new DataView(this.#bytes.buffer);
+    this.#viewed = this.#bytes;
   }
 }
 
@@ -192,10 +212,30 @@ export class DataReader {
   readonly #bytes: Uint8Array;
   #offset = 0;
   #isSkipping = false;
+  #containerBytes = 0;
+  readonly #maxContainerBytes: number;
 
-  constructor(bytes: Uint8Array) {
+  /** @param maxContainerBytes Limits `containerBytes`, for bytes from an untrusted source. */
+  constructor(bytes: Uint8Array, maxContainerBytes: number = Infinity) {
     checkArgument(shape.bytes, "bytes", bytes);
     this.#bytes = bytes;
+    this.#maxContainerBytes = maxContainerBytes;
+  }
+
+  /** The number of bytes that were read. */
+  get offset(): number {
+    return this.#offset;
+  }
+
+  /** The approximate heap of the objects and arrays that were read, without their text. */
+  get containerBytes(): number {
+    return this.#containerBytes;
+  }
+
+  /** The next value, which must not be undefined. */
+  data(): Data {
+    const value = this.value();
+    return value === undefined ? this.fail("a value expected, found undefined") : value;
   }
 
   byte(): number {
@@ -225,9 +265,11 @@ export class DataReader {
     const name = this.text();
     // Only ASCII is as long as its bytes, which the comparison above relies on.
     if (name.length !== length) return name;
-    recentNames[place] = interned(name);
+    // A time limit can end this function anywhere. A name must never have the bytes of another.
+    recentNames[place] = "";
     for (let at = 0; at < length; at += 1)
       recentBytes[place * SHORT_TEXT + at] = name.charCodeAt(at);
+    recentNames[place] = interned(name);
     return name;
   }
 
@@ -257,6 +299,7 @@ export class DataReader {
       case tag.bytes: {
         const length = this.#count();
         const start = this.#take(length);
+        this.#allocate(heapBytes.bytes);
         // Not `slice`, which does not copy a Buffer.
         return new Uint8Array(this.#bytes.subarray(start, start + length));
       }
@@ -295,6 +338,10 @@ export class DataReader {
     return this.#bytes.subarray(start, start + length);
   }
 
+  skipBlock(): void {
+    this.#take(this.wholeNumber(0));
+  }
+
   /** Returns all remaining bytes. They share the memory of the source. */
   rest(): Uint8Array {
     return this.#bytes.subarray(this.#take(this.#bytes.length - this.#offset));
@@ -319,6 +366,7 @@ export class DataReader {
 
   #object(count: number, depth: number): Data {
     if (depth >= maxDataDepth) this.fail(TOO_DEEP);
+    this.#allocate(heapBytes.container + count * heapBytes.slot);
     const object: Record<string, Data> = {};
     for (let at = 0; at < count; at += 1) {
       const name = this.name();
@@ -330,10 +378,21 @@ export class DataReader {
 
   #array(count: number, depth: number): Data {
     if (depth >= maxDataDepth) this.fail(TOO_DEEP);
+    // A wrong count must reach the end of the bytes, not the end of the memory.
+    if (count > this.#bytes.length - this.#offset) this.fail("the end comes too early");
+    this.#allocate(heapBytes.container + count * heapBytes.slot);
+    // The first `push` would reserve 17 slots.
+    if (count === 1) return [this.value(depth + 1) as Data]; // undefined was refused
     const array: Data[] = [];
-    // Not allocated by the announced count: a wrong one reaches the end of the bytes instead of the end of the memory.
     for (let at = 0; at < count; at += 1) array.push(this.value(depth + 1) as Data);
     return array;
+  }
+
+  #allocate(sizeBytes: number): void {
+    this.#containerBytes += sizeBytes;
+    if (this.#containerBytes > this.#maxContainerBytes) {
+      this.fail(`objects and arrays of more than ${this.#maxContainerBytes} bytes in memory`);
+    }
   }
 
   #text(length: number): string {
@@ -396,6 +455,18 @@ export function bytesOf(write: (writer: DataWriter) => void): Uint8Array {
   sharedWriter.clear();
   write(sharedWriter);
   return sharedWriter.takePooled();
+}
+
+/** Returns the bytes of a value. They may share a buffer with others. */
+export function encodeValue(value: Data): Uint8Array {
+  sharedWriter.clear();
+  sharedWriter.value(value);
+  return sharedWriter.takePooled();
+}
+
+/** Returns a new value for what `encodeValue` wrote. */
+export function decodeValue(bytes: Uint8Array): Data {
+  return new DataReader(bytes).data();
 }
 
 /** Returns the engine's one copy of a name, which maps and objects compare by identity instead of by content. */

@@ -14,8 +14,12 @@ export { defineState } from "./definition.ts";
 export type {
   Batch,
   Calls,
+  Change,
+  Changes,
+  ChangesOptions,
   Context,
   Definition,
+  Migration,
   PlannedCall,
   PlannedCalls,
   Reads,
@@ -26,6 +30,8 @@ export type {
 export { type Call, copyCall, copyCallOrBatch, emptyQuery } from "./call.ts";
 export { decodeCall, decodeCallOrBatch, decodeCalls, encodeCall } from "./request.ts";
 export type { CallName } from "./request.ts";
+export type { CommandFailure } from "./engine/failures.ts";
+export type { StateSize } from "./engine/table-engine.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
 export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
 export {
@@ -38,12 +44,13 @@ export {
 } from "./result.ts";
 export type { StateLimits } from "./limits.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
-export { maxPageEntries, table } from "./table.ts";
+export { maxKeyLength, maxPageEntries, table } from "./table.ts";
 export type {
   Page,
   PageRequest,
   ReadableTable,
   ReadableTables,
+  SetOptions,
   Table,
   WritableTable,
   WritableTables,

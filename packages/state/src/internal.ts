@@ -4,6 +4,14 @@
 export { encodeBody } from "./call.ts";
 export { CallerSession, type OpenedSession } from "./caller-session.ts";
 export { DataReader, DataWriter } from "./encoding.ts";
+export type { ChangesPage, ChangesRequest, KeyChange } from "./engine/change-feed.ts";
+export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
+export type { CopyPart, CopyPosition, CopyRequest } from "./engine/table-copy.ts";
+export {
+  type ChangeListener,
+  TableEngine,
+  type TableEngineOptions,
+} from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
 export { type CallOutcome, decodeOutcome, encodeOutcome, errorOf, rejection } from "./outcome.ts";
 export {

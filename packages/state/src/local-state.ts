@@ -1,17 +1,29 @@
-// A state without a cluster: for tests of commands, and for pages that show what a state does.
+// A state without a cluster: for tests of commands, and for pages that show what a state does. It
+// is the engine of a member, with a log that commits at once.
 
+import { codeOf, type EngineContext } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./batch.ts";
+import { type Call, copyCall, encodeBody } from "./call.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";
 import type { Batch, Calls, Reads, State } from "./definition.ts";
-import { type Call, encodeCall } from "./entry.ts";
-import { ReplicatedState, type ReplicatedStateOptions } from "./replicated-state.ts";
-import { answerOf, type CallResult } from "./result.ts";
+import type { CommandFailure } from "./engine/failures.ts";
+import { migratePath } from "./engine/migrations.ts";
+import { type StateSize, TableEngine } from "./engine/table-engine.ts";
+import { resolveLimits, type StateLimits } from "./limits.ts";
+import { decodeOutcome } from "./outcome.ts";
+import { answerOf, type CallResult, resultOf } from "./result.ts";
 
 /** How a local state is run. */
-export type LocalStateOptions = ReplicatedStateOptions & {
-  /** The time that commands see, in ms since 1970. Default `Date.now`. */
+export type LocalStateOptions = {
+  /**
+   * The clock, in ms since 1970. Default `Date.now`. `context.elapsedMs` and the expiry of records
+   * follow its steps forward.
+   */
   readonly now?: () => number;
+  readonly limits?: Partial<StateLimits>;
+  /** Called with the error that a command threw. The caller also gets that error as `cause`. */
+  readonly onCommandFailed?: (failure: CommandFailure) => void;
 };
 
 /** A state of this process, called like one of a cluster. */
@@ -19,11 +31,25 @@ export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
   readonly batch: Batch<S, never>;
   readonly read: Reads<S, never>;
-  readonly machine: ReplicatedState;
+  /** Runs all steps of migrations that are not done, in order. Rejects like a call. */
+  migrate(): Promise<void>;
+  /** Returns 16 hexadecimal digits that are equal for states with equal records. */
+  stateHash(): string;
+  size(): StateSize;
 };
 
+const optionsShape = shape.object<LocalStateOptions>({
+  now: shape.optional(shape.callback),
+  limits: shape.optional(shape.anyObject),
+  onCommandFailed: shape.optional(shape.callback),
+});
+
 /**
- * Runs a state in this process, without a cluster. Calls go through the same checks, encoding and commands as on a server.
+ * Runs a state in this process, without a cluster. Calls go through the same checks, encoding and
+ * commands as on a leader.
+ *
+ * Throws `QUORATE_STATE_INVALID` for names that clash, and `QUORATE_OPTIONS_INVALID` for limits
+ * that cannot work.
  *
  * @example
  * const { call } = localState({ counters });
@@ -31,27 +57,114 @@ export type LocalState<S extends State> = {
  */
 export function localState<S extends State>(
   state: S,
-  given: LocalStateOptions = {},
+  options: LocalStateOptions = {},
 ): LocalState<S> {
-  checkArgument(shape.object({ now: shape.optional(shape.callback) }), "options", given);
-  const { now = Date.now, ...options } = given;
-  const machine = new ReplicatedState(state, options);
-  const startedAt = now();
-  let index = 0;
-  const append = (data: Uint8Array): CallResult => {
-    index += 1;
-    return machine.apply([{ index, term: 1, data }])[0] as CallResult; // one result for each entry
-  };
-  // Asynchronous like the calls of a cluster: errors are rejections.
-  const submit = async (call: Call | readonly Call[]): Promise<CallResult> => {
-    const due = machine.due(now(), false, Math.max(0, now() - startedAt));
-    if (due !== undefined) append(due);
-    return append(machine.admit(encodeCall(call)));
-  };
+  checkArgument(optionsShape, "options", options);
+  const log = new LocalLog(state, options);
+  const planners = commandPlanners(state);
+  const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(answerOf));
+  const batch: Batch<S, never> = (plan) =>
+    withCauses(async (causes) => {
+      const results = await batchCaller<S, never>(planners, (all) => log.submit(all, causes))(plan);
+      for (const result of results) {
+        if (result.status === "rejected") addCause(result.reason, causes);
+      }
+      return results;
+    });
   return {
-    machine,
-    call: commandCallers(state, (call) => submit(call).then(answerOf)),
-    batch: batchCaller(commandPlanners(state), submit),
-    read: queryCallers(state, async (call) => machine.query(call)),
+    call: commandCallers(state, call),
+    batch,
+    read: queryCallers(state, (query) => log.read(query)),
+    async migrate() {
+      for (const { name } of log.currentEngine().migrations.steps) {
+        let isDone = false;
+        while (!isDone) {
+          const answer = await call({ path: migratePath, input: name });
+          ({ isDone } = answer as { isDone: boolean }); // the answer of `migratePath`
+        }
+      }
+    },
+    stateHash: () => log.currentEngine().hash,
+    size: () => log.currentEngine().size,
   };
+}
+
+class LocalLog {
+  readonly #engine: TableEngine;
+  readonly #readClock: () => number;
+  /** Receives the errors of the running request. */
+  #causes: unknown[] = [];
+  #now: number;
+  #elapsedMs = 0;
+  #revision = 0;
+  #index = 0;
+
+  constructor(state: State, { now = Date.now, limits, onCommandFailed }: LocalStateOptions) {
+    this.#readClock = now;
+    this.#now = now();
+    this.#engine = new TableEngine(state, {
+      limits: resolveLimits(limits),
+      onCommandFailed: (failure) => {
+        this.#causes.push(failure.error);
+        onCommandFailed?.(failure);
+      },
+    });
+  }
+
+  async submit(call: Call | readonly Call[], causes: unknown[]): Promise<CallResult> {
+    const body = encodeBody(call);
+    // As in a cluster, a call that a command makes does not run inside of that command.
+    await Promise.resolve();
+    this.#causes = causes;
+    const { outcome, revisions } = this.currentEngine().run(body, this.#context(1));
+    this.#commit(revisions);
+    return resultOf(decodeOutcome(outcome), { index: this.#index, term: 1 }, false);
+  }
+
+  async read(query: Call): Promise<unknown> {
+    const copy = copyCall(query);
+    // Keeps the order of calls and queries.
+    await Promise.resolve();
+    return this.currentEngine().read(copy, this.#context(0));
+  }
+
+  /** Reads the clock and deletes the expired records. Returns the engine. */
+  currentEngine(): TableEngine {
+    const now = this.#readClock();
+    this.#elapsedMs += Math.max(0, now - this.#now);
+    this.#now = now;
+    while (this.#engine.nextDueMs <= Math.floor(this.#elapsedMs)) {
+      this.#commit(this.#engine.runDue(this.#context(1)));
+    }
+    return this.#engine;
+  }
+
+  #context(revisionsAhead: number): EngineContext {
+    const revision = this.#revision + revisionsAhead;
+    return { revision, now: this.#now, elapsedMs: Math.floor(this.#elapsedMs) };
+  }
+
+  #commit(revisions: number): void {
+    this.#engine.seal();
+    this.#engine.confirm();
+    this.#revision += revisions;
+    this.#index += 1;
+  }
+}
+
+/** Runs a request. If it fails, its error gets the error of the command as its cause. */
+async function withCauses<Result>(run: (causes: unknown[]) => Promise<Result>): Promise<Result> {
+  const causes: unknown[] = [];
+  try {
+    return await run(causes);
+  } catch (error) {
+    addCause(error, causes);
+    throw error;
+  }
+}
+
+function addCause(error: unknown, causes: unknown[]): void {
+  if (error instanceof Error && codeOf(error) === "QUORATE_COMMAND_FAILED") {
+    error.cause = causes.shift();
+  }
 }

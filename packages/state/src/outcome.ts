@@ -57,5 +57,6 @@ export function readOutcome(reader: DataReader): CallOutcome {
 /** Returns the error that a caller gets for a refusal. */
 export function errorOf({ code, facts, message }: Refused): QuorateError {
   if (message === undefined) return refusalError(code, facts);
-  return new QuorateError({ code, message, details: Object.assign({}, facts) });
+  const details = typeof facts === "object" ? Object.fromEntries(Object.entries(facts ?? {})) : {};
+  return new QuorateError({ code, message, details });
 }

@@ -12,7 +12,7 @@ export type Storable = string | number | bigint | boolean | object | null;
  * use the same object share the table.
  */
 export type Table<Value extends Storable> = {
-  /** The name in snapshots. */
+  /** The name in the log and in snapshots. */
   readonly name: string;
   /** Carries the type; there is no such member at run time. */
   readonly [valueType]?: Value;
@@ -21,22 +21,32 @@ export type Table<Value extends Storable> = {
 /** The tables of a definition, by the names that its functions use. */
 export type Tables = { readonly [name: string]: Table<Storable> };
 
-/** A table in a query: keys in the order in which they were added, values frozen. */
+/** A table in a query. Each read decodes a new value: changing it does not change the table. */
 export type ReadableTable<Value> = {
   /** The number of keys. */
   readonly size: number;
   /** Returns the value of a key, or undefined. */
-  get(key: string): Readonly<Value> | undefined;
+  get(key: string): Value | undefined;
   /** Returns true if the key has a value. */
   has(key: string): boolean;
-  /** Returns all keys with their values. Walks the whole table: 40 ms for a million keys. */
-  entries(): IterableIterator<readonly [key: string, value: Readonly<Value>]>;
   /**
-   * Returns keys in ascending order of their UTF-16 code units, with their values. The time does not grow with the table.
-   * A page ends at `limit` entries or about 1 MiB. Throws `QUORATE_INPUT_INVALID`, so a query may pass its input on unchecked.
+   * Returns the time until a record expires, in ms, or undefined if it is absent or has no `ttlMs`.
+   * Returns 0 for a record whose deletion is due, but has not been written.
+   */
+  remainingMs(key: string): number | undefined;
+  /** Returns all keys with their values, in the order of `page`. Decodes the whole table. */
+  entries(): IterableIterator<readonly [key: string, value: Value]>;
+  /**
+   * Returns keys in ascending order of their UTF-16 code units, with their values. The time does
+   * not grow with the table. A page ends at `limit` entries or about 1 MiB.
+   *
+   * Throws `QUORATE_INPUT_INVALID`, so a query may pass its input on unchecked.
    */
   page(request?: PageRequest): Page<Value>;
 };
+
+/** The length of the longest key, in UTF-16 code units. */
+export const maxKeyLength = 4096;
 
 /** The largest `limit` of a page. */
 export const maxPageEntries = 1000;
@@ -53,19 +63,31 @@ export type PageRequest = {
 
 /** Consecutive keys of a table. */
 export type Page<Value> = {
-  readonly entries: readonly (readonly [key: string, value: Readonly<Value>])[];
+  readonly entries: readonly (readonly [key: string, value: Value])[];
   /** The `after` of the next page. Absent on the last page. */
   readonly next?: string;
+};
+
+/** Options of a write. */
+export type SetOptions = {
+  /**
+   * The record is deleted after this time, in ms of `context.elapsedMs`, from 0 on. It is visible
+   * until its deletion commits. Without this option, the record does not expire, even if it did
+   * before.
+   */
+  readonly ttlMs?: number | undefined;
 };
 
 /** A table in a command. */
 export type WritableTable<Value> = ReadableTable<Value> & {
   /**
-   * Stores a frozen copy of a value: plain data of at most 128 levels and 16 MiB. A key that was absent is added at the end.
+   * Stores a copy of a value: plain data of at most 128 levels and 16 MiB of memory.
    *
-   * Throws `QUORATE_DATA_INVALID` if the value is not plain data, and `QUORATE_STATE_FULL` if the state would exceed its size.
+   * Throws `QUORATE_DATA_INVALID` if the value is not plain data or the key is longer than 4,096
+   * code units, `QUORATE_STATE_FULL` if the state would exceed `maxStateBytes`, and
+   * `QUORATE_TOO_LARGE` if the writes of the call would exceed `maxEffectBytes`.
    */
-  set(key: string, value: Value): void;
+  set(key: string, value: Value, options?: SetOptions): void;
   /** Removes a key. Returns true if it had a value. */
   delete(key: string): boolean;
 };
@@ -76,10 +98,12 @@ export type ReadableTables<T> = { readonly [Name in keyof T]: ReadableTable<Valu
 /** The tables that a command gets. */
 export type WritableTables<T> = { readonly [Name in keyof T]: WritableTable<ValueOf<T[Name]>> };
 
-type ValueOf<T> = T extends Table<infer Value> ? Value : never;
+/** The type of the values of a table. */
+export type ValueOf<T> = T extends Table<infer Value> ? Value : never;
 
 /**
- * Declares a table. `name` identifies it in snapshots: it must not change when the variable does.
+ * Declares a table. `name` identifies its records in every release, so it must not change when the
+ * variable does. Names that begin with `quorate.` are reserved.
  *
  * @example
  * const stock = table<{ readonly count: number }>("stock");

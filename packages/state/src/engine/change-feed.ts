@@ -1,0 +1,207 @@
+// The latest committed writes, as the items of effects.ts in chunks outside of the heap. Contents
+// and chunks depend only on the committed effects, so they are equal on all members.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Data } from "../data.ts";
+import { DataReader, type DataWriter } from "../encoding.ts";
+import { readWrite, skipWrite } from "./effects.ts";
+
+/** The new value of a key, or undefined if the key was deleted. */
+export type KeyChange = { readonly key: string; readonly value: Data | undefined };
+
+export type ChangesRequest = {
+  /** The stored name of the table. */
+  readonly table: string;
+  /** Only later calls are returned. */
+  readonly revision: number;
+  /** The result ends with the first item that reaches this size. */
+  readonly maxBytes: number;
+};
+
+export type ChangesPage = {
+  /** One item for each call that wrote the table, oldest first. */
+  readonly items: readonly { readonly revision: number; readonly writes: readonly KeyChange[] }[];
+  /** The feed was read up to here. Pass it to the next request. */
+  readonly revision: number;
+  /** True if the feed has more. This is possible even without items. */
+  readonly hasMore: boolean;
+};
+
+/** Holds whole items from `start` (inclusive) to `end` (exclusive). Written bytes never change. */
+export type Chunk = { bytes: Uint8Array; start: number; end: number; lastRevision: number };
+
+const CHUNK_BYTES = 32 * 1024;
+/** Limits the time of a request that passes over the items of other tables. */
+const MAX_SCAN_BYTES = 512 * 1024;
+
+export class ChangeFeed {
+  /** The revision of the latest call that wrote, or 0. */
+  lastRevision = 0;
+  readonly #chunks: Chunk[] = [];
+  #sizeBytes = 0;
+  /** For each table, its latest revision that has left the feed. */
+  readonly #dropped = new Map<string, number>();
+
+  append(revision: number, item: Uint8Array): void {
+    const chunk = this.#chunkFor(item.length);
+    chunk.bytes.set(item, chunk.end);
+    chunk.end += item.length;
+    chunk.lastRevision = revision;
+    this.lastRevision = revision;
+    this.#sizeBytes += item.length;
+  }
+
+  /** Drops the oldest items until the others fit into `maxBytes`. */
+  trim(maxBytes: number): void {
+    while (this.#sizeBytes > maxBytes) {
+      const [chunk] = this.#chunks;
+      if (chunk === undefined) throw new Error(`a feed of ${this.#sizeBytes} bytes has no chunk`);
+      const reader = readerOf(chunk);
+      while (!reader.isAtEnd && this.#sizeBytes - reader.offset > maxBytes) {
+        const revision = reader.wholeNumber(0);
+        for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
+          this.#dropped.set(skipWrite(reader), revision);
+        }
+      }
+      chunk.start += reader.offset;
+      this.#sizeBytes -= reader.offset;
+      if (reader.isAtEnd) {
+        this.#chunks.shift();
+      }
+    }
+  }
+
+  /** Throws `QUORATE_CURSOR_EXPIRED` if a later write of the table has left the feed. */
+  changesAfter(request: ChangesRequest): ChangesPage {
+    const { table, maxBytes } = request;
+    const dropped = this.#dropped.get(table);
+    if (dropped !== undefined && request.revision < dropped) throw cursorExpired(request, dropped);
+    const items: ChangesPage["items"][number][] = [];
+    let { revision } = request;
+    let itemBytes = 0;
+    let scannedBytes = 0;
+    const first = this.#chunks.findLastIndex((chunk) => chunk.lastRevision <= request.revision) + 1;
+    for (const chunk of this.#chunks.slice(first)) {
+      const reader = readerOf(chunk);
+      while (!reader.isAtEnd) {
+        const itemRevision = reader.wholeNumber(0);
+        if (itemRevision <= revision) {
+          skipWrites(reader);
+          continue;
+        }
+        const { writes, sizeBytes } = readChanges(reader, table);
+        revision = itemRevision;
+        if (writes.length === 0) continue;
+        items.push({ revision, writes });
+        itemBytes += sizeBytes;
+        if (itemBytes >= maxBytes)
+          return { items, revision, hasMore: revision < this.lastRevision };
+      }
+      scannedBytes += reader.offset;
+      if (scannedBytes >= Math.max(MAX_SCAN_BYTES, maxBytes)) {
+        return { items, revision, hasMore: revision < this.lastRevision };
+      }
+    }
+    return { items, revision: Math.max(revision, this.lastRevision), hasMore: false };
+  }
+
+  /** Writes everything but the chunks, for a snapshot. */
+  writeSummary(writer: DataWriter): void {
+    writer.value(this.lastRevision);
+    writer.value(this.#dropped.size);
+    for (const [table, revision] of this.#dropped) {
+      writer.values(table, revision);
+    }
+  }
+
+  loadSummary(reader: DataReader): void {
+    this.lastRevision = reader.wholeNumber(0);
+    for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
+      this.#dropped.set(reader.text(), reader.wholeNumber(0));
+    }
+  }
+
+  /** Returns the chunks of this moment. Later items do not affect them. */
+  captureChunks(): readonly Chunk[] {
+    return this.#chunks.map((chunk) => ({ ...chunk }));
+  }
+
+  /** Loads what `writeChunk` wrote. The items keep their place, so later chunks are equal too. */
+  loadChunk(reader: DataReader): void {
+    const lastRevision = reader.wholeNumber(0);
+    const start = reader.wholeNumber(0);
+    const items = reader.rest();
+    const chunk = this.#addChunk(start + items.length);
+    chunk.bytes.set(items, start);
+    Object.assign(chunk, { start, end: start + items.length, lastRevision });
+    this.#sizeBytes += items.length;
+  }
+
+  #chunkFor(itemBytes: number): Chunk {
+    const last = this.#chunks.at(-1);
+    const hasRoom = last !== undefined && last.end + itemBytes <= CHUNK_BYTES;
+    return hasRoom ? last : this.#addChunk(itemBytes);
+  }
+
+  #addChunk(minBytes: number): Chunk {
+    const last = this.#chunks.at(-1);
+    // Large items would otherwise leave up to half of the memory unused.
+    if (last !== undefined && last.end < 0.9 * CHUNK_BYTES) {
+      last.bytes = last.bytes.slice(0, last.end);
+    }
+    const bytes = new Uint8Array(Math.max(CHUNK_BYTES, minBytes));
+    const chunk = { bytes, start: 0, end: 0, lastRevision: 0 };
+    this.#chunks.push(chunk);
+    return chunk;
+  }
+}
+
+export function writeChunk(writer: DataWriter, { bytes, start, end, lastRevision }: Chunk): void {
+  writer.values(lastRevision, start);
+  writer.raw(bytes.subarray(start, end));
+}
+
+/** Decodes a stored value, and returns it with the approximate memory of the result. */
+export function decodeChange(
+  key: string,
+  bytes: Uint8Array | undefined,
+): { readonly change: KeyChange; readonly sizeBytes: number } {
+  const headerBytes = 32 + key.length;
+  if (bytes === undefined) return { change: { key, value: undefined }, sizeBytes: headerBytes };
+  const reader = new DataReader(bytes);
+  const change = { key, value: reader.data() };
+  return { change, sizeBytes: headerBytes + bytes.length + reader.containerBytes };
+}
+
+function readerOf({ bytes, start, end }: Chunk): DataReader {
+  return new DataReader(bytes.subarray(start, end));
+}
+
+function skipWrites(reader: DataReader): void {
+  for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
+    skipWrite(reader);
+  }
+}
+
+function readChanges(reader: DataReader, table: string) {
+  const writes: KeyChange[] = [];
+  let sizeBytes = 0;
+  for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
+    const write = readWrite(reader);
+    if (write.table !== table) continue;
+    const decoded = decodeChange(write.key, write.value);
+    writes.push(decoded.change);
+    sizeBytes += decoded.sizeBytes;
+  }
+  return { writes, sizeBytes };
+}
+
+function cursorExpired({ table, revision }: ChangesRequest, oldestRevision: number): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_CURSOR_EXPIRED",
+    message:
+      `the feed has the changes of table ${table} after revision ${oldestRevision}, ` +
+      `but the cursor is at revision ${revision}`,
+    details: { table, revision, oldestRevision },
+  });
+}

@@ -1,0 +1,228 @@
+// Runs the calls of a request on the leader. A call has all of its writes or none, and every way in
+// which it can end is an outcome.
+
+import { codeOf, type EngineContext, type EngineRun } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
+import { decodeBody, type PlainCall } from "../call.ts";
+import { checkInput } from "../checked.ts";
+import { transientData } from "../data.ts";
+import type { Context } from "../definition.ts";
+import { DataWriter } from "../encoding.ts";
+import type { StateLimits } from "../limits.ts";
+import { type CallOutcome, encodeOutcome, type Refused, rejection } from "../outcome.ts";
+import { isRefusal } from "../refusal.ts";
+import type { CommandFailure } from "./failures.ts";
+import { checkSynchronous, commandFailed, Rejected, unknownName } from "./failures.ts";
+import { migratePath, runSlice } from "./migrations.ts";
+import type { PendingState } from "./pending-state.ts";
+import type { OpenTables, Release, UserFunction } from "./release.ts";
+import { CommandTable } from "./table-handle.ts";
+import { Transaction, unlimited } from "./transaction.ts";
+
+export type RunnerOptions = {
+  readonly limits: StateLimits;
+  /** Called with the error that a command or its schema threw. */
+  readonly onCommandFailed?: ((failure: CommandFailure) => void) | undefined;
+  /** Called after each run of a command, with the size of its writes and its outcome. */
+  readonly onRun?: ((path: string, effectBytes: number) => void) | undefined;
+};
+
+/** A call whose command exists and whose input is valid. */
+type CheckedCall = {
+  readonly path: string;
+  readonly run: (transaction: Transaction, context: Context) => unknown;
+};
+
+/** One request. The two counts grow with each of its calls. */
+type Progress = {
+  readonly pending: PendingState;
+  readonly context: EngineContext;
+  revisions: number;
+  effectBytes: number;
+};
+
+/** Once the outcomes of a batch have this size, its remaining calls are refused. */
+const MAX_BATCH_OUTCOME_BYTES = 1024 * 1024;
+const batchFull = rejection(
+  "QUORATE_BATCH_FULL",
+  `the earlier answers of the batch have reached ${MAX_BATCH_OUTCOME_BYTES} bytes`,
+  { maxBytes: MAX_BATCH_OUTCOME_BYTES },
+);
+
+export class CommandRunner {
+  /** The size of the state when a call was last refused for lack of space. */
+  sizeBytesAtRefusal: number | undefined;
+  readonly #release: Release;
+  readonly #options: RunnerOptions;
+  #transaction: Transaction | undefined;
+
+  constructor(release: Release, options: RunnerOptions) {
+    this.#release = release;
+    this.#options = options;
+  }
+
+  run(request: Uint8Array, pending: PendingState, context: EngineContext): EngineRun {
+    const body = decoded(request);
+    if ("type" in body) return refusedRun(body);
+    const progress = { pending, context, revisions: 0, effectBytes: 0 };
+    if (!("path" in body)) return this.#runBatch(body, progress);
+    const call = this.#check(body);
+    if ("type" in call) return refusedRun(call);
+    const outcome = this.#runCall(call, progress);
+    return { outcome, revisions: progress.revisions };
+  }
+
+  /** Runs every `onRestore` as one call without limits. Returns the revisions used, or throws. */
+  runRestore(restoredAt: number, pending: PendingState, context: EngineContext): number {
+    const transaction = new Transaction(pending, context.elapsedMs, unlimited);
+    this.#transaction = transaction;
+    try {
+      for (const { run, tables } of this.#release.restoreHooks) {
+        const returned = run(openTables(tables, transaction), restoredAt, contextOf(context, 0));
+        checkSynchronous(returned, "onRestore");
+      }
+      const writeBytes = pending.encodeCall(context.revision);
+      pending.keepCall();
+      return writeBytes > 0 ? 1 : 0;
+    } finally {
+      pending.rollBackCall();
+      this.closeTables();
+    }
+  }
+
+  /** Ends the tables of the latest command. A time limit may have prevented that. */
+  closeTables(): void {
+    if (this.#transaction === undefined) return;
+    this.#transaction.isOpen = false;
+    this.#transaction = undefined;
+  }
+
+  #runBatch(body: readonly PlainCall[], progress: Progress): EngineRun {
+    const calls: CheckedCall[] = [];
+    for (const each of body) {
+      const call = this.#check(each);
+      if ("type" in call) return refusedRun(call);
+      calls.push(call);
+    }
+    const outcomes = new DataWriter();
+    for (const call of calls) {
+      const isFull = outcomes.length >= MAX_BATCH_OUTCOME_BYTES;
+      outcomes.raw(isFull ? encodeOutcome(batchFull) : this.#runCall(call, progress));
+    }
+    const outcome = encodeOutcome({ type: "answered", answer: outcomes.takePooled() });
+    return { outcome, revisions: progress.revisions };
+  }
+
+  #check({ path, input }: PlainCall): CheckedCall | Refused {
+    const { commands, steps } = this.#release;
+    try {
+      if (path === migratePath) {
+        const name = typeof input === "string" ? input : "without a name";
+        const step = steps.get(name);
+        if (step === undefined) throw unknownName("migration", name, steps.keys());
+        return { path, run: (transaction) => runSlice(step, transaction) };
+      }
+      const command = commands.get(path);
+      if (command === undefined) throw unknownName("command", path, commands.keys());
+      const { run, tables } = command;
+      const valid = checkInput(path, run, input);
+      return {
+        path,
+        run: (transaction, context) => run(openTables(tables, transaction), valid, context),
+      };
+    } catch (error) {
+      return this.#refusalFor({ path, error });
+    }
+  }
+
+  /** Returns the bytes of the outcome. */
+  #runCall(call: CheckedCall, progress: Progress): Uint8Array {
+    const { pending } = progress;
+    const { maxStateBytes, maxEffectBytes } = this.#options.limits;
+    const allowance = { maxStateBytes, maxEffectBytes, usedEffectBytes: progress.effectBytes };
+    const transaction = new Transaction(pending, progress.context.elapsedMs, allowance);
+    const revision = progress.context.revision + progress.revisions;
+    this.#transaction = transaction;
+    let bytes: Uint8Array;
+    let writeBytes = 0;
+    try {
+      const outcome = outcomeOf(call, transaction, contextOf(progress.context, progress.revisions));
+      this.closeTables();
+      if (outcome.type === "refused") {
+        pending.rollBackCall();
+      }
+      bytes = encodeOutcome(outcome);
+      writeBytes = pending.encodeCall(revision);
+      transaction.checkEffectBytes(writeBytes + bytes.length);
+      pending.keepCall();
+    } catch (error) {
+      this.closeTables();
+      pending.rollBackCall();
+      const refused = this.#refusalFor({ path: call.path, error });
+      if (refused.code === "QUORATE_STATE_FULL") {
+        this.sizeBytesAtRefusal = pending.sizeBytes;
+      }
+      bytes = encodeOutcome(refused);
+      writeBytes = 0;
+    }
+    progress.revisions += writeBytes > 0 ? 1 : 0;
+    progress.effectBytes += writeBytes + bytes.length;
+    this.#options.onRun?.(call.path, writeBytes + bytes.length);
+    return bytes;
+  }
+
+  #refusalFor(failure: CommandFailure): Refused {
+    const rejected = Rejected.outcomeOf(failure.error);
+    if (rejected !== undefined) return rejected;
+    try {
+      this.#options.onCommandFailed?.(failure);
+    } catch {
+      // Printing a strange error can throw again. The caller still gets its outcome.
+    }
+    return commandFailed(failure);
+  }
+}
+
+/** Returns the run of a request in which no command has run. */
+export function refusedRun(refused: Refused): EngineRun {
+  const dependsOnRelease =
+    refused.code === "QUORATE_COMMAND_UNKNOWN" || refused.code === "QUORATE_RELEASE_OUTDATED";
+  return { outcome: encodeOutcome(refused), revisions: 0, dependsOnRelease };
+}
+
+function decoded(request: Uint8Array): PlainCall | readonly PlainCall[] | Refused {
+  try {
+    return decodeBody(request);
+  } catch (error) {
+    return rejection(codeOf(error) ?? "QUORATE_BYTES_MALFORMED", messageOf(error));
+  }
+}
+
+/** Runs the command, and copies its answer or its refusal. Throws its other errors. */
+function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context): CallOutcome {
+  let returned: unknown;
+  try {
+    returned = call.run(transaction, context);
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    returned = error;
+  }
+  if (isRefusal(returned)) {
+    return { type: "refused", code: returned.code, facts: transientData(returned.facts) };
+  }
+  checkSynchronous(returned, "the command");
+  return { type: "answered", answer: transientData(returned) };
+}
+
+function openTables(tables: UserFunction["tables"], transaction: Transaction): OpenTables {
+  const opened: OpenTables = {};
+  for (const { alias, name } of tables) {
+    opened[alias] = new CommandTable(transaction.pending.table(name), transaction);
+  }
+  return opened;
+}
+
+/** Returns a new object, because a command could change it. */
+function contextOf({ revision, now, elapsedMs }: EngineContext, usedRevisions: number): Context {
+  return { revision: revision + usedRevisions, now, elapsedMs };
+}

@@ -1,0 +1,91 @@
+// The bytes of effects. The leader writes them into the log, and every member commits them.
+//
+//   effects   item … · undefined · checksum of the state after the items · feedBytes
+//   item      revision · number of writes · write …
+//   write     table · key · deadline or undefined · block with the value, empty for a deletion
+//
+// An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
+
+import type { DataReader, DataWriter } from "../encoding.ts";
+import type { Checksum } from "../store/record-store.ts";
+
+/** The new contents of one key. */
+export type Write = {
+  readonly table: string;
+  readonly key: string;
+  /** The encoded value, or undefined for a deletion. */
+  readonly value: Uint8Array | undefined;
+  readonly deadlineMs: number | undefined;
+};
+
+/** The end of the effects. `feedBytes` is the leader's limit, so all members keep the same feed. */
+export type Trailer = { readonly checksum: Checksum; readonly feedBytes: number };
+
+const DELETED = new Uint8Array(0);
+
+export function writeItem(writer: DataWriter, revision: number, writes: readonly Write[]): void {
+  writer.value(revision);
+  writer.value(writes.length);
+  for (const { table, key, value, deadlineMs } of writes) {
+    writer.value(table);
+    writer.value(key);
+    writer.value(deadlineMs);
+    writer.block(value ?? DELETED);
+  }
+}
+
+/** Reads the revision of the next item. Returns undefined if the trailer follows. */
+export function readRevision(reader: DataReader): number | undefined {
+  return readOptionalNumber(reader);
+}
+
+/** The value shares the memory of the reader's source. */
+export function readWrite(reader: DataReader): Write {
+  const table = reader.name();
+  const key = reader.text();
+  const deadlineMs = readOptionalNumber(reader);
+  const value = reader.block();
+  return { table, key, value: value.length === 0 ? undefined : value, deadlineMs };
+}
+
+/** Passes over a write, and returns the name of its table. */
+export function skipWrite(reader: DataReader): string {
+  const table = reader.name();
+  reader.skip();
+  reader.skip();
+  reader.skipBlock();
+  return table;
+}
+
+export function writeTrailer(writer: DataWriter, { checksum, feedBytes }: Trailer): void {
+  writer.value(undefined);
+  writeChecksum(writer, checksum);
+  writer.value(feedBytes);
+}
+
+/** Call it after `readRevision` has returned undefined. */
+export function readTrailer(reader: DataReader): Trailer {
+  const trailer = { checksum: readChecksum(reader), feedBytes: reader.wholeNumber(0) };
+  reader.end();
+  return trailer;
+}
+
+export function writeChecksum(writer: DataWriter, checksum: Checksum): void {
+  writer.value(checksum[0] | 0);
+  writer.value(checksum[1] | 0);
+}
+
+export function readChecksum(reader: DataReader): Checksum {
+  return [reader.wholeNumber(-(2 ** 31)), reader.wholeNumber(-(2 ** 31))];
+}
+
+/** Returns 16 hexadecimal digits. */
+export function describeChecksum(checksum: Checksum): string {
+  return checksum.map((lane) => (lane >>> 0).toString(16).padStart(8, "0")).join("");
+}
+
+function readOptionalNumber(reader: DataReader): number | undefined {
+  const value = reader.value();
+  if (value === undefined || typeof value === "number") return value;
+  return reader.fail(`a number expected, found ${typeof value}`);
+}

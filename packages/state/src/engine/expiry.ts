@@ -1,0 +1,25 @@
+// Deletes records whose time to live has ended. Only the leader does this, with ordinary writes, so
+// members, watches and the change feed agree on when a record ends.
+
+import type { EngineContext } from "@quorate/contracts";
+import type { Deadline, PendingState } from "./pending-state.ts";
+
+const SLICE_RECORDS = 1000;
+const SLICE_KEY_UNITS = 128 * 1024;
+
+/** Deletes one slice of the records that are due, as one call. Returns the revisions used. */
+export function expireSlice(pending: PendingState, { revision, elapsedMs }: EngineContext): number {
+  const slice: Deadline[] = [];
+  let keyUnits = 0;
+  for (const due of pending.dueRecords(elapsedMs)) {
+    slice.push(due);
+    keyUnits += due.key.length;
+    if (slice.length >= SLICE_RECORDS || keyUnits >= SLICE_KEY_UNITS) break;
+  }
+  for (const { table, key } of slice) {
+    pending.write(pending.table(table), key, undefined);
+  }
+  pending.encodeCall(revision);
+  pending.keepCall();
+  return slice.length > 0 ? 1 : 0;
+}

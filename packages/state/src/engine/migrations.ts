@@ -1,0 +1,110 @@
+// Migrations. A step runs as a series of ordinary calls, each for one slice of its table. The
+// progress is written in the same call, so a repeated or concurrent call continues behind it.
+
+import { QuorateError } from "@quorate/contracts";
+import { type Data, transientData } from "../data.ts";
+import { decodeValue } from "../encoding.ts";
+import type { RecordStore, StoredRecord } from "../store/record-store.ts";
+import { checkSynchronous } from "./failures.ts";
+import type { Release, Step } from "./release.ts";
+import { keyAfter } from "./sorted-keys.ts";
+import { Transaction, unlimited } from "./transaction.ts";
+
+/** The built-in command that runs one slice. Input: `definition.step`. Answer: `{ isDone }`. */
+export const migratePath = "quorate.migrate";
+
+/** Holds a `Progress` for each step that has begun. */
+export const progressTable = "quorate.migrations";
+
+/** The committed progress of migrations, compared with this member's release. */
+export type MigrationStatus = {
+  readonly steps: readonly {
+    /** The definition's name in the state, a dot, and the step. */
+    readonly name: string;
+    readonly isBreaking: boolean;
+    readonly status: "pending" | "running" | "done";
+  }[];
+  /** The breaking steps that have begun, and that this release lacks. */
+  readonly missing: readonly string[];
+};
+
+/** `nextKey` is the first key that was not migrated. It is absent when the step is done. */
+type Progress = { readonly isBreaking: boolean; readonly nextKey?: string };
+
+const SLICE_RECORDS = 500;
+const SLICE_BYTES = 256 * 1024;
+
+export function migrationStatus({ steps }: Release, store: RecordStore): MigrationStatus {
+  const begun = new Map<string, Progress>();
+  for (const record of store.table(progressTable).from("")) {
+    begun.set(record.key, progressOf(record));
+  }
+  const missing = [...begun].filter(([name, { isBreaking }]) => isBreaking && !steps.has(name));
+  return {
+    steps: Array.from(steps.values(), ({ name, isBreaking }) => {
+      return { name, isBreaking, status: statusOf(begun.get(name)) };
+    }),
+    missing: missing.map(([name]) => name),
+  };
+}
+
+/** Runs the next slice of a step. Throws the errors of `each`, and those of a write. */
+export function runSlice(step: Step, transaction: Transaction): { readonly isDone: boolean } {
+  const { pending, elapsedMs } = transaction;
+  const progresses = pending.table(progressTable);
+  const stored = progresses.get(step.name);
+  const progress = stored === undefined ? { isBreaking: false, nextKey: "" } : progressOf(stored);
+  if (progress.nextKey === undefined) return { isDone: true };
+
+  const nextKey = migrateFrom(progress.nextKey, step, transaction);
+  const isBreaking = step.isBreaking || progress.isBreaking;
+  const data: Progress = nextKey === undefined ? { isBreaking } : { isBreaking, nextKey };
+  // Dropping a table must be possible in a full state.
+  const bookkeeping = new Transaction(pending, elapsedMs, unlimited);
+  bookkeeping.set(progresses, step.name, { data, deadlineMs: undefined });
+  return { isDone: nextKey === undefined };
+}
+
+/** Returns the key at which the next slice begins, or undefined at the end of the table. */
+function migrateFrom(firstKey: string, step: Step, transaction: Transaction): string | undefined {
+  const table = transaction.pending.table(step.table);
+  // The rest of the limit is for the last record, which can be large.
+  const maxBytes = Math.min(SLICE_BYTES, transaction.allowance.maxEffectBytes / 8);
+  let records = 0;
+  let bytes = 0;
+  let nextKey = firstKey;
+  for (const record of table.from(firstKey)) {
+    if (records >= SLICE_RECORDS || bytes >= maxBytes) return nextKey;
+    const { key, deadlineMs } = record;
+    if (step.each === undefined) {
+      transaction.delete(table, key);
+    } else {
+      const returned = step.each(decodeValue(record.value), key);
+      transaction.set(table, key, { data: newValueOf(returned, step), deadlineMs });
+    }
+    records += 1;
+    bytes += Math.max(record.sizeBytes, table.get(key)?.sizeBytes ?? 0);
+    nextKey = keyAfter(key);
+  }
+  return undefined;
+}
+
+function newValueOf(returned: unknown, { name }: Step): Data {
+  checkSynchronous(returned, `the migration ${name}`);
+  const data = transientData(returned);
+  if (data !== undefined) return data;
+  throw new QuorateError({
+    code: "QUORATE_DATA_INVALID",
+    message: `the migration ${name} returned undefined`,
+    hint: "return the new value from `each`, even if it is unchanged",
+  });
+}
+
+function statusOf(progress: Progress | undefined): "pending" | "running" | "done" {
+  if (progress === undefined) return "pending";
+  return progress.nextKey === undefined ? "done" : "running";
+}
+
+function progressOf({ value }: StoredRecord): Progress {
+  return decodeValue(value) as Progress; // only `runSlice` writes this table
+}

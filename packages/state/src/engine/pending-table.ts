@@ -1,0 +1,138 @@
+// One table as commands see it: the committed records, with the leader's pending writes on top.
+
+import type { RecordTable, StoredRecord } from "../store/record-store.ts";
+import { keyAfter, SortedKeys } from "./sorted-keys.ts";
+
+/** The records of a table: committed ones for queries, with pending writes for commands. */
+export type TableView = {
+  readonly name: string;
+  readonly size: number;
+  get(key: string): StoredRecord | undefined;
+  /** Yields the records from `firstKey` (inclusive) in ascending order. */
+  from(firstKey: string): Iterable<StoredRecord>;
+};
+
+/** The write of one key by one call. It changes if that call writes the key again. */
+export type PendingWrite = {
+  readonly table: PendingTable;
+  readonly key: string;
+  /** Undefined for a deletion. */
+  record: StoredRecord | undefined;
+  /** Restores the table if the call fails. Undefined once the call has succeeded. */
+  before: { readonly write: PendingWrite | undefined; readonly tableSize: number } | undefined;
+};
+
+export class PendingTable implements TableView {
+  readonly name: string;
+  size: number;
+  readonly #committed: RecordTable;
+  /** The latest pending write of each key. */
+  readonly #writes = new Map<string, PendingWrite>();
+  /** Made by the first scan after a commit. May also hold keys of calls that were rolled back. */
+  #sortedKeys: SortedKeys | undefined;
+  /** The latest look-up in the committed table: a `set` mostly follows a `get` of its key. */
+  #lastKey: string | undefined;
+  #lastRecord: StoredRecord | undefined;
+  /**
+   * Keys from `first` (inclusive) to `end` (exclusive) that have no record. Without it, each call
+   * that takes the head of a queue would walk over the deletions of all pending calls before it.
+   */
+  #gap: { readonly first: string; readonly end: string } | undefined;
+
+  constructor(name: string, committed: RecordTable) {
+    this.name = name;
+    this.size = committed.size;
+    this.#committed = committed;
+  }
+
+  get(key: string): StoredRecord | undefined {
+    const write = this.#writes.get(key);
+    if (write !== undefined) return write.record;
+    if (key !== this.#lastKey) {
+      const record = this.#committed.get(key);
+      this.#lastKey = key;
+      this.#lastRecord = record;
+    }
+    return this.#lastRecord;
+  }
+
+  /** The command may write between two steps. The scan includes the keys that it adds ahead. */
+  *from(firstKey: string): Generator<StoredRecord> {
+    const gap = this.#gap;
+    const isInGap = gap !== undefined && gap.first <= firstKey && firstKey < gap.end;
+    let isFirst = true;
+    for (const record of this.#merge(isInGap ? gap.end : firstKey)) {
+      if (isFirst) {
+        this.#gap = { first: firstKey, end: record.key };
+        isFirst = false;
+      }
+      yield record;
+    }
+  }
+
+  pendingWrite(key: string): PendingWrite | undefined {
+    return this.#writes.get(key);
+  }
+
+  /** Makes the write the latest of its key. */
+  put(write: PendingWrite): void {
+    const { key, record } = write;
+    const gap = this.#gap;
+    if (record !== undefined && gap !== undefined && gap.first <= key && key < gap.end) {
+      this.#gap = undefined;
+    }
+    this.#writes.set(key, write);
+    this.#sortedKeys?.add(key);
+  }
+
+  /** Takes back a write of the running call. Call it for the latest write first. */
+  rollBack({ key, before }: PendingWrite): void {
+    if (before === undefined) throw new Error(`the write of ${key} belongs to a finished call`);
+    this.size = before.tableSize;
+    this.#gap = undefined;
+    if (before.write === undefined) {
+      this.#writes.delete(key);
+    } else {
+      this.#writes.set(key, before.write);
+    }
+  }
+
+  /** Forgets a write that was committed. A later write of the same key is still pending. */
+  release(write: PendingWrite): void {
+    if (this.#writes.get(write.key) === write) {
+      this.#writes.delete(write.key);
+    }
+    this.#sortedKeys = undefined;
+    this.#lastKey = undefined;
+    this.#lastRecord = undefined;
+  }
+
+  *#merge(firstKey: string): Generator<StoredRecord> {
+    const committed = this.#committed.from(firstKey)[Symbol.iterator]();
+    let next = committed.next();
+    let position = firstKey;
+    for (;;) {
+      const stored: StoredRecord | undefined = next.done === true ? undefined : next.value;
+      const pendingKey = this.#firstPendingKey(position);
+      const isStoredNext = stored !== undefined && (pendingKey ?? stored.key) >= stored.key;
+      const key = isStoredNext ? stored.key : pendingKey;
+      if (key === undefined) return;
+      const write = this.#writes.get(key);
+      if (write?.record !== undefined) {
+        yield write.record;
+      } else if (write === undefined && isStoredNext) {
+        yield stored;
+      }
+      if (isStoredNext) {
+        next = committed.next();
+      }
+      position = keyAfter(key);
+    }
+  }
+
+  #firstPendingKey(position: string): string | undefined {
+    if (this.#writes.size === 0) return undefined;
+    this.#sortedKeys ??= new SortedKeys(this.#writes.keys());
+    return this.#sortedKeys.firstFrom(position);
+  }
+}

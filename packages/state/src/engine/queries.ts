@@ -1,0 +1,49 @@
+// Runs a query on the committed records. Pending writes may still be lost, so it never sees them.
+
+import type { EngineContext } from "@quorate/contracts";
+import { transientData } from "../data.ts";
+import type { Context } from "../definition.ts";
+import type { RecordStore } from "../store/record-store.ts";
+import type { ReadObserver } from "../watches/read-observer.ts";
+import { checkSynchronous } from "./failures.ts";
+import type { OpenTables, UserFunction } from "./release.ts";
+import { QueryTable } from "./table-handle.ts";
+
+type Reading = {
+  readonly store: RecordStore;
+  readonly context: EngineContext;
+  readonly observer: ReadObserver | undefined;
+};
+
+/** Returns a copy of the answer. Throws `QUORATE_DATA_INVALID`, or the query's own error. */
+export function runQuery({ run, tables }: UserFunction, input: unknown, reading: Reading): unknown {
+  const scope = { isOpen: true, elapsedMs: reading.context.elapsedMs, observer: reading.observer };
+  const opened: OpenTables = {};
+  for (const { alias, name } of tables) {
+    opened[alias] = new QueryTable(reading.store.table(name), scope);
+  }
+  try {
+    const returned = run(opened, transientData(input), contextOf(reading));
+    checkSynchronous(returned, "the query");
+    return transientData(returned);
+  } finally {
+    scope.isOpen = false;
+  }
+}
+
+function contextOf({ context, observer }: Reading): Context {
+  const { revision, now, elapsedMs } = context;
+  // Getters cost more than most queries, so only watches get them.
+  if (observer === undefined) return { revision, now, elapsedMs };
+  return {
+    revision,
+    get now() {
+      observer.onTime();
+      return now;
+    },
+    get elapsedMs() {
+      observer.onTime();
+      return elapsedMs;
+    },
+  };
+}

@@ -1,0 +1,139 @@
+// The functions of this member's release, by their paths. Other members may run another release.
+
+import { QuorateError } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import type { Data } from "../data.ts";
+import { type Context, type Definition, definitionShape, type State } from "../definition.ts";
+import { interned } from "../encoding.ts";
+import type { Tables, WritableTable } from "../table.ts";
+
+/** The tables of one run, by the names that the function uses. */
+export type OpenTables = Record<string, WritableTable<Data>>;
+
+/** A command, a query or an `onRestore`, with the tables that it gets. */
+export type UserFunction = {
+  readonly run: (tables: OpenTables, input: unknown, context: Context) => unknown;
+  readonly tables: readonly { readonly alias: string; readonly name: string }[];
+};
+
+/** A step of a migration. */
+export type Step = {
+  /** The definition's name in the state, a dot, and the step. */
+  readonly name: string;
+  /** The stored name of the table. */
+  readonly table: string;
+  readonly isBreaking: boolean;
+  /** Undefined if the step drops the table. */
+  readonly each: ((value: Data, key: string) => unknown) | undefined;
+};
+
+export type Release = {
+  readonly commands: ReadonlyMap<string, UserFunction>;
+  readonly queries: ReadonlyMap<string, UserFunction>;
+  /** In the order of the definitions' names. */
+  readonly restoreHooks: readonly UserFunction[];
+  /** In the order of their declaration. */
+  readonly steps: ReadonlyMap<string, Step>;
+};
+
+/** Quorate's own tables and commands begin with this name and a dot. */
+const RESERVED_NAME = "quorate";
+
+/** Throws `QUORATE_STATE_INVALID` unless all names of the state are unambiguous. */
+export function releaseOf(state: State): Release {
+  const hint = "name each definition, as in { counters: defineState(…) }";
+  const code = "QUORATE_STATE_INVALID";
+  check(shape.recordOf(definitionShape), { name: "state", value: state, hint, code });
+  const definitions = Object.entries(state);
+  for (const [name, definition] of definitions) {
+    checkNames(name, definition);
+  }
+  const steps = definitions.flatMap(([name, definition]) => stepsOf(name, definition));
+  checkTables(Object.values(state), steps);
+  const restoreHooks = definitions
+    .toSorted(([one], [other]) => (one < other ? -1 : 1))
+    .flatMap(([, definition]) => restoreHookOf(definition));
+  return {
+    commands: functionsOf(state, "commands"),
+    queries: functionsOf(state, "queries"),
+    restoreHooks,
+    steps: new Map(steps.map((step) => [step.name, step])),
+  };
+}
+
+function functionsOf(state: State, kind: "commands" | "queries"): Map<string, UserFunction> {
+  const functions = new Map<string, UserFunction>();
+  for (const [definitionName, definition] of Object.entries(state)) {
+    for (const [name, run] of Object.entries(definition[kind])) {
+      functions.set(interned(`${definitionName}.${name}`), bind(run, definition));
+    }
+  }
+  return functions;
+}
+
+function restoreHookOf(definition: Definition): UserFunction[] {
+  if (definition.onRestore === undefined) return [];
+  return [bind(definition.onRestore.bind(definition), definition)];
+}
+
+function bind(run: unknown, { tables }: Definition): UserFunction {
+  return {
+    run: run as UserFunction["run"], // `defineState` has checked its type against these tables
+    tables: Object.entries(tables).map(([alias, { name }]) => ({ alias, name })),
+  };
+}
+
+function stepsOf(definitionName: string, { tables, migrations }: Definition): Step[] {
+  return Object.entries(migrations).map(([stepName, step]) => {
+    const name = `${definitionName}.${stepName}`;
+    const isBreaking = step.breaking ?? false;
+    if (step.drop !== undefined) return { name, table: step.drop, isBreaking, each: undefined };
+    const table = Object.hasOwn(tables, step.table) ? tables[step.table] : undefined;
+    if (table === undefined) {
+      throw invalid(`migration "${name}" names "${step.table}", which is not among its tables`);
+    }
+    return { name, table: table.name, isBreaking, each: step.each.bind(step) };
+  });
+}
+
+function checkNames(name: string, { commands, queries, migrations }: Definition): void {
+  if (name === RESERVED_NAME) throw invalid(`the name "${name}" of a definition is reserved`);
+  for (const each of [name, ...[commands, queries, migrations].flatMap(Object.keys)]) {
+    if (each === "" || each.includes(".") || !each.isWellFormed()) {
+      throw invalid(`"${each}" in definition "${name}" is empty, malformed or has a dot`);
+    }
+  }
+}
+
+function checkTables(definitions: readonly Definition[], steps: readonly Step[]): void {
+  const declared = new Map<string, Tables[string]>();
+  for (const table of definitions.flatMap(({ tables }) => Object.values(tables))) {
+    checkTableName(table.name);
+    if ((declared.get(table.name) ?? table) !== table) {
+      throw invalid(`two different tables are called "${table.name}"`);
+    }
+    declared.set(table.name, table);
+  }
+  for (const { name, table, each } of steps) {
+    checkTableName(table);
+    if (each === undefined && declared.has(table)) {
+      throw invalid(`migration "${name}" drops the table "${table}", which is still declared`);
+    }
+  }
+}
+
+function checkTableName(name: string): void {
+  if (name.startsWith(`${RESERVED_NAME}.`)) {
+    throw invalid(`the name "${name}" of a table has the reserved prefix "${RESERVED_NAME}."`);
+  }
+  // The log would carry another name than the leader uses.
+  if (!name.isWellFormed()) throw invalid(`the table "${name}" has half a surrogate pair`);
+}
+
+function invalid(problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STATE_INVALID",
+    message: `the state cannot be used: ${problem}`,
+    hint: "names identify tables, commands, queries and migrations: give each one its own",
+  });
+}

@@ -1,0 +1,235 @@
+// Tables as an engine. The leader runs commands on `PendingState` and seals their writes into
+// effects. Every member, the leader too, copies committed effects into `CommittedState`.
+
+import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
+import { type Call, emptyQuery } from "../call.ts";
+import type { State } from "../definition.ts";
+import { rejection } from "../outcome.ts";
+import { type Checksum, isSameChecksum } from "../store/checksum.ts";
+import type { ReadObserver } from "../watches/read-observer.ts";
+import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
+import { CommandRunner, refusedRun, type RunnerOptions } from "./command-runner.ts";
+import { CommittedState } from "./committed-state.ts";
+import { describeChecksum } from "./effects.ts";
+import { expireSlice } from "./expiry.ts";
+import { releaseOutdated, unknownName } from "./failures.ts";
+import { type MigrationStatus, migrationStatus, progressTable } from "./migrations.ts";
+import { PendingState } from "./pending-state.ts";
+import { runQuery } from "./queries.ts";
+import { type Release, releaseOf } from "./release.ts";
+import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
+import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
+
+export type TableEngineOptions = RunnerOptions & {
+  /** Called once with `QUORATE_STATE_DIVERGED` if the state differs from that of the leader. */
+  readonly onAlarm?: ((error: QuorateError) => void) | undefined;
+  /** Wraps all code of the user. The simulator replaces the clock and random numbers in it. */
+  readonly around?: (<Result>(run: () => Result) => Result) | undefined;
+};
+
+/** Receives the committed changes. Its functions must not throw. */
+export type ChangeListener = {
+  /** Called in the middle of a commit, so it must not read the state. */
+  onWrite?(table: string, key: string): void;
+  /** Called after each commit that has written. */
+  onCommit?(): void;
+  /** Called when every answer may have changed: after a snapshot, or if the release is outdated. */
+  onReplaced?(): void;
+};
+
+/** The committed records. `bytes` is the size that `maxStateBytes` limits. */
+export type StateSize = { readonly keys: number; readonly bytes: number };
+
+/** The methods without a comment are described by the port `Engine`. */
+export class TableEngine implements Engine<Call> {
+  readonly #release: Release;
+  readonly #options: TableEngineOptions;
+  readonly #around: NonNullable<TableEngineOptions["around"]>;
+  readonly #runner: CommandRunner;
+  #listeners: readonly ChangeListener[] = [];
+  #committed = new CommittedState();
+  /** Made on demand, so a follower has none. */
+  #pendingState: PendingState | undefined;
+  /** Computed on demand after each change of the progress. */
+  #migrations: MigrationStatus | undefined;
+  #hasDiverged = false;
+
+  /** Throws `QUORATE_STATE_INVALID` for names that clash. */
+  constructor(state: State, options: TableEngineOptions) {
+    this.#release = releaseOf(state);
+    this.#options = options;
+    this.#around = options.around ?? ((run) => run());
+    this.#runner = new CommandRunner(this.#release, options);
+  }
+
+  run(request: Uint8Array, context: EngineContext): EngineRun {
+    const { missing } = this.migrations;
+    if (missing.length > 0) {
+      const { code, message } = releaseOutdated(missing);
+      return refusedRun(rejection(code, message, { missing }));
+    }
+    const pending = this.#pending;
+    return this.#around(() => this.#runner.run(request, pending, context));
+  }
+
+  get nextDueMs(): number {
+    return this.#pending.nextDueMs;
+  }
+
+  runDue(context: EngineContext): number {
+    return expireSlice(this.#pending, context);
+  }
+
+  runRestore(restoredAt: number, context: EngineContext): number {
+    this.#checkRelease();
+    const pending = this.#pending;
+    return this.#around(() => this.#runner.runRestore(restoredAt, pending, context));
+  }
+
+  get unsealedBytes(): number {
+    return this.#pendingState?.unsealedBytes ?? 0;
+  }
+
+  seal(): Uint8Array {
+    return this.#pending.seal(this.#options.limits.feedBytes);
+  }
+
+  confirm(): void {
+    const effects = this.#pendingState?.releaseOldest();
+    if (effects === undefined) throw new Error("confirm was called without a sealed batch");
+    this.#commit(effects);
+  }
+
+  undo(): void {
+    this.#runner.closeTables();
+    this.#pendingState = undefined;
+  }
+
+  apply(effects: Uint8Array): void {
+    this.undo();
+    this.#commit(effects);
+  }
+
+  /**
+   * Answers a query from the committed state, and reports to `observer` what the query reads.
+   *
+   * Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_RELEASE_OUTDATED`, `QUORATE_DATA_INVALID`, or the
+   * query's own error.
+   */
+  read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
+    if (path === emptyQuery.path) return undefined;
+    this.#checkRelease();
+    const { queries } = this.#release;
+    const query = queries.get(path);
+    if (query === undefined) throw unknownName("query", path, queries.keys());
+    const { store } = this.#committed;
+    return this.#around(() => runQuery(query, input, { store, context, observer }));
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return takeSnapshot(this.#committed);
+  }
+
+  /** Drops the old state first, so the memory never holds both. After an error, restore again. */
+  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
+    this.undo();
+    this.#committed = new CommittedState();
+    await loadSnapshot(this.#committed, pieces);
+    this.undo();
+    this.#migrations = undefined;
+    this.#hasDiverged = false;
+    this.#reportReplaced();
+  }
+
+  get hash(): string {
+    return describeChecksum(this.#committed.store.checksum);
+  }
+
+  /** Returns the function that ends the subscription. */
+  subscribe(listener: ChangeListener): () => void {
+    this.#listeners = [...this.#listeners, listener];
+    return () => {
+      this.#listeners = this.#listeners.filter((each) => each !== listener);
+    };
+  }
+
+  get size(): StateSize {
+    const { size, sizeBytes } = this.#committed.store;
+    return { keys: size, bytes: sizeBytes };
+  }
+
+  /** True if the state has no space left, or has refused a write at its present size. */
+  get isFull(): boolean {
+    const { sizeBytes } = this.#committed.store;
+    const freeBytes = this.#options.limits.maxStateBytes - sizeBytes;
+    // One oversized write does not make a half-empty state full.
+    const hasRefused = sizeBytes === this.#runner.sizeBytesAtRefusal && freeBytes < sizeBytes;
+    return freeBytes <= 0 || hasRefused;
+  }
+
+  /** Returns committed writes of a table without a gap, or throws `QUORATE_CURSOR_EXPIRED`. */
+  changesAfter(request: ChangesRequest): ChangesPage {
+    return this.#committed.feed.changesAfter(request);
+  }
+
+  /** Returns the next part of a consistent copy of a table. Throws `QUORATE_CURSOR_EXPIRED`. */
+  copyPart(request: CopyRequest): CopyPart {
+    return copyPart(this.#committed, request);
+  }
+
+  get migrations(): MigrationStatus {
+    this.#migrations ??= migrationStatus(this.#release, this.#committed.store);
+    return this.#migrations;
+  }
+
+  get #pending(): PendingState {
+    this.#pendingState ??= new PendingState(this.#committed.store);
+    return this.#pendingState;
+  }
+
+  #checkRelease(): void {
+    const { missing } = this.migrations;
+    if (missing.length > 0) throw releaseOutdated(missing);
+  }
+
+  #commit(effects: Uint8Array): void {
+    if (effects.length === 0) return;
+    const wasOutdated = this.migrations.missing.length > 0;
+    const leaderChecksum = this.#committed.commit(effects, this.#onWrite);
+    this.#compareChecksum(leaderChecksum);
+    for (const listener of this.#listeners) {
+      listener.onCommit?.();
+    }
+    // A watch must end when a breaking step begins, even if the step writes none of its keys.
+    if (!wasOutdated && this.migrations.missing.length > 0) {
+      this.#reportReplaced();
+    }
+  }
+
+  #reportReplaced(): void {
+    for (const listener of this.#listeners) {
+      listener.onReplaced?.();
+    }
+  }
+
+  readonly #onWrite = (table: string, key: string): void => {
+    if (table === progressTable) {
+      this.#migrations = undefined;
+    }
+    for (const listener of this.#listeners) {
+      listener.onWrite?.(table, key);
+    }
+  };
+
+  /** The member continues after a mismatch, because the damaged state may be the leader's. */
+  #compareChecksum(leaderChecksum: Checksum): void {
+    if (this.#hasDiverged || isSameChecksum(this.#committed.store.checksum, leaderChecksum)) return;
+    this.#hasDiverged = true;
+    const { hash } = this;
+    const leaderHash = describeChecksum(leaderChecksum);
+    const revision = this.#committed.feed.lastRevision;
+    const message = `at revision ${revision}, the state hash is ${hash}, the leader's ${leaderHash}`;
+    const details = { revision, hash, leaderHash };
+    this.#options.onAlarm?.(new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details }));
+  }
+}

@@ -1,0 +1,211 @@
+// The tables that the functions of a user get. Each run has its own, and they end with it.
+
+import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { type Data, transientData } from "../data.ts";
+import { DataReader, decodeValue } from "../encoding.ts";
+import { maxKeyLength, maxPageEntries } from "../table.ts";
+import type { Page, PageRequest, SetOptions, WritableTable } from "../table.ts";
+import type { ReadObserver } from "../watches/read-observer.ts";
+import { Rejected } from "./failures.ts";
+import type { PendingTable, TableView } from "./pending-table.ts";
+import { keyAfter } from "./sorted-keys.ts";
+import type { Transaction } from "./transaction.ts";
+
+/** One run of a command or query. */
+export type Scope = {
+  readonly isOpen: boolean;
+  readonly elapsedMs: number;
+  readonly observer?: ReadObserver | undefined;
+};
+
+const MAX_PAGE_BYTES = 1024 * 1024;
+/** 30,000 years. A deadline stays an exact whole number. */
+const MAX_TTL_MS = 1e15;
+
+const optionsShape = shape.is(
+  "an object with no other property than ttlMs",
+  (options) =>
+    typeof options === "object" &&
+    options !== null &&
+    Object.keys(options).every((name) => name === "ttlMs"),
+);
+const ttlShape = shape.is(
+  `a number of milliseconds from 0 to ${MAX_TTL_MS}`,
+  (ttlMs) => typeof ttlMs === "number" && ttlMs >= 0 && ttlMs <= MAX_TTL_MS,
+);
+
+/** A table in a query. */
+export class QueryTable implements WritableTable<Data> {
+  readonly #view: TableView;
+  readonly #scope: Scope;
+
+  constructor(view: TableView, scope: Scope) {
+    this.#view = view;
+    this.#scope = scope;
+  }
+
+  get size(): number {
+    this.#beginScan("");
+    return this.#view.size;
+  }
+
+  get(key: string): Data | undefined {
+    const record = this.#find(key);
+    return record === undefined ? undefined : decodeValue(record.value);
+  }
+
+  has(key: string): boolean {
+    return this.#find(key) !== undefined;
+  }
+
+  remainingMs(key: string): number | undefined {
+    const deadlineMs = this.#find(key)?.deadlineMs;
+    if (deadlineMs === undefined) return undefined;
+    this.#scope.observer?.onTime();
+    return Math.max(0, deadlineMs - this.#scope.elapsedMs);
+  }
+
+  *entries(): IterableIterator<readonly [string, Data]> {
+    this.#beginScan("");
+    for (const { key, value } of this.#view.from("")) {
+      yield [key, decodeValue(value)];
+      checkOpen(this.#scope, this.#view);
+    }
+  }
+
+  page(request: PageRequest = {}): Page<Data> {
+    const { first, prefix, limit } = rangeOf(request);
+    this.#beginScan(prefix);
+    const entries: (readonly [string, Data])[] = [];
+    let pageBytes = 0;
+    for (const { key, value, sizeBytes } of this.#view.from(first)) {
+      if (!key.startsWith(prefix)) break;
+      const next = entries.at(-1)?.[0];
+      if (next !== undefined && entries.length === limit) return { entries, next };
+      const reader = new DataReader(value);
+      const data = reader.data();
+      pageBytes += sizeBytes + reader.containerBytes;
+      if (next !== undefined && pageBytes > MAX_PAGE_BYTES) return { entries, next };
+      entries.push([key, data]);
+    }
+    return { entries };
+  }
+
+  set(_key: string, _value: Data): void {
+    throw usedOutsideCommand(`table ${this.#view.name} was written by a query`);
+  }
+
+  delete(_key: string): boolean {
+    throw usedOutsideCommand(`table ${this.#view.name} was written by a query`);
+  }
+
+  #find(key: string): ReturnType<TableView["get"]> {
+    checkOpen(this.#scope, this.#view);
+    // The input of a query may be anything.
+    if (!isPossibleKey(key)) return undefined;
+    this.#scope.observer?.onKey(this.#view.name, key);
+    return this.#view.get(key);
+  }
+
+  #beginScan(prefix: string): void {
+    checkOpen(this.#scope, this.#view);
+    this.#scope.observer?.onScan(this.#view.name, prefix);
+  }
+}
+
+/** A table in a command. */
+export class CommandTable extends QueryTable {
+  readonly #table: PendingTable;
+  readonly #transaction: Transaction;
+
+  constructor(table: PendingTable, transaction: Transaction) {
+    super(table, transaction);
+    this.#table = table;
+    this.#transaction = transaction;
+  }
+
+  override set(key: string, value: Data, options?: SetOptions): void {
+    checkOpen(this.#transaction, this.#table);
+    if (!isPossibleKey(key)) throw invalidKey(key);
+    const deadlineMs = deadlineOf(options, this.#transaction.elapsedMs);
+    // Getters of the value run here, before any shared buffer is in use.
+    const data = transientData(value);
+    if (data === undefined) throw undefinedValue();
+    this.#transaction.set(this.#table, key, { data, deadlineMs });
+  }
+
+  override delete(key: string): boolean {
+    checkOpen(this.#transaction, this.#table);
+    return isPossibleKey(key) && this.#transaction.delete(this.#table, key);
+  }
+}
+
+function checkOpen(scope: Scope, { name }: TableView): void {
+  if (scope.isOpen) return;
+  throw usedOutsideCommand(`table ${name} was used after its command or query had returned`);
+}
+
+function isPossibleKey(key: unknown): boolean {
+  return typeof key === "string" && key.length <= maxKeyLength && key.isWellFormed();
+}
+
+function deadlineOf(options: SetOptions | undefined, elapsedMs: number): number | undefined {
+  if (options === undefined) return undefined;
+  checkArgument(optionsShape, "options", options);
+  const { ttlMs } = options;
+  if (ttlMs === undefined) return undefined;
+  checkArgument(ttlShape, "ttlMs", ttlMs);
+  return Math.ceil(elapsedMs + ttlMs);
+}
+
+function rangeOf(request: PageRequest): { first: string; prefix: string; limit: number } {
+  if (typeof request !== "object" || request === null) {
+    throw invalidPage("the request is not an object");
+  }
+  const { prefix = "", after, limit = 100 } = request;
+  if (typeof prefix !== "string") throw invalidPage("prefix is not text");
+  if (after !== undefined && typeof after !== "string") throw invalidPage("after is not text");
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries) {
+    throw invalidPage("limit is out of range");
+  }
+  return { first: after === undefined || after < prefix ? prefix : keyAfter(after), prefix, limit };
+}
+
+function invalidPage(problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_INPUT_INVALID",
+    message: `cannot list keys: ${problem}`,
+    hint:
+      "pass { prefix, after, limit }: two strings and a whole number " +
+      `from 1 to ${maxPageEntries}, each optional`,
+  });
+}
+
+function invalidKey(key: unknown): QuorateError {
+  const code = "QUORATE_DATA_INVALID";
+  // A long key usually comes from the caller, so the caller gets this code.
+  if (typeof key === "string" && key.length > maxKeyLength) {
+    const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
+    return new Rejected(code, message, { maxKeyLength });
+  }
+  const problem = typeof key === "string" ? "holds half a surrogate pair" : "is not a string";
+  const hint = "use well-formed strings as keys";
+  return new QuorateError({ code, message: `the key ${problem}`, hint });
+}
+
+function undefinedValue(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_DATA_INVALID",
+    message: "value is undefined, not plain data",
+    hint: "store null, or delete the key",
+  });
+}
+
+function usedOutsideCommand(message: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_WRITE_OUTSIDE_COMMAND",
+    message,
+    hint: "write tables in commands only, and use a table only until its function returns",
+  });
+}

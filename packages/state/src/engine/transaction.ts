@@ -1,0 +1,82 @@
+// The writes of one call, checked against the limits.
+
+import type { Data } from "../data.ts";
+import { encodeValue } from "../encoding.ts";
+import { recordChecksum, recordSize } from "../store/record-store.ts";
+import { stateFull, tooLarge } from "./failures.ts";
+import type { PendingState } from "./pending-state.ts";
+import type { PendingTable } from "./pending-table.ts";
+
+/** The limits of one call. The earlier calls of its batch have used `usedEffectBytes`. */
+export type Allowance = {
+  readonly maxStateBytes: number;
+  readonly maxEffectBytes: number;
+  readonly usedEffectBytes: number;
+};
+
+/** For writes that must succeed in a full state too. */
+export const unlimited: Allowance = {
+  maxStateBytes: Infinity,
+  maxEffectBytes: Infinity,
+  usedEffectBytes: 0,
+};
+
+export class Transaction {
+  readonly pending: PendingState;
+  readonly elapsedMs: number;
+  readonly allowance: Allowance;
+  /** False once the command has ended: its tables then throw. */
+  isOpen = true;
+  /** A lower bound, which ends a command before its writes exhaust the memory. */
+  #effectBytes = 0;
+
+  constructor(pending: PendingState, elapsedMs: number, allowance: Allowance) {
+    this.pending = pending;
+    this.elapsedMs = elapsedMs;
+    this.allowance = allowance;
+  }
+
+  /** Throws `QUORATE_STATE_FULL` or `QUORATE_TOO_LARGE`, and then has no effect. */
+  set(table: PendingTable, key: string, { data, deadlineMs }: NewRecord): void {
+    const value = encodeValue(data);
+    const sizeBytes = recordSize(key, value.length, deadlineMs !== undefined);
+    const growthBytes = sizeBytes - (table.get(key)?.sizeBytes ?? 0);
+    const { maxStateBytes } = this.allowance;
+    if (growthBytes > 0 && this.pending.sizeBytes + growthBytes > maxStateBytes) {
+      throw stateFull(maxStateBytes);
+    }
+    this.#count(table, key, value.length);
+    const checksum = recordChecksum(table.name, key, value, deadlineMs);
+    this.pending.write(table, key, { key, value, deadlineMs, sizeBytes, checksum });
+  }
+
+  /** Returns true if the key had a value. Throws `QUORATE_TOO_LARGE`. */
+  delete(table: PendingTable, key: string): boolean {
+    if (table.get(key) === undefined) return false;
+    this.#count(table, key, 0);
+    this.pending.write(table, key, undefined);
+    return true;
+  }
+
+  /** Throws `QUORATE_TOO_LARGE` unless the call may have effects of this size. */
+  checkEffectBytes(effectBytes: number): void {
+    const { maxEffectBytes, usedEffectBytes } = this.allowance;
+    if (usedEffectBytes + effectBytes > maxEffectBytes) throw tooLarge(maxEffectBytes);
+  }
+
+  #count(table: PendingTable, key: string, valueBytes: number): void {
+    const earlier = table.pendingWrite(key);
+    // Only the last write of a key in a call is logged.
+    const addedBytes =
+      earlier?.before === undefined
+        ? table.name.length + key.length + WRITE_HEADER_BYTES + valueBytes
+        : valueBytes - (earlier.record?.value.length ?? 0);
+    this.checkEffectBytes(this.#effectBytes + addedBytes);
+    this.#effectBytes += addedBytes;
+  }
+}
+
+type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined };
+
+/** Each of the four parts of a write has at least one byte besides its contents. */
+const WRITE_HEADER_BYTES = 4;
