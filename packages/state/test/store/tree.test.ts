@@ -21,7 +21,7 @@ test.each(Object.entries(orders))("%s insertions and removals keep the tree low"
   expect(Math.max(...keys.map(depthOf))).toBeLessThan(1.45 * Math.log2(COUNT));
 
   const kept = keys.filter((_key, index) => Number.isInteger(Math.log2(index)));
-  for (const key of new Set(keys).difference(new Set(kept))) remove(key);
+  for (const key of keys.filter((other) => !kept.includes(other))) remove(key);
   expect(Math.max(...kept.map(depthOf))).toBeLessThan(1.45 * Math.log2(kept.length + 2));
 });
 
@@ -34,6 +34,16 @@ test("a walk passes over newer nodes without visiting them", () => {
 
   expect(reads.mock.calls.length).toBeLessThan(300);
   expect(found.map((node) => pages.get(node, KEY))).toEqual([0, 2000, 4000]);
+});
+
+test("a walk does not visit subtrees whose old nodes were removed", () => {
+  const { tree, pages, insert, remove } = numberTree();
+  for (const key of numbers) insert(key, key % 16 === 0 ? 0 : 1);
+  for (let key = 0; key < COUNT; key += 16) remove(key);
+  const reads = vi.spyOn(pages, "get");
+
+  expect([...tree.ascending(() => -1, 0)]).toEqual([]);
+  expect(reads.mock.calls.length).toBeLessThan(300);
 });
 
 function numberTree() {
