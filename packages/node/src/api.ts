@@ -80,6 +80,8 @@ export type RaftNodeOptions<Query, Answer, Result> = {
   readonly onEvent?: (event: NodeEvent) => void;
   /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
   readonly monitor?: NodeMonitor;
+  /** False if the monitor must not count each proposal as one write. Default true. */
+  readonly measuresProposals?: boolean;
   readonly raft?: RaftTuning;
   readonly limits?: NodeLimits;
   /** Default: the system's monotonic clock. */

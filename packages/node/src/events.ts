@@ -77,8 +77,7 @@ export function printProblem(event: NodeEvent): void {
   );
 }
 
-/** The listener of a replicated state that was given none: the caller gets a code alone. */
-export function printCommandFailure({ path, index, error }: CommandFailure): void {
-  const problem = `${path} at index ${index} threw an error, and its changes were undone`;
-  console.error(`QUORATE_COMMAND_FAILED: ${problem}:`, error);
+/** The listener of a replicated state that was given none: the caller does not get the stack. */
+export function printCommandFailure({ path, error }: CommandFailure): void {
+  console.error(`QUORATE_COMMAND_FAILED: ${path} threw an error, and has no effect:`, error);
 }

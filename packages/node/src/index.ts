@@ -5,12 +5,19 @@ export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from ".
 export type * from "./api.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
 export { clusterIdInNotes } from "./members/notes.ts";
-export { beginFromSnapshot, copyStores, readBeginning, writeNewCluster } from "./new-cluster.ts";
+export {
+  beginFromSnapshot,
+  copyStores,
+  encodeRestore,
+  readBeginning,
+  writeNewCluster,
+} from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export type { PeerCalls } from "./peer-calls.ts";
 export { RaftNode } from "./raft-node.ts";
 export { isInPlace } from "./readiness.ts";
-export { startNode, type StartNodeOptions } from "./start-node.ts";
+export type { ReplicatedState, StateSize } from "./replicated-state.ts";
+export { type NodeHost, type RaftSetup, startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export { asStreaming, type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
 

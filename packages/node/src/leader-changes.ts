@@ -1,12 +1,9 @@
-// Ends the waits of calls when a new leader is known. A call that was sent to a leader whose
-// machine has vanished gets no error, and would otherwise wait for its timeout before it is
-// repeated.
+// Ends the pauses between the attempts of reads when a new leader is known.
 
 import type { Clock } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
-import { outcomeUnknown } from "./errors.ts";
 
-/** The attempts and pauses of one node that end when another leader is elected. */
+/** The pauses of one node that end when another leader is elected. */
 export class LeaderChanges {
   readonly #waits = new RecentMap<() => void>();
   #nextKey = 0;
@@ -22,21 +19,6 @@ export class LeaderChanges {
     this.#count += 1;
     for (const end of this.#waits.values()) end();
     this.#waits.clear();
-  }
-
-  /**
-   * Settles like `attempt`, or rejects with an unknown outcome when a new leader is known first.
-   */
-  async during<T>(attempt: Promise<T>): Promise<T> {
-    const { promise, resolve, reject } = Promise.withResolvers<T>();
-    const key = this.#nextKey++;
-    this.#waits.set(key, () => reject(outcomeUnknown("the leader changed before it answered")));
-    attempt.then(resolve, reject);
-    try {
-      return await promise;
-    } finally {
-      this.#waits.delete(key);
-    }
   }
 
   /** Resolves after `ms` milliseconds, or earlier when a new leader is known or on an abort. */

@@ -61,6 +61,9 @@ export class Turns {
   #cancelTimer = (): void => {};
   /** Infinity while no timer is set. */
   #timerDueMs = Number.POSITIVE_INFINITY;
+  #timerSetMs = 0;
+  /** The sum of the pauses that have ended. */
+  #pausedMs = 0;
 
   constructor(loop: Loop, turn: () => void) {
     this.#loop = loop;
@@ -83,9 +86,16 @@ export class Turns {
     const isCloseEnough = this.#timerDueMs <= dueMs && dueMs <= this.#timerDueMs + MAX_EARLY_MS;
     if (this.#isStopped || isCloseEnough) return;
     this.#cancelTimer();
+    this.#endPause();
     this.#timerDueMs = dueMs;
     if (dueMs === Number.POSITIVE_INFINITY) return;
     this.#cancelTimer = this.#loop.clock.schedule(dueMs, () => this.#onTimer());
+  }
+
+  /** Returns the time of the clock without the pauses of the loop, even the present one. */
+  activeMs(): number {
+    const nowMs = this.#loop.clock.now();
+    return nowMs - this.#pausedMs - this.#pauseMs(nowMs);
   }
 
   /** No more turns. */
@@ -94,9 +104,23 @@ export class Turns {
     this.#cancelTimer();
   }
 
+  /** A timer that is only a little late is usual under load, and is no pause. */
+  #pauseMs(nowMs: number): number {
+    const { heartbeatMs } = this.#loop.raft.options.timing;
+    return Math.max(0, nowMs - Math.max(this.#timerDueMs, this.#timerSetMs) - heartbeatMs);
+  }
+
+  /** Call it before the timer changes. */
+  #endPause(): void {
+    const nowMs = this.#loop.clock.now();
+    this.#pausedMs += this.#pauseMs(nowMs);
+    this.#timerSetMs = nowMs;
+  }
+
   #onTimer(): void {
     const { raft, clock, publish } = this.#loop;
     const lateMs = clock.now() - this.#timerDueMs;
+    this.#endPause();
     this.#timerDueMs = Number.POSITIVE_INFINITY;
     this.#cancelTimer = () => {};
     const [minTimeoutMs] = raft.options.timing.electionTimeoutMs;

@@ -17,7 +17,7 @@ import type {
 import { alreadyInitialised, checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
-import { encodeRestore } from "@quorate/state";
+import { encodeEntry } from "./calls/entries.ts";
 import type { Notes } from "./members/notes.ts";
 import { randomId, secureRandom } from "./members/random-id.ts";
 import { withNewRun } from "./members/store-history.ts";
@@ -65,6 +65,12 @@ export type Founder = {
 };
 
 const BATCH_BYTES = 1024 * 1024;
+
+/** Returns the first entry of a restored state. `restoredAt` counts ms since 1970. */
+export function encodeRestore(restoredAt: number): Uint8Array {
+  checkArgument(shape.number, "restoredAt", restoredAt);
+  return encodeEntry({ type: "restore", restoredAt: Math.max(0, Math.floor(restoredAt)) });
+}
 
 /**
  * Reads what a server that does not run has. `stores` are freshly made and not loaded. Opening them may repair what a crash

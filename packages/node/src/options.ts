@@ -9,6 +9,7 @@ import {
   type MembershipChange,
   type RaftOptions,
 } from "@quorate/core";
+import { keyShape } from "@quorate/state/internal";
 import { addressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
 import { formUntilShape } from "./members/form-until.ts";
@@ -137,6 +138,7 @@ const nodeFields = {
   ),
   peerAddress: optional(callback),
   onCall: optional(callback),
+  measuresProposals: optional(flag),
 };
 const nodeOptions = object<NodeOptions>(nodeFields);
 const durableNodeOptions = object<NodeOptions>({
@@ -155,7 +157,7 @@ const startOptions = object({
     typeof value === "function" ? undefined : transport(value, path),
   stateLimits: optional(object({})),
   onCommandFailed: optional(callback),
-  startRaft: optional(callback),
+  host: optional(object({ startRaft: optional(callback) })),
 });
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` with a wrong type. The state checks itself. */
@@ -200,7 +202,7 @@ export const changesShape: shape.Shape = listOf(
 /** The options of each kind of call. */
 export const optionsOf: Readonly<Record<"call" | "stateCall" | "query" | "change", shape.Shape>> = {
   call: optional(object<api.CallOptions>(callFields)),
-  stateCall: object({ ...callFields, idempotencyKey: optional(text) }),
+  stateCall: object({ ...callFields, idempotencyKey: optional(keyShape) }),
   query: object<api.QueryOptions>({
     ...callFields,
     consistency: optional(oneOf("linearizable", "lease", "stale")),

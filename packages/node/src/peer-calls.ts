@@ -25,21 +25,20 @@ type Question = {
   readonly timeoutMs: number;
 };
 
-/** The first byte of each call that is no entry of the log. No entry begins with one of them. */
-export const callTypes = {
-  hashes: 0x01,
-  diverged: 0x02,
-  leaderReport: 0x03,
-  entryHashes: 0x04,
-} as const;
+/** The first byte of each call. */
+export const callTypes = { requests: 0x01, leaderReport: 0x02 } as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
+/** So many recent calls of each member are recognised if they arrive twice. */
+const REMEMBERED_CALLS = 1024;
 
 /** The calls between one node and the other members of its cluster. */
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
+  /** For each member, the ids of its recent calls, each at its remainder. */
+  readonly #received = new Map<NodeId, Float64Array>();
   #nextId: number;
   #serving = 0;
 
@@ -93,9 +92,20 @@ export class PeerCalls {
     const { nodeId, send, onCall } = this.#parts;
     // Dropped like a message for which there is no room: the caller repeats it.
     if (onCall === undefined || this.#serving >= MAX_CALLS) return;
+    if (this.#isDuplicate(from, requestId)) return;
     this.#serving += 1;
     const data = await onCall(request);
     this.#serving -= 1;
     send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
+  }
+
+  /** If one copy were refused and the other one ran, the caller could get the refusal alone. */
+  #isDuplicate(from: NodeId, requestId: number): boolean {
+    const ids = this.#received.get(from) ?? new Float64Array(REMEMBERED_CALLS).fill(Number.NaN);
+    this.#received.set(from, ids);
+    const place = requestId % REMEMBERED_CALLS;
+    const isKnown = ids[place] === requestId;
+    ids[place] = requestId;
+    return isKnown;
   }
 }

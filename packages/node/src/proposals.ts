@@ -21,11 +21,6 @@ export class Proposals<Result> {
   /** Proposals that arrived during a disk write. They share the next write and one message to each peer (group commit). */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
-  /**
-   * A proposal was rejected as busy, so later ones are rejected too until the next turn. Otherwise a small call could enter the log
-   * without the time entry in front of it, before `StateNode.propose` has received that rejection.
-   */
-  #isFull = false;
   /** A later leadership may propose at an index that an earlier, undecided proposal still waits for. */
   readonly #byIndex = new RecentMap<
     { readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]
@@ -44,13 +39,9 @@ export class Proposals<Result> {
 
   /** Passes a proposal to the core. */
   submit({ data, caller }: Proposal<Result>): void {
-    if (this.#isFull) return caller.reject(busy("uncommitted proposals"));
     if (this.#isMachineBehind) return caller.reject(busy("unapplied proposals"));
     const result = this.#raft.propose(data);
-    if (!result.accepted) {
-      this.#isFull = result.reason === "busy";
-      return caller.reject(this.#refusal(result.reason, data.byteLength));
-    }
+    if (!result.accepted) return caller.reject(this.#refusal(result.reason, data.byteLength));
     const { index, term } = result;
     if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
     this.#unapplied.sizeBytes += data.byteLength;
@@ -62,21 +53,12 @@ export class Proposals<Result> {
   /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
   enqueue(proposal: Proposal<Result>): void {
     const bytes = this.#queuedBytes + proposal.data.byteLength;
-    this.#isFull ||= bytes > this.#raft.options.limits.maxUncommittedBytes;
-    if (this.#isFull) return proposal.caller.reject(busy("proposals"));
-    this.#keep(proposal);
+    if (bytes <= this.#raft.options.limits.maxUncommittedBytes) this.#keep(proposal);
+    else proposal.caller.reject(busy("proposals"));
   }
 
   submitQueued(): void {
-    // The queued proposals arrived before the rejected one.
-    const wasFull = this.#isFull;
-    this.#isFull = false;
     for (const proposal of this.#takeQueued()) this.submit(proposal);
-    if (wasFull) this.#isFull = true;
-  }
-
-  onTurn(): void {
-    this.#isFull = false;
   }
 
   /** `entry` is committed and applied; `result` is what the state machine answered, if it was a command. */

@@ -22,12 +22,13 @@ import type {
   CallOptions,
   ChangeOptions,
   NodeEvent,
+  NodeLimits,
   NodeStatus,
   QueryOptions,
   RaftNodeOptions,
 } from "./api.ts";
 import type { Changed, LogPosition, Proposed, Queried, Transferred } from "./api.ts";
-import { PendingCalls } from "./calls.ts";
+import { PendingCalls } from "./pending-calls.ts";
 import {
   aborted,
   closeAfter,
@@ -43,7 +44,7 @@ import { type Input, type Loop, Turns } from "./loop.ts";
 import { parseFormUntil } from "./members/form-until.ts";
 import { Members } from "./members/members.ts";
 import { secureRandom } from "./members/random-id.ts";
-import { measure, type Measurements } from "./monitor/measurements.ts";
+import { measure, type Measurements, type Operation } from "./monitor/measurements.ts";
 import { SlownessWarnings } from "./monitor/slowness-warnings.ts";
 import {
   changesShape,
@@ -79,6 +80,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #log: LogWork;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #operations: Measurements["operations"] | undefined;
+  readonly #writes: Operation | undefined;
   readonly #slowness: SlownessWarnings | undefined;
   #state: NodeStatus["state"] = "running";
   #failure: QuorateError | undefined;
@@ -147,6 +149,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#snapshots =
       store && new SnapshotWork({ ...loop, store, options: snapshots, replica }, snapshotBytes);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
+    this.#writes = options.measuresProposals === false ? undefined : this.#operations?.write;
     const status = () => this.currentStatus();
     this.#slowness = monitor && new SlownessWarnings({ monitor, status, publish: loop.publish });
   }
@@ -190,11 +193,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       this.#admit(options);
       if (this.#log.isShortOfSpace && this.#raft.isLeader) throw storageFull(this.#identity.nodeId);
     } catch (error) {
-      this.#operations?.write.failed(error);
+      this.#writes?.failed(error);
       return Promise.reject(error);
     }
     const caller = new Waiting<Proposed<Result>>(this.#loop.clock.now(), options, "unknown");
-    caller.operation = this.#operations?.write;
+    caller.operation = this.#writes;
     const proposal = { type: "proposal", data: ownBytes(data), caller } as const;
     if (this.#log.isWriting && this.#raft.isLeader) this.#calls.proposals.enqueue(proposal);
     else this.#input(proposal);
@@ -271,6 +274,19 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    */
   get clusterId(): string | undefined {
     return this.#members.clusterId;
+  }
+
+  /** The limits that apply, with their defaults. */
+  get limits(): Required<NodeLimits> {
+    return this.#raft.options.limits;
+  }
+
+  /**
+   * Returns monotonic milliseconds that leave out long pauses of this node's loop. Use it for
+   * timeouts that others can only meet while this node runs.
+   */
+  activeMs(): number {
+    return this.#turns.activeMs();
   }
 
   /** The state of this moment. Works in every state, also after a failure. */
@@ -431,7 +447,6 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Handles the received messages before the timeouts, so that a pause of this process causes no election. */
   #turn(): void {
     const now = this.#loop.clock.now();
-    this.#calls.proposals.onTurn();
     for (const message of this.#members.takeAdmitted(now)) {
       if (isRaftMessage(message)) this.#handle({ type: "message", message, now });
       else this.peerCalls.receive(message);

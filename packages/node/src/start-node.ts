@@ -2,14 +2,20 @@
 
 import { QuorateError, systemClock, type Transport } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
-import { type CommandFailure, ReplicatedState, type State, type StateLimits } from "@quorate/state";
+import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
+import { resolveLimits } from "@quorate/state/internal";
 import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
-import type { RaftNodeOptions } from "./api.ts";
+import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
+import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
+import { secureRandom } from "./members/random-id.ts";
+import { memoryOfProcess } from "./memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions } from "./options.ts";
 import { RaftNode } from "./raft-node.ts";
-import { type Member, StateNode } from "./state-node.ts";
+import { ReplicatedState } from "./replicated-state.ts";
+import { StateNode } from "./state-node.ts";
+import { type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
 
 type SharedOption =
   | "formUntil"
@@ -37,15 +43,15 @@ export type StartNodeOptions<S extends State> = Pick<
    * added (`raft.changeMembership`) lists itself and the members of the running cluster.
    */
   readonly members: Readonly<Record<NodeId, string | MemberAddress>>;
-  /** The definitions by name. All members have the same ones, except while they are being updated. */
+  /** The definitions by name. Those of the leader decide what a command does. */
   readonly state: S;
   /** A transport, or a function that makes one from this member's address. */
   readonly transport: Transport | ((address: string) => Transport);
   /** Limits of the state. Those of the leader apply. */
   readonly stateLimits?: Partial<StateLimits>;
   /**
-   * Called on every member with the error that a command threw; its caller gets the code `QUORATE_COMMAND_FAILED`. Must not throw.
-   * Default: prints it.
+   * Called on the leader with the error that a command threw. Its caller gets the code
+   * `QUORATE_COMMAND_FAILED`. Must not throw. Default: prints the error.
    */
   readonly onCommandFailed?: (failure: CommandFailure) => void;
   /** Records events and measurements. Pass one to subscribe to it before the start. Default: a new one. */
@@ -55,8 +61,23 @@ export type StartNodeOptions<S extends State> = Pick<
    * `Date.now`.
    */
   readonly wallClock?: () => number;
-  /** Starts the node underneath, so that a simulator can observe it. Default `RaftNode.start`. */
-  readonly startRaft?: typeof RaftNode.start;
+  /** Replaces parts of the environment, for simulators. */
+  readonly host?: NodeHost;
+};
+
+/** The options of the Raft node under a state, with a machine that has no snapshot store yet. */
+export type RaftSetup = Omit<
+  RaftNodeOptions<Call, unknown, undefined>,
+  "stateMachine" | "durableStateMachine"
+> & { readonly machine: StreamingStateMachine<Call, unknown, undefined> };
+
+/** The parts of a node's environment that a simulator replaces. */
+export type NodeHost = {
+  readonly startRaft?: (setup: RaftSetup) => Promise<RaftNode<Call, unknown, undefined>>;
+  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
+  readonly around?: <T>(run: () => T) => T;
+  /** Ends a repeated call that runs for too long. Default: one second, with `node:vm`. */
+  readonly timeLimit?: TimeLimit;
 };
 
 /**
@@ -74,38 +95,38 @@ export async function startNode<S extends State>(
   options: StartNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkStartOptions(options);
-  const { cluster, id, state, stateLimits, snapshots } = options;
+  const { cluster, id, state, snapshots, host = {} } = options;
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
-  const machine = new ReplicatedState(state, {
-    ...(stateLimits !== undefined && { limits: stateLimits }),
-    onCommandFailed: options.onCommandFailed ?? printCommandFailure,
-  });
+  const onWarning = (warning: NodeWarning): void => {
+    monitor.onEvent(warning);
+    onEvent(warning);
+  };
+  const machine = newMachine(options, onWarning);
   const listed = new Map(
     Object.entries(options.members).map(([member, address]) => [member, recordOf(address)]),
   );
   // Members may call before the node is there to answer.
   const started = Promise.withResolvers<StateNode<S>>();
   const ending = new AbortController();
-  const leadership: Member["leadership"] = {};
-  const raft = await (options.startRaft ?? RaftNode.start.bind(RaftNode))({
+  const onRaftEvent = (event: NodeEvent): void => {
+    if (event.type === "failed") {
+      ending.abort(new QuorateError({ ...event, message: event.detail }));
+    }
+    if (event.type === "roleChanged") {
+      machine.layer.setRole(event.role === "leader" ? event.term : undefined);
+    }
+    onEvent(event);
+  };
+  const raft = await (host.startRaft ?? startRaft)({
     ...raftOptionsOf(options, listed),
-    stateMachine: machine,
+    machine,
     monitor,
+    measuresProposals: false,
     clock,
     wallClock,
     onCall: async (data) => (await started.promise).answer(data),
-    onEvent: (event) => {
-      if (event.type === "failed") {
-        ending.abort(new QuorateError({ ...event, message: event.detail }));
-      }
-      if (event.type === "leaderChanged") leadership.leaderId = event.leaderId;
-      if (event.type === "roleChanged") {
-        leadership.sinceMs = event.role === "leader" ? clock.now() : undefined;
-        machine.forgetProposedTime();
-      }
-      onEvent(event);
-    },
+    onEvent: onRaftEvent,
   });
   const configuration = () => raft.currentStatus().configuration;
   const stateNode = new StateNode(state, {
@@ -118,16 +139,39 @@ export async function startNode<S extends State>(
     peers: raft.peerCalls,
     clock,
     wallClock,
-    leadership,
     ending,
     snapshots: snapshots?.store,
-    onWarning: (warning) => {
-      monitor.onEvent(warning);
-      onEvent(warning);
-    },
+    onWarning,
   });
   started.resolve(stateNode);
   return stateNode;
+}
+
+function newMachine<S extends State>(
+  options: StartNodeOptions<S>,
+  onWarning: (warning: NodeWarning) => void,
+): ReplicatedState {
+  const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
+  return new ReplicatedState(options.state, {
+    limits: resolveLimits(options.stateLimits, memoryOfProcess()),
+    clock,
+    wallClock,
+    random,
+    timeLimit: host.timeLimit ?? vmTimeLimit(),
+    around: host.around,
+    onCommandFailed: options.onCommandFailed ?? printCommandFailure,
+    onWarning: ({ code, message, hint }) =>
+      onWarning({ type: "nodeWarning", code, detail: message, hint }),
+  });
+}
+
+function startRaft({ machine, snapshots, ...options }: RaftSetup) {
+  const { store, ...tuning } = snapshots ?? {};
+  const durableStateMachine = withSnapshots(machine, {
+    store,
+    clock: options.clock ?? systemClock,
+  });
+  return RaftNode.start({ ...options, durableStateMachine, snapshots: tuning });
 }
 
 /** Returns the options of `RaftNode.start` that follow directly from those of `startNode`. */

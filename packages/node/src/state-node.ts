@@ -8,42 +8,33 @@ import {
   type Batch,
   batchCaller,
   type Call,
-  CallerSession,
   type CallResult,
   type Calls,
   commandCallers,
   commandPlanners,
   copyCall,
-  copyCallOrBatch,
-  decodeResult,
-  encodeCall,
-  encodeFailure,
-  encodeOpenSession,
-  encodeResult,
   queryCallers,
   queryWatchers,
   type Reads,
-  type ReplicatedState,
   type State,
   type Watches,
 } from "@quorate/state";
+import { decodeRequest, encodeBody, TABLES } from "@quorate/state/internal";
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
-import { StateComparison } from "./divergence.ts";
-import { busy } from "./errors.ts";
+import { NodeCalls } from "./calls/node-calls.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./new-cluster.ts";
 import { checkCommand, optionsOf } from "./options.ts";
-import type { PeerCalls } from "./peer-calls.ts";
+import { callTypes, type PeerCalls } from "./peer-calls.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { untilInPlace } from "./readiness.ts";
-import { SessionOpening } from "./session-opening.ts";
+import type { ReplicatedState } from "./replicated-state.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 import { ChecksumReader } from "./snapshot-checksum.ts";
-import { respondingVoters } from "./status.ts";
-import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
+import { repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
 
 /** The parts of a node for replicated state, whatever its definitions are. */
@@ -56,8 +47,6 @@ export type Member = Pick<
   readonly clock: Clock;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
-  /** The member that leads, and since when if it is this one. Follows the events of the node. */
-  readonly leadership: { leaderId?: NodeId | undefined; sinceMs?: number | undefined };
   /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
   readonly ending: AbortController;
   readonly onWarning: (warning: NodeWarning) => void;
@@ -66,15 +55,11 @@ export type Member = Pick<
 /** Options of a call. */
 export type StateCallOptions = CallOptions & {
   /**
-   * Recognises the call if another process repeats it, for the time `keyWindowMs` of the state's limits: any text, best a UUID of
-   * version 7. A program that repeats its own calls needs none: `call` does that by itself.
+   * Recognises the call if another process repeats it, for the time `keyWindowMs` of the state's
+   * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
    */
   readonly idempotencyKey?: string;
 };
-
-/** The question for the program that a member runs. No entry of the log is empty. */
-const programQuestion = new Uint8Array(0);
-const PROGRAM_TIMEOUT_MS = 1000;
 
 /** Each attempt of a read gets a timeout of its own, so `RaftNode.query` checks all options but this one. */
 const readOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
@@ -88,7 +73,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * with `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if no leader answers in time.
    */
   readonly call: Calls<S, StateCallOptions>;
-  /** Sends up to 1,000 calls as one entry of the log, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
+  /** Sends up to 1,000 calls as one request, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
   readonly batch: Batch<S, StateCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` they answer at once. */
   readonly read: Reads<S, QueryOptions>;
@@ -99,7 +84,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** The definitions by name. */
   readonly state: S;
   /** The node underneath: status, events, members. */
-  readonly raft: RaftNode<Call, unknown, CallResult>;
+  readonly raft: RaftNode<Call, unknown, undefined>;
   /** The state as this member holds it: its hash, its size, watches with indexes. */
   readonly machine: ReplicatedState;
   /** Where the members are. */
@@ -109,29 +94,25 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
-  readonly #comparison: StateComparison;
-  /** The session of this member, in which its calls are numbered. */
-  #session: CallerSession | undefined;
-  readonly #opening: SessionOpening;
-  #usedAt = 0;
-  #isAsking = false;
-  #isUpgraded = false;
+  readonly #calls: NodeCalls;
 
   constructor(state: S, parts: Member) {
     this.#parts = parts;
-    this.#comparison = new StateComparison(parts);
     this.#reports = new LeaderReports(parts);
-    this.#opening = new SessionOpening({
-      clock: parts.clock,
-      leaderChanges: this.#leaderChanges,
+    this.#calls = new NodeCalls({
+      ...parts,
+      layer: parts.machine.layer,
       ending: parts.ending.signal,
-      open: (attempt) => this.#openSession(attempt),
     });
     const unsubscribe = parts.monitor.history.subscribe((event) => {
       if (event.type !== "leaderChanged" || event.leaderId === undefined) return;
       this.#leaderChanges.onNewLeader();
+      this.#calls.onNewLeader();
     });
-    parts.ending.signal.addEventListener("abort", unsubscribe);
+    parts.ending.signal.addEventListener("abort", () => {
+      unsubscribe();
+      parts.machine.close();
+    });
     this.monitor = parts.monitor;
     this.id = parts.id;
     this.cluster = parts.cluster;
@@ -148,7 +129,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
     const watch = queryWatcher({
       machine: parts.machine,
-      clock: parts.clock,
       closing: parts.ending.signal,
     });
     this.watch = queryWatchers(state, (call, options = {}) => {
@@ -175,8 +155,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const { clock } = this.#parts;
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     const deadlineMs = clock.now() + timeoutMs;
-    const session = await this.#opening.wait({ ...options, timeoutMs });
-    const place = { id: this.id, minIndex: session.id, statuses: () => this.raft.status() };
+    const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
+    const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
     await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
   }
 
@@ -187,29 +167,23 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /** Answers a call of another member. Does not reject: errors are answers too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
-    if (data.byteLength === 0) return new TextEncoder().encode(this.machine.program);
-    const answer = this.#comparison.answer(data) ?? this.#reports.answer(data);
-    if (answer !== undefined) return answer;
-    try {
-      return encodeResult((await this.propose(data)).result);
-    } catch (error) {
-      return encodeFailure(error);
-    }
+    if (data[0] === callTypes.requests) return this.#calls.answer(data);
+    return this.#reports.answer(data) ?? new Uint8Array(0);
   }
 
   /**
-   * Proposes an entry of `@quorate/state`, such as `encodeCall` returns, once and only here. `call` does this with repetitions and on
-   * every member; this method is for servers that send their callers to the leader.
+   * Runs a request, such as `encodeCall` of `@quorate/state` returns, once and only here. This
+   * method is for servers that send their callers to the leader; `call` works on every member.
    *
-   * Rejects like `RaftNode.propose`, on other members than the leader with `QUORATE_NOT_LEADER`, and with the errors of
-   * `ReplicatedState.admit`. `answerOf` reads the result.
+   * Resolves when the result is committed; `answerOf` reads it. Rejects like `RaftNode.propose`,
+   * and with `QUORATE_BYTES_MALFORMED`. The bytes must not change until then.
    */
   propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
-    // Not `async`: its frame would stay in memory until the entry is committed.
+    // Not `async`: its frame would stay in memory until the call is committed.
     try {
-      const admitted = this.#admit(data);
-      this.#proposeConditions();
-      return this.raft.propose(admitted, options);
+      checkCommand(data);
+      checkArgument(optionsOf.call, "options", options);
+      return this.#calls.runHere(decodeRequest(data), options);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -250,35 +224,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.close();
   }
 
-  async #call(call: Call | readonly Call[], given: StateCallOptions): Promise<CallResult> {
-    checkArgument(optionsOf.stateCall, "options", given);
-    const { idempotencyKey, ...options } = given;
-    if (idempotencyKey !== undefined)
-      return this.#send(encodeCall(call, { key: idempotencyKey }), options);
-    const { clock } = this.#parts;
-    const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
-    const opened = this.#openedSession();
-    // The caller may change its input while the session is opened.
-    const command = opened === undefined ? copyCallOrBatch(call) : call;
-    const session = opened ?? (await this.#opening.wait(options));
-    const name = session.next();
-    if (name === undefined) throw busy("calls of this member");
+  #call(call: Call | readonly Call[], options: StateCallOptions): Promise<CallResult> {
     try {
-      const result = await this.#send(encodeCall(command, name), {
-        ...options,
-        timeoutMs: deadlineMs - clock.now(),
-      });
-      if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN")
-        this.#session = undefined;
-      return result;
-    } finally {
-      session.settle(name.sequence);
+      checkArgument(optionsOf.stateCall, "options", options);
+      const body = encodeBody(call);
+      return this.#calls.call({ engine: TABLES, body, key: options.idempotencyKey }, options);
+    } catch (error) {
+      return Promise.reject(error);
     }
-  }
-
-  /** Sends a call that has a name until it is answered: the name lets it take effect once. */
-  #send(data: Uint8Array, options: CallOptions): Promise<CallResult> {
-    return this.#repeat(options, (attempt) => this.#deliver(data, attempt));
   }
 
   async #read(given: Call, options: QueryOptions): Promise<unknown> {
@@ -287,77 +240,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const query = async (attempt: CallOptions) =>
       (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
     return this.#repeat(options, query);
-  }
-
-  /** The session, unless it was idle for so long that the cluster may have ended it. */
-  #openedSession(): CallerSession | undefined {
-    const now = this.#parts.clock.now();
-    if (now - this.#usedAt > this.machine.limitsInForce.sessionTimeoutMs / 2)
-      this.#session = undefined;
-    this.#usedAt = now;
-    return this.#session;
-  }
-
-  async #openSession(attempt: CallOptions): Promise<CallerSession> {
-    const result = await this.#deliver(encodeOpenSession(), attempt);
-    const { maxInFlight } = this.machine.limitsInForce;
-    this.#session = new CallerSession(Number(answerOf(result)), maxInFlight);
-    return this.#session;
-  }
-
-  /** Brings an entry to the leader. */
-  async #deliver(data: Uint8Array, options: CallOptions): Promise<CallResult> {
-    const leader = this.#parts.leadership.leaderId ?? this.id;
-    // Without another leader, and after its end, this node reports the reason.
-    if (leader === this.id || this.signal.aborted) {
-      return (await this.#leaderChanges.during(this.propose(data, options))).result;
-    }
-    const answer = await this.#leaderChanges.during(this.#parts.peers.call(leader, data, options));
-    return decodeResult(answer);
-  }
-
-  /** Proposes the time and the rules, if they are due. */
-  #proposeConditions(): void {
-    const { machine, clock, wallClock, leadership } = this.#parts;
-    const termMs = leadership.sinceMs === undefined ? 0 : clock.now() - leadership.sinceMs;
-    const due = machine.due(wallClock(), this.#isUpgraded, termMs);
-    if (due === undefined) return;
-    // The calls behind it depend on its time, so it must not expire before them. If it is rejected, so are they.
-    this.raft.propose(due, { timeoutMs: Infinity }).catch(() => machine.forgetProposedTime());
-    this.#isUpgraded = false;
-    if (machine.isUpgradeDue) void this.#comparePrograms();
-  }
-
-  /** Only the leader decides what may enter the log. Elsewhere the proposal is refused anyway, with the name of the leader. */
-  #admit(data: Uint8Array): Uint8Array {
-    try {
-      return this.machine.admit(data);
-    } catch (error) {
-      checkCommand(data);
-      if (this.raft.currentStatus().role === "leader") throw error;
-      return data;
-    }
-  }
-
-  /**
-   * Finds out whether the voters run this program, so that its new versions and commands can be put in force. A voter that is down
-   * does not hold up the others: if its program is too old, it stops when it reads that entry.
-   */
-  async #comparePrograms(): Promise<void> {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    const status = this.raft.currentStatus();
-    const runsThisProgram = (id: NodeId) =>
-      this.#parts.peers.call(id, programQuestion, { timeoutMs: PROGRAM_TIMEOUT_MS }).then(
-        (program) => new TextDecoder().decode(program) === this.machine.program,
-        () => false,
-      );
-    const answers = await Promise.all(
-      respondingVoters(status, PROGRAM_TIMEOUT_MS).map(runsThisProgram),
-    );
-    this.#isUpgraded =
-      answers.every(Boolean) && 2 * (answers.length + 1) > status.configuration.voters.length;
-    this.#isAsking = false;
   }
 
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {

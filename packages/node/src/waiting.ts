@@ -60,11 +60,16 @@ export class Waiting<T> {
 }
 
 /** How long the first attempt may take. The time doubles after each attempt that has used it up. */
-const FIRST_ATTEMPT_MS = 500;
+export const FIRST_ATTEMPT_MS = 500;
 /** A lost message delays a call by the time of one attempt, so that time needs a limit. */
-const MAX_ATTEMPT_MS = 8_000;
+export const MAX_ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
+
+/** Returns the pause before the next attempt, after this many earlier pauses. */
+export function pauseMsAfter(pauses: number): number {
+  return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
+}
 
 /** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
 type RepeatOptions = CallOptions & {
@@ -102,7 +107,7 @@ export async function repeat<T>(
       }
       // The first refusal may name the leader, which can be asked at once.
       const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
-      const pauseMs = hasNewLeader ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS);
+      const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
       const isLast =
         !error.retryable || !isOpen() || isAborted(signal) || clock.now() + pauseMs >= deadlineMs;
       if (isLast)

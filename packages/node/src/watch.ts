@@ -1,11 +1,11 @@
 // A watch on a query as an async iterable. A slow reader misses answers, but never the latest one.
 
-import { type Clock, isQuorateError } from "@quorate/contracts";
-import type { Call, ReplicatedState } from "@quorate/state";
+import { isQuorateError } from "@quorate/contracts";
+import type { Call } from "@quorate/state";
+import type { ReplicatedState } from "./replicated-state.ts";
 
 type WatchParts = {
   readonly machine: ReplicatedState;
-  readonly clock: Clock;
   /** Ends all watches. If its reason, or that of a watch's own signal, is a `QuorateError`, the watch throws it. */
   readonly closing: AbortSignal;
 };
@@ -29,7 +29,7 @@ export function queryWatcher(
 }
 
 async function* watchQuery(
-  { machine, clock, closing }: WatchParts,
+  { machine, closing }: WatchParts,
   { call, signal, open }: Watched,
 ): AsyncGenerator {
   let latest: { readonly answer: unknown } | undefined;
@@ -40,7 +40,6 @@ async function* watchQuery(
     news.resolve();
   };
   const stop = machine.watch(call, {
-    clock,
     onAnswer: (answer) => {
       latest = { answer };
       news.resolve();

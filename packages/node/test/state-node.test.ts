@@ -1,22 +1,10 @@
 // A replicated state in a cluster: calls from every member, each with one effect, whatever happens to leaders and messages.
 import { memorySnapshotStore } from "@quorate/memory";
-import { defineState, encodeCall, refusalOf, ReplicatedState } from "@quorate/state";
+import { encodeCall, refusalOf } from "@quorate/state";
 import { afterEach, expect, test } from "vitest";
 import { encodeAddress } from "../src/index.ts";
 import { rejectionOf } from "./support/cluster.ts";
-import { Cluster, counters, hit, members } from "./support/state-cluster.ts";
-
-/** The next release: `add` counts double, and `reset` is new. */
-const nextCounters = defineState({
-  tables: counters.tables,
-  version: 2,
-  commands: {
-    add: (tables, { name, by }: { name: string; by: number }, { version }) =>
-      counters.commands.add(tables, { name, by: version < 2 ? by : 2 * by }),
-    reset: (tables, name: string) => tables.counters.delete(name),
-  },
-  queries: counters.queries,
-});
+import { Cluster, counters, hit, members, newState } from "./support/state-cluster.ts";
 
 let cluster = new Cluster();
 
@@ -51,8 +39,8 @@ test("the entry of a caller elsewhere is taken by the leader alone, with its pos
   const refused = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
   expect(await cluster.settle(rejectionOf(follower.propose(entry)))).toMatchObject(refused);
   const unknown = cluster.node(leader).propose(encodeCall({ path: "counters.subtract" }));
-  expect(await cluster.settle(rejectionOf(unknown))).toMatchObject({
-    code: "QUORATE_COMMAND_UNKNOWN",
+  expect(await cluster.settle(unknown)).toMatchObject({
+    result: { type: "refused", code: "QUORATE_COMMAND_UNKNOWN" },
   });
 });
 
@@ -113,37 +101,6 @@ test("a call fails in its time when there is no majority, with an outcome that i
   );
   expect(error).toMatchObject({ retryable: true });
   expect(cluster.clock.now() - begin).toBeLessThan(2100);
-});
-
-test("new versions are put in force when all members that answer are updated, and an old one stops until it is", async () => {
-  await started();
-  // The first call puts the old program in force.
-  await cluster.settle(cluster.node("a").ready());
-  const add = (id: string) => cluster.settle(cluster.node(id).call.counters.add(hit));
-  const update = async (id: string) => {
-    await cluster.node(id).close();
-    // A later release has everything that the callers here use.
-    await cluster.start(id, nextCounters as unknown as typeof counters);
-    await cluster.settle(cluster.node(id).ready());
-  };
-  await update("a");
-  await update("b");
-  const whileMixed = [await add("a"), await add("b"), await add("c")];
-  expect(whileMixed).toEqual([1, 2, 3]);
-
-  await cluster.node("c").close();
-  for (let calls = 0; calls < 5; calls += 1) {
-    await cluster.clock.run(1000);
-    await add("a");
-  }
-  const before = await add("a");
-  expect(await add("b")).toBe(before + 2);
-
-  await cluster.start("c");
-  await cluster.clock.run(2000);
-  expect(cluster.failures).toEqual(["QUORATE_VERSION_UNKNOWN"]);
-  await update("c");
-  expect(await add("c")).toBe(before + 4);
 });
 
 test("a closed node ends its calls and does not become ready", async () => {
@@ -210,10 +167,8 @@ test("a member gives its snapshot with everything that was committed", async () 
   const taken = await cluster.settle(node.takeSnapshot());
   const source = await cluster.settle(node.openSnapshot());
   expect(source?.snapshot).toEqual(taken);
-  const copy = new ReplicatedState({ counters });
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of source?.chunks() ?? []) chunks.push(chunk);
-  copy.restore(Buffer.concat(chunks));
+  const copy = newState({ counters });
+  if (source !== undefined) await copy.restore(source.chunks(), source.snapshot);
   expect(copy.query({ path: "counters.get", input: "hits" })).toBe(1);
   expect(copy.stateHash()).toBe(node.machine.stateHash());
 });

@@ -2,16 +2,16 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { systemClock } from "@quorate/contracts";
-import { emptyQuery, ReplicatedState } from "@quorate/state";
+import { emptyQuery } from "@quorate/state";
 import { expect, test } from "vitest";
+import type { ReplicatedState } from "../src/index.ts";
 import { queryWatcher } from "../src/watch.ts";
+import { newState } from "./support/state-cluster.ts";
 
 async function abandonedState(): Promise<WeakRef<ReplicatedState>> {
-  const machine = new ReplicatedState({});
+  const machine = newState({});
   const watch = queryWatcher({
     machine,
-    clock: systemClock,
     closing: new AbortController().signal,
   });
   await watch(emptyQuery, new AbortController().signal).next();

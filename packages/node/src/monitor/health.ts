@@ -2,8 +2,8 @@
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import type { ReplicatedState } from "@quorate/state";
 import type { NodeStatus } from "../api.ts";
+import type { ReplicatedState } from "../replicated-state.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
 import { slownessProblems } from "./slowness.ts";
@@ -12,7 +12,7 @@ import { slownessProblems } from "./slowness.ts";
 export type MonitoredNode = {
   readonly raft: { currentStatus(): NodeStatus };
   readonly monitor: NodeMonitor;
-  readonly machine?: Pick<ReplicatedState, "size" | "limits" | "limitsInForce" | "reachedLimit">;
+  readonly machine?: Pick<ReplicatedState, "size" | "limits" | "reachedLimit" | "refusal">;
 };
 
 export const nodeShape: shape.Shape = shape.object({
@@ -160,7 +160,8 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
       `raise limits.maxMessageBytes of its transport to the value of the other members`;
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
-  const limit = machine?.reachedLimit(monitor.wallClock());
+  if (machine?.refusal !== undefined) yield refusing(machine.refusal.code, machine.refusal.message);
+  const limit = machine?.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
     yield refusing(

@@ -217,19 +217,16 @@ function stateMetrics({ machine }: MonitoredNode): MetricTable {
   return {
     quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
     quorate_state_bytes: ["Size of all keys and values", () => machine.size().bytes],
-    quorate_state_limit_bytes: [
-      "The quota of the state",
-      () => machine.limitsInForce.maxStateBytes,
-    ],
+    quorate_state_limit_bytes: ["The quota of the state", () => machine.limits.maxStateBytes],
     quorate_sessions: ["Open sessions", () => machine.size().sessions],
-    quorate_sessions_limit: ["The quota of sessions", () => machine.limitsInForce.maxSessions],
+    quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
     quorate_answers_bytes: [
       "Size of the answers that are kept for repeated calls",
       () => machine.size().answerBytes,
     ],
     quorate_answers_limit_bytes: [
       "The quota of those answers",
-      () => machine.limitsInForce.maxAnswerBytes,
+      () => machine.limits.maxAnswerBytes,
     ],
   };
 }

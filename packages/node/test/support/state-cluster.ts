@@ -1,8 +1,9 @@
 // A cluster of counters in virtual time: members that can be started, stopped and updated.
 
-import type { Transport } from "@quorate/contracts";
+import { systemClock, type Transport } from "@quorate/contracts";
 import { type MemoryDisk, memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, refusal, type State, table } from "@quorate/state";
+import { resolveLimits } from "@quorate/state/internal";
 import {
   type NodeFailed,
   type NodeWarning,
@@ -10,6 +11,7 @@ import {
   type StartNodeOptions,
   type StateNode,
 } from "../../src/index.ts";
+import { ReplicatedState } from "../../src/replicated-state.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 export const counters = defineState({
@@ -29,6 +31,19 @@ export type Node = StateNode<{ readonly counters: typeof counters }>;
 
 export const members = ["a", "b", "c"];
 export const hit = { name: "hits", by: 1 };
+
+/** Returns a state without a node. */
+export function newState(state: State): ReplicatedState {
+  return new ReplicatedState(state, {
+    limits: resolveLimits(),
+    clock: systemClock,
+    wallClock: Date.now,
+    random: Math.random,
+    timeLimit: (run) => run(),
+    onCommandFailed: () => {},
+    onWarning: () => {},
+  });
+}
 
 type Problem = {
   readonly id: string;

@@ -1,0 +1,252 @@
+// The layer for calls during one term of leadership. In each turn it runs the waiting requests,
+// seals their effects as one batch, and proposes it.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
+import { busy, failureOf } from "../errors.ts";
+import type { Batch } from "./batch.ts";
+import { type BatchName, encodeEntry, isSameName } from "./entries.ts";
+import type { HeldAnswers } from "./held-answers.ts";
+import { nextLoggingMs } from "./idle-time.ts";
+import type { Log } from "./log.ts";
+import { Outbox } from "./outbox.ts";
+import { Pipeline, type PipelineParts } from "./pipeline.ts";
+import { Retries } from "./retries.ts";
+import { type Submission, SubmissionQueue } from "./submission.ts";
+import { TurnTimer } from "./turn-timer.ts";
+
+export type LeaderParts = PipelineParts & {
+  readonly log: Log;
+  readonly clock: Clock;
+  readonly held: HeldAnswers;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+/**
+ * At its start and after an undo, a leader cannot know which earlier batches will commit. Calls
+ * would run on an outdated state, and their batches would be skipped. So it first proposes a barrier.
+ */
+type Phase =
+  | { readonly type: "needsBarrier" }
+  | { readonly type: "awaitsBarrier"; readonly name: BatchName }
+  | Running
+  | { readonly type: "refusing"; readonly error: QuorateError }
+  | { readonly type: "ended" };
+
+type Running = { readonly type: "running"; readonly pipeline: Pipeline; readonly outbox: Outbox };
+
+/** After so much work, a turn lets the process handle other inputs. */
+const TURN_BUDGET_MS = 10;
+/** The pause before a rejected barrier is proposed again, unless a request arrives. */
+const BARRIER_RETRY_MS = 1000;
+/** Keys are forgotten in steps of this length, so that each key does not cost a batch. */
+const KEY_EXPIRY_STEP_MS = 1000;
+
+export class Leader {
+  readonly term: number;
+  readonly #parts: LeaderParts;
+  readonly #turns: TurnTimer;
+  readonly #queue = new SubmissionQueue();
+  readonly #retries = new Retries();
+  #phase: Phase = { type: "needsBarrier" };
+  /** The counter of the next batch or barrier. */
+  #counter = 1;
+  /** The two clocks at the first barrier of this term. Time without a leader does not count. */
+  #origin: { readonly elapsedMs: number; readonly activeMs: number } | undefined;
+  #timedOut: Submission | undefined;
+
+  constructor(parts: LeaderParts, term: number) {
+    this.term = term;
+    this.#parts = parts;
+    this.#turns = new TurnTimer(parts.clock, () => this.#turn(), parts.log.fail);
+    this.#turns.soon();
+  }
+
+  /** The time of the cluster; undefined until the first barrier is applied. */
+  get elapsedMs(): number | undefined {
+    if (this.#origin === undefined) return undefined;
+    return this.#origin.elapsedMs + Math.floor(this.#parts.log.activeMs() - this.#origin.activeMs);
+  }
+
+  /** The reason for which this leader refuses all writes, if there is one. */
+  get refusal(): QuorateError | undefined {
+    return this.#phase.type === "refusing" ? this.#phase.error : undefined;
+  }
+
+  submit(submission: Submission): void {
+    const { maxUncommittedBytes } = this.#parts.log;
+    if (this.#queue.sizeBytes + this.#retries.sizeBytes >= maxUncommittedBytes) {
+      submission.onFailure(busy("calls"));
+      return;
+    }
+    this.#queue.add(submission);
+    this.#turns.soon();
+  }
+
+  onBarrier(name: BatchName): void {
+    if (this.#phase.type !== "awaitsBarrier" || !isSameName(name, this.#phase.name)) return;
+    const { committed, log, held } = this.#parts;
+    this.#origin ??= { elapsedMs: committed.elapsedMs, activeMs: log.activeMs() };
+    const pipeline = new Pipeline(this.#parts, this.term);
+    const outbox = new Outbox(log, held, () => this.undo());
+    this.#phase = { type: "running", pipeline, outbox };
+    if (committed.restoredAt !== undefined) this.#runRestore(pipeline, committed.restoredAt);
+    this.#turns.soon();
+  }
+
+  /** Returns the batch with this name if it is the next one whose writes are pending. */
+  pendingBatch(name: BatchName): Batch | undefined {
+    return this.#phase.type === "running" ? this.#phase.pipeline.oldestNamed(name) : undefined;
+  }
+
+  /** The batch of `pendingBatch` is committed. */
+  onConfirmed({ counter }: BatchName): void {
+    if (this.#phase.type === "running") this.#phase.pipeline.confirm();
+    this.#retries.onConfirmed(counter);
+    this.#turns.soon();
+  }
+
+  /** Drops all pending writes. A batch is never proposed again: its callers repeat their calls. */
+  undo(): void {
+    const phase = this.#phase;
+    if (phase.type !== "running") return;
+    this.#phase = { type: "needsBarrier" };
+    for (const engine of this.#parts.committed.engines) engine.undo();
+    this.#queue.putBack([...phase.pipeline.unsealed, ...this.#retries.takeAll()]);
+    phase.outbox.close();
+    this.#turns.soon();
+  }
+
+  /** Ends the term. Requests that were not proposed fail with `error`. */
+  end(error: QuorateError): void {
+    this.undo();
+    this.#phase = { type: "ended" };
+    this.#turns.stop();
+    this.#failWaiting(error);
+  }
+
+  #turn(): void {
+    const phase = this.#phase;
+    if (phase.type === "needsBarrier") this.#proposeBarrier();
+    if (phase.type === "refusing") this.#failWaiting(phase.error);
+    if (phase.type !== "running") return;
+    const { pipeline } = phase;
+    if (pipeline.hasRoom) this.#runDue(pipeline);
+    if (!this.#runWaiting(pipeline)) return;
+    this.#retries.startNext(this.#counter, this.#parts.clock.now(), (submission) =>
+      pipeline.start(submission, this.#now()),
+    );
+    if (pipeline.canSeal) this.#seal(phase);
+    // Otherwise the next turn follows when a batch is confirmed.
+    if (pipeline.hasRoom) this.#turns.after(this.#nextDueMs(pipeline) - this.#now());
+  }
+
+  /** Returns false if it has ended with an undo. */
+  #runWaiting(pipeline: Pipeline): boolean {
+    const { clock } = this.#parts;
+    const endMs = clock.now() + TURN_BUDGET_MS;
+    while (pipeline.hasRoom) {
+      const submission = this.#retries.takeStarted() ?? this.#queue.take();
+      if (submission === undefined) break;
+      // An unrecorded timeout would cost every repetition another second.
+      const hasTimedOut = submission === this.#timedOut;
+      if (submission.isAbandoned && !hasTimedOut) continue;
+      const end = pipeline.run(submission, this.#now(), hasTimedOut);
+      if (end === "timedOut") {
+        this.undo();
+        this.#timedOut = submission;
+        this.#queue.putBack([submission]);
+        return false;
+      }
+      const nowMs = clock.now();
+      if (end === "needsStart") this.#retries.add(submission, nowMs);
+      if (nowMs < endMs) continue;
+      this.#turns.soon();
+      break;
+    }
+    return true;
+  }
+
+  #runDue(pipeline: Pipeline): void {
+    const elapsedMs = this.#now();
+    pipeline.runDue(elapsedMs);
+    if (elapsedMs >= pipeline.answers.nextExpiryMs && pipeline.answers.expireSessions(elapsedMs)) {
+      pipeline.isNeeded = true;
+    }
+    if (pipeline.isIdle && elapsedMs >= this.#nextEmptyBatchMs()) pipeline.isNeeded = true;
+  }
+
+  #nextDueMs(pipeline: Pipeline): number {
+    const emptyBatchMs = pipeline.isIdle ? this.#nextEmptyBatchMs() : Infinity;
+    return Math.min(this.#nextDeadlineMs(), pipeline.answers.nextExpiryMs, emptyBatchMs);
+  }
+
+  #nextDeadlineMs(): number {
+    return Math.min(...this.#parts.committed.engines.map(({ nextDueMs }) => nextDueMs));
+  }
+
+  /** A batch without calls logs the time, and so lets every member forget expired keys. */
+  #nextEmptyBatchMs(): number {
+    const { answers, elapsedMs } = this.#parts.committed;
+    const loggingMs = nextLoggingMs({
+      termBeganMs: this.#origin?.elapsedMs ?? elapsedMs,
+      loggedMs: elapsedMs,
+      deadlineMs: this.#nextDeadlineMs(),
+      hasAnswers: answers.sessions.size + answers.keys.size > 0,
+    });
+    const keysMs = Math.ceil(answers.keys.nextExpiryMs / KEY_EXPIRY_STEP_MS) * KEY_EXPIRY_STEP_MS;
+    return Math.min(loggingMs, keysMs);
+  }
+
+  #seal({ pipeline, outbox }: Running): void {
+    const wasFull = !pipeline.hasRoom;
+    const { batch, held } = pipeline.seal(this.#counter, this.#now());
+    this.#counter += 1;
+    this.#parts.held.hold(batch.name, held);
+    if (wasFull) this.#turns.soon();
+    outbox.send(batch);
+  }
+
+  #proposeBarrier(): void {
+    const phase = {
+      type: "awaitsBarrier",
+      name: { term: this.term, counter: this.#counter },
+    } as const;
+    this.#counter += 1;
+    this.#phase = phase;
+    this.#parts.log.propose(encodeEntry({ type: "barrier", name: phase.name })).catch((error) => {
+      if (this.#phase !== phase) return;
+      this.#phase = { type: "needsBarrier" };
+      this.#turns.after(BARRIER_RETRY_MS);
+      this.#failWaiting(withoutEffect(failureOf(error, "QUORATE_INVARIANT_VIOLATED")));
+    });
+  }
+
+  /** If `onRestore` fails, writes must not continue as if nothing was lost. Reads may. */
+  #runRestore(pipeline: Pipeline, restoredAt: number): void {
+    try {
+      pipeline.runRestore(restoredAt, this.#now());
+    } catch (cause) {
+      const message = `onRestore threw an error, so writes are refused: ${messageOf(cause)}`;
+      const error = new QuorateError({ code: "QUORATE_RESTORE_FAILED", message, cause });
+      this.undo();
+      this.#phase = { type: "refusing", error };
+      this.#parts.onWarning(error);
+    }
+  }
+
+  #failWaiting(error: QuorateError): void {
+    for (const submission of this.#queue.takeAll()) submission.onFailure(error);
+  }
+
+  #now(): number {
+    return this.elapsedMs ?? this.#parts.committed.elapsedMs;
+  }
+}
+
+/** The barrier may commit, but the requests that have waited for it were never proposed. */
+function withoutEffect(cause: QuorateError): QuorateError {
+  if (cause.outcome === "none") return cause;
+  const message = `the call did not run, because the leader cannot commit: ${cause.message}`;
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message, cause });
+}

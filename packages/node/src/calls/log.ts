@@ -1,0 +1,19 @@
+// The part of a Raft node that the layer for calls needs.
+
+import type { QuorateError } from "@quorate/contracts";
+
+export type Log = {
+  /**
+   * Resolves when the entry was applied on this member. Rejects with a `QuorateError`, whose
+   * outcome says whether the entry may still commit. Entries enter the log in the order of the calls.
+   */
+  propose(entry: Uint8Array): Promise<unknown>;
+  /** Monotonic milliseconds, without long pauses of Raft's loop. */
+  activeMs(): number;
+  /** Returns the error for a request that this member cannot run, because it does not lead. */
+  notLeading(): QuorateError;
+  /** Stops the member because of a defect. */
+  fail(error: unknown): void;
+  readonly maxCommandBytes: number;
+  readonly maxUncommittedBytes: number;
+};

@@ -1,0 +1,128 @@
+// Connects the layer for calls to a Raft node, and offers the three ways into it: calls of this
+// member, requests of its clients, and requests that other members forward.
+
+import { type Clock, isQuorateError, type Outcome, type QuorateError } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { CallResult } from "@quorate/state";
+import type { Request } from "@quorate/state/internal";
+import type { CallOptions, Proposed } from "../api.ts";
+import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
+import type { Operation } from "../monitor/measurements.ts";
+import type { NodeMonitor } from "../monitor/monitor.ts";
+import type { RaftNode } from "../raft-node.ts";
+import { type CallLayer, tooLarge } from "./call-layer.ts";
+import { DirectRequests } from "./direct-requests.ts";
+import { answerForwarded, Forwarder } from "./forwarding.ts";
+import { MemberCalls } from "./member-calls.ts";
+
+type NodeCallsParts = {
+  readonly id: NodeId;
+  readonly layer: CallLayer;
+  readonly raft: Pick<
+    RaftNode<never, unknown, unknown>,
+    "propose" | "activeMs" | "fail" | "limits" | "currentStatus" | "peerCalls"
+  >;
+  readonly clock: Clock;
+  readonly monitor: NodeMonitor;
+  /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
+  readonly ending: AbortSignal;
+};
+
+/** A proposal ends when the log has decided on it, or soon after its leader has stepped down. */
+const untilDecided: CallOptions = { timeoutMs: Infinity };
+
+export class NodeCalls {
+  readonly #parts: NodeCallsParts;
+  readonly #writes: Operation;
+  readonly #own: MemberCalls;
+  readonly #direct: DirectRequests;
+
+  constructor(parts: NodeCallsParts) {
+    const { layer, raft, clock, monitor, ending } = parts;
+    const operation = monitor.measurements.operations.write;
+    const findLeader = () => this.#findLeader();
+    const forwarder = new Forwarder({ peers: raft.peerCalls, clock, findLeader });
+    this.#parts = parts;
+    this.#writes = operation;
+    this.#own = new MemberCalls({ layer, forwarder, clock, operation });
+    this.#direct = new DirectRequests(layer, clock, operation);
+    layer.connect({
+      propose: (entry) => raft.propose(entry, untilDecided),
+      activeMs: () => raft.activeMs(),
+      notLeading: () => this.#notLeading(),
+      fail: (error) => raft.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
+      maxCommandBytes: raft.limits.maxCommandBytes,
+      maxUncommittedBytes: raft.limits.maxUncommittedBytes,
+    });
+    if (ending.aborted) this.#close();
+    ending.addEventListener("abort", () => this.#close());
+  }
+
+  /** Sends a call to whichever member leads, until it is answered. Throws if it cannot begin. */
+  call(
+    call: { readonly engine: number; readonly body: Uint8Array; readonly key: string | undefined },
+    options: CallOptions,
+  ): Promise<CallResult> {
+    const { engine, body, key } = call;
+    const { maxCommandBytes } = this.#parts.raft.limits;
+    // A transport would drop it on its way to the leader.
+    if (body.length > maxCommandBytes) this.#refuse(tooLarge(body.length, maxCommandBytes));
+    return this.#own.submit({ type: "call", engine, body, key }, options);
+  }
+
+  /** Resolves when the cluster has committed a request of this member. */
+  keepSession(options: CallOptions): Promise<CallResult> {
+    return this.#own.submit({ type: "keepSession" }, options);
+  }
+
+  /** Tries a request once, on this member. Throws if it cannot begin. */
+  runHere(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
+    if (this.#parts.ending.aborted) this.#refuse(this.#stopped("none"));
+    if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
+    return this.#direct.submit(request, options);
+  }
+
+  /** Answers the requests that another member has forwarded. */
+  async answer(message: Uint8Array): Promise<Uint8Array> {
+    try {
+      return await answerForwarded(message, this.#parts.layer, () => this.#notLeading());
+    } catch {
+      // The message is malformed. An empty response is unreadable too, so the member repeats it.
+      return new Uint8Array(0);
+    }
+  }
+
+  onNewLeader(): void {
+    // The event that makes this member the leader may follow in the same turn.
+    this.#parts.clock.defer(() => this.#own.onNewLeader());
+  }
+
+  #findLeader(): { readonly id: NodeId; readonly term: number } | QuorateError {
+    const { id, leaderId, term } = this.#parts.raft.currentStatus();
+    return leaderId === undefined || leaderId === id ? this.#notLeading() : { id: leaderId, term };
+  }
+
+  #notLeading(): QuorateError {
+    // Another member may still take the request, whatever has stopped this one.
+    if (this.#parts.ending.aborted) return stopped(this.#parts.id, "none");
+    const status = this.#parts.raft.currentStatus();
+    // The role in the status changes a moment before the layer begins to lead.
+    return notLeader(status.leaderId === status.id ? { ...status, leaderId: undefined } : status);
+  }
+
+  #refuse(error: QuorateError): never {
+    this.#writes.failed(error);
+    throw error;
+  }
+
+  #stopped(outcome: Outcome): QuorateError {
+    const reason: unknown = this.#parts.ending.reason;
+    return stopped(this.#parts.id, outcome, isQuorateError(reason) ? reason : undefined);
+  }
+
+  #close(): void {
+    this.#own.close((outcome) => this.#stopped(outcome));
+    this.#direct.close((outcome) => this.#stopped(outcome));
+    this.#parts.layer.setRole(undefined);
+  }
+}

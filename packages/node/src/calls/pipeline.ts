@@ -1,0 +1,247 @@
+// The pending batches of a leader. Requests run into the open batch, on top of the sealed batches
+// that are in flight. An undo discards the whole pipeline, and the leader begins a new one.
+
+import type { Engine, EngineContext, Random } from "@quorate/contracts";
+import type { StateLimits } from "@quorate/state";
+import {
+  type CallOutcome,
+  type CallRequest,
+  encodeOutcome,
+  rejection,
+} from "@quorate/state/internal";
+import type { KeptAnswer } from "./answer-changes.ts";
+import type { Batch } from "./batch.ts";
+import type { CommittedState } from "./committed-state.ts";
+import { type BatchName, isSameName } from "./entries.ts";
+import type { HeldAnswer } from "./held-answers.ts";
+import { hashOfRequest, PendingAnswers, type Recall } from "./pending-answers.ts";
+import type { Submission } from "./submission.ts";
+import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
+
+export type PipelineParts = {
+  readonly committed: CommittedState;
+  readonly limits: StateLimits;
+  readonly random: Random;
+  readonly wallClock: () => number;
+  readonly timeLimit: TimeLimit;
+};
+
+/** `timedOut` leaves the engines in an arbitrary state: undo the pipeline. */
+export type RunEnd = "held" | "needsStart" | "timedOut";
+
+/** While one batch is written, the next one waits for the disk. More would only be smaller. */
+const MAX_IN_FLIGHT = 2;
+/** An open batch of this size takes no further calls. */
+const FULL_BYTES = 256 * 1024;
+/** The memory of the objects around a held answer. */
+const HELD_BYTES = 64;
+
+export class Pipeline {
+  readonly answers: PendingAnswers;
+  /** True if the open batch must be sealed, even without any answer. */
+  isNeeded = false;
+  readonly #parts: PipelineParts;
+  readonly #term: number;
+  #inFlight: readonly Batch[] = [];
+  #held: HeldAnswer[] = [];
+  #heldBytes = 0;
+  #revision: number;
+  #endsRestore = false;
+
+  constructor(parts: PipelineParts, term: number) {
+    this.#parts = parts;
+    this.#term = term;
+    this.#revision = parts.committed.revision;
+    this.answers = new PendingAnswers(parts.committed.answers, parts.limits);
+  }
+
+  get hasRoom(): boolean {
+    let sizeBytes = this.#heldBytes;
+    for (const engine of this.#parts.committed.engines) sizeBytes += engine.unsealedBytes;
+    return sizeBytes < FULL_BYTES;
+  }
+
+  get isIdle(): boolean {
+    return this.#inFlight.length === 0 && !this.isNeeded;
+  }
+
+  get canSeal(): boolean {
+    return this.isNeeded && this.#inFlight.length < MAX_IN_FLIGHT;
+  }
+
+  /** The requests of the open batch. They were not proposed, so they may run again after an undo. */
+  get unsealed(): Submission[] {
+    return this.#held.map(({ submission }) => submission);
+  }
+
+  /** Runs a request, or finds its first answer. `hasTimedOut` abandons a started call. */
+  run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunEnd {
+    const { request } = submission;
+    switch (request.type) {
+      case "call":
+        return this.#runCall(submission, request, { elapsedMs, hasTimedOut });
+      case "openSession":
+        return this.#answer(submission, this.answers.openSession(this.#parts.random, elapsedMs));
+      case "keepSession":
+        return this.#answer(
+          submission,
+          this.answers.keepSession(request, request.acknowledgedBelow),
+        );
+      case "closeSession":
+        return this.#answer(submission, this.answers.closeSession(request));
+    }
+  }
+
+  /** Records that a call is started. Returns false if it was answered or refused instead. */
+  start(submission: Submission, elapsedMs: number): boolean {
+    const { request } = submission;
+    if (request.type !== "call") return false;
+    const requestHash = hashOfRequest(request);
+    const recall = this.answers.recall(request, requestHash, elapsedMs);
+    if (recall.type !== "new") {
+      this.#holdKnown(submission, request, recall);
+      return false;
+    }
+    this.#keep(request, { requestHash, outcome: undefined, index: 0, term: 0 }, false);
+    this.isNeeded = true;
+    return true;
+  }
+
+  /** Runs the work of the engines that is due, such as the expiry of records. */
+  runDue(elapsedMs: number): void {
+    for (const engine of this.#parts.committed.engines) {
+      if (elapsedMs < engine.nextDueMs) continue;
+      this.#revision += engine.runDue(this.#contextAt(elapsedMs));
+      this.isNeeded = true;
+    }
+  }
+
+  /** Runs `onRestore` of all engines. Throws their error. */
+  runRestore(restoredAt: number, elapsedMs: number): void {
+    for (const engine of this.#parts.committed.engines) {
+      this.#revision += engine.runRestore(restoredAt, this.#contextAt(elapsedMs));
+    }
+    this.#endsRestore = true;
+    this.isNeeded = true;
+  }
+
+  seal(counter: number, elapsedMs: number): { batch: Batch; held: readonly HeldAnswer[] } {
+    const { committed } = this.#parts;
+    const batch: Batch = {
+      name: { term: this.#term, counter },
+      predecessor: this.#inFlight.at(-1)?.name ?? committed.lastBatch,
+      elapsedMs,
+      revision: this.#revision,
+      endsRestore: this.#endsRestore,
+      answers: this.answers.seal(),
+      sections: committed.engines.map((engine) => engine.seal()),
+    };
+    const held = this.#held;
+    this.#inFlight = [...this.#inFlight, batch];
+    this.#held = [];
+    this.#heldBytes = 0;
+    this.#endsRestore = false;
+    this.isNeeded = false;
+    return { batch, held };
+  }
+
+  /** Returns the oldest batch in flight if it has this name. */
+  oldestNamed(name: BatchName): Batch | undefined {
+    const [oldest] = this.#inFlight;
+    return oldest !== undefined && isSameName(oldest.name, name) ? oldest : undefined;
+  }
+
+  /** The oldest batch in flight is committed. */
+  confirm(): void {
+    this.#inFlight = this.#inFlight.slice(1);
+    this.answers.confirm();
+  }
+
+  #runCall(
+    submission: Submission,
+    request: CallRequest,
+    { elapsedMs, hasTimedOut }: { readonly elapsedMs: number; readonly hasTimedOut: boolean },
+  ): RunEnd {
+    const engine = this.#parts.committed.engines[request.engine];
+    if (engine === undefined) return this.#answer(submission, engineUnknown(request));
+    if (request.numbered === undefined && request.key === undefined) {
+      return this.#hold(submission, this.#execute(engine, request, elapsedMs).outcome);
+    }
+    const requestHash = hashOfRequest(request);
+    const recall = this.answers.recall(request, requestHash, elapsedMs);
+    if (recall.type !== "new") return this.#holdKnown(submission, request, recall);
+    const { started } = recall;
+    const isStartPending = started === undefined ? request.isRetry === true : started.index === 0;
+    if (isStartPending) return "needsStart";
+    let run: ReturnType<Engine["run"]> | undefined;
+    if (started === undefined) {
+      run = this.#execute(engine, request, elapsedMs);
+    } else if (hasTimedOut || started.term !== this.#term) {
+      run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
+    } else {
+      run = this.#parts.timeLimit(() => this.#execute(engine, request, elapsedMs));
+    }
+    if (run === undefined) return "timedOut";
+    // Refusals are kept too. Otherwise a late duplicate could succeed after the caller was told that
+    // the call had no effect. The copy keeps no shared buffer in memory.
+    const outcome = run.outcome.slice();
+    this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !run.dependsOnRelease);
+    return this.#hold(submission, outcome);
+  }
+
+  #execute(engine: Engine, { body }: CallRequest, elapsedMs: number): ReturnType<Engine["run"]> {
+    const run = engine.run(body, this.#contextAt(elapsedMs));
+    this.#revision += run.revisions;
+    return run;
+  }
+
+  /**
+   * A caller with a session repeats an unknown command under a new number and the same key. So only
+   * a final answer is kept under both names.
+   */
+  #keep({ numbered, key }: CallRequest, answer: KeptAnswer, isFinal: boolean): void {
+    if (numbered !== undefined) this.answers.keepByNumber(numbered, answer);
+    if (key !== undefined && (isFinal || numbered === undefined))
+      this.answers.keepByKey(key, answer);
+  }
+
+  /** A repetition is held like a new call: its first answer may be in a batch that is lost. */
+  #holdKnown(
+    submission: Submission,
+    { numbered }: CallRequest,
+    recall: Exclude<Recall, { type: "new" }>,
+  ): RunEnd {
+    if (recall.type === "refused") return this.#answer(submission, recall.outcome);
+    const { answer, outcome, isByKey } = recall;
+    // The caller's own repetitions must not depend on the window of the key.
+    if (isByKey && numbered !== undefined) this.answers.keepByNumber(numbered, { ...answer });
+    return this.#hold(submission, outcome, answer);
+  }
+
+  #answer(submission: Submission, outcome: CallOutcome): RunEnd {
+    return this.#hold(submission, encodeOutcome(outcome));
+  }
+
+  #hold(submission: Submission, outcome: Uint8Array, first?: KeptAnswer): RunEnd {
+    submission.onRun();
+    this.#held.push({ submission, outcome, first });
+    this.#heldBytes += HELD_BYTES + outcome.length;
+    this.isNeeded = true;
+    return "held";
+  }
+
+  #contextAt(elapsedMs: number): EngineContext {
+    return { revision: this.#revision + 1, now: Math.floor(this.#parts.wallClock()), elapsedMs };
+  }
+}
+
+function abandoned(hasTimedOut: boolean): CallOutcome {
+  const message = hasTimedOut
+    ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
+    : "the call was repeated after its leader was lost, and the next leader was lost with it too";
+  return rejection("QUORATE_COMMAND_ABANDONED", message);
+}
+
+function engineUnknown({ engine }: CallRequest): CallOutcome {
+  return rejection("QUORATE_BYTES_MALFORMED", `the leader has no engine with the number ${engine}`);
+}

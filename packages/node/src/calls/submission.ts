@@ -1,0 +1,70 @@
+// A request on its way through the leader, and the queue in which it waits.
+
+import type { QuorateError } from "@quorate/contracts";
+import type { Place } from "@quorate/state";
+import type { Request } from "@quorate/state/internal";
+
+/** A committed outcome, still as bytes. */
+export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
+
+/** One attempt of a request. It ends with one call of `onResult` or `onFailure`. */
+export type Submission = {
+  readonly request: Request;
+  /** True if the caller has given up. The leader then drops the request, unless it has run. */
+  readonly isAbandoned: boolean;
+  /** From now on, the request may take effect. */
+  onRun(): void;
+  onResult(result: EncodedResult): void;
+  onFailure(error: QuorateError): void;
+};
+
+/** The memory of the objects around a waiting request. */
+const OVERHEAD_BYTES = 512;
+
+/** Submissions in the order of their arrival. */
+export class SubmissionQueue {
+  sizeBytes = 0;
+  /** New submissions, newest last. */
+  #arrived: Submission[] = [];
+  /** Earlier submissions, oldest last. */
+  #next: Submission[] = [];
+
+  get size(): number {
+    return this.#arrived.length + this.#next.length;
+  }
+
+  add(submission: Submission): void {
+    this.#arrived.push(submission);
+    this.sizeBytes += sizeOf(submission);
+  }
+
+  /** Puts submissions in front of all others. */
+  putBack(submissions: readonly Submission[]): void {
+    for (const submission of submissions.toReversed()) {
+      this.#next.push(submission);
+      this.sizeBytes += sizeOf(submission);
+    }
+  }
+
+  take(): Submission | undefined {
+    if (this.#next.length === 0 && this.#arrived.length > 0) {
+      this.#next = this.#arrived.toReversed();
+      this.#arrived = [];
+    }
+    const submission = this.#next.pop();
+    if (submission !== undefined) this.sizeBytes -= sizeOf(submission);
+    return submission;
+  }
+
+  takeAll(): Submission[] {
+    const all = this.#next.toReversed().concat(this.#arrived);
+    this.#next = [];
+    this.#arrived = [];
+    this.sizeBytes = 0;
+    return all;
+  }
+}
+
+function sizeOf({ request }: Submission): number {
+  return OVERHEAD_BYTES + (request.type === "call" ? request.body.length : 0);
+}

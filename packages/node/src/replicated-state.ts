@@ -1,0 +1,117 @@
+// A state as one member holds it: the engine for tables under the layer for calls, with its
+// watches. The Raft node drives it as its state machine.
+
+import type {
+  Clock,
+  CommittedCommand,
+  QuorateError,
+  Random,
+  StoredSnapshot,
+} from "@quorate/contracts";
+import type { Call, CommandFailure, State, StateLimits, Watcher } from "@quorate/state";
+import { TableEngine, Watches } from "@quorate/state/internal";
+import { CallLayer } from "./calls/call-layer.ts";
+import type { AnswersSize } from "./calls/kept-answers.ts";
+import type { TimeLimit } from "./calls/time-limit.ts";
+import type { StreamingStateMachine } from "./streaming-machine.ts";
+
+export type ReplicatedStateParts = {
+  readonly limits: StateLimits;
+  readonly clock: Clock;
+  readonly wallClock: () => number;
+  readonly random: Random;
+  readonly timeLimit: TimeLimit;
+  /** Wraps all code of the user. */
+  readonly around?: (<T>(run: () => T) => T) | undefined;
+  readonly onCommandFailed: (failure: CommandFailure) => void;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+/** How much a state holds. */
+export type StateSize = AnswersSize & {
+  /** Of all tables. */
+  readonly keys: number;
+  /** The memory of all records, which `maxStateBytes` limits. */
+  readonly bytes: number;
+};
+
+export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
+  /** The limits of this member, which apply while it leads. */
+  readonly limits: StateLimits;
+  readonly tables: TableEngine;
+  readonly layer: CallLayer;
+  readonly #watches: Watches;
+  #isRestoring = false;
+
+  constructor(state: State, parts: ReplicatedStateParts) {
+    const { limits, clock, around, onCommandFailed, onWarning } = parts;
+    this.limits = limits;
+    this.tables = new TableEngine(state, {
+      limits,
+      onCommandFailed,
+      onAlarm: onWarning,
+      ...(around !== undefined && { around }),
+    });
+    this.layer = new CallLayer({ ...parts, engines: [this.tables] });
+    this.#watches = new Watches({
+      clock,
+      query: (call, observer) => this.tables.read(call, this.layer.queryContext(), observer),
+      lastApplied: () => this.layer.lastIndex,
+      canRead: () => !this.#isRestoring,
+    });
+    this.tables.subscribe({ onWrite: (table, key) => this.#watches.written(table, key) });
+  }
+
+  /** The reason for which this member refuses all writes as the leader, if there is one. */
+  get refusal(): QuorateError | undefined {
+    return this.layer.refusal;
+  }
+
+  /** The results are empty: the layer answers the callers itself. */
+  apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
+    const results = entries.map(() => undefined);
+    const applying = this.layer.apply(entries);
+    return applying ? applying.then(() => results) : results;
+  }
+
+  /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
+  query(call: Call): unknown {
+    return this.tables.read(call, this.layer.queryContext());
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return this.layer.snapshot();
+  }
+
+  async restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
+    this.#isRestoring = true;
+    await this.layer.restore(chunks, snapshot);
+    this.#isRestoring = false;
+    this.#watches.replaced();
+  }
+
+  /** Answers a query now and whenever its answer changes. Returns the function that ends that. */
+  watch(call: Call, watcher: Watcher): () => void {
+    return this.#watches.add(call, watcher);
+  }
+
+  /** 16 hexadecimal digits that are equal on members with equal records. */
+  stateHash(): string {
+    return this.tables.hash;
+  }
+
+  size(): StateSize {
+    return { ...this.tables.size, ...this.layer.size };
+  }
+
+  /** Returns the limit that makes this member refuse writes while it leads, if any. */
+  reachedLimit(): "maxStateBytes" | "maxAnswerBytes" | undefined {
+    if (this.tables.isFull) return "maxStateBytes";
+    return this.layer.size.answerBytes >= this.limits.maxAnswerBytes ? "maxAnswerBytes" : undefined;
+  }
+
+  /** Ends the timers of the watches. */
+  close(): void {
+    this.#watches.close();
+  }
+}
