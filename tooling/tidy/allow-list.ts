@@ -4,12 +4,6 @@ import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
   {
-    rule: "lintExceptions",
-    path: "packages/state/src/key-table.ts",
-    subject: "unicorn/no-new-array",
-    reason: "The argument is a length, and `Array.from` takes 30 times as long.",
-  },
-  {
     rule: "usedDependencies",
     path: "tooling/release-check/package.json",
     subject: "@arethetypeswrong/cli",

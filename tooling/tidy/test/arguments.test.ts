@@ -85,7 +85,9 @@ type Export = {
   call(list: unknown[]): unknown;
 };
 
-const all = (await Promise.all(entryPoints().map(exportsOf))).flat();
+// Only Quorate's own typed code calls the exports of an entry point named `internal`.
+const forUsers = entryPoints().filter(({ entry }) => !entry.endsWith("/internal"));
+const all = (await Promise.all(forUsers.map(exportsOf))).flat();
 const excepted = exceptions.flatMap(({ names }) => names);
 
 // Some functions take "text" for a path.

@@ -141,7 +141,10 @@ export function* lintExceptions({ files, sources }: Repository): Findings {
   }
 }
 
-/** Every function, class and constant that a published package exports has a doc comment where it is declared. */
+/**
+ * Every function, class and constant that a published package exports has a doc comment where it is
+ * declared. The entry point `./internal` is exempt, because it is not for users.
+ */
 export function* documented({ published, sources }: Repository): Findings {
   const byPath = new Map(sources.map((source) => [source.path, source]));
   const publicNames = new Map<SourceFile, Set<string>>();
@@ -161,7 +164,8 @@ export function* documented({ published, sources }: Repository): Findings {
     }
   };
   for (const { folder, manifest } of published) {
-    for (const target of Object.values(manifest.exports ?? {})) {
+    for (const [entry, target] of Object.entries(manifest.exports ?? {})) {
+      if (entry === "./internal") continue;
       if (typeof target === "object") follow(join(folder, target["quorate-source"] ?? ""), null);
     }
   }
