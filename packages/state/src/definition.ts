@@ -147,7 +147,7 @@ export function defineState<
   return Object.freeze(complete) as Definition<T, C, Q>; // an omitted part has no functions
 }
 
-type NoFunctions = Record<never, never>;
+type NoFunctions = { readonly [Name in never]: never };
 
 const partShape = shape.oneOf(
   "tables",

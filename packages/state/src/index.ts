@@ -1,15 +1,7 @@
 // Replicated state from plain functions.
 
 export { checked, type StandardSchema } from "./checked.ts";
-export { batchCaller } from "./batch.ts";
-export {
-  commandCallers,
-  commandPlanners,
-  queryCallers,
-  queryWatchers,
-  type Invoke,
-} from "./callers.ts";
-export { isSameData, type Data } from "./data.ts";
+export { type Data, isSameData } from "./data.ts";
 export { defineState } from "./definition.ts";
 export type {
   Batch,
@@ -27,23 +19,11 @@ export type {
   Watches,
   WatchOptions,
 } from "./definition.ts";
-export { type Call, copyCall, copyCallOrBatch, emptyQuery } from "./call.ts";
-export { decodeCall, decodeCallOrBatch, decodeCalls, encodeCall } from "./request.ts";
-export type { CallName } from "./request.ts";
 export type { CommandFailure } from "./engine/failures.ts";
 export type { StateSize } from "./engine/table-engine.ts";
+export type { StateLimits } from "./limits.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
 export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
-export {
-  answerOf,
-  decodeResult,
-  encodeFailure,
-  encodeResult,
-  type CallResult,
-  type Place,
-} from "./result.ts";
-export type { StateLimits } from "./limits.ts";
-export type { Watcher } from "./watches/shared-watch.ts";
 export { maxKeyLength, maxPageEntries, table } from "./table.ts";
 export type {
   Page,
@@ -55,3 +35,19 @@ export type {
   WritableTable,
   WritableTables,
 } from "./table.ts";
+
+// For programs that carry calls between a caller and a node, such as a server or a client.
+
+export { batchCaller } from "./batch.ts";
+export { type Call, copyCall, copyCallOrBatch, emptyQuery } from "./call.ts";
+export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers.ts";
+export {
+  type CallName,
+  decodeCall,
+  decodeCallOrBatch,
+  decodeCalls,
+  encodeCall,
+} from "./request.ts";
+export { answerOf, decodeResult, encodeFailure, encodeResult } from "./result.ts";
+export type { CallResult, Place } from "./result.ts";
+export type { Watcher } from "./watches/shared-watch.ts";

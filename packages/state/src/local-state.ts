@@ -32,10 +32,10 @@ export type LocalState<S extends State> = {
   readonly batch: Batch<S, never>;
   readonly read: Reads<S, never>;
   /** Runs all steps of migrations that are not done, in order. Rejects like a call. */
-  migrate(): Promise<void>;
+  readonly migrate: () => Promise<void>;
   /** Returns 16 hexadecimal digits that are equal for states with equal records. */
-  stateHash(): string;
-  size(): StateSize;
+  readonly stateHash: () => string;
+  readonly size: () => StateSize;
 };
 
 const optionsShape = shape.object<LocalStateOptions>({

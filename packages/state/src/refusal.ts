@@ -1,5 +1,5 @@
-// Refusals: expected ends of a command without effect, such as "out of stock". They are decided by the replicated state, so they
-// are the same on every server, and their codes and facts are part of a command's type.
+// Refusals: expected ends of a command without effect, such as "out of stock". Their codes and
+// facts are part of a command's type.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";

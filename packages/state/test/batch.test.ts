@@ -1,17 +1,8 @@
-// Several calls in one entry: each has its own result, and together they take effect once.
-import { snapshotBytes } from "@quorate/contracts/adapter-kit";
+// Several calls in one request: each has its own result, and together they take effect once.
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
-import {
-  checked,
-  type Data,
-  defineState,
-  encodeCall,
-  localState,
-  refusal,
-  table,
-} from "../src/index.ts";
-import { Log } from "./log.ts";
+import { checked, type Data, defineState, localState, refusal, table } from "../src/index.ts";
+import { Member } from "./member.ts";
 import { counters } from "./service-state.ts";
 
 const notes = defineState({
@@ -26,7 +17,7 @@ const notes = defineState({
       throw new Error("a defect");
     },
     repeat: checked(v.optional(v.number(), 3), (_tables, count) => "x".repeat(count)),
-    index: (_tables, _input: undefined, { index }) => index,
+    revision: (_tables, _input: undefined, { revision }) => revision,
   },
   queries: { read: (tables) => tables.notes.get("note") },
 });
@@ -58,30 +49,22 @@ test("each call has its own result, and a refusal or a failure undoes only that 
   expectTypeOf(results[4]).toEqualTypeOf<PromiseSettledResult<string>>();
 });
 
-test("a batch of 1,000 calls is one entry, and an empty one is none", async () => {
-  const { batch, call } = localState(state, { now: () => 1 });
-  const before = await call.notes.index();
+test("a batch may have 1,000 calls, or none", async () => {
+  const { batch } = localState(state);
   expect(await batch(() => [])).toEqual([]);
   expect(await batch(() => Array.from({ length: 1000 }, () => add))).toHaveLength(1000);
-  expect(await call.notes.index()).toBe(before + 2);
 });
 
-test("a repeated batch gets its first results, also from a server that restored a snapshot", () => {
-  const [log, restored] = [new Log(state), new Log(state)];
-  const entry = encodeCall([add, { path: "notes.write", input: null }], { key: "once" });
-  const first = log.append(entry);
-  restored.machine.restore(snapshotBytes(log.machine.snapshot()));
-  expect(restored.append(entry)).toEqual({ ...first, replayed: true });
-  expect(restored.append(encodeCall([add], { key: "once" }))).toMatchObject({
-    code: "QUORATE_KEY_REUSED",
-  });
-  expect([restored.read("counters.get", "hits"), restored.read("notes.read")]).toEqual([1, null]);
-});
-
-test("all results of a batch count towards the limit of stored answers", () => {
-  const log = new Log(state);
-  log.append(encodeCall([{ path: "notes.repeat", input: 5000 }, add], { key: "once" }));
-  expect(log.machine.size().answerBytes).toBeGreaterThan(5000);
+test("each call of a batch that writes uses its own revision", async () => {
+  const { batch, call } = localState(state);
+  const results = await batch(({ notes: plan }) => [
+    plan.write(1),
+    plan.writeAndRefuse(),
+    plan.revision(),
+    plan.write(2),
+  ]);
+  expect(results[2]).toEqual({ status: "fulfilled", value: 2 });
+  expect(await call.notes.revision()).toBe(3);
 });
 
 test("calls behind 1 MiB of results do not run", async () => {
@@ -116,6 +99,6 @@ test.each([
 });
 
 test("the leader refuses more than 1,000 calls from a client that does not check", () => {
-  const entry = encodeCall(Array.from({ length: 1001 }, () => add));
-  expect(() => new Log(state).machine.admit(entry)).toThrow("more than 1000 calls");
+  const outcome = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
+  expect(outcome).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
 });

@@ -1,192 +1,308 @@
-// What a command may do to the state, and what is left of one that refuses or fails.
-import { expect, test } from "vitest";
+// What a command may do to the state, and what is left of one that refuses, fails or never ends.
+import { runInNewContext } from "node:vm";
+import * as v from "valibot";
+import { expect, test, vi } from "vitest";
 import {
-  answerOf,
-  type CommandFailure,
+  checked,
+  type Context,
+  type Data,
   defineState,
+  encodeCall,
   refusal,
-  refusalOf,
-  ReplicatedState,
   table,
+  type WritableTable,
 } from "../src/index.ts";
-import { Log } from "./log.ts";
+import { decodeOutcome, encodeBody } from "../src/internal.ts";
+import { answered, Member, type MemberOptions } from "./member.ts";
 import { counters, service } from "./service-state.ts";
 
-type Item = { readonly count: number; readonly tags?: readonly string[] };
+type Items = WritableTable<Data>;
+type Body = (items: Items, context: Context) => unknown;
 
-const stock = defineState({
-  tables: { items: table<Item>("items") },
-  commands: {
-    put: ({ items }, { name, item }: { name: string; item: Item }) => items.set(name, item),
-    remove: ({ items }, name: string) => items.delete(name),
-    /** Writes, removes and adds, and then fails in the way that the input says. */
-    spoil({ items }, failure: "refuse" | "throw" | "throw refusal" | "invalid answer") {
-      items.set("a", { count: 100 });
-      items.delete("b");
-      items.set("b", { count: 100 });
-      items.set("new", { count: 100 });
-      items.delete("c");
-      if (failure === "refuse") return refusal("REFUSED", { failure });
-      if (failure === "throw refusal") throw refusal("REFUSED", { failure });
-      if (failure === "invalid answer") return { at: new Date(0) };
-      throw new Error("a defect");
+const filled = { a: 1, b: { count: 2 } };
+
+/** Returns a member with the records `filled`, whose command `own.run` is `body`. */
+function memberWith(body: Body, options?: MemberOptions): Member {
+  const own = defineState({
+    tables: { items: table<Data>("items") },
+    commands: {
+      set: ({ items }, [key, value]: [string, Data]) => items.set(key, value),
+      run: ({ items }, _input: unknown, context) => body(items, context) as Data,
     },
-    change: ({ items }, name: string) => Object.assign(items.get(name) ?? {}, { count: 0 }),
-    overflow: () => endless(0),
-  },
-  queries: {
-    get: ({ items }, name: string) => items.get(name),
-    all: ({ items }) => [...items.entries()],
-    write: (tables) => Object(tables).items.set("a", { count: 1 }),
-  },
-});
+    queries: {
+      all: ({ items }) => Object.fromEntries(items.entries()),
+      run: ({ items }, _input: unknown, context) => body(items as Items, context) as Data,
+    },
+  });
+  const member = new Member({ own }, options);
+  for (const entry of Object.entries(filled)) member.call("own.set", entry);
+  return member;
+}
+
+function throwing(error: unknown): () => never {
+  return () => {
+    throw error;
+  };
+}
 
 function endless(depth: number): number {
   return endless(depth + 1) + 1;
 }
 
-function filled(options?: ConstructorParameters<typeof ReplicatedState>[1]): Log {
-  const log = new Log(new ReplicatedState({ stock }, options));
-  for (const [count, name] of ["a", "b", "c"].entries())
-    log.call("stock.put", { name, item: { count } });
-  return log;
+function revokedProxy(): object {
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  return proxy;
 }
 
-test("counters add up and keep their value when a sum leaves the range", () => {
-  const log = new Log(service);
-  expect(answerOf(log.call("counters.add", { name: "hits", by: 2 ** 53 - 2 }))).toBe(2 ** 53 - 2);
-  const refused = log.call("counters.add", { name: "hits", by: 2 });
-  expect(refused).toMatchObject({
+const FAILED = "QUORATE_COMMAND_FAILED";
+const coded = (code: string): unknown => expect.objectContaining({ code });
+
+test.each<[string, Body, string]>([
+  ["returns a refusal", () => refusal("NO"), "NO"],
+  ["throws a refusal", throwing(refusal("NO")), "NO"],
+  ["refuses with a date", () => refusal("NO", new Date(0)), FAILED],
+  ["throws an error", throwing(new Error("a defect")), FAILED],
+  ["throws undefined", throwing(undefined), FAILED],
+  ["throws a value without a string", throwing(Object.create(null)), FAILED],
+  ["throws a revoked proxy", throwing(revokedProxy()), FAILED],
+  ["answers with a date", () => ({ at: new Date(0) }), FAILED],
+  ["overflows the stack", () => endless(0), FAILED],
+  ["makes a string too long", () => "x".repeat(2 ** 31), FAILED],
+  ["returns a promise that rejects", () => Promise.reject(new Error("late")), FAILED],
+  ["stores undefined", (items) => items.set("c", undefined as never), FAILED],
+  ["uses a number as key", (items) => items.set(5 as never, 1), FAILED],
+  [
+    "uses a key that is too long",
+    (items) => items.set("k".repeat(4097), 1),
+    "QUORATE_DATA_INVALID",
+  ],
+  ["passes a negative ttlMs", (items) => items.set("c", 1, { ttlMs: -1 }), FAILED],
+  ["passes NaN as ttlMs", (items) => items.set("c", 1, { ttlMs: Number.NaN }), FAILED],
+  ["misspells ttlMs", (items) => items.set("c", 1, { ttl: 5 } as never), FAILED],
+  ["passes ttlMs without an object", (items) => items.set("c", 1, 5 as never), FAILED],
+])("a command that %s has no effect", (_what, end, code) => {
+  const member = memberWith((items, context) => {
+    items.set("a", 100);
+    items.delete("b");
+    items.set("new", 100);
+    return end(items, context);
+  });
+  const { hash } = member.engine;
+  expect(member.call("own.run")).toMatchObject({ type: "refused", code });
+  expect([member.read("own.all"), member.engine.hash, member.revision]).toEqual([filled, hash, 2]);
+});
+
+test("the error of a command is reported, and its caller gets a short text of it", () => {
+  const error = new Error("x".repeat(10_000));
+  const onCommandFailed = vi.fn<() => never>(throwing(new Error("a defect of the reporter")));
+  const outcome = memberWith(throwing(error), { onCommandFailed }).call("own.run");
+  expect(onCommandFailed.mock.calls).toEqual([[{ path: "own.run", error }]]);
+  const message = expect.stringMatching(/^the command own.run threw Error: x{100,400}…$/);
+  expect(outcome).toMatchObject({ code: FAILED, message });
+});
+
+test("a command gets the next revision and the time, and uses the revision only if it writes", () => {
+  const member = memberWith((items, context) => [items.delete("absent"), context]);
+  member.elapsedMs = 7;
+  const expected = answered([false, { revision: 3, now: 5000, elapsedMs: 7 }]);
+  expect([member.call("own.run"), member.call("own.run")]).toEqual([expected, expected]);
+});
+
+test("the revisions of registers never repeat, and a refusal carries its facts", () => {
+  const member = new Member(service);
+  member.call("registers.put", { key: "k", value: 1 });
+  member.call("registers.remove", { key: "k" });
+  member.call("registers.put", { key: "k", value: 1 });
+  expect(member.call("registers.put", { key: "k", value: 2, expected: 1 })).toEqual({
     type: "refused",
-    code: "QUORATE_COUNTER_RANGE",
-    facts: { value: 2 ** 53 - 2 },
-  });
-  expect(log.read("counters.get", "hits")).toBe(2 ** 53 - 2);
-});
-
-test("registers are written under conditions, and their revisions never repeat", () => {
-  const log = new Log(service);
-  expect(answerOf(log.call("registers.put", { key: "k", value: { a: 1, b: 2 } }))).toEqual({
-    revision: 1,
-    created: true,
-  });
-  expect(log.call("registers.put", { key: "k", value: 1, expected: "absent" })).toMatchObject({
-    facts: { revision: 1 },
-  });
-  expect(log.call("registers.put", { key: "k", value: 1, expected: 7 })).toMatchObject({
     code: "QUORATE_PRECONDITION",
-  });
-  expect(
-    answerOf(log.call("registers.compareAndSet", { key: "k", expected: { b: 2, a: 1 }, value: 2 })),
-  ).toEqual({
-    revision: 4,
-    created: false,
-  });
-  expect(answerOf(log.call("registers.remove", { key: "k", expected: 4 }))).toBe(4);
-  expect(log.call("registers.remove", { key: "k" })).toMatchObject({ code: "QUORATE_NOT_FOUND" });
-  expect(answerOf(log.call("registers.put", { key: "k", value: 1 }))).toEqual({
-    revision: 7,
-    created: true,
+    facts: { revision: 3 },
   });
 });
 
-test.each(["refuse", "throw refusal", "throw", "invalid answer"])(
-  "a command that ends with %s leaves values, order, sizes and hash as they were",
-  (failure) => {
-    const log = filled();
-    const before = [log.read("stock.all"), log.machine.size(), log.machine.stateHash()];
-    expect(log.call("stock.spoil", failure).type).toBe("refused");
-    expect([log.read("stock.all"), log.machine.size(), log.machine.stateHash()]).toEqual(before);
-  },
-);
-
-test("the caller of a refused command gets its code and facts", () => {
-  const result = filled().call("stock.spoil", "refuse");
-  const error = errorOf(() => answerOf(result));
-  expect(error).toMatchObject({ code: "REFUSED", outcome: "none" });
-  expect(refusalOf<typeof stock>(error)).toEqual({ code: "REFUSED", facts: { failure: "refuse" } });
+test("changing a value that was read or stored does not change the table", () => {
+  const member = memberWith((items) => {
+    const list = [1];
+    items.set("list", list);
+    list.push(2);
+    Object.assign(Object(items.get("b")), { count: 0 });
+    return [items.get("list"), items.get("b")];
+  });
+  expect(member.call("own.run")).toEqual(answered([[1], filled.b]));
 });
 
-test("the error that a command throws is reported here, and its caller gets a code", () => {
-  const failures: CommandFailure[] = [];
-  const log = filled({ onCommandFailed: (failure) => failures.push(failure) });
-  const result = log.call("stock.spoil", "throw");
-  expect(failures).toEqual([{ path: "stock.spoil", index: 4, error: new Error("a defect") }]);
-  const error = errorOf(() => answerOf(result));
-  expect(error).toMatchObject({ code: "QUORATE_COMMAND_FAILED", outcome: "none" });
-  expect(refusalOf<typeof stock>(error), "not a refusal of the command").toBeUndefined();
-});
-
-test("an exhausted stack stops the server, because another one may have more of it", () => {
-  expect(() => filled().call("stock.overflow")).toThrow(
-    expect.objectContaining({ code: "QUORATE_EXHAUSTED" }),
+test("a getter that writes and encodes other values does not damage the value that has it", () => {
+  const member = memberWith((items) =>
+    items.set("outer", {
+      first: "one",
+      get second() {
+        items.set("inner", { other: "value" });
+        return encodeCall({ path: "a.b", input: ["x"] }).length > 0;
+      },
+    }),
   );
+  member.call("own.run");
+  const added = { inner: { other: "value" }, outer: { first: "one", second: true } };
+  expect(member.read("own.all")).toEqual({ ...filled, ...added });
 });
 
-test("values cannot be changed in place", () => {
-  const log = filled();
-  expect(log.call("stock.change", "b")).toMatchObject({ code: "QUORATE_COMMAND_FAILED" });
-  expect(log.read("stock.get", "b")).toEqual({ count: 1 });
-});
-
-test("a query cannot write", () => {
-  expect(() => filled().read("stock.write")).toThrow(
-    expect.objectContaining({ code: "QUORATE_WRITE_OUTSIDE_COMMAND" }),
+test("a walk sees the keys that the command adds or deletes ahead of it", () => {
+  const member = memberWith((items) =>
+    Array.from(items.entries(), ([key]) => {
+      items.delete("b");
+      items.set("c", 3);
+      return key;
+    }),
   );
+  expect(member.call("own.run")).toEqual(answered(["a", "c"]));
 });
 
-test("a key that was deleted and set again comes last", () => {
-  const log = filled();
-  log.call("stock.remove", "a");
-  log.call("stock.put", { name: "a", item: { count: 9 } });
-  expect(log.read("stock.all")).toEqual([
-    ["b", { count: 1 }],
-    ["c", { count: 2 }],
-    ["a", { count: 9 }],
+test.each<[string, (items: Items, walk: Iterator<unknown>) => unknown]>([
+  ["get", (items) => items.get("a")],
+  ["set", (items) => items.set("a", 1)],
+  ["delete", (items) => items.delete("a")],
+  ["size", (items) => items.size],
+  ["page", (items) => items.page()],
+  ["a walk", (_items, walk) => walk.next()],
+])("%s throws after its command has ended, even inside of another command", (_name, use) => {
+  let useFirst: (() => unknown) | undefined;
+  const member = memberWith((items) => {
+    useFirst?.();
+    const walk = items.entries();
+    walk.next();
+    useFirst = () => use(items, walk);
+  });
+  member.call("own.run");
+  const message = expect.stringContaining("table items was used after its command");
+  expect(member.call("own.run")).toMatchObject({ code: FAILED, message });
+});
+
+test.each<[string, Body, string]>([
+  ["write", (items) => items.set("a", 2), "QUORATE_WRITE_OUTSIDE_COMMAND"],
+  ["be asynchronous", () => Promise.reject(new Error("late")), "QUORATE_STATE_INVALID"],
+  ["answer with a map", () => new Map(), "QUORATE_DATA_INVALID"],
+])("a query cannot %s", (_what, body, code) => {
+  expect(() => memberWith(body).read("own.run")).toThrow(coded(code));
+});
+
+test("a query reports its keys, its prefixes and its use of the time", () => {
+  const member = memberWith((items, context) => [
+    items.has("x"),
+    items.page({ prefix: "p" }),
+    context.elapsedMs,
   ]);
+  const observer = {
+    onKey: vi.fn<() => void>(),
+    onScan: vi.fn<() => void>(),
+    onTime: vi.fn<() => void>(),
+  };
+  member.engine.read({ path: "own.run" }, member.context, observer);
+  expect(observer.onKey.mock.calls).toEqual([["items", "x"]]);
+  expect(observer.onScan.mock.calls).toEqual([["items", "p"]]);
+  expect(observer.onTime).toHaveBeenCalledOnce();
 });
 
-test("a full state refuses what makes it larger, and allows reads, deletions and smaller values", () => {
-  const log = filled({ limits: { maxStateBytes: 700 } });
-  log.at(1000);
-  const large = { name: "d", item: { count: 1, tags: ["x".repeat(300)] } };
-  expect(errorOf(() => answerOf(log.call("stock.put", large)))).toMatchObject({
-    code: "QUORATE_STATE_FULL",
+test("after a time limit has ended a command anywhere, undo restores a working engine", () => {
+  const member = memberWith((items) => {
+    for (let round = 0; ; round += 1) {
+      items.set(`key-${round % 700}`, { [`name-${round % 300}`]: round }, { ttlMs: round });
+      items.delete(items.page({ limit: 2 }).next ?? "");
+    }
   });
-  expect(answerOf(log.call("stock.put", { name: "a", item: { count: 7 } }))).toBeUndefined();
-  expect(answerOf(log.call("stock.remove", "b"))).toBe(true);
-  expect(answerOf(log.call("stock.remove", "c"))).toBe(true);
-  expect(answerOf(log.call("stock.put", large))).toBeUndefined();
+  for (let attempt = 0; attempt < 20; attempt += 1) {
+    const run = () => member.run("own.run");
+    expect(() => runInNewContext("run()", { run }, { timeout: 3 })).toThrow("timed out");
+    member.engine.undo();
+    member.call("own.set", ["a", attempt]);
+    expect(member.read("own.all")).toEqual({ ...filled, a: attempt });
+  }
+});
+
+test("a command that catches an overflow of the stack inside of set leaves a sound state", () => {
+  const onAlarm = vi.fn<() => void>();
+  const dive = (items: Items, depth: number): void => {
+    try {
+      dive(items, depth + 1);
+    } catch {
+      items.set(`key-${depth}`, depth);
+    }
+  };
+  const member = memberWith((items) => dive(items, 0), { onAlarm });
+  member.call("own.run");
+  expect(member.call("own.set", ["a", 5])).toEqual(answered(undefined));
+  expect(onAlarm).not.toHaveBeenCalled();
+});
+
+test("an unknown command depends on the release, and malformed bytes do not", () => {
+  const { engine, context } = new Member(service);
+  const unknown = engine.run(encodeBody({ path: "counters.subtract" }), context);
+  expect(decodeOutcome(unknown.outcome)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(unknown.dependsOnRelease).toBe(true);
+  const malformed = engine.run(Uint8Array.of(1, 2, 3), context);
+  expect(decodeOutcome(malformed.outcome)).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
+  expect(malformed.dependsOnRelease).toBe(false);
+});
+
+test("a schema refuses an input with its first issues, and a schema that throws has failed", () => {
+  const commands = {
+    sum: checked(v.array(v.number()), () => 0),
+    broken: checked(v.custom(throwing(new Error("a defect"))), () => 0),
+  };
+  const member = new Member({ own: defineState({ tables: {}, commands }) });
+  const issues = Array.from({ length: 20 }, (_, at) => ({ path: String(at) }));
+  const input = Array.from({ length: 1000 }, () => "text");
+  const code = "QUORATE_INPUT_INVALID";
+  expect(member.call("own.sum", input)).toMatchObject({ code, facts: { issues } });
+  expect(member.call("own.broken")).toMatchObject({ code: FAILED });
+});
+
+test("around wraps commands and queries, and onRun gets the size of the effects", () => {
+  let isInside = false;
+  const around = <Result>(run: () => Result): Result => {
+    isInside = true;
+    const result = run();
+    isInside = false;
+    return result;
+  };
+  const onRun = vi.fn<() => void>();
+  const member = memberWith(() => isInside, { around, onRun });
+  expect([member.call("own.run"), member.read("own.run")]).toEqual([answered(true), true]);
+  member.run("own.set", ["c", "x".repeat(1000)]);
+  member.run("own.unknown");
+  expect(onRun).toHaveBeenLastCalledWith("own.set", member.engine.unsealedBytes + 2);
 });
 
 test("definitions that use the same table see the same keys", () => {
-  const report = defineState({
-    tables: counters.tables,
-    commands: {},
-    queries: { count: (tables) => tables.counters.size },
+  const queries = { count: (tables: { counters: { size: number } }) => tables.counters.size };
+  const member = new Member({
+    counters,
+    report: defineState({ tables: counters.tables, queries }),
   });
-  const log = new Log({ counters, report });
-  log.call("counters.add", { name: "a", by: 1 });
-  expect(log.read("report.count")).toBe(1);
+  member.call("counters.add", { name: "a", by: 1 });
+  expect(member.read("report.count")).toBe(1);
 });
 
 test.each([
   ["two tables with one name", { a: withTable("t"), b: withTable("t") }],
   ["a name with a dot", { "a.b": withTable("t") }],
+  ["the reserved name of a definition", { quorate: withTable("t") }],
+  ["the reserved prefix of a table", { a: withTable("quorate.own") }],
+  ["a step that drops a declared table", { a: withTable("t"), b: dropping("t") }],
+  ["a step that drops a reserved table", { a: dropping("quorate.migrations") }],
 ])("a state is refused for %s", (_problem, state) => {
-  expect(() => new ReplicatedState(state)).toThrow(
-    expect.objectContaining({ code: "QUORATE_STATE_INVALID" }),
-  );
+  expect(() => new Member(state)).toThrow(coded("QUORATE_STATE_INVALID"));
+});
+
+test("a definition is refused for a part that defineState does not know", () => {
+  const definition = { tables: {}, comands: {} };
+  expect(() => defineState(definition)).toThrow(coded("QUORATE_OPTIONS_INVALID"));
 });
 
 function withTable(name: string) {
-  return defineState({ tables: { t: table<number>(name) }, commands: {}, queries: {} });
+  return defineState({ tables: { t: table<number>(name) } });
 }
 
-function errorOf(work: () => unknown): unknown {
-  try {
-    return work();
-  } catch (error) {
-    return error;
-  }
+function dropping(name: string) {
+  return defineState({ tables: {}, migrations: { step: { drop: name } } });
 }

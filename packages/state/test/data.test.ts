@@ -2,10 +2,10 @@
 import { deserialize, serialize } from "node:v8";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Data, DataCopier, isSameData, maxDataDepth } from "../src/data.ts";
-import { hashOf } from "../src/data-hash.ts";
+import { type Data, isSameData, maxDataDepth, transientData } from "../src/data.ts";
+import { decodeBody } from "../src/call.ts";
 import { bytesOf, DataReader } from "../src/encoding.ts";
-import { decodeCall, encodeCall, encodeOpenSession } from "../src/entry.ts";
+import { decodeCall, encodeCall, encodeRequest } from "../src/request.ts";
 
 const plain: fc.Arbitrary<Data> = fc.letrec<{ data: Data }>((tie) => ({
   data: fc.oneof(
@@ -42,13 +42,12 @@ function nested(levels: number): Data {
   return value;
 }
 
-test("plain data is the same after encoding and decoding, also its hash", () => {
+test("plain data is the same after encoding and decoding", () => {
   fc.assert(
     fc.property(plain, (value) => {
       const copy = decode(encode(value));
       expect(copy).toEqual(value);
       expect(isSameData(copy, value)).toBe(true);
-      expect(hashOf(copy)).toEqual(hashOf(value));
     }),
   );
 });
@@ -76,8 +75,8 @@ test("names that are not UTF-8 are refused, also if they look like a name read b
 
 test("data may have 128 levels, when it is encoded and when it is decoded", () => {
   const deepest = nested(maxDataDepth);
-  expect(decode(encode(new DataCopier().copy(deepest)))).toEqual(deepest);
-  expect(() => new DataCopier().copy(nested(maxDataDepth + 1))).toThrow(/levels/);
+  expect(decode(encode(transientData(deepest)))).toEqual(deepest);
+  expect(() => transientData(nested(maxDataDepth + 1))).toThrow(/levels/);
   expect(() => decode(encode(nested(maxDataDepth + 1)))).toThrow(/levels/);
 });
 
@@ -97,41 +96,39 @@ test.each([
     code: "QUORATE_DATA_INVALID",
     message: expect.stringContaining(reason),
   });
-  expect(() => new DataCopier().copy(value)).toThrow(expected);
+  expect(() => transientData(value)).toThrow(expected);
 });
 
-test("a copy is what a snapshot would reproduce: without undefined members and -0, frozen and independent", () => {
+test("a copy is independent, and has no undefined members and no -0", () => {
   const bytes = Buffer.from([1, 2]);
   const value = { a: -0, b: undefined, c: [bytes] };
-  const copy = new DataCopier().copy(value);
+  const copy = transientData(value);
   bytes[0] = 9;
   expect(copy).toStrictEqual({ a: 0, c: [new Uint8Array([1, 2])] });
-  expect([copy, Object(copy).c].every(Object.isFrozen)).toBe(true);
   expect(deserialize(serialize(copy))).toStrictEqual(copy);
 });
 
-test("the hash depends on values and their order, and not on the order of members", () => {
-  const values = [
-    1,
-    -1,
-    1.5,
-    1n,
-    "1",
-    [1],
-    [[1]],
-    [1, 1],
-    { a: 1 },
-    { b: 1 },
-    { a: { a: 1 } },
-    null,
-    true,
-    "",
-    [],
-    {},
-  ];
-  expect(new Set(values.map((value) => hashOf(value).join())).size).toBe(values.length);
-  expect(hashOf([1, 2])).not.toEqual(hashOf([2, 1]));
-  expect(hashOf({ a: 1, b: 2 })).toEqual(hashOf({ b: 2, a: 1 }));
+test.each([
+  ["null", null, 2_100_000],
+  ["true", true, 2_100_000],
+  ["empty objects", {}, 300_000],
+  ["empty arrays", [], 300_000],
+  ["empty bytes", new Uint8Array(), 100_000],
+])("an array of %s counts with the memory that it needs when decoded", (_kind, item, length) => {
+  const value: Data[] = Array.from<Data>({ length }).fill(item);
+  expect(() => transientData(value)).toThrow("more than 16777216 bytes");
+  const body = bytesOf((writer) => writer.values(0, "a.b", value));
+  expect(() => decodeBody(body)).toThrow("more than 16777216 bytes");
+});
+
+test("a getter that copies other data does not reset the measured size", () => {
+  const part = {
+    get text() {
+      transientData({});
+      return "x".repeat(2 ** 20);
+    },
+  };
+  expect(() => transientData(Array.from({ length: 17 }, () => part))).toThrow("bytes");
 });
 
 function endless(): unknown[] {
@@ -146,11 +143,11 @@ function repeated(): unknown {
   return value;
 }
 
-test("a call is read from its bytes, and no other entry is", () => {
+test("a call is read from its bytes, and no other request is", () => {
   const call = { path: "counters.get", input: "hits" };
   expect(decodeCall(encodeCall(call))).toEqual(call);
   expect(decodeCall(encodeCall(call, { key: "payment-1" }))).toEqual(call);
   const malformed = expect.objectContaining({ code: "QUORATE_BYTES_MALFORMED" });
-  expect(() => decodeCall(encodeOpenSession())).toThrow(malformed);
+  expect(() => decodeCall(encodeRequest({ type: "openSession" }))).toThrow(malformed);
   expect(() => decodeCall(Uint8Array.of(...encodeCall(call), 0))).toThrow(malformed);
 });

@@ -1,6 +1,7 @@
 // A state in one process, called like one of a cluster.
 import { expect, test } from "vitest";
-import { localState, refusalOf } from "../src/index.ts";
+import { defineState, localState, refusalOf, table } from "../src/index.ts";
+import { manyKeys, notes } from "./notes-state.ts";
 import { service } from "./service-state.ts";
 
 test("a local state answers commands and queries, and rejects with refusals", async () => {
@@ -16,8 +17,53 @@ test("a local state answers commands and queries, and rejects with refusals", as
   });
 });
 
-test("a local state has the time that it is given", async () => {
-  const { call, machine } = localState(service, { now: () => 5000 });
-  await call.counters.add({ name: "hits", by: 1 });
-  expect(machine.due(5099)).toBeUndefined();
+test("records expire by the steps forward of the given clock", async () => {
+  let now = 5000;
+  const { call, read, size } = localState({ notes }, { now: () => now });
+  await call.notes.edit({ set: ["a"], ttlMs: 100 });
+  now = 1000;
+  expect(await read.notes.remainingMs("a")).toBe(100);
+  now = 1099;
+  expect(await read.notes.remainingMs("a")).toBe(1);
+  now = 1100;
+  expect(size()).toEqual({ keys: 0, bytes: 0 });
+});
+
+test("the error of a command is the cause of its caller's error, also in a batch", async () => {
+  const fail = (_tables: unknown, message: string) => {
+    throw new Error(message);
+  };
+  const { call, batch } = localState({ own: defineState({ tables: {}, commands: { fail } }) });
+  const failed = (message: string) => ({ code: "QUORATE_COMMAND_FAILED", cause: { message } });
+  const results = await Promise.allSettled([call.own.fail("one"), call.own.fail("two")]);
+  const batched = await batch((plan) => [plan.own.fail("one"), plan.own.fail("two")]);
+  expect(results).toMatchObject([{ reason: failed("one") }, { reason: failed("two") }]);
+  expect(batched).toMatchObject([{ reason: failed("one") }, { reason: failed("two") }]);
+});
+
+test("migrate runs the steps in order, and each only once", async () => {
+  const numbers = defineState({
+    tables: { all: table<number>("all") },
+    commands: { fill: ({ all }, keys: string[]) => keys.forEach((key) => all.set(key, 1)) },
+    queries: { values: ({ all }) => [...new Set(Array.from(all.entries(), ([, value]) => value))] },
+    migrations: {
+      timesTen: { table: "all", each: (value) => value * 10 },
+      addOne: { table: "all", each: (value) => value + 1 },
+    },
+  });
+  const { call, read, migrate } = localState({ numbers });
+  await call.numbers.fill(manyKeys(1200));
+  await Promise.all([migrate(), migrate()]);
+  await migrate();
+  expect(await read.numbers.values()).toEqual([11]);
+});
+
+test("the hash depends on the records, and not on how they came about", async () => {
+  const one = localState({ notes });
+  const other = localState({ notes });
+  await one.call.notes.edit({ set: ["a", "b", "c"] });
+  await other.call.notes.edit({ set: ["b", "a"] });
+  expect(one.stateHash()).not.toBe(other.stateHash());
+  await one.call.notes.edit({ remove: ["c"] });
+  expect(one.stateHash()).toBe(other.stateHash());
 });

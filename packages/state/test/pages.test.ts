@@ -1,41 +1,28 @@
-// Pages of a table: their order, their bounds, and that they follow writes, undone commands and snapshots.
-import { expect, test } from "vitest";
-import { defineState, type Page, type PageRequest, refusal, table } from "../src/index.ts";
-import { Log } from "./log.ts";
+// Pages of a table: their order and their bounds, with committed and with pending writes.
+import { expect, test, vi } from "vitest";
+import type { Page, PageRequest } from "../src/index.ts";
+import { SortedKeys } from "../src/engine/sorted-keys.ts";
+import { Member } from "./member.ts";
+import { type Edit, manyKeys, notes } from "./notes-state.ts";
 
-type Change = { set?: string[]; remove?: string[]; value?: string; refuses?: boolean };
-
-const notes = defineState({
-  tables: { all: table<string>("notes") },
-  commands: {
-    change({ all }, { set = [], remove = [], value = "", refuses = false }: Change) {
-      for (const key of remove) all.delete(key);
-      for (const key of set) all.set(key, value);
-      return refuses ? refusal("REFUSED") : null;
-    },
-  },
-  queries: { list: ({ all }, request: PageRequest | undefined) => all.page(request) },
-});
-
-function logAfter(...changes: readonly Change[]): Log {
-  const log = new Log({ notes });
-  for (const change of changes) log.call("notes.change", change);
-  return log;
+function memberAfter(...edits: readonly Edit[]): Member {
+  const member = new Member({ notes });
+  for (const edit of edits) member.call("notes.edit", edit);
+  return member;
 }
 
-function pageOf(log: Log, input?: unknown): Page<string> {
-  return log.machine.query({ path: "notes.list", input }) as Page<string>;
+function pageOf(member: Member, input?: unknown): Page<string> {
+  return member.read("notes.page", input) as Page<string>;
 }
 
-function keysOf(log: Log, request: PageRequest = { limit: 777 }): readonly string[] {
-  const { entries, next } = pageOf(log, request);
-  return [
-    ...entries.map(([key]) => key),
-    ...(next === undefined ? [] : keysOf(log, { ...request, after: next })),
-  ];
+/** Lists the keys as commands see them. */
+function keysOf(member: Member, request: PageRequest = { limit: 777 }): readonly string[] {
+  const { entries, next } = Object(member.run("notes.page", request)).answer as Page<string>;
+  const rest = next === undefined ? [] : keysOf(member, { ...request, after: next });
+  return [...entries.map(([key]) => key), ...rest];
 }
 
-const many = Array.from({ length: 10_007 }, (_, i) => String((i * 7919) % 10_007));
+const many = manyKeys(6000);
 
 test.each([
   [undefined, ["", "a", "b", "b/1", "b/2", "c"], undefined],
@@ -47,38 +34,49 @@ test.each([
   [{ prefix: "b", after: "bz" }, [], undefined],
   [{ after: "", limit: 1 }, ["a"], "a"],
 ])("the page %j has the keys %j and continues after %s", (request, keys, next) => {
-  const log = logAfter({ set: ["c", "b/2", "", "b", "a", "b/1"], value: "x" });
-  expect(pageOf(log, request)).toEqual({ entries: keys.map((key) => [key, "x"]), next });
+  const member = memberAfter({ set: ["c", "b/2", "", "b", "a", "b/1"], value: "x" });
+  expect(pageOf(member, request)).toEqual({ entries: keys.map((key) => [key, "x"]), next });
 });
 
-test("pages list every key once and in order, after whole ranges were deleted and keys were added there", () => {
-  const log = logAfter({ set: many });
-  expect(keysOf(log)).toEqual(many.toSorted());
-  log.call("notes.change", { remove: many.filter((key) => key < "7"), set: ["5", "0", "8x"] });
-  expect(keysOf(log)).toEqual([...many.filter((key) => key >= "7"), "5", "0", "8x"].toSorted());
+test("pages list every key once and in order, while many writes are pending", () => {
+  const member = memberAfter({ set: many.slice(0, 3000) });
+  member.run("notes.edit", { set: many.slice(2000, 4000) });
+  expect(keysOf(member)).toEqual(many.slice(0, 4000).toSorted());
+  member.run("notes.edit", { set: many, refuses: true });
+  member.run("notes.edit", { remove: many.filter((key) => key < "7"), set: many.slice(5000) });
+  const kept = many.slice(0, 4000).filter((key) => key >= "7");
+  expect(keysOf(member)).toEqual([...kept, ...many.slice(5000)].toSorted());
 });
 
-test("a refused command leaves the pages as they were", () => {
-  const log = logAfter(
-    { set: many.slice(0, 3000) },
-    { remove: many, set: many.slice(2000), refuses: true },
-  );
-  expect(keysOf(log)).toEqual(many.slice(0, 3000).toSorted());
+test("taking the head of a queue does not walk over all pending deletions again", () => {
+  const keys = many.slice(0, 500).toSorted();
+  const member = memberAfter({ set: keys });
+  const step = vi.spyOn(SortedKeys.prototype, "firstFrom");
+  for (const key of keys) {
+    expect(member.run("notes.page", { limit: 1 })).toMatchObject({
+      answer: { entries: [[key, 0]] },
+    });
+    member.run("notes.edit", { remove: [key] });
+  }
+  expect(step.mock.calls.length).toBeLessThan(5 * keys.length);
+  step.mockRestore();
 });
 
-test("a restored snapshot has the same pages", () => {
-  const restored = logAfter();
-  restored.machine.restore(Buffer.concat([...logAfter({ set: many }).machine.snapshot()]));
-  expect(keysOf(restored)).toEqual(many.toSorted());
+test("a page counts the memory of decoded values, not only their bytes", () => {
+  const member = memberAfter({
+    set: ["a", "b"],
+    value: Array.from({ length: 20_000 }, () => ({})),
+  });
+  expect(pageOf(member).next).toBe("a");
 });
 
 test("a page ends before 1 MiB, but has at least one entry", () => {
-  const log = logAfter(
+  const member = memberAfter(
     { set: ["a", "b", "c"], value: "x".repeat(400_000) },
     { set: ["d"], value: "x".repeat(2e6) },
   );
-  expect(pageOf(log).next).toBe("b");
-  expect(keysOf(log)).toEqual(["a", "b", "c", "d"]);
+  expect(pageOf(member).next).toBe("b");
+  expect(keysOf(member)).toEqual(["a", "b", "c", "d"]);
 });
 
 test.each([
@@ -90,7 +88,7 @@ test.each([
   { limit: 1001 },
   { limit: 1.5 },
 ])("the request %j is refused", (request) => {
-  expect(() => pageOf(logAfter(), request)).toThrow(
+  expect(() => pageOf(memberAfter(), request)).toThrow(
     expect.objectContaining({ code: "QUORATE_INPUT_INVALID" }),
   );
 });

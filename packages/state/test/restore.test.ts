@@ -1,7 +1,7 @@
-// The entry that tells a state that its cluster was restored.
+// The hook that tells a state that its cluster was restored.
 import { expect, test } from "vitest";
-import { defineState, encodeRestore, ReplicatedState, table } from "../src/index.ts";
-import { Log } from "./log.ts";
+import { defineState, table } from "../src/index.ts";
+import { Member } from "./member.ts";
 
 const restores = defineState({
   tables: { times: table<number>("times") },
@@ -10,21 +10,18 @@ const restores = defineState({
   onRestore: ({ times }, restoredAt) => times.set("restored", restoredAt),
 });
 
-test("onRestore gets the time of the restore and may exceed the quota, which holds again afterwards", () => {
-  const log = new Log(new ReplicatedState({ restores }, { limits: { maxStateBytes: 1 } }));
-  log.at(5000);
-  log.append(encodeRestore(1000));
-  expect(log.read("restores.latest")).toBe(1000);
-  expect(log.call("restores.note")).toMatchObject({ code: "QUORATE_STATE_FULL" });
+test("onRestore gets the time of the restore and may exceed the limits, which hold afterwards", () => {
+  const member = new Member({ restores }, { limits: { maxStateBytes: 1, maxEffectBytes: 1 } });
+  expect(member.engine.runRestore(1000, member.context)).toBe(1);
+  member.commit();
+  expect(member.read("restores.latest")).toBe(1000);
+  expect(member.call("restores.note")).toMatchObject({ code: "QUORATE_STATE_FULL" });
 });
 
-test("a later program that replays a restore skips the definitions that were not in force then", () => {
-  const log = new Log({ restores });
-  log.append(new ReplicatedState({}).due(5000) ?? new Uint8Array());
-  log.append(encodeRestore(1000));
-  expect(log.read("restores.latest")).toBeUndefined();
-});
-
-test("a caller cannot propose a restore", () => {
-  expect(() => new ReplicatedState({ restores }).admit(encodeRestore(1000))).toThrow("not a call");
+test("if one onRestore throws, none has an effect", () => {
+  const second = defineState({ tables: {}, onRestore: () => void JSON.parse("{") });
+  const member = new Member({ restores, second });
+  expect(() => member.engine.runRestore(1000, member.context)).toThrow(SyntaxError);
+  member.call("restores.note");
+  expect(member.read("restores.latest")).toBeUndefined();
 });

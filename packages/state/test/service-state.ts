@@ -22,7 +22,7 @@ export const counters = defineState({
   },
 });
 
-/** A register: its revision is the index of the entry that wrote it, so a deleted and recreated one repeats none. */
+/** A register: its revision is that of the call that wrote it, so no revision repeats. */
 export type Register = { readonly value: Data; readonly revision: number };
 /** `"absent"`: there must be no register; a number: it must have this revision. */
 export type Precondition = number | "absent" | undefined;
@@ -33,19 +33,19 @@ export const registers = defineState({
     put(
       { registers },
       { key, value, expected }: { key: string; value: Data; expected?: Precondition },
-      { index },
+      context,
     ) {
       const revision = registers.get(key)?.revision;
       if (!holds(expected, revision)) return refusal("QUORATE_PRECONDITION", { revision });
-      registers.set(key, { value, revision: index });
-      return { revision: index, created: revision === undefined };
+      registers.set(key, { value, revision: context.revision });
+      return { revision: context.revision, created: revision === undefined };
     },
-    compareAndSet({ registers }, input: { key: string; expected?: Data; value: Data }, { index }) {
+    compareAndSet({ registers }, input: { key: string; expected?: Data; value: Data }, context) {
       const current = registers.get(input.key);
       if (!isSameData(current?.value, input.expected))
         return refusal("QUORATE_PRECONDITION", { current });
-      registers.set(input.key, { value: input.value, revision: index });
-      return { revision: index, created: current === undefined };
+      registers.set(input.key, { value: input.value, revision: context.revision });
+      return { revision: context.revision, created: current === undefined };
     },
     remove({ registers }, { key, expected }: { key: string; expected?: Precondition }) {
       const revision = registers.get(key)?.revision;

@@ -3,6 +3,8 @@ import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import {
   type Calls,
+  type Change,
+  type Changes,
   checked,
   defineState,
   type Reads,
@@ -84,6 +86,27 @@ test("a command over two definitions gets the tables of both, and calls the othe
   >().toEqualTypeOf<Promise<number>>();
 });
 
+test("a definition may omit its commands or its queries, and then has none", () => {
+  const bare = defineState({ tables: stock.tables });
+  expectTypeOf<keyof Calls<{ bare: typeof bare }, Options>["bare"]>().toBeNever();
+  expectTypeOf<keyof Reads<{ bare: typeof bare }, Options>["bare"]>().toBeNever();
+});
+
+test("a step gets the values of its table, and may declare their earlier type", () => {
+  defineState({
+    tables: { ...counters.tables, ...stock.tables },
+    migrations: {
+      double: { table: "counters", each: (value) => 2 * value, breaking: true },
+      rename: { table: "items", each: (item, key) => ({ ...item, name: key }) },
+      count: { table: "items", each: (old: { name: string }) => ({ count: 0, ...old }) },
+      legacy: { drop: "legacy" },
+    },
+  });
+  expectTypeOf<ReturnType<Changes<{ stock: typeof stock }>["stock"]["items"]>>().toEqualTypeOf<
+    AsyncIterableIterator<Change<Item>>
+  >();
+});
+
 test("callers' mistakes are errors at their place", () => {
   // @ts-expect-error: the input lacks a member.
   expectTypeOf(() => call.counters.add({ name: "hits" })).toBeFunction();
@@ -119,15 +142,13 @@ test("authors' mistakes are errors at their place", () => {
       queries: {},
     }),
     defineState({
-      tables: { items },
-      commands: {
-        take(own, name: string) {
-          const item = own.items.get(name);
-          // @ts-expect-error: values are frozen; `set` a changed copy.
-          if (item !== undefined) item.count -= 1;
-        },
+      tables: { items, numbers },
+      migrations: {
+        // @ts-expect-error: the definition has no such table.
+        unknown: { table: "item", each: () => 1 },
+        // @ts-expect-error: the new value has the type of another table.
+        mixed: { table: "items", each: () => 1 },
       },
-      queries: {},
     }),
   ];
   expectTypeOf(mistakes).toBeFunction();

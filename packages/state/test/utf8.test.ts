@@ -1,4 +1,4 @@
-// Servers agree on bytes, hashes and refusals, whether or not their runtime has `Buffer`.
+// Servers agree on bytes and refusals, whether or not their runtime has `Buffer`.
 import { expect, test, vi } from "vitest";
 
 const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) =>
@@ -7,15 +7,14 @@ const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) =>
 
 async function observe() {
   vi.resetModules();
-  const { hashOf } = await import("../src/data-hash.ts");
-  const { decodeCall, encodeCall } = await import("../src/entry.ts");
+  const { decodeCall, encodeCall } = await import("../src/request.ts");
   const bytes = encodeCall({ path: "a.b", input: texts });
   expect(decodeCall(bytes).input).toEqual(texts);
   expect(() => decodeCall(bytes.slice().fill(0xff, -1))).toThrow("not UTF-8");
-  return [hashOf(bytes), hashOf(texts)];
+  return Buffer.from(bytes).toString("hex");
 }
 
-test("text has the same bytes and the same hash without the functions of Buffer", async () => {
+test("text has the same bytes without the functions of Buffer", async () => {
   const usual = await observe();
   const prototype = Buffer.prototype as { utf8Write: (...args: unknown[]) => number };
   const { utf8Write } = prototype;

@@ -107,15 +107,20 @@ export class ChangeFeed {
 
   /** Writes everything but the chunks, for a snapshot. */
   writeSummary(writer: DataWriter): void {
-    writer.value(this.lastRevision);
+    writer.values(this.lastRevision, this.#sizeBytes);
     writer.value(this.#dropped.size);
     for (const [table, revision] of this.#dropped) {
       writer.values(table, revision);
     }
   }
 
+  /** Call it after the last chunk. A lost chunk would be a gap that no reader could notice. */
   loadSummary(reader: DataReader): void {
     this.lastRevision = reader.wholeNumber(0);
+    const sizeBytes = reader.wholeNumber(0);
+    if (sizeBytes !== this.#sizeBytes) {
+      reader.fail(`the change feed has ${this.#sizeBytes} bytes, not ${sizeBytes}`);
+    }
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
       this.#dropped.set(reader.text(), reader.wholeNumber(0));
     }

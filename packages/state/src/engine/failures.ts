@@ -46,7 +46,7 @@ export function tooLarge(maxBytes: number): Rejected {
 }
 
 export function releaseOutdated(missing: readonly string[]): Rejected {
-  const message = `this release lacks the breaking migration ${missing.join(", ")}, which has begun`;
+  const message = `this release lacks a breaking migration that has begun: ${missing.join(", ")}`;
   return new Rejected("QUORATE_RELEASE_OUTDATED", message, { missing });
 }
 
@@ -78,7 +78,7 @@ export function checkSynchronous(returned: unknown, name: string): void {
   });
 }
 
-function describeError(error: unknown): string {
+export function describeError(error: unknown): string {
   try {
     return shortened(String(error));
   } catch {

@@ -1,11 +1,10 @@
 // Migrations. A step runs as a series of ordinary calls, each for one slice of its table. The
 // progress is written in the same call, so a repeated or concurrent call continues behind it.
 
-import { QuorateError } from "@quorate/contracts";
 import { type Data, transientData } from "../data.ts";
 import { decodeValue } from "../encoding.ts";
 import type { RecordStore, StoredRecord } from "../store/record-store.ts";
-import { checkSynchronous } from "./failures.ts";
+import { checkSynchronous, describeError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import { Transaction, unlimited } from "./transaction.ts";
@@ -79,8 +78,7 @@ function migrateFrom(firstKey: string, step: Step, transaction: Transaction): st
     if (step.each === undefined) {
       transaction.delete(table, key);
     } else {
-      const returned = step.each(decodeValue(record.value), key);
-      transaction.set(table, key, { data: newValueOf(returned, step), deadlineMs });
+      transaction.set(table, key, { data: newValueOf(record, step), deadlineMs });
     }
     records += 1;
     bytes += Math.max(record.sizeBytes, table.get(key)?.sizeBytes ?? 0);
@@ -89,15 +87,18 @@ function migrateFrom(firstKey: string, step: Step, transaction: Transaction): st
   return undefined;
 }
 
-function newValueOf(returned: unknown, { name }: Step): Data {
-  checkSynchronous(returned, `the migration ${name}`);
-  const data = transientData(returned);
-  if (data !== undefined) return data;
-  throw new QuorateError({
-    code: "QUORATE_DATA_INVALID",
-    message: `the migration ${name} returned undefined`,
-    hint: "return the new value from `each`, even if it is unchanged",
-  });
+/** An error names the step and the key, because nothing else tells which record stops the step. */
+function newValueOf({ key, value }: StoredRecord, { name, each }: Step): Data {
+  try {
+    const returned = each?.(decodeValue(value), key);
+    checkSynchronous(returned, "each");
+    const data = transientData(returned);
+    if (data === undefined) throw new TypeError("each must return the new value, not undefined");
+    return data;
+  } catch (cause) {
+    const place = `migration ${name}, key ${JSON.stringify(key)}`;
+    throw new Error(`${place}: ${describeError(cause)}`, { cause });
+  }
 }
 
 function statusOf(progress: Progress | undefined): "pending" | "running" | "done" {

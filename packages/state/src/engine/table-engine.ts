@@ -228,7 +228,7 @@ export class TableEngine implements Engine<Call> {
     const { hash } = this;
     const leaderHash = describeChecksum(leaderChecksum);
     const revision = this.#committed.feed.lastRevision;
-    const message = `at revision ${revision}, the state hash is ${hash}, the leader's ${leaderHash}`;
+    const message = `at revision ${revision}, the hash is ${hash}; the leader has ${leaderHash}`;
     const details = { revision, hash, leaderHash };
     this.#options.onAlarm?.(new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details }));
   }

@@ -21,6 +21,11 @@ export const unlimited: Allowance = {
   usedEffectBytes: 0,
 };
 
+type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined };
+
+/** Each of the four parts of a write has at least one byte besides its contents. */
+const WRITE_HEADER_BYTES = 4;
+
 export class Transaction {
   readonly pending: PendingState;
   readonly elapsedMs: number;
@@ -75,8 +80,3 @@ export class Transaction {
     this.#effectBytes += addedBytes;
   }
 }
-
-type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined };
-
-/** Each of the four parts of a write has at least one byte besides its contents. */
-const WRITE_HEADER_BYTES = 4;

@@ -1,0 +1,76 @@
+// An engine with the least layer around it: it counts revisions, and commits when a test says so.
+import type { EngineContext } from "@quorate/contracts";
+import type { Call, State, StateLimits } from "../src/index.ts";
+import {
+  type CallOutcome,
+  decodeOutcome,
+  encodeBody,
+  resolveLimits,
+  TableEngine,
+  type TableEngineOptions,
+} from "../src/internal.ts";
+
+export type MemberOptions = Omit<TableEngineOptions, "limits"> & {
+  readonly limits?: Partial<StateLimits>;
+};
+
+export class Member {
+  readonly engine: TableEngine;
+  elapsedMs = 0;
+  /** The last revision that was used. */
+  revision = 0;
+
+  constructor(state: State, { limits, ...options }: MemberOptions = {}) {
+    this.engine = new TableEngine(state, { ...options, limits: resolveLimits(limits) });
+  }
+
+  get context(): EngineContext {
+    return { revision: this.revision + 1, now: 5000, elapsedMs: this.elapsedMs };
+  }
+
+  /** Runs a call. Its writes stay pending. */
+  run(path: string, input?: unknown): CallOutcome {
+    return this.runBody({ path, input });
+  }
+
+  runBody(call: Call | readonly Call[]): CallOutcome {
+    const { outcome, revisions } = this.engine.run(encodeBody(call), this.context);
+    this.revision += revisions;
+    return decodeOutcome(outcome);
+  }
+
+  /** Deletes one slice of the expired records. The deletions stay pending. */
+  expire(): void {
+    this.revision += this.engine.runDue(this.context);
+  }
+
+  /** Seals and commits the writes since the last seal, here and on the followers. */
+  commit(...followers: readonly Member[]): void {
+    const effects = this.engine.seal();
+    this.engine.confirm();
+    for (const follower of followers) {
+      follower.engine.apply(effects);
+      follower.revision = this.revision;
+    }
+  }
+
+  /** Runs a call and commits it. */
+  call(path: string, input?: unknown): CallOutcome {
+    const outcome = this.run(path, input);
+    this.commit();
+    return outcome;
+  }
+
+  read(path: string, input?: unknown): unknown {
+    return this.engine.read({ path, input }, { ...this.context, revision: this.revision });
+  }
+
+  async restore(pieces: Iterable<Uint8Array>): Promise<this> {
+    await this.engine.restore(ReadableStream.from(pieces));
+    return this;
+  }
+}
+
+export function answered(answer: unknown): unknown {
+  return { type: "answered", answer };
+}

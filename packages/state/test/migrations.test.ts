@@ -1,0 +1,116 @@
+// Steps of migrations: each record once, in slices, across leaders and releases.
+import { expect, test, vi } from "vitest";
+import { type Data, defineState, emptyQuery, type Migration } from "../src/index.ts";
+import { encodeBody, migratePath } from "../src/internal.ts";
+import { answered, Member, type MemberOptions } from "./member.ts";
+import { manyKeys, notes } from "./notes-state.ts";
+
+type Step = Migration<typeof notes.tables>;
+
+const addOne: Step = { table: "notes", each: (value: Data) => Number(value) + 1 };
+const keys = manyKeys(1200);
+const more = answered({ isDone: false });
+const done = answered({ isDone: true });
+
+function memberWith(step: Step, options?: MemberOptions): Member {
+  return new Member({ notes: { ...notes, migrations: { step } } }, options);
+}
+
+function slice(member: Member): unknown {
+  return member.run(migratePath, "notes.step");
+}
+
+function statusOf({ engine }: Member): unknown {
+  return engine.migrations.steps[0]?.status;
+}
+
+test("a step changes each record once, even with concurrent calls and a new leader", () => {
+  const first = memberWith(addOne);
+  const second = memberWith(addOne);
+  first.run("notes.edit", { set: keys, ttlMs: 70 });
+  expect([slice(first), statusOf(first)]).toEqual([more, "pending"]);
+  first.commit(second);
+  slice(first);
+  first.engine.undo();
+  expect(statusOf(second)).toBe("running");
+  expect([slice(second), slice(second), slice(second)]).toEqual([more, done, done]);
+  second.commit(first);
+  expect(statusOf(first)).toBe("done");
+  expect(first.read("notes.all")).toEqual(Object.fromEntries(keys.map((key) => [key, 1])));
+  expect(first.read("notes.remainingMs", "0")).toBe(70);
+});
+
+test("slices of large or growing values fit into maxEffectBytes", () => {
+  const member = memberWith(
+    { table: "notes", each: () => "x".repeat(3000) },
+    { limits: { maxEffectBytes: 10_000 } },
+  );
+  member.call("notes.edit", { set: ["a", "b", "c", "d"] });
+  expect(Array.from({ length: 4 }, () => slice(member))).toEqual([more, more, more, done]);
+});
+
+test.each([
+  ["throws", () => JSON.parse("{") as Data],
+  ["returns nothing", () => undefined as never],
+  ["returns a promise", () => Promise.reject(new Error("late")) as never],
+])("a slice in which each %s has no effect", (_what, fail) => {
+  const member = memberWith({ table: "notes", each: (_value, key) => (key === "a" ? 1 : fail()) });
+  member.call("notes.edit", { set: ["a", "b"] });
+  const message = expect.stringContaining('migration notes.step, key "b"');
+  expect(slice(member)).toMatchObject({ code: "QUORATE_COMMAND_FAILED", message });
+  member.commit();
+  expect([member.read("notes.all"), statusOf(member)]).toEqual([{ a: 0, b: 0 }, "pending"]);
+});
+
+test("a step drops a table that the release no longer declares, even in a full state", () => {
+  const old = new Member({ notes });
+  const next = defineState({ tables: {}, migrations: { step: { drop: "notes" } } });
+  const member = new Member({ notes: next }, { limits: { maxStateBytes: 1 } });
+  old.run("notes.edit", { set: keys });
+  old.commit(member);
+  expect([slice(member), slice(member), slice(member)]).toEqual([more, more, done]);
+  member.commit(old);
+  expect(old.read("notes.all")).toEqual({});
+});
+
+test("a leader that lacks a step refuses it like an unknown command", () => {
+  const { engine, context } = new Member({ notes });
+  const body = encodeBody({ path: migratePath, input: "notes.step" });
+  expect(engine.run(body, context)).toMatchObject({ dependsOnRelease: true, revisions: 0 });
+});
+
+test("a release without a step that is not breaking continues to work", () => {
+  const leader = memberWith(addOne);
+  const old = new Member({ notes });
+  slice(leader);
+  leader.commit(old);
+  expect(old.call("notes.edit", { set: ["a"] })).toEqual(answered(null));
+});
+
+test("a release without a begun breaking step replicates, but refuses calls and queries", async () => {
+  const leader = memberWith({ ...addOne, breaking: true });
+  const old = new Member({ notes });
+  const onReplaced = vi.fn<() => void>();
+  old.engine.subscribe({ onReplaced });
+  leader.run("notes.edit", { set: keys });
+  slice(leader);
+  leader.commit(old);
+  expect(onReplaced, "watches must run again").toHaveBeenCalledOnce();
+  const restored = await new Member({ notes }).restore(leader.engine.snapshot());
+  const outdated = { code: "QUORATE_RELEASE_OUTDATED" };
+  for (const member of [old, restored]) {
+    expect(member.engine.hash).toBe(leader.engine.hash);
+    expect(member.engine.migrations).toEqual({ steps: [], missing: ["notes.step"] });
+    expect(member.run("notes.edit", {})).toMatchObject(outdated);
+    expect(() => member.read("notes.all")).toThrow(expect.objectContaining(outdated));
+    expect(member.read(emptyQuery.path)).toBeUndefined();
+  }
+});
+
+test.each([
+  [{ table: "absent", each: () => 1 }, "QUORATE_STATE_INVALID"],
+  [{ table: "notes" }, "QUORATE_STATE_INVALID"],
+  [{ drop: "old", table: "notes" }, "QUORATE_STATE_INVALID"],
+])("the step %j is refused", (step, code) => {
+  expect(() => memberWith(step as never)).toThrow(expect.objectContaining({ code }));
+});
