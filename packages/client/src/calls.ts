@@ -34,6 +34,8 @@ export class ClientCalls {
   lastIndex = 0;
   /** The highest term in any result. */
   lastTerm = 0;
+  /** The shortest window of idempotency keys that a node has reported over HTTP, in ms. */
+  keyWindowMs: number | undefined;
   /** Since the last tick, another node than before has answered as the leader. */
   hasNewLeader = false;
   isClosed = false;
@@ -82,7 +84,10 @@ export class ClientCalls {
     if (open !== undefined) return open.send(request, receiver);
     const { clusterId } = this;
     if (!isClientPort(endpoint)) {
-      return post(this.#settings, { endpoint, request, receiver, clusterId });
+      const onKeyWindow = (windowMs: number): void => {
+        this.keyWindowMs = Math.min(windowMs, this.keyWindowMs ?? Infinity);
+      };
+      return post(this.#settings, { endpoint, request, receiver, clusterId, onKeyWindow });
     }
     const connection = new Connection(this.#settings, endpoint, () =>
       this.#connections.delete(endpoint),

@@ -2,6 +2,7 @@
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
+import { encodeBody } from "@quorate/state/internal";
 import type {
   Batch,
   Call,
@@ -13,6 +14,7 @@ import type {
   WatchOptions,
 } from "@quorate/state";
 import { ClientCalls, Endpoints } from "./calls.ts";
+import { KeyedCall } from "./keyed-call.ts";
 import { isClientPort } from "./links/link.ts";
 import { NumberedCalls } from "./numbered-calls.ts";
 import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts";
@@ -29,8 +31,6 @@ import type { ServerStatus, Transferred } from "./protocol/status.ts";
 import { QueryWatch } from "./watch-query.ts";
 
 const STATUS_TIMEOUT_MS = 1000;
-/** How long a call with a random key is repeated: the servers recognise it for one minute by default. */
-const MAX_KEYED_MS = 30_000;
 const batching: CallKind = { name: "a batch", needsLeader: true, effect: "once" };
 const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
 const transferring: CallKind = {
@@ -65,7 +65,10 @@ export class StateClient<S> implements AsyncDisposable {
    * `QUORATE_UNREACHABLE`, `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if it has no result in time.
    */
   readonly call: Calls<S, ClientCallOptions>;
-  /** Sends up to 1,000 calls as one entry of the log, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
+  /**
+   * Sends up to 1,000 calls as one request, with a result for each:
+   * `batch((call) => [call.counters.add(…), …])`.
+   */
   readonly batch: Batch<S, ClientCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` any node answers at once. */
   readonly read: Reads<S, ClientReadOptions>;
@@ -156,7 +159,7 @@ export class StateClient<S> implements AsyncDisposable {
     checkArgument(argumentShapes.memberId, "to", to);
     checkArgument(argumentShapes.bounds, "options", options);
     const pending = this.#begin(transferring, options);
-    this.#sendToOwnCluster(pending, { type: "transfer", to });
+    this.#inOwnCluster(pending, () => void pending.send({ type: "transfer", to }));
     return answerOf(await pending.result) as Transferred; // made by `@quorate/server`
   }
 
@@ -182,13 +185,15 @@ export class StateClient<S> implements AsyncDisposable {
   ): Promise<CallResult> {
     checkArgument(argumentShapes.call, "options", options);
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
-    const isKeyed = idempotencyKey !== undefined;
-    if (!isKeyed && this.#numbered !== undefined)
-      return this.#numbered.submit(kind, call, { timeoutMs, signal });
-    const entry = encodeCall(call, { key: idempotencyKey ?? randomKey() });
-    const bounds = { timeoutMs: isKeyed ? timeoutMs : Math.min(timeoutMs, MAX_KEYED_MS), signal };
-    const pending = new PendingCall(this.#calls, kind, bounds);
-    this.#sendToOwnCluster(pending, { type: "entry", entry });
+    const command = { body: encodeBody(call), key: idempotencyKey };
+    const pending = new PendingCall(this.#calls, kind, { timeoutMs, signal });
+    if (this.#numbered === undefined) {
+      const keyed = new KeyedCall(this.#calls, pending, command);
+      pending.naming = keyed;
+      this.#inOwnCluster(pending, () => keyed.send());
+    } else {
+      this.#numbered.submit(pending, command);
+    }
     return pending.result;
   }
 
@@ -196,13 +201,10 @@ export class StateClient<S> implements AsyncDisposable {
    * Sends a request that has an effect, once the cluster id is known. Without the id, one cluster
    * could execute the first attempt, and the cluster that replaces it the second.
    */
-  #sendToOwnCluster(pending: PendingCall, request: ClientRequest): void {
+  #inOwnCluster(pending: PendingCall, send: () => void): void {
     if (pending.isOver) return;
-    if (this.#calls.clusterId !== undefined) {
-      void pending.send(request);
-      return;
-    }
-    this.#identification.wait(pending, () => this.#sendToOwnCluster(pending, request));
+    if (this.#calls.clusterId !== undefined) send();
+    else this.#identification.wait(pending, () => this.#inOwnCluster(pending, send));
   }
 
   #query(path: string) {
@@ -267,11 +269,4 @@ function members(make: (name: string) => unknown): object {
       return made.get(name) ?? made.set(name, make(name)).get(name);
     },
   });
-}
-
-/** Without the time: the clocks of browsers are wrong too often. */
-function randomKey(): string {
-  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join(
-    "-",
-  );
 }

@@ -1,130 +1,161 @@
-// The session of a client. Numbers its commands, so that each takes effect once. Commands wait until the session is open.
+// The session of a client. It numbers the commands, so that each takes effect once. Commands wait
+// until the session is open. Thesis 6.3.
 
-import { isQuorateError } from "@quorate/contracts";
 import {
   CallerSession,
-  copyCallOrBatch,
-  decodeCallOrBatch,
-  encodeCall,
-  encodeCloseSession,
-  encodeOpenSession,
-} from "@quorate/state";
-import type { Call, CallResult } from "@quorate/state";
+  encodeRequest,
+  type NumberedCall,
+  type Request,
+  TABLES,
+} from "@quorate/state/internal";
 import { type ClientCalls, tooManyCalls } from "./calls.ts";
-import { type CallBounds, type CallKind, PendingCall } from "./pending-call.ts";
+import type { ClientRequest } from "./protocol/requests.ts";
+import { type CallKind, type Command, type Naming, PendingCall } from "./pending-call.ts";
 import { Prerequisite } from "./prerequisite.ts";
 
-/** One command or a batch. */
-type Command = Call | readonly Call[];
-/** `underWay` counts the calls that have a name and no result. */
-type Session = { readonly number: number; readonly caller: CallerSession; underWay: number };
+type Session = {
+  readonly caller: CallerSession;
+  /** The calls that have a number and no result. */
+  inFlight: number;
+  usedAtMs: number;
+};
 
 const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
 const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
 const KEEPING_MS = 5000;
-/** When a session was idle for this long, the last answers are acknowledged, so that the servers discard them. */
+/** A session that is idle for this long acknowledges its answers, so the servers discard them. */
 const ACKNOWLEDGE_AFTER_MS = 1000;
-/** Sessions that a call may lose before it gives up. */
-const MAX_LOST_SESSIONS = 3;
 
-/** The numbered calls of one client. Their session is opened by the first one, and replaced when the servers have ended it. */
+/** The first command opens the session. It is replaced when the servers have ended it. */
 export class NumberedCalls {
   readonly #calls: ClientCalls;
-  #session: Session | undefined;
   readonly #opening: Prerequisite;
-  /** Calls named so far: shows whether the session was idle. */
-  #named = 0;
+  #session: Session | undefined;
+  /** Counts the numbers that were given out, which shows whether the session was idle. */
+  #numbers = 0;
   #cancelAcknowledgement: (() => void) | undefined;
 
   constructor(calls: ClientCalls) {
     this.#calls = calls;
     this.#opening = new Prerequisite(calls, {
       kind: opening,
-      request: () => ({ type: "entry", entry: encodeOpenSession() }),
+      request: () => toClientRequest({ type: "openSession" }),
       onAnswer: (answer) => {
-        const number = Number(answer);
-        this.#session = { number, caller: new CallerSession(number), underWay: 0 };
+        const caller = new CallerSession(answer);
+        this.#session = { caller, inFlight: 0, usedAtMs: calls.clock.now() };
       },
     });
-    calls.signal.addEventListener("abort", () => this.#endSession());
+    calls.signal.addEventListener("abort", () => this.#closeSession());
   }
 
-  /** Resolves with the result of a command, which takes effect once. Throws `QUORATE_DATA_INVALID`, or rejects as `PendingCall`. */
-  submit(
-    kind: CallKind,
-    given: Command,
-    bounds: CallBounds,
-    lostSessions = 0,
-  ): Promise<CallResult> {
-    // The caller may change its input after this function has returned. A repetition comes from the bytes that were sent.
-    const command =
-      this.#session === undefined && lostSessions === 0 ? copyCallOrBatch(given) : given;
-    const pending = new PendingCall(this.#calls, kind, bounds);
-    const send = (): void => {
-      if (pending.isOver) return;
-      const session = this.#session;
-      if (session === undefined) return this.#opening.wait(pending, send);
-      const name = session.caller.next();
-      if (name === undefined)
-        return pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
-      session.underWay += 1;
-      this.#named += 1;
-      let entry: Uint8Array;
-      const onEnd = (error?: unknown): Promise<CallResult> | undefined => {
-        if (!this.#settle(session, name.sequence, error) || lostSessions === MAX_LOST_SESSIONS)
-          return undefined;
-        return this.submit(
-          kind,
-          decodeCallOrBatch(entry),
-          { ...bounds, timeoutMs: pending.leftMs },
-          lostSessions + 1,
-        );
-      };
-      // V8 allocates a function that is written in such an assignment in its old generation, where it keeps its call alive.
-      pending.onEnd = onEnd;
-      try {
-        entry = encodeCall(command, name);
-        void pending.send({ type: "entry", entry });
-      } catch (error) {
-        pending.end(error); // the input is not plain data
-      }
-    };
-    send();
-    return pending.result;
+  /** Sends a command, which takes effect once. `pending` gets its result. */
+  submit(pending: PendingCall, command: Command): void {
+    this.#leaveIdleSession(pending.startedAtMs);
+    const call = new SessionCall(this, pending, command);
+    pending.naming = call;
+    call.send();
   }
 
-  #endSession(): void {
+  /** Returns the next number. Without one, the call waits for a session, or has ended. */
+  takeNumber(pending: PendingCall, retry: Naming): [Session, NumberedCall] | undefined {
+    const session = this.#session;
+    if (session === undefined) {
+      this.#opening.wait(pending, () => retry.send());
+      return undefined;
+    }
+    const numbered = session.caller.next();
+    if (numbered === undefined) {
+      pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
+      return undefined;
+    }
+    session.inFlight += 1;
+    this.#numbers += 1;
+    return [session, numbered];
+  }
+
+  /** The answer under this number is no longer needed. */
+  settle(session: Session, sequence: number, hasSessionEnded: boolean): void {
+    if (hasSessionEnded && session === this.#session) this.#session = undefined;
+    session.caller.settle(sequence);
+    session.inFlight -= 1;
+    if (session === this.#session && session.inFlight === 0) this.#acknowledgeLater(session);
+  }
+
+  /**
+   * The cluster may have ended a session that was idle for long. If the first attempt of the next
+   * call got no answer, its outcome would then be unknown, although it cannot have run.
+   */
+  #leaveIdleSession(nowMs: number): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const isIdle = session.inFlight === 0;
+    if (isIdle && nowMs - session.usedAtMs > session.caller.timeoutMs / 2) this.#closeSession();
+    else session.usedAtMs = nowMs;
+  }
+
+  #closeSession(): void {
     this.#cancelAcknowledgement?.();
-    if (this.#session !== undefined) this.#post(encodeCloseSession(this.#session.number));
+    this.#cancelAcknowledgement = undefined;
+    if (this.#session !== undefined) this.#post(this.#session.caller.closeRequest());
     this.#session = undefined;
   }
 
-  /** A call has ended. Returns true if it had no effect because its session was lost: it may get a name in another one. */
-  #settle(session: Session, sequence: number, error: unknown): boolean {
-    const isLost = isQuorateError(error) && error.code === "QUORATE_SESSION_UNKNOWN";
-    if (isLost && session === this.#session) this.#session = undefined;
-    session.caller.settle(sequence);
-    session.underWay -= 1;
-    if (session === this.#session && session.underWay === 0) this.#acknowledgeLater(session);
-    return isLost && error.outcome === "none";
-  }
-
-  /** Each call acknowledges the answers before it. Without a next call, the last ones would be kept until the session ends. */
+  /** Each call acknowledges earlier answers. Without a next call, the last ones would be kept. */
   #acknowledgeLater(session: Session): void {
     const { clock } = this.#calls;
-    const named = this.#named;
+    const numbers = this.#numbers;
     this.#cancelAcknowledgement ??= clock.schedule(clock.now() + ACKNOWLEDGE_AFTER_MS, () => {
       this.#cancelAcknowledgement = undefined;
-      if (session !== this.#session || session.underWay > 0) return;
-      if (named === this.#named) this.#post(session.caller.keepAlive());
-      else this.#acknowledgeLater(session);
+      const current = this.#session;
+      if (current === undefined || current.inFlight > 0) return;
+      const wasIdle = current === session && numbers === this.#numbers;
+      if (wasIdle) this.#post(current.caller.keepRequest());
+      else this.#acknowledgeLater(current);
     });
   }
 
-  /** Sends an entry without waiting for its result. If it gets lost, the servers discard the session later. */
-  #post(entry: Uint8Array): void {
-    new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS })
-      .send({ type: "entry", entry })
-      .catch(() => {});
+  /** Sends a request without waiting for its result. If it is lost, the session expires later. */
+  #post(request: Request): void {
+    const pending = new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS });
+    pending.send(toClientRequest(request)).catch(() => {});
   }
+}
+
+/** One command and its present number. */
+class SessionCall implements Naming {
+  readonly canRename = true;
+  /** The answer is kept until it is acknowledged, even if the call also has a key. */
+  readonly repeatWithinMs = Infinity;
+  readonly #owner: NumberedCalls;
+  readonly #pending: PendingCall;
+  readonly #command: Command;
+  #session: Session | undefined;
+  #sequence = 0;
+
+  constructor(owner: NumberedCalls, pending: PendingCall, command: Command) {
+    this.#owner = owner;
+    this.#pending = pending;
+    this.#command = command;
+  }
+
+  send(): void {
+    if (this.#pending.isOver) return;
+    const taken = this.#owner.takeNumber(this.#pending, this);
+    if (taken === undefined) return;
+    const [session, numbered] = taken;
+    this.#session = session;
+    this.#sequence = numbered.sequence;
+    const { body, key } = this.#command;
+    void this.#pending.send(toClientRequest({ type: "call", engine: TABLES, body, key, numbered }));
+  }
+
+  release(hasSessionEnded: boolean): void {
+    const session = this.#session;
+    this.#session = undefined;
+    if (session !== undefined) this.#owner.settle(session, this.#sequence, hasSessionEnded);
+  }
+}
+
+function toClientRequest(request: Request): ClientRequest {
+  return { type: "write", request: encodeRequest(request) };
 }

@@ -2,6 +2,7 @@
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import { keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import type { FetchFunction } from "./links/http.ts";
 import { isClientPort } from "./links/link.ts";
@@ -50,8 +51,8 @@ export type ClientBounds = {
 /** Options of a call. */
 export type ClientCallOptions = ClientBounds & {
   /**
-   * Recognises the call if another process repeats it, for the time `keyWindowMs` of the state's limits: any text, best a UUID of
-   * version 7. A program that repeats its own calls needs none: `call` does that by itself.
+   * Recognizes the call if another process repeats it, for the time `keyWindowMs` of the state's
+   * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
    */
   readonly idempotencyKey?: string;
 };
@@ -108,7 +109,7 @@ const readOptions = object<ClientReadOptions>({
 export const argumentShapes: Readonly<
   Record<"call" | "read" | "bounds" | "memberId", shape.Shape>
 > = {
-  call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(text) })),
+  call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
   read: optional(readOptions),
   bounds: optional(object<ClientBounds>(bounds)),
   memberId: optional(

@@ -1,9 +1,10 @@
-// One call of a client. Asks one node after the other until one answers. If an attempt takes long, it continues while
-// another node is asked as well: repeated commands have names and take effect once.
+// One call of a client. Asks one node after the other until one answers. If an attempt takes long,
+// it continues while another node is asked as well: a command has a name, and takes effect once.
 
 import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { answerOf, type CallResult, decodeResult } from "@quorate/state";
+import { type CallResult, decodeResult } from "@quorate/state";
+import { errorOf, markRetry } from "@quorate/state/internal";
 import type { ClientCalls, Endpoints } from "./calls.ts";
 import type { Receiver, Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
@@ -21,6 +22,21 @@ export type CallKind = {
   readonly endpoints?: Endpoints;
   /** True if nodes of any cluster answer it. Its result does not bind the client to a cluster. */
   readonly isForAnyCluster?: boolean;
+};
+
+/** The encoded call or batch, and the idempotency key that the caller has given. */
+export type Command = { readonly body: Uint8Array; readonly key: string | undefined };
+
+/** Gives a command the name by which a leader recognizes its repetitions: a number, or a key. */
+export type Naming = {
+  /** False if the name was chosen by the caller. */
+  readonly canRename: boolean;
+  /** How long after an attempt that may have taken effect another one is safe, in ms. */
+  readonly repeatWithinMs: number;
+  /** Sends the command under a new name. */
+  send(): void;
+  /** Gives up the name. Idempotent. */
+  release(hasSessionEnded: boolean): void;
 };
 
 /** When a call gives up. */
@@ -44,11 +60,15 @@ const overloaded = new Set([
   "QUORATE_SESSION_WINDOW",
 ]);
 
+/** These refusals are recorded under the name of the call. The next leader may accept a new name. */
+const aboutRelease = new Set(["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"]);
+
 /** A call from its beginning to its end. */
 export class PendingCall {
   /** Rejects with the error of the node that decided, or with one that describes all attempts. */
   readonly result: Promise<CallResult>;
-  /** When the call gives up, and when `wake` is due, in ms of the clock. */
+  /** When the call began, when it gives up, and when `wake` is due, in ms of the clock. */
+  readonly startedAtMs: number;
   readonly deadlineMs: number;
   wakeAtMs: number;
   /** Its key among the calls of the client. */
@@ -57,15 +77,15 @@ export class PendingCall {
   isOver = false;
   /** The call whose result this one needs before it can be sent. */
   waitsFor: PendingCall | undefined;
-  /** Called at the end. After an error, it may return the result of another call that takes the place of this one. */
-  onEnd: ((error?: unknown) => Promise<CallResult> | undefined) | undefined;
+  /** Present for commands. */
+  naming: Naming | undefined;
   readonly #calls: ClientCalls;
   readonly #endpoints: Endpoints;
   readonly #kind: CallKind;
-  readonly #startedAtMs: number;
   readonly #signal: AbortSignal | undefined;
-  #resolve: ((result: CallResult | Promise<CallResult>) => void) | undefined;
+  #resolve: ((result: CallResult) => void) | undefined;
   #reject: ((error: unknown) => void) | undefined;
+  /** Undefined until it is sent, and while the call waits for a new name. */
   #request: EncodedRequest | undefined;
   /** Attempts without an answer. */
   #open: Attempt[] = [];
@@ -78,14 +98,18 @@ export class PendingCall {
   #quickRounds = 0;
   /** True if a failed attempt may have taken effect. */
   #mayHaveEffect = false;
+  /** True if a node may have received an attempt, and has not answered it. */
+  #wasUnanswered = false;
+  /** The last time at which the call had certainly no effect. */
+  #withoutEffectAtMs = 0;
 
   constructor(calls: ClientCalls, kind: CallKind, { timeoutMs, signal }: CallBounds) {
     this.#calls = calls;
     this.#endpoints = kind.endpoints ?? calls.endpoints;
     this.#kind = kind;
     this.#signal = signal;
-    this.#startedAtMs = calls.clock.now();
-    this.deadlineMs = this.#startedAtMs + timeoutMs;
+    this.startedAtMs = calls.clock.now();
+    this.deadlineMs = this.startedAtMs + timeoutMs;
     this.wakeAtMs = this.deadlineMs;
     this.result = new Promise((resolve, reject) => {
       this.#resolve = resolve;
@@ -96,7 +120,7 @@ export class PendingCall {
     else if (!this.isOver) signal?.addEventListener("abort", this);
   }
 
-  /** Begins to send, and returns `result`. Call once. */
+  /** Begins to send, and returns `result`. Call it once for each name. */
   send(request: ClientRequest): Promise<CallResult> {
     const { name, needsLeader } = this.#kind;
     this.#request = encodeRequest(request);
@@ -106,7 +130,8 @@ export class PendingCall {
     if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const first = this.#endpoints.first(needsLeader);
     // Only a call that has waited reads the clock again.
-    this.#ask(first, this.waitsFor === undefined ? this.#startedAtMs : undefined);
+    const hasWaited = this.waitsFor !== undefined || this.#attempts > 0;
+    this.#ask(first, hasWaited ? undefined : this.startedAtMs);
     this.waitsFor = undefined;
     // Queries that any node answers are spread over all.
     if (!needsLeader) this.#endpoints.putLast(first);
@@ -122,9 +147,10 @@ export class PendingCall {
   wake(nowMs: number): void {
     // The result or error of the call that it waits for is about to reach this one.
     if (this.waitsFor?.isOver === true) return;
-    if (nowMs >= this.deadlineMs) this.end((this.waitsFor ?? this).#timedOut(nowMs));
+    if (nowMs >= this.deadlineMs) return this.end((this.waitsFor ?? this).#timedOut(nowMs));
+    this.wakeAtMs = this.deadlineMs;
+    if (this.#request === undefined) this.naming?.send();
     else if (this.#mayAskAgain) this.#askNext({ isSearch: this.#open.length > 0 });
-    else this.wakeAtMs = this.deadlineMs;
   }
 
   /** Another node leads than before: the call goes there without waiting for the answers of others. */
@@ -166,9 +192,7 @@ export class PendingCall {
   end(error: unknown): void {
     if (this.isOver) return;
     this.#release();
-    const repeated = this.onEnd?.(error);
-    if (repeated !== undefined) this.#resolve?.(repeated);
-    else this.#reject?.(this.#attempts === 0 ? withoutEffect(error) : error);
+    this.#reject?.(this.#request === undefined ? withoutEffect(error) : error);
   }
 
   onAnswer(attempt: Attempt, answer: Uint8Array, clusterId: string | undefined): void {
@@ -177,21 +201,37 @@ export class PendingCall {
     try {
       result = decodeResult(answer);
       this.#checkCluster(clusterId, attempt.endpoint);
-      if (result.type === "refused") this.#checkRefusal(result);
     } catch (error) {
       return this.onFailure(
         attempt,
         isQuorateError(error) ? error : unreadable(attempt.endpoint, error),
       );
     }
+    // Without a message, the command itself has refused the call. That is final, whatever its code.
+    const rejection =
+      result.type === "refused" && result.message !== undefined ? errorOf(result) : undefined;
+    // The leader does not record these refusals, so an earlier attempt may still take effect.
+    if (rejection !== undefined && overloaded.has(rejection.code)) {
+      return this.onFailure(attempt, rejection);
+    }
     this.#calls.onResult(result, this.#kind);
     if (this.#kind.needsLeader && this.#endpoints.first(true) !== attempt.endpoint) {
       this.#endpoints.leader = attempt.endpoint;
       this.#calls.hasNewLeader = true;
     }
+    if (rejection?.code === "QUORATE_SESSION_UNKNOWN") {
+      return this.#onSessionEnded(attempt, rejection);
+    }
+    if (rejection !== undefined && aboutRelease.has(rejection.code) && this.naming?.canRename) {
+      return this.#renameAfterPause(attempt, rejection);
+    }
     this.#release();
-    void this.onEnd?.();
     this.#resolve?.(result);
+  }
+
+  onLost(attempt: Attempt, error: QuorateError): void {
+    if (error.outcome === "unknown") this.#wasUnanswered = true;
+    this.onFailure(attempt, error);
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
@@ -241,15 +281,48 @@ export class PendingCall {
     );
   }
 
-  #ask(endpoint: string, nowMs?: number): void {
+  #onSessionEnded(attempt: Attempt, error: QuorateError): void {
+    this.naming?.release(true);
+    // The answer to an earlier attempt has ended with the session.
+    const isUnknown = this.#mayHaveEffect || this.#open.length > 1;
+    if (isUnknown || this.naming === undefined) this.end(error);
+    else this.#renameAfterPause(attempt, withOutcomeNone(error));
+  }
+
+  /** Call it only if no attempt under the present name can take effect. */
+  #renameAfterPause({ endpoint }: Attempt, refusal: QuorateError): void {
+    this.#discardAttempts();
+    this.naming?.release(false);
+    this.#request = undefined;
+    this.#failed = undefined;
+    this.#errors = new Map([[endpoint, refusal]]);
+    this.#mayHaveEffect = false;
+    this.#wasUnanswered = false;
+    const waitMs = pauseMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
+    this.#rounds += 1;
+    // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
+    if (waitMs + HEDGE_MS >= this.leftMs) this.end(refusal);
+    else this.#wakeIn(waitMs);
+  }
+
+  #ask(endpoint: string, nowMs = this.#calls.clock.now()): void {
     if (this.#request === undefined) return;
+    if (!this.#isUnknown) this.#withoutEffectAtMs = nowMs;
+    if (nowMs - this.#withoutEffectAtMs > (this.naming?.repeatWithinMs ?? Infinity)) {
+      if (this.#open.length === 0) this.end(this.#timedOut(nowMs));
+      return;
+    }
+    const { kind, content } = this.#request;
+    // The command may have stopped the silent node, so the next leader runs it with precautions.
+    const isRetry = this.naming !== undefined && (this.#wasUnanswered || this.#open.length > 0);
+    const request = isRetry ? { kind, content: markRetry(content) } : this.#request;
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
     // Most calls have one attempt, and `push` would reserve room for 17.
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
-    this.#wakeIn(HEDGE_MS + Math.floor(this.#request.content.length / 1024), nowMs);
+    this.#wakeIn(HEDGE_MS + Math.floor(content.length / 1024), nowMs);
     try {
-      attempt.sent = this.#calls.send(endpoint, this.#request, attempt);
+      attempt.sent = this.#calls.send(endpoint, request, attempt);
     } catch (error) {
       this.end(error); // the platform has no sockets
     }
@@ -286,10 +359,15 @@ export class PendingCall {
 
   #release(): void {
     this.isOver = true;
-    // Emptied in place: V8 may have allocated the list in its old generation, where it would keep this call alive.
-    while (this.#open.length > 0) this.#open.pop()?.sent?.discard();
+    this.#discardAttempts();
     this.#signal?.removeEventListener("abort", this);
     this.#calls.remove(this);
+    this.naming?.release(false);
+  }
+
+  #discardAttempts(): void {
+    // Emptied in place: a list in V8's old generation would keep this call alive.
+    while (this.#open.length > 0) this.#open.pop()?.sent?.discard();
   }
 
   /** Throws for a result that is not from the client's cluster. */
@@ -303,22 +381,12 @@ export class PendingCall {
     this.#calls.checkCluster(clusterId, endpoint);
   }
 
-  /** Throws refusals that are temporary, and that of a lost session if the call certainly had no effect. */
-  #checkRefusal(result: Extract<CallResult, { type: "refused" }>): void {
-    if (overloaded.has(result.code)) answerOf(result);
-    if (result.code !== "QUORATE_SESSION_UNKNOWN" || this.#mayHaveEffect || this.#open.length > 1)
-      return;
-    const message = "the session was closed, or was not used for too long";
-    const hint = "repeat the call in a new session: it had no effect in this one";
-    throw new QuorateError({ code: result.code, message, hint, outcome: "none" });
-  }
-
   /** Returns the error that describes all attempts. */
   #timedOut(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
     const silent = this.#open.map(({ endpoint }) => `${endpoint} has not answered yet`);
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
-    const effort = `${Math.round(nowMs - this.#startedAtMs)} ms and ${this.#attempts} attempts`;
+    const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attempts} attempts`;
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
     const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
@@ -347,7 +415,7 @@ class Attempt implements Receiver {
   }
 
   onLost(error: QuorateError): void {
-    this.#call.onFailure(this, error);
+    this.#call.onLost(this, error);
   }
 }
 
@@ -374,7 +442,10 @@ function withUnknownOutcome(cause: QuorateError): QuorateError {
 
 /** The error for a call that was never sent. It may be the error of the call that it waited for. */
 function withoutEffect(cause: unknown): unknown {
-  if (!isQuorateError(cause) || cause.outcome === "none") return cause;
+  return isQuorateError(cause) && cause.outcome !== "none" ? withOutcomeNone(cause) : cause;
+}
+
+function withOutcomeNone(cause: QuorateError): QuorateError {
   const { code, message, hint, retryable, details } = cause;
   return new QuorateError({ code, message, hint, retryable, outcome: "none", details, cause });
 }

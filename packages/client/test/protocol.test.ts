@@ -29,7 +29,7 @@ const conditions = {
 
 describe("requests", () => {
   test.each<[ClientRequest, number, string]>([
-    [{ type: "entry", entry: Uint8Array.of(0x14) }, 1, "14"],
+    [{ type: "write", request: Uint8Array.of(0x14) }, 1, "14"],
     [
       { type: "query", call, conditions },
       2,

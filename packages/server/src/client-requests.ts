@@ -4,6 +4,7 @@ import {
   clientPath,
   contentType,
   decodeRequest,
+  keyWindowHeader,
   maxSilenceMs,
   streamPiece,
 } from "@quorate/client/protocol";
@@ -90,6 +91,7 @@ function respond(answers: NodeAnswers, body: ConstructorParameters<typeof Respon
     headers: {
       "content-type": contentType,
       "cache-control": "no-store",
+      [keyWindowHeader]: String(answers.keyWindowMs),
       ...clusterHeaderOf(answers),
     },
   });

@@ -46,9 +46,9 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
   switch (request.type) {
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
-    case "entry":
+    case "write":
       return caller.requireCommands(
-        mayCall(request.entry, caller.control.adminCommands) ? decodeCalls(request.entry) : [],
+        mayCall(request.request, caller.control.adminCommands) ? decodeCalls(request.request) : [],
       );
     case "query":
     case "watch":
@@ -60,9 +60,9 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
   }
 }
 
-/** An entry contains the paths of its commands as UTF-8. Searching for them costs less than decoding it. */
-function mayCall(entry: Uint8Array, paths: ReadonlySet<string>): boolean {
-  const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+/** A request contains the paths of its commands as UTF-8. A search costs less than decoding it. */
+function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
+  const bytes = Buffer.from(request.buffer, request.byteOffset, request.length);
   for (const path of paths) if (bytes.includes(path)) return true;
   return false;
 }
@@ -84,6 +84,10 @@ export class NodeAnswers {
     return this.#node.raft.clusterId;
   }
 
+  get keyWindowMs(): number {
+    return this.#node.machine.limits.keyWindowMs;
+  }
+
   /** Throws unless the node may answer a client of this cluster. Any client may read the status. */
   checkCluster({ type }: ClientRequest, expectedId: string | undefined): void {
     if (type !== "status") checkCluster(this.#node.raft, expectedId);
@@ -102,8 +106,8 @@ export class NodeAnswers {
         return encodeResult(answered(queried, queried.answer));
       }
       const result =
-        request.type === "entry"
-          ? (await this.#node.propose(request.entry)).result
+        request.type === "write"
+          ? (await this.#node.propose(request.request)).result
           : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok");
       return encodeResult(result);
@@ -141,7 +145,7 @@ export class NodeAnswers {
   }
 
   async #resultOf(
-    request: Exclude<SingleRequest, { type: "entry" | "query" }>,
+    request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
     if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
     return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });

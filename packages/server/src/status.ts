@@ -25,6 +25,7 @@ export function serverStatus({
     lastIndex: status.lastIndex,
     firstIndex: status.firstIndex,
     stateHash: machine.stateHash(),
+    limits: machine.limits,
     members: [...voters, ...learners].map((id) => {
       const peer = progress.get(id);
       return {

@@ -2,7 +2,8 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { QueryOptions } from "@quorate/node";
-import { type Call, decodeCall, emptyQuery, type ReplicatedState } from "@quorate/state";
+import type { ReplicatedState } from "@quorate/node";
+import { type Call, decodeCall, emptyQuery } from "@quorate/state";
 import type { ServiceNode } from "./service-node.ts";
 
 export type WatchParts = {
@@ -81,7 +82,7 @@ export class OpenWatches {
       this.#checkLater();
       // Only waits: the watch runs the query itself.
       await node.query(emptyQuery, { consistency: "stale", ...conditions });
-      if (!isOver) stop = machine.watch(call, { clock, onAnswer, onError });
+      if (!isOver) stop = machine.watch(call, { onAnswer, onError });
     };
     this.#open.add(onError);
     begin().catch(onError);

@@ -132,7 +132,7 @@ test("a client that sends pings and does not read gets no more than one answer",
 test("a request that is too large is refused, and the connection goes on", async () => {
   cluster = await Cluster.start({ maxRequestBytes: 100 });
   const client = await RawClient.open(cluster);
-  client.send({ type: "entry", entry: new Uint8Array(101) }, query);
+  client.send({ type: "write", request: new Uint8Array(101) }, query);
   await cluster.clock.run(10);
   expect(client.codes).toEqual(["QUORATE_TOO_LARGE"]);
   expect(client.answers).toBe(2);

@@ -9,6 +9,7 @@ import {
   clientPath,
   clusterIdHeader,
   contentType,
+  keyWindowIn,
   maxSilenceMs,
   StreamReader,
 } from "../protocol/http.ts";
@@ -24,6 +25,7 @@ type Exchange = {
   readonly receiver: Receiver;
   /** The cluster of the client; undefined until its first result. */
   readonly clusterId: string | undefined;
+  readonly onKeyWindow: (windowMs: number) => void;
 };
 
 /** The request has certainly not left: nothing listens there, or the name is unknown. */
@@ -40,7 +42,7 @@ const notConnected: ReadonlySet<string> = new Set([
 /** Posts one request, and passes the answers in its response to the receiver. */
 export function post(
   { clock, fetch }: ConnectSettings,
-  { endpoint, request, receiver, clusterId }: Exchange,
+  { endpoint, request, receiver, clusterId, onKeyWindow }: Exchange,
 ): Sent {
   const ending = new AbortController();
   let cancelTimer = (): void => {};
@@ -85,6 +87,8 @@ export function post(
     const isAnswer =
       response.status === 200 && response.headers.get("content-type") === contentType;
     if (!isAnswer) return lose(await errorIn(response, endpoint));
+    const windowMs = keyWindowIn(response.headers);
+    if (windowMs !== undefined) onKeyWindow(windowMs);
     return request.kind === watchKind ? readStream(response) : readAnswer(response);
   };
   expectProgress();

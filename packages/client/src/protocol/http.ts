@@ -10,10 +10,18 @@ export const clientPath = "/v1/client";
 export const contentType = "application/octet-stream";
 /** In a request, the cluster id that the caller requires. In a response, that of the node. */
 export const clusterIdHeader = "raft-cluster-id";
+/** In a response, how long the node recognizes an idempotency key while it leads, in ms. */
+export const keyWindowHeader = "raft-key-window-ms";
 /** A watch without a piece for this long has ended, in ms. Nodes send one at least every third of it. */
 export const maxSilenceMs = 6000;
 
 const lengthBytes = 4;
+
+/** Returns the window in the header `keyWindowHeader`, if a response has one. */
+export function keyWindowIn(headers: Headers): number | undefined {
+  const windowMs = Number(headers.get(keyWindowHeader));
+  return windowMs > 0 ? windowMs : undefined;
+}
 
 /** Returns a piece of a stream. */
 export function streamPiece(answer: Uint8Array): Uint8Array<ArrayBuffer> {

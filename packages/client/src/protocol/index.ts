@@ -5,7 +5,14 @@ export { type FetchFunction, isUntrusted, wasNotSent } from "../links/http.ts";
 export { type ByteChannel, type ByteChannelEvents, channelOf } from "./channel.ts";
 export { clusterChanged } from "./cluster-changed.ts";
 export * from "./frames.ts";
-export { clientPath, clusterIdHeader, contentType, maxSilenceMs, streamPiece } from "./http.ts";
+export {
+  clientPath,
+  clusterIdHeader,
+  contentType,
+  keyWindowHeader,
+  maxSilenceMs,
+  streamPiece,
+} from "./http.ts";
 export { answerKind, decodeRequest, encodeRequest } from "./requests.ts";
 export type { ClientRequest, Consistency, EncodedRequest, ReadConditions } from "./requests.ts";
 export type { ServerStatus, Transferred } from "./status.ts";

@@ -1,5 +1,5 @@
-// The requests of clients: a kind and its content. Calls are in the notation of `@quorate/state`: the log holds the bytes that the
-// client has sent. Every answer is a result or a failure in the same notation (`decodeResult`).
+// The requests of clients: a kind and its content. Calls are in the notation of `@quorate/state`.
+// Every answer is a result or a failure in the same notation (`decodeResult`).
 
 import { QuorateError } from "@quorate/contracts";
 
@@ -30,8 +30,8 @@ export type ReadConditions = {
  * `cluster` get none, and all others get one.
  */
 export type ClientRequest =
-  /** An entry for the log: what `encodeCall`, `encodeOpenSession`, `encodeKeepSession` or `encodeCloseSession` returns. */
-  | { readonly type: "entry"; readonly entry: Uint8Array }
+  /** A command or a request about a session, for the leader. See `encodeCall`. */
+  | { readonly type: "write"; readonly request: Uint8Array }
   /** `call`: what `encodeCall` returns for a query. */
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
   /** The answer of a query as of `minIndex` or later, then every answer that differs. */
@@ -51,7 +51,7 @@ export type EncodedRequest = { readonly kind: number; readonly content: Uint8Arr
 /** By their numbers in messages. Zero is the kind of answers. */
 const kinds = [
   "answer",
-  "entry",
+  "write",
   "query",
   "watch",
   "cancel",
@@ -81,12 +81,12 @@ export const watchKind: number = kinds.indexOf("watch");
 /** The kind of a message with a cluster id. A node sends it too, if its welcome had no id. */
 export const clusterKind: number = kinds.indexOf("cluster");
 
-/** Returns a request as it is sent. The content of an entry is not copied. */
+/** Returns a request as it is sent. The content of a write is not copied. */
 export function encodeRequest(request: ClientRequest): EncodedRequest {
   const kind = kinds.indexOf(request.type);
   switch (request.type) {
-    case "entry":
-      return { kind, content: request.entry };
+    case "write":
+      return { kind, content: request.request };
     case "query":
       return { kind, content: withConditions(request.conditions, request.call) };
     case "watch":
@@ -108,8 +108,8 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
 export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest {
   const type = kinds[kind];
   switch (type) {
-    case "entry":
-      return { type, entry: content };
+    case "write":
+      return { type, request: content };
     case "query":
       return { type, conditions: readConditions(content), call: content.subarray(conditionBytes) };
     case "watch":

@@ -1,5 +1,7 @@
 // The status of a node, as clients and operators see it.
 
+import type { StateLimits } from "@quorate/state";
+
 /** One server's view of itself and of the cluster. */
 export type ServerStatus = {
   /** The name of the cluster. Several clusters may have the same name. */
@@ -17,6 +19,8 @@ export type ServerStatus = {
   readonly firstIndex: number;
   /** Equal on all servers with the same `lastApplied`. */
   readonly stateHash: string;
+  /** The limits of the state, such as `keyWindowMs`. They apply while this node leads. */
+  readonly limits: StateLimits;
   readonly members: readonly {
     readonly id: string;
     readonly voter: boolean;

@@ -2,6 +2,7 @@
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State } from "@quorate/state";
+import { migratePath } from "@quorate/state/internal";
 import { plainJson } from "../http/json-value.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
@@ -75,11 +76,10 @@ export class AccessControl {
     this.isOpen = typeof access !== "object";
     this.clock = clock;
     this.onAudit = onAudit;
-    this.adminCommands = new Set(
-      Object.entries(state).flatMap(([part, { adminCommands }]) =>
-        adminCommands.map((name) => `${part}.${name}`),
-      ),
+    const declared = Object.entries(state).flatMap(([part, { adminCommands }]) =>
+      adminCommands.map((name) => `${part}.${name}`),
     );
+    this.adminCommands = new Set([migratePath, ...declared]);
     this.#ports = ports;
     this.replace(access);
   }

@@ -2,7 +2,7 @@
 // can give its own host name the address of a node (DNS rebinding): then the browser takes the node for a part of the site.
 
 import { isIP } from "node:net";
-import { clientPath, clusterIdHeader } from "@quorate/client/protocol";
+import { clientPath, clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
 import type { Service } from "../service-node.ts";
 import { requestError } from "./problem.ts";
 
@@ -66,7 +66,7 @@ export function corsHeaders(
   return {
     "access-control-allow-origin": origin,
     "access-control-allow-headers": `authorization, content-type, ${clusterIdHeader}`,
-    "access-control-expose-headers": clusterIdHeader,
+    "access-control-expose-headers": `${clusterIdHeader}, ${keyWindowHeader}`,
     "access-control-max-age": "600",
   };
 }

@@ -77,10 +77,15 @@ const entries: Readonly<
   QUORATE_LOCK_LOST: known(412),
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
-  QUORATE_KEY_EXPIRED: known(422),
   // 507 and not 503: waiting does not help.
   QUORATE_STATE_FULL: known(507),
-  QUORATE_COMMAND_NOT_IN_FORCE: known(503),
+  QUORATE_RELEASE_OUTDATED: known(503),
+  // 500 and not 503: only a corrected release helps.
+  QUORATE_COMMAND_FAILED: known(500),
+  QUORATE_COMMAND_ABANDONED: known(500),
+  QUORATE_RESTORE_FAILED: known(500),
+  QUORATE_STATE_CORRUPT: known(503),
+  QUORATE_CURSOR_EXPIRED: known(410),
   QUORATE_COMMAND_UNKNOWN: known(404),
   QUORATE_QUERY_UNKNOWN: known(404),
   QUORATE_INPUT_INVALID: known(400),
