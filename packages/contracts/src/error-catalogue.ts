@@ -413,6 +413,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The due time of a job is in the future",
     "Synchronise the clocks of this machine and of the members.",
   ),
+  QUORATE_JOB_BLOCKED: permanent(
+    "A wrong clock has started a due time of the job in the future",
+    "Correct the clocks. Then call resetJob(name), or run `quorate jobs reset NAME`.",
+  ),
   QUORATE_KEY_REUSED: permanent(
     "The idempotency key belongs to another request",
     "Use a new key for each request, and the same key only to repeat it.",

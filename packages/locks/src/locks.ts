@@ -1,9 +1,9 @@
 // The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
 
-import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
+import { type Clock, isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import * as inputs from "./inputs.ts";
-import { type IncompleteRun, lockOfRun } from "./jobs.ts";
+import { type Blocked, type IncompleteRun, lockOfRun } from "./jobs.ts";
 import { Lease, type LeaseParts, leasesOf, type LocksCaller } from "./lease.ts";
 import { state } from "./state.ts";
 
@@ -147,8 +147,9 @@ export class Locks {
   }
 
   /**
-   * Runs `work` unless an instance has started this due time of the job, or a later one. Resolves with true if it ran here.
-   * Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, or like any call if the cluster does not answer for `ttlMs`.
+   * Runs `work` unless an instance has started this due time of the job, or a later one. Resolves
+   * with true if it ran here. Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, with
+   * `QUORATE_JOB_BLOCKED`, or like any call if the cluster does not answer for `ttlMs`.
    */
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
     checkArgument(inputs.jobName, "name", name);
@@ -164,7 +165,7 @@ export class Locks {
     const lease = this.#lease(lockOfRun(name, dueAt), { ttlMs });
     const input = { ...lease.claim, name, dueAt, previousDueAt };
     const starting = lease.obtain((bounds) => startRun(input, bounds), ttlMs);
-    const { token, incomplete = [] } = await this.#obtained(lease, starting);
+    const { token, incomplete = [] } = await this.#obtained(lease, starting.catch(explainBlock));
     if (token === undefined) return false;
     try {
       for (const run of incomplete) onIncomplete({ name, ...run });
@@ -179,22 +180,33 @@ export class Locks {
     }
   }
 
-  /** Returns the owner of a lock, its token, its remaining time by this machine's clock, and the waiting owners; undefined if it is free. */
+  /**
+   * Returns the owner of a lock, its token, its remaining time and the waiting owners; undefined if
+   * it is free. The remaining time does not pass while the cluster has no leader.
+   */
   async inspect(name: string) {
     checkArgument(inputs.text, "name", name);
-    const lock = await this.#checked(this.#parts.caller.read.locks.get(name));
-    return (
-      lock && {
-        ...lock,
-        remainingMs: Math.max(0, Math.round(lock.expiresAt - this.clock.wallTime())),
-      }
-    );
+    return this.#checked(this.#parts.caller.read.locks.get(name));
   }
 
-  /** Returns the latest due time of a job, its running runs and its last 32 incomplete ones; undefined if it never ran. */
+  /**
+   * Returns the latest due time of a job, its running runs and its last 32 incomplete runs;
+   * undefined if it never ran. `blockedForMs` is present if the job needs `resetJob`.
+   */
   async inspectJob(name: string) {
     checkArgument(inputs.text, "name", name);
     return this.#checked(this.#parts.caller.read.locks.job(name));
+  }
+
+  /**
+   * Unblocks a job whose latest due time is more than a minute in the future, because a clock was
+   * wrong. The job continues with its next due time, and due times that started too early start
+   * again. Returns false, and changes nothing, if the job is not blocked. A service requires the
+   * role `admin`.
+   */
+  async resetJob(name: string): Promise<boolean> {
+    checkArgument(inputs.text, "name", name);
+    return this.#checked(this.#parts.caller.call.locks.resetJob({ name }));
   }
 
   /**
@@ -265,6 +277,17 @@ function link(lease: Lease, signal: AbortSignal | undefined): () => void {
   if (signal?.aborted === true) abort();
   signal?.addEventListener("abort", abort);
   return () => signal?.removeEventListener("abort", abort);
+}
+
+/** A scheduler usually only prints its errors, so the message must contain the cause. */
+function explainBlock(error: unknown): never {
+  if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") throw error;
+  const details = error.details["refusal"] as Blocked; // the facts of this refusal
+  const message =
+    `job "${details.name}" is blocked: a wrong clock has started its due time ` +
+    `${new Date(details.latestDueAt).toISOString()}, ` +
+    `and the leader's clock now shows ${new Date(details.now).toISOString()}`;
+  throw new QuorateError({ code: error.code, message, details, cause: error });
 }
 
 function printIncomplete({ name, dueAt, reason }: IncompleteRun & { readonly name: string }): void {

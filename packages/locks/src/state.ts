@@ -1,82 +1,73 @@
-// Locks and jobs as a replicated state. queue.ts and jobs.ts contain the rules.
+// Locks and jobs as a replicated state. queue.ts, tokens.ts and jobs.ts contain the rules.
 
 import { shape } from "@quorate/contracts/adapter-kit";
-import { checked, defineState, refusal } from "@quorate/state";
-import {
-  claim,
-  type ClaimInput,
-  type ClaimName,
-  claimName,
-  natural,
-  schema,
-  text,
-} from "./inputs.ts";
-import { finishRun, jobTables, runsOf, type StartInput, startRun } from "./jobs.ts";
+import { checked, defineState } from "@quorate/state";
+import { firstClaim, queueOf, remainingMs } from "./claims.ts";
+import { claim, type ClaimName, claimName, natural, schema, text } from "./inputs.ts";
+import * as jobs from "./jobs.ts";
 import * as queue from "./queue.ts";
+import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
 
-const heldLock = schema<{ name: string; token: number }>({ name: text, token: natural });
 const tokenFloor = schema<{ above: number }>({
-  above: shape.wholeNumber({ from: 0, to: queue.MAX_TOKEN_FLOOR }),
+  above: shape.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
 });
 
 const definition = defineState({
-  tables: jobTables,
+  tables: jobs.jobTables,
   commands: {
-    acquire: checked(
-      schema<ClaimInput & { waits: boolean }>({ ...claim, waits: shape.flag }),
-      queue.acquire,
-    ),
+    acquire: checked(schema<queue.AcquireInput>({ ...claim, waits: shape.flag }), queue.acquire),
     renew: checked(
-      schema<ClaimName & { token: number }>({ ...claimName, token: natural }),
+      schema<ClaimName & queue.HeldLock>({ ...claimName, token: natural }),
       queue.renew,
     ),
     release: checked(schema<ClaimName>(claimName), queue.release),
-    /** Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. Call it from your own commands. */
-    check: checked(heldLock, (tables, input, context) => {
-      const [first] = queue.queueOf(tables, input.name, context);
-      const isHeld = first?.token !== undefined && first.token === input.token && !first.isRevoked;
-      if (!isHeld) throw refusal("QUORATE_LOCK_LOST", { name: input.name });
-    }),
+    /**
+     * Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. Call it from your own
+     * commands.
+     */
+    check: checked(schema<queue.HeldLock>({ name: text, token: natural }), queue.check),
     startRun: checked(
-      schema<StartInput>({ ...claim, dueAt: natural, previousDueAt: natural }),
-      startRun,
+      schema<jobs.StartInput>({ ...claim, dueAt: natural, previousDueAt: natural }),
+      jobs.startRun,
     ),
-    finishRun: checked(schema<ClaimName>(claimName), finishRun),
+    finishRun: checked(schema<ClaimName>(claimName), jobs.finishRun),
     revoke: checked(
       schema<queue.RevokeInput>({ name: text, immediately: shape.optional(shape.flag) }),
       queue.revoke,
     ),
-    raiseTokens: checked(tokenFloor, queue.raiseTokens),
+    raiseTokens: checked(tokenFloor, raiseTokens),
+    resetJob: checked(schema<{ name: string }>({ name: text }), jobs.resetJob),
   },
-  adminCommands: ["revoke", "raiseTokens"],
+  adminCommands: ["revoke", "raiseTokens", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
-    /** Does not read the time, so a watch reports a change at once. */
-    isFirst({ lockQueues }, { name, id }: ClaimName) {
-      const first = lockQueues.get(name)?.[0];
+    /** Does not read the time, so a watch runs only when a claim is written or deleted. */
+    isFirst(tables, { name, id }: ClaimName) {
+      const first = firstClaim(tables, name)?.claim;
       return first?.id === id && !first.isRevoked;
     },
-    get(tables, name: string, context) {
-      const [first, ...others] = queue.queueOf(tables, name, context);
+    get(tables, name: string) {
+      const [first, ...others] = queueOf(tables, name);
       if (first === undefined) return undefined;
-      const { owner, token, ttlMs, isRevoked = false } = first;
-      const expiresAt = context.now + queue.remainingMs(first, context);
+      const { owner, token, ttlMs, isRevoked } = first.claim;
       return {
         name,
         owner,
         token,
         ttlMs,
-        expiresAt,
+        remainingMs: Math.min(remainingMs(tables, first.key), ttlMs),
         isRevoked,
-        waiting: others.map((other) => other.owner),
+        waiting: others.map((other) => other.claim.owner),
       };
     },
     job(tables, name: string, context) {
       const job = tables.lockJobs.get(name);
       if (job === undefined) return undefined;
-      const { running, interrupted } = runsOf(tables, name, context);
+      const { running, interrupted } = jobs.runsOf(tables, name, job);
       return {
         latestDueAt: job.latestDueAt,
+        /** Present if `latestDueAt` is more than a minute in the future. */
+        blockedForMs: jobs.isBlocked(job, context) ? job.latestDueAt - context.now : undefined,
         running: running.map(({ dueAt, owner }) => ({ dueAt, owner })),
         incomplete: [...job.incomplete.map(({ run }) => run), ...interrupted],
       };
