@@ -805,6 +805,9 @@ importers:
       '@quorate/locks':
         specifier: workspace:^
         version: link:../../packages/locks
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../../packages/memory
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node

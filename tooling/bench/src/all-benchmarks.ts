@@ -16,6 +16,7 @@ export async function loadBenchmarks({
       ...file.stateBenchmarks,
       file.simulatorBenchmark,
     ]),
+    import("./benchmarks/watches.ts").then((file) => file.watchBenchmarks),
     import("./benchmarks/messages.ts").then((file) => [
       ...file.codecBenchmarks,
       ...file.transportBenchmarks,

@@ -1,0 +1,54 @@
+// What watches add to writes that they do not read. One member without disk and network has the
+// cheapest writes, so the ratio is an upper bound for a real cluster.
+import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import { startNode } from "@quorate/node";
+import { defineState, table } from "@quorate/state";
+import { closedLoop } from "../load.ts";
+import type { Benchmark, Sampler } from "../measure.ts";
+
+const IN_FLIGHT = 256;
+const value = "v".repeat(128);
+
+const notes = defineState({
+  tables: { notes: table<string>("notes") },
+  commands: { set: (tables, key: string) => void tables.notes.set(key, value) },
+  queries: { list: (tables, prefix: string) => tables.notes.page({ prefix }) },
+});
+
+export const watchBenchmarks: readonly Benchmark[] = [0, 10_000].map((count) => ({
+  name: `watches-${count}`,
+  unit: "CPU µs/write",
+  comparedTo: count === 0 ? undefined : "watches-0",
+  open: (resources) => writesBesideWatches(count, resources),
+}));
+
+async function writesBesideWatches(
+  count: number,
+  resources: AsyncDisposableStack,
+): Promise<Sampler> {
+  const disk = memoryDisk();
+  const node = await startNode({
+    cluster: "bench",
+    id: "a",
+    members: { a: "a" },
+    state: { notes },
+    storage: memoryLogStorage(disk),
+    snapshots: { store: memorySnapshotStore(disk) },
+    transport: memoryNetwork().transport("a"),
+    onEvent: () => {},
+  });
+  resources.use(node);
+  await node.ready();
+  // The prefixes have four lengths, and are in the table that is written.
+  const watches = Array.from({ length: count }, (_, user) =>
+    node.watch.notes.list(`user/${user}/`),
+  );
+  await Promise.all(watches.map((watch) => watch.next()));
+  const write = (caller: number) => node.call.notes.set(`user/unwatched-${caller}/note`);
+  return async (sampleMs) => {
+    const before = process.cpuUsage();
+    const { completed } = await closedLoop(write, IN_FLIGHT, sampleMs);
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / completed;
+  };
+}
