@@ -73,8 +73,11 @@ export class StateClient<S> implements AsyncDisposable {
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` any node answers at once. */
   readonly read: Reads<S, ClientReadOptions>;
   /**
-   * The queries of the state, with their present answer and every later one that differs. A watch continues at another node when its
-   * node fails, and ends when the client is closed. A slow reader misses answers, but never the latest one.
+   * The queries of the state, with their present answer and every later one that differs. The first
+   * answer includes every acknowledged write. A slow reader misses answers, but never the latest.
+   *
+   * A watch continues at another node when its node fails, and ends when the client is closed. It
+   * throws `QUORATE_UNREACHABLE` if no node serves it for its `timeoutMs`.
    */
   readonly watch: Watches<S>;
   readonly #timeoutMs: number;
@@ -101,13 +104,10 @@ export class StateClient<S> implements AsyncDisposable {
     })) as PlannedCalls<S>;
     this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
     this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
-    this.watch = namedFunctions((path) => (input?: unknown, { signal }: WatchOptions = {}) => {
-      checkArgument(argumentShapes.bounds, "options", { signal });
-      return new QueryWatch(
-        this.#calls,
-        { path, input },
-        { timeoutMs: this.#timeoutMs, signal },
-      ).answers();
+    this.watch = namedFunctions((path) => (input?: unknown, given: WatchOptions = {}) => {
+      checkArgument(argumentShapes.bounds, "options", given);
+      const { signal, timeoutMs = settings.watchTimeoutMs } = given;
+      return new QueryWatch(this.#calls, { path, input }, { timeoutMs, signal }).answers();
     }) as Watches<S>;
   }
 

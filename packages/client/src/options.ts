@@ -38,6 +38,8 @@ export type ConnectOptions = Credentials & {
 export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | "clusterId">> & {
   readonly clusterId: string | undefined;
   readonly credentials: Credentials;
+  /** The default `timeoutMs` of watches. It outlasts a tunnel or a change of network. */
+  readonly watchTimeoutMs: number;
 };
 
 /** When a client gives up. */
@@ -135,6 +137,7 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
     endpoints,
     clusterId: options.clusterId,
     timeoutMs,
+    watchTimeoutMs: options.timeoutMs ?? 20_000,
     clock,
     random,
     dial,

@@ -1,5 +1,5 @@
-// A watch of a client as an async iterable. It continues at another node if its node fails, and keeps only the latest
-// answer.
+// A watch of a client as an async iterable. It continues at another node if its node fails, and
+// keeps only the latest answer.
 
 import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
@@ -18,16 +18,24 @@ import { encodeRequest } from "./protocol/requests.ts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };
 /** A node that does not send the present answer within this time is replaced by the next one. */
-const FIRST_ANSWER_MS = 2000;
+const FIRST_ANSWER = { minMs: 2000, maxMs: 16_000 };
 
-/** One watch. Its answers include all calls that ended before it was created. */
+/** A time in which no node serves the watch. */
+type Outage = {
+  sinceMs: number;
+  attempts: number;
+  /** The attempts that ended without any response. */
+  silences: number;
+};
+
+/** One watch. Its answers include every write that was acknowledged before its first `next`. */
 export class QueryWatch implements Receiver {
   readonly #calls: ClientCalls;
   readonly #call: Call;
   /** `timeoutMs`: how long all nodes may fail until the watch does. */
   readonly #bounds: CallBounds;
   readonly #query: Uint8Array;
-  /** The index of the latest answer. */
+  /** The index of the latest answer. The next node must have reached it. */
   #index: number;
   #latest: { readonly answer: unknown } | undefined;
   #ending: { readonly error: unknown } | undefined;
@@ -36,7 +44,7 @@ export class QueryWatch implements Receiver {
   #sent: Sent | undefined;
   #cancelTimer = (): void => {};
   /** Undefined while a node answers. */
-  #failing: { readonly sinceMs: number; rounds: number } | undefined;
+  #outage: Outage | undefined;
   readonly #stop = (): void => this.#end(this.#calls.failure);
 
   constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
@@ -53,13 +61,12 @@ export class QueryWatch implements Receiver {
    */
   async *answers(): AsyncGenerator {
     const { signal } = this.#bounds;
-    const { watches, clock, isClosed, failure } = this.#calls;
+    const { watches, isClosed, failure } = this.#calls;
     if (signal?.aborted === true) return;
     if (failure !== undefined) throw failure;
     if (isClosed) return;
     watches.add(this.#stop);
     signal?.addEventListener("abort", this.#stop);
-    this.#failing = { sinceMs: clock.now(), rounds: 0 };
     this.#ask();
     try {
       for (;;) {
@@ -67,7 +74,8 @@ export class QueryWatch implements Receiver {
         this.#news = Promise.withResolvers();
         if (this.#ending?.error !== undefined) throw this.#ending.error;
         if (this.#ending !== undefined) return;
-        yield this.#latest?.answer;
+        // A copy, because the reader may change it, and the next answer is compared with it.
+        yield structuredClone(this.#latest?.answer);
       }
     } finally {
       this.#stop();
@@ -80,13 +88,12 @@ export class QueryWatch implements Receiver {
       this.#calls.checkCluster(clusterId, this.#endpoint);
       const answer = answerOf(result);
       this.#cancelTimer();
-      this.#failing = undefined;
-      // This node may be behind the one before.
-      if (result.index < this.#index) return;
+      this.#outage = undefined;
       this.#index = result.index;
       // The answers come from `decodeResult`.
-      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data))
+      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data)) {
         return;
+      }
       this.#latest = { answer };
       this.#news.resolve();
     } catch (cause) {
@@ -111,20 +118,37 @@ export class QueryWatch implements Receiver {
     const { timeoutMs } = this.#bounds;
     this.#leaveNode();
     endpoints.putLast(this.#endpoint);
-    this.#failing ??= { sinceMs: clock.now(), rounds: 0 };
-    const nextMs = clock.now() + pauseMs(this.#failing.rounds, { ...PAUSE, random });
-    this.#failing.rounds += 1;
-    if (nextMs >= this.#failing.sinceMs + timeoutMs)
+    const outage = this.#currentOutage();
+    const nextMs = clock.now() + pauseMs(outage.attempts, { ...PAUSE, random });
+    outage.attempts += 1;
+    if (nextMs >= outage.sinceMs + timeoutMs) {
       return this.#end(watchLost(this.#call, timeoutMs, cause));
-    this.#cancelTimer = clock.schedule(nextMs, () => this.#ask());
+    }
+    this.#cancelTimer = clock.schedule(nextMs, () => {
+      // A timer is late if the device has slept. No node was asked in that time.
+      outage.sinceMs += clock.now() - nextMs;
+      this.#ask();
+    });
+  }
+
+  #currentOutage(): Outage {
+    this.#outage ??= { sinceMs: this.#calls.clock.now(), attempts: 0, silences: 0 };
+    return this.#outage;
   }
 
   #ask(): void {
     const { clock, endpoints } = this.#calls;
     const request = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
+    const outage = this.#currentOutage();
+    // If all nodes are too slow, a fixed limit would abandon every attempt before its answer.
+    const rounds = Math.floor(outage.silences / endpoints.order.length);
+    const limitMs = Math.min(FIRST_ANSWER.minMs * 2 ** rounds, FIRST_ANSWER.maxMs);
+    const silentAtMs = clock.now() + limitMs;
     this.#endpoint = endpoints.first(false);
-    this.#cancelTimer = clock.schedule(clock.now() + FIRST_ANSWER_MS, () => {
-      this.onLost(lost(this.#endpoint, `no answer within ${FIRST_ANSWER_MS} ms`, "none"));
+    this.#cancelTimer = clock.schedule(silentAtMs, () => {
+      outage.sinceMs += clock.now() - silentAtMs;
+      outage.silences += 1;
+      this.onLost(lost(this.#endpoint, `no answer within ${limitMs} ms`, "none"));
     });
     try {
       this.#sent = this.#calls.send(this.#endpoint, request, this);
@@ -149,7 +173,9 @@ export class QueryWatch implements Receiver {
 }
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {
-  const message = `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; the last error: ${cause.message}`;
+  const message =
+    `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; ` +
+    `the last error: ${cause.message}`;
   const hint =
     "check that the nodes are running and that the endpoints are correct, then watch again";
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause });

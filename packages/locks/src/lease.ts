@@ -209,11 +209,10 @@ export class Lease {
     if (this.#isWatching) return;
     this.#isWatching = true;
     const { name, id } = this.claim;
+    // The watch outlasts an outage, so that the lock is handed over as soon as the outage ends.
+    const options = { signal: this.signal, timeoutMs: Number.POSITIVE_INFINITY };
     try {
-      for await (const isFirst of this.#parts.caller.watch.locks.isFirst(
-        { name, id },
-        { signal: this.signal },
-      )) {
+      for await (const isFirst of this.#parts.caller.watch.locks.isFirst({ name, id }, options)) {
         if (isFirst === (this.#leftMs !== undefined)) continue;
         this.#hasNews = true;
         this.#wake();

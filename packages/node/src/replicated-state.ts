@@ -59,7 +59,10 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       lastApplied: () => this.layer.lastIndex,
       canRead: () => !this.#isRestoring,
     });
-    this.tables.subscribe({ onWrite: (table, key) => this.#watches.written(table, key) });
+    this.tables.subscribe({
+      onWrite: (table, key) => this.#watches.written(table, key),
+      onReplaced: () => this.#watches.replaced(),
+    });
   }
 
   /** The reason for which this member refuses all writes as the leader, if there is one. */

@@ -63,7 +63,10 @@ export type StateCallOptions = CallOptions & {
 
 /** Each attempt of a read gets a timeout of its own, so `RaftNode.query` checks all options but this one. */
 const readOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
-const watchOptions = shape.object({ signal: shape.optional(shape.signal) });
+const watchOptions = shape.object({
+  signal: shape.optional(shape.signal),
+  timeoutMs: shape.optional(shape.duration),
+});
 
 /** A running member of a cluster with a replicated state. Made by `startNode`. */
 export class StateNode<S extends State> implements AsyncDisposable {
@@ -77,7 +80,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly batch: Batch<S, StateCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` they answer at once. */
   readonly read: Reads<S, QueryOptions>;
-  /** The queries of the state, as this member holds it, with every later answer that differs. Ends when the node is closed. */
+  /**
+   * The queries of the state, with their present answer and every later one that differs. The first
+   * answer includes every acknowledged write. A watch ends when the node is closed. It throws
+   * `QUORATE_STALE_TOO_OLD` when the leader no longer confirms that this member is up to date.
+   */
   readonly watch: Watches<S>;
   readonly id: NodeId;
   readonly cluster: string;
@@ -128,12 +135,14 @@ export class StateNode<S extends State> implements AsyncDisposable {
     );
     this.read = queryCallers(state, (call, options) => this.#read(call, options ?? {}));
     const watch = queryWatcher({
+      raft: parts.raft,
       machine: parts.machine,
+      clock: parts.clock,
       closing: parts.ending.signal,
     });
     this.watch = queryWatchers(state, (call, options = {}) => {
       checkArgument(watchOptions, "options", options);
-      return watch(copyCall(call), options.signal);
+      return watch(copyCall(call), options);
     });
   }
 

@@ -16,7 +16,7 @@ import {
 import type { Audit, Caller } from "./access/access-control.ts";
 import { checkCluster } from "./expected-cluster.ts";
 import { serverStatus } from "./status.ts";
-import { type Follower, MAX_AGE_MS, OpenWatches, type Watch } from "./watches.ts";
+import { type Follower, OpenWatches, type Watch } from "./watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
 export type ServedNode = Pick<
@@ -117,20 +117,25 @@ export class NodeAnswers {
     }
   }
 
+  /** Starts a watch. The watcher is called only after this has returned. */
   watch({ call, minIndex }: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+    const { raft, id } = this.#node;
+    const onError = (error: unknown): void => onEnd(this.#failure(error));
     const follower: Follower = {
       isReady,
       onAnswer: (answer, index) => {
-        // Entries without a command count for `minIndex`, but not for the state.
-        const place = {
-          index: Math.max(index, minIndex),
-          term: this.#node.raft.currentStatus().term,
-        };
-        onAnswer(encodeResult(answered(place, answer)));
+        if (index < minIndex) {
+          watch.end();
+          onError(behindClient(id, { minIndex, lastApplied: index }));
+          return;
+        }
+        onAnswer(encodeResult(answered({ index, term: raft.currentStatus().term }, answer)));
       },
-      onError: (error) => onEnd(this.#failure(error)),
+      onError,
     };
-    return this.watches.follow(call, { minIndex, maxAgeMs: MAX_AGE_MS }, follower);
+    // A client does not wait for this node to find a leader: it asks the next node.
+    const watch = this.watches.follow(call, follower, { startMs: 0 });
+    return watch;
   }
 
   /** Returns the bytes of an error, with what clients need to go on elsewhere. */
@@ -166,4 +171,15 @@ function stopped(id: string, cause: unknown): QuorateError {
     retryable: true,
     outcome: isQuorateError(cause) ? cause.outcome : "unknown",
   });
+}
+
+/** A watch must not go back to a state that is older than an answer that its client has. */
+function behindClient(
+  id: string,
+  details: { minIndex: number; lastApplied: number },
+): QuorateError {
+  const message =
+    `${id} is up to date at index ${details.lastApplied}, ` +
+    `but the watch requires index ${details.minIndex}`;
+  return new QuorateError({ code: "QUORATE_INDEX_NOT_REACHED", message, details });
 }

@@ -1,5 +1,5 @@
 // Watches of clients over both wires, through failures of members.
-import { encodeCall } from "@quorate/state";
+import { type Call, encodeCall, type WatchOptions } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/event-streams.ts";
 import { NodeAnswers } from "../src/node-answers.ts";
@@ -66,6 +66,42 @@ describe.each(wires)("over %s", (wire) => {
     expect(query).not.toHaveBeenCalledWith(expect.objectContaining({ path: "counters.get" }));
   });
 
+  test("the first answer includes a write of another client that the first member lacks", async () => {
+    cluster = await Cluster.start();
+    const [lagging = "", other = ""] = cluster.followers;
+    cluster.isolate(lagging);
+    await cluster.settle(cluster.connect(wire, [cluster.leader]).call.counters.add(hit));
+    const values = cluster.connect(wire, [lagging, other]).watch.counters.get("hits");
+    expect((await cluster.settle(values.next())).value).toBe(1);
+  });
+
+  test("a watch leaves a member that is cut off, and does not go back to its old state", async () => {
+    cluster = await Cluster.start();
+    const [lagging = "", other = ""] = cluster.followers;
+    const { leader } = cluster;
+    const add = () => cluster.settle(cluster.member(leader).node.call.counters.add(hit));
+    const values = cluster.connect(wire, [lagging, other]).watch.counters.get("hits");
+    await cluster.settle(values.next());
+    cluster.isolate(lagging);
+    await add();
+    expect((await cluster.settle(values.next())).value).toBe(1);
+    const next = values.next();
+    await cluster.kill(other);
+    await cluster.clock.run(1000);
+    cluster.heal();
+    await add();
+    expect((await cluster.settle(next)).value).toBe(2);
+  });
+
+  test("a reader that changes an answer misses no later one", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    const values = client.watch.counters.all();
+    Object.assign((await cluster.settle(values.next())).value, { hits: 1 });
+    await cluster.settle(client.call.counters.add(hit));
+    expect((await cluster.settle(values.next())).value).toEqual({ hits: 1 });
+  });
+
   test("a slow reader misses answers, but not the latest one", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
@@ -112,35 +148,112 @@ describe.each(wires)("over %s", (wire) => {
   });
 });
 
+/** Opens a stream of events at a member. Returns the values in them, and whether it has ended. */
+function eventsAt(id: string, call: Call) {
+  const { raft, machine } = cluster.member(id).node;
+  const { clock } = cluster;
+  const streams = new EventStreams({ node: raft, machine, clock, maxStreams: 1, onDefect() {} });
+  const stream = streams.open(call, { lastEvent: undefined, membersOf: (value) => ({ value }) });
+  const events = { values: [] as unknown[], hasEnded: false };
+  const write = (bytes: Uint8Array): void => {
+    const [, data] = new TextDecoder().decode(bytes).split("data: ");
+    if (data !== undefined) events.values.push(JSON.parse(data).value);
+  };
+  void stream.pipeTo(new WritableStream({ write, close: () => void (events.hasEnded = true) }));
+  return events;
+}
+
+const hits = { path: "counters.get", input: "hits" };
+
+test("the first event at a follower includes a write that it has missed", async () => {
+  cluster = await Cluster.start();
+  const [follower = ""] = cluster.followers;
+  cluster.isolate(follower);
+  await cluster.settle(cluster.member(cluster.leader).node.call.counters.add(hit));
+  const events = eventsAt(follower, hits);
+  await cluster.clock.run(100);
+  cluster.heal();
+  await cluster.clock.run(2000);
+  expect(events).toEqual({ values: [1], hasEnded: false });
+});
+
+test("a stream of events outlasts an idle time, and ends when its member is cut off", async () => {
+  cluster = await Cluster.start();
+  const [follower = ""] = cluster.followers;
+  const events = eventsAt(follower, hits);
+  await cluster.clock.run(10_000);
+  expect(events.hasEnded).toBe(false);
+  cluster.isolate(follower);
+  await cluster.clock.run(6500);
+  expect(events.hasEnded).toBe(true);
+});
+
+test("events differ if only the time has changed between them", async () => {
+  cluster = await Cluster.start();
+  const { machine } = cluster.member("a").node;
+  vi.spyOn(machine.tables, "read").mockImplementation((_call, _context, observer) => {
+    observer?.onTime();
+    return Math.floor(cluster.clock.now() / 1000);
+  });
+  const events = eventsAt("a", hits);
+  await cluster.clock.run(2200);
+  expect(new Set(events.values).size).toBeGreaterThanOrEqual(3);
+});
+
+test("a node refuses a watch whose client has seen a later index than the leader confirms", async () => {
+  cluster = await Cluster.start();
+  const answers = new NodeAnswers(cluster.member("a").node, () => undefined, cluster.clock);
+  const onAnswer = vi.fn<() => void>();
+  const onEnd = vi.fn<(failure: Uint8Array) => void>();
+  answers.watch(
+    { call: encodeCall(hits), minIndex: 1000 },
+    { isReady: () => true, onAnswer, onEnd },
+  );
+  await cluster.clock.run(100);
+  expect(onAnswer).not.toHaveBeenCalled();
+  expect(new TextDecoder().decode(onEnd.mock.lastCall?.[0])).toContain("QUORATE_INDEX_NOT_REACHED");
+});
+
+/** Returns a watch over HTTP whose first answer has been read, and whose network is down. */
+async function offlineWatch(options: WatchOptions = {}) {
+  cluster = await Cluster.start();
+  const network = { isDown: false };
+  const client = cluster.connect("http", ["a"], {
+    fetch: (url, init) =>
+      network.isDown
+        ? Promise.reject(new TypeError("Failed to fetch"))
+        : cluster.member("a").handle(new Request(url, init)),
+  });
+  const values = client.watch.counters.get("hits", options);
+  await cluster.settle(values.next());
+  network.isDown = true;
+  // The restart ends the open response.
+  await cluster.restartAlone("a", cluster.backUp("a"));
+  cluster.heal();
+  await cluster.clock.run(2500);
+  return { network, next: values.next() };
+}
+
 test.each([
-  { stateAgeMs: 6000, contactTimeoutMs: 300, ends: true },
-  { stateAgeMs: 6000, contactTimeoutMs: 12_000, ends: false },
-])(
-  "watches and event streams end without a leader, but not between its slow heartbeats: %j",
-  async ({ ends, ...contact }) => {
-    cluster = await Cluster.start();
-    const [id = ""] = cluster.followers;
-    const { node } = cluster.member(id);
-    const { raft, machine } = node;
-    const call = { path: "counters.all" };
-    const streams = new EventStreams({
-      node: raft,
-      machine,
-      clock: cluster.clock,
-      maxStreams: 1,
-      onDefect: () => {},
-    });
-    const stream = streams.open(call, { lastEvent: undefined, membersOf: () => ({}), route: "/" });
-    const close = vi.fn<() => void>();
-    void stream.pipeTo(new WritableStream({ close }));
-    const onEnd = vi.fn<() => void>();
-    const answers = new NodeAnswers(node, () => undefined, cluster.clock);
-    const watcher = { isReady: () => true, onAnswer: () => {}, onEnd };
-    answers.watch({ call: encodeCall(call), minIndex: 0 }, watcher);
-    await cluster.clock.run(10);
-    vi.spyOn(raft, "currentStatus").mockReturnValue({ ...raft.currentStatus(), ...contact });
-    await cluster.clock.run(3000);
-    expect(close.mock.calls.length > 0).toBe(ends);
-    expect(onEnd.mock.calls.length > 0).toBe(ends);
+  { outage: "12 s", options: {}, pass: () => cluster.clock.run(12_000) },
+  { outage: "an hour of sleep", options: {}, pass: () => cluster.clock.jump(3_600_000) },
+  {
+    outage: "25 s, without a timeout",
+    options: { timeoutMs: Infinity },
+    pass: () => cluster.clock.run(25_000),
   },
-);
+])("a watch continues after its client was offline for $outage", async ({ options, pass }) => {
+  const { network, next } = await offlineWatch(options);
+  await pass();
+  network.isDown = false;
+  await cluster.settle(cluster.member("b").node.call.counters.add(hit));
+  expect((await cluster.settle(next)).value).toBe(1);
+});
+
+test("a watch throws when its client has been offline for 20 s", async () => {
+  const { next } = await offlineWatch();
+  const ending = rejectionOf(next);
+  await cluster.clock.run(20_000);
+  const error = await Promise.race([ending, Promise.resolve("silence")]);
+  expect(error).toMatchObject({ code: "QUORATE_UNREACHABLE", retryable: true });
+});

@@ -202,6 +202,14 @@ type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
 export type WatchOptions = {
   /** Ends the watch. */
   readonly signal?: AbortSignal;
+  /**
+   * How long the watch tries to become current, in ms, before it throws a retryable error. With
+   * `Infinity` it waits through every outage, and does not report it.
+   *
+   * Default on a member: 10,000 for the first answer, then 4,000. Default on a client: the
+   * `timeoutMs` that was given to `connect`, or else 20,000.
+   */
+  readonly timeoutMs?: number;
 };
 
 /** The commands of a state as functions for callers. */

@@ -78,7 +78,7 @@ test.each(["2", `2@${fakeClusterId}`])("a watch continues after the event %s", a
   await service.request("POST", "/v1/counters/hits/increments");
   const events = await watch(service, "counter=hits", { "last-event-id": id });
   expect(await events.next()).toMatchObject({ data: { name: "hits", value: 1, index: 2 } });
-  expect(service.lastQuery).toMatchObject({ consistency: "stale", minIndex: 2 });
+  expect(service.lastQuery).toMatchObject({ consistency: "linearizable", forward: true });
   await events.leave();
 });
 
@@ -89,7 +89,7 @@ test.each(["99", `99@${fakeClusterId}`])(
     await service.request("POST", "/v1/counters/hits/increments");
     const events = await watch(service, "counter=hits", { "last-event-id": id });
     expect(await events.next()).toMatchObject({ data: { name: "hits", value: 1, index: 2 } });
-    expect(service.lastQuery).toEqual({ consistency: "linearizable", forward: true });
+    expect(service.lastQuery).toMatchObject({ consistency: "linearizable", forward: true });
     await events.leave();
   },
 );

@@ -1,7 +1,6 @@
 // Responses that stay open, and watches as such streams of server-sent events: the present answer of a query first.
 
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
-import type { QueryOptions } from "@quorate/node";
 import type { Call } from "@quorate/state";
 import { checkCluster } from "../expected-cluster.ts";
 import { OpenWatches, type Watch, type WatchParts } from "../watches.ts";
@@ -22,12 +21,13 @@ type EventStreamsParts = WatchParts & {
   readonly onDefect: (error: unknown) => void;
 };
 type EventOptions = {
-  /** The last event of an earlier stream. The first event is not older. */
+  /** The last event of an earlier stream. */
   readonly lastEvent: ClusterIndex | undefined;
   readonly membersOf: (answer: unknown) => object;
-  /** Streams of one route have events of the same form. */
-  readonly route: string;
 };
+
+/** How long a new stream waits for a leader. Not every reader reconnects, as browsers do. */
+const FIRST_EVENT_MS = 4000;
 
 const encoder = new TextEncoder();
 
@@ -71,10 +71,8 @@ export function liveStream(
 /** All watches of one node that are streams of events. */
 export class EventStreams extends OpenWatches {
   readonly #parts: EventStreamsParts;
-  /** All watches of one query at one route are sent the same bytes: a large value that many watch is in memory once. */
-  #latest:
-    | { readonly query: string; readonly index: number; readonly bytes: Uint8Array }
-    | undefined;
+  /** Equal events share their bytes, so a large value that many clients watch is in memory once. */
+  #latest: { readonly text: string; readonly bytes: Uint8Array } | undefined;
 
   constructor(parts: EventStreamsParts) {
     super(parts);
@@ -85,7 +83,7 @@ export class EventStreams extends OpenWatches {
    * Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY`
    * beyond `maxStreams`, `QUORATE_CLUSTER_CHANGED`, and the error of the query for a new client.
    */
-  open(call: Call, { lastEvent, membersOf, route }: EventOptions): ReadableStream<Uint8Array> {
+  open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, clock, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
@@ -98,16 +96,14 @@ export class EventStreams extends OpenWatches {
     // A browser would ask again without end, and never learn of its mistake.
     if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
     if (!this.#mayContinue(lastEvent)) return emptyStream();
-    const query = `${route} ${JSON.stringify(call)}`;
+    const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
     return liveStream(clock, comments, ({ isReady, send, close }) => {
       const onAnswer = (answer: unknown, index: number): void => {
         try {
-          // The state as of one index is always the same.
-          if (this.#latest?.query !== query || this.#latest.index !== index) {
-            const data = JSON.stringify({ ...membersOf(answer), index });
-            const id = formatClusterIndex({ index, clusterId: node.clusterId });
-            this.#latest = { query, index, bytes: encoder.encode(`id: ${id}\ndata: ${data}\n\n`) };
-          }
+          const data = JSON.stringify({ ...membersOf(answer), index });
+          const id = formatClusterIndex({ index, clusterId: node.clusterId });
+          const text = `id: ${id}\ndata: ${data}\n\n`;
+          if (this.#latest?.text !== text) this.#latest = { text, bytes: encoder.encode(text) };
           send(this.#latest.bytes);
         } catch (error) {
           // `membersOf` is code of the application. Here its error would end the process.
@@ -116,8 +112,7 @@ export class EventStreams extends OpenWatches {
           onDefect(error);
         }
       };
-      const conditions = this.#conditionsAfter(lastEvent);
-      const watch = this.follow(call, conditions, { isReady, onAnswer, onError: close });
+      const watch = this.follow(call, { isReady, onAnswer, onError: close }, patience);
       return watch;
     });
   }
@@ -134,20 +129,6 @@ export class EventStreams extends OpenWatches {
       if (codeOf(error) === "QUORATE_NO_LEADER") return false;
       throw error;
     }
-  }
-
-  /**
-   * Returns the conditions under which the state is not older than the event.
-   *
-   * A node that is behind the event catches up with its leader. It does not wait for the index
-   * itself: an index of another cluster may never be reached, and the stream would stay silent.
-   */
-  #conditionsAfter(lastEvent: ClusterIndex | undefined): QueryOptions {
-    if (lastEvent === undefined) return {};
-    const isBehind = this.#parts.node.currentStatus().lastApplied < lastEvent.index;
-    return isBehind
-      ? { consistency: "linearizable", forward: true }
-      : { minIndex: lastEvent.index };
   }
 }
 

@@ -133,11 +133,7 @@ export class Exchange {
    */
   events(call: Call, membersOf: (answer: unknown) => object): Response {
     const lastEvent = lastEventIdOf(this.request.headers);
-    const stream = this.#route.service.events.open(call, {
-      lastEvent,
-      membersOf,
-      route: this.#route.path,
-    });
+    const stream = this.#route.service.events.open(call, { lastEvent, membersOf });
     const headers = {
       "content-type": "text/event-stream",
       "raft-consistency": "stale",

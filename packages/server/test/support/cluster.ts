@@ -121,6 +121,11 @@ export class Cluster {
   /** From now on a member answers neither clients nor members, and closes no connection: its process is suspended. */
   suspend(id: string): void {
     this.#hanging.add(id);
+    this.isolate(id);
+  }
+
+  /** Cuts a member off from the other members. It still answers clients. */
+  isolate(id: string): void {
     for (const other of this.#ids) {
       this.#network.cut({ from: id, to: other });
       this.#network.cut({ from: other, to: id });

@@ -36,7 +36,11 @@ function contextOf({ context, observer }: Reading): Context {
   // Getters cost more than most queries, so only watches get them.
   if (observer === undefined) return { revision, now, elapsedMs };
   return {
-    revision,
+    // Any write changes the revision, so the watch polls it as it polls the time.
+    get revision() {
+      observer.onTime();
+      return revision;
+    },
     get now() {
       observer.onTime();
       return now;

@@ -6,6 +6,6 @@ export type ReadObserver = {
   onKey(table: string, key: string): void;
   /** The query walked or counted the keys with a prefix. The prefix is empty for the whole table. */
   onScan(table: string, prefix: string): void;
-  /** The query read `context.now` or `context.elapsedMs`. */
+  /** The query read something that changes without a write to its keys, such as `context.now`. */
   onTime(): void;
 };

@@ -1,0 +1,4 @@
+// The parts that only Quorate's own packages use. They trust their arguments, and may change in any
+// release.
+
+export { CurrentWatches, type WatchPatience } from "./current-watches.ts";
