@@ -11,7 +11,7 @@ const value = "v".repeat(128);
 
 const notes = defineState({
   tables: { notes: table<string>("notes") },
-  commands: { set: (tables, key: string) => void tables.notes.set(key, value) },
+  commands: { set: (tables, key: string) => tables.notes.set(key, value) },
   queries: { list: (tables, prefix: string) => tables.notes.page({ prefix }) },
 });
 
