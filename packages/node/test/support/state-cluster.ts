@@ -1,6 +1,6 @@
 // A cluster of counters in virtual time: members that can be started, stopped and updated.
 
-import { systemClock, type Transport } from "@quorate/contracts";
+import { type Message, systemClock, type Transport } from "@quorate/contracts";
 import { type MemoryDisk, memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { defineState, refusal, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
@@ -57,6 +57,8 @@ export class Cluster {
   readonly nodes = new Map<string, Node>();
   /** While true, the answers to calls of other members get lost. */
   losesAnswers = false;
+  isLost = (_message: Message): boolean => false;
+  onSend = (_message: Message): void => {};
   /** The events of all nodes that report a problem, and which node led at that moment. */
   readonly problems: Problem[] = [];
   readonly #disks = new Map<string, MemoryDisk>();
@@ -106,6 +108,8 @@ export class Cluster {
   #transport(id: string): Transport {
     const transport = this.network.transport(id);
     const send: Transport["send"] = (message) => {
+      this.onSend(message);
+      if (this.isLost(message)) return;
       if (!this.losesAnswers || message.type !== "callResponse") transport.send(message);
     };
     const { maxMessageBytes } = transport;

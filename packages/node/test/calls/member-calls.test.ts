@@ -1,0 +1,121 @@
+// The calls of a member in a cluster: forwarded together, repeated, and with true outcomes.
+import type { Message } from "@quorate/contracts";
+import { defineState, encodeCall } from "@quorate/state";
+import { afterEach, expect, test } from "vitest";
+import { rejectionOf } from "../support/cluster.ts";
+import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
+
+let cluster = new Cluster();
+
+/** `add` answers with a string of the length `by`. */
+const wordy = defineState({
+  ...counters,
+  commands: { add: (_tables, { by }: typeof hit) => "x".repeat(by) },
+}) as unknown as typeof counters;
+const withoutAdd = defineState({ ...counters, commands: {} }) as unknown as typeof counters;
+
+async function started(definition = counters, options: Parameters<Cluster["start"]>[2] = {}) {
+  cluster = new Cluster();
+  for (const id of members) await cluster.start(id, definition, options);
+  for (const node of cluster.nodes.values()) await cluster.settle(node.ready());
+  const follower = cluster.node(members.find((id) => id !== cluster.leader) ?? "none");
+  return { leader: cluster.node(cluster.leader), follower };
+}
+
+afterEach(async () => {
+  for (const node of cluster.nodes.values()) await node.close();
+});
+
+test("the calls of one turn share one message and one entry", async () => {
+  const { leader, follower } = await started();
+  const requests: Message[] = [];
+  cluster.onSend = (message) =>
+    void (message.type === "callRequest" && message.data[0] === 1 && requests.push(message));
+  const { lastIndex } = leader.raft.currentStatus();
+  await cluster.settle(
+    Promise.all(Array.from({ length: 100 }, () => follower.call.counters.add(hit))),
+  );
+  expect(requests).toHaveLength(1);
+  expect(leader.raft.currentStatus().lastIndex).toBe(lastIndex + 1);
+});
+
+test("answers that are too large for a message reach a follower's callers through the log", async () => {
+  const { follower } = await started(wordy);
+  let largest = 0;
+  cluster.onSend = (message) => {
+    if (message.type === "callResponse") largest = Math.max(largest, message.data.length);
+  };
+  const calls = [3_000_000, 20_000, 20_000].map((by) =>
+    follower.call.counters.add({ name: "", by }),
+  );
+  const answers: unknown[] = await cluster.settle(Promise.all(calls));
+  expect(answers.map((answer) => String(answer).length)).toEqual([3_000_000, 20_000, 20_000]);
+  expect(largest).toBeLessThan(40_000);
+});
+
+test("an idle member acknowledges large answers, so that they do not fill the memory", async () => {
+  const { leader, follower } = await started(wordy);
+  await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
+  await cluster.clock.run(1500);
+  expect(leader.machine.size().answerBytes).toBe(0);
+});
+
+test("a new command is repeated until a leader has it", async () => {
+  const { leader, follower } = await started(withoutAdd);
+  await follower.close();
+  const updated = await cluster.start(follower.id, counters);
+  const early = rejectionOf(updated.call.counters.add(hit, { timeoutMs: 1000 }));
+  expect(await cluster.settle(early)).toMatchObject({
+    code: "QUORATE_COMMAND_UNKNOWN",
+    outcome: "none",
+  });
+  const call = updated.call.counters.add(hit, { idempotencyKey: "k" });
+  await cluster.clock.run(500);
+  await cluster.settle(leader.raft.transferLeadership(updated.id));
+  expect(await cluster.settle(call)).toBe(1);
+});
+
+test("a call that is repeated in an ended session has an unknown outcome", async () => {
+  const { follower } = await started(counters, { stateLimits: { sessionTimeoutMs: 2000 } });
+  const call = rejectionOf(follower.call.counters.add(hit, { timeoutMs: 20_000 }));
+  cluster.isLost = ({ to }) => to === follower.id;
+  await cluster.clock.run(100);
+  cluster.isLost = ({ from, to }) => to === follower.id || from === follower.id;
+  await cluster.clock.run(4000);
+  // The follower gets the answer of its repetition before it gets the log.
+  cluster.isLost = ({ type, to }) => to === follower.id && type === "appendRequest";
+  expect(await cluster.settle(call)).toMatchObject({
+    code: "QUORATE_SESSION_UNKNOWN",
+    outcome: "unknown",
+  });
+});
+
+test("a transfer of leadership under load leaves no call of a client with an unknown outcome", async () => {
+  const { leader, follower } = await started();
+  const request = encodeCall({ path: "counters.add", input: hit });
+  const sealed = [leader.propose(request), leader.propose(request)];
+  const ends = new Promise((resolve) => {
+    // This runs between the leader's turn, which seals those calls, and the turn of Raft.
+    cluster.clock.defer(() => {
+      const late = leader.propose(request);
+      resolve(Promise.allSettled([...sealed, late, leader.raft.transferLeadership(follower.id)]));
+    });
+  });
+  expect(await cluster.settle(ends)).toMatchObject([
+    { value: { result: { answer: 1 } } },
+    { value: { result: { answer: 2 } } },
+    { reason: { outcome: "none" } },
+    { value: { leaderId: follower.id } },
+  ]);
+});
+
+test.each([
+  { idempotencyKey: "k".repeat(129) },
+  { idempotencyKey: "ä".repeat(65) },
+  { idempotencyKey: "" },
+])("an idempotency key outside of 1 to 128 bytes is refused", async (options) => {
+  const { leader } = await started();
+  await expect(leader.call.counters.add(hit, options)).rejects.toMatchObject({
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
+});

@@ -1,0 +1,186 @@
+// Sessions and idempotency keys: a call takes effect once, however often it arrives. Thesis 6.3.
+import { defineState } from "@quorate/state";
+import { expect, test } from "vitest";
+import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
+
+test("a repetition of a pending call waits for the commit and gets the first result", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const numbered = (await leader.openSession()).next();
+  const first = await leader.send(add(1), { numbered });
+  const second = await leader.send(add(1), { numbered });
+  expect(second).toEqual({});
+  await log.commitAll();
+  expect(second.result).toEqual({ ...first.result, replayed: true });
+  expect(leader.read()).toBe(1);
+});
+
+test("a repetition gets no answer from a batch that is lost", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  await leader.send(add(1), { key: "k" });
+  const repetition = await leader.send(add(1), { key: "k" });
+  await log.reject("none");
+  await log.commitAll();
+  expect(repetition).toEqual({ error: expect.objectContaining({ retryable: true }) });
+});
+
+test("a refusal is recorded, so a late duplicate cannot succeed", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const numbered = (await leader.openSession()).next();
+  await leader.call(add(-1), { numbered });
+  await leader.call(add(5));
+  expect(await leader.call(add(-1), { numbered })).toMatchObject({
+    code: "NEGATIVE",
+    replayed: true,
+  });
+});
+
+test("an unknown command is recorded under its number, but does not use up its key", async () => {
+  const log = new ScriptedLog();
+  const old = await log.addLeader({ state: { bank: defineState({ tables: bank.tables }) } });
+  const session = await old.openSession();
+  const name = { numbered: session.next(), key: "k" };
+  await old.call(add(1), name);
+  const updated = await log.addLeader();
+  expect(await updated.call(add(1), name)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(await updated.call(add(1), { numbered: session.next(), key: "k" })).toMatchObject({
+    answer: 1,
+  });
+});
+
+test("a late duplicate of an acknowledged call does not run again", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const session = await leader.openSession();
+  const numbered = session.next();
+  await leader.call(add(1), { numbered });
+  session.settle(1);
+  await leader.call(add(1), { numbered: session.next() });
+  expect(await leader.call(add(1), { numbered })).toMatchObject({
+    code: "QUORATE_ANSWER_DISCARDED",
+  });
+  expect(leader.read()).toBe(2);
+});
+
+test("without the secret, a caller can neither use, acknowledge nor close a session", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const numbered = (await leader.openSession()).next();
+  const guess = { session: 1, secret: "0".repeat(32), sequence: 1, acknowledgedBelow: 9 };
+  const attempts = [
+    await leader.send(add(7), { numbered: guess }),
+    await leader.submit({ type: "keepSession", ...guess }),
+    await leader.submit({ type: "closeSession", ...guess }),
+  ];
+  expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 1, replayed: false });
+  expect(attempts).toMatchObject(
+    attempts.map(() => ({ result: { code: "QUORATE_SESSION_UNKNOWN" } })),
+  );
+  expect(numbered?.secret).toMatch(/^[0-9a-f]{32}$/);
+});
+
+test("a number or a key that is used for another request is refused", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const numbered = (await leader.openSession()).next();
+  await leader.call(add(1), { numbered, key: "k" });
+  expect(await leader.call(add(2), { numbered })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+});
+
+test("a key lasts for the window of its leader, whatever the wall clock and later leaders do", async () => {
+  const log = new ScriptedLog();
+  const first = await log.addLeader({ limits: { keyWindowMs: 5000 } });
+  await first.call(add(1), { key: "k" });
+  log.clock.moveWallTime(365 * 86_400_000);
+  first.layer.setRole(undefined);
+  await log.clock.jump(3_600_000);
+  const second = await log.addLeader({ limits: { keyWindowMs: 1000 } });
+  await log.pass(4900);
+  expect(await second.call(add(1), { key: "k" })).toMatchObject({ answer: 1, replayed: true });
+  await log.pass(1200);
+  expect(first.layer.size).toMatchObject({ idempotencyKeys: 0, answerBytes: 0 });
+  expect(await second.call(add(1), { key: "k" })).toMatchObject({ answer: 2 });
+});
+
+test("a caller's own repetition of a keyed call does not depend on the window", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader({ limits: { keyWindowMs: 1000 } });
+  await leader.call(add(1), { key: "k" });
+  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  await leader.call(add(1), name);
+  await log.pass(3000);
+  expect(await leader.call(add(1), name)).toMatchObject({ answer: 1, replayed: true });
+});
+
+test("the leader ends an unused session on all members", async () => {
+  const log = new ScriptedLog();
+  const follower = log.add();
+  const leader = await log.addLeader({ limits: { sessionTimeoutMs: 3000 } });
+  const unused = await leader.openSession();
+  const used = await leader.openSession();
+  await log.pass(2000);
+  await leader.submit(used.keepRequest());
+  await log.pass(2000);
+  expect(follower.layer.size.sessions).toBe(1);
+  expect(await leader.call(add(1), { numbered: unused.next() })).toMatchObject({
+    code: "QUORATE_SESSION_UNKNOWN",
+  });
+});
+
+test("when the answers fill their memory, new calls are refused until some are acknowledged", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader({ limits: { maxAnswerBytes: 100, maxSessions: 1 } });
+  const session = await leader.openSession();
+  await leader.call(add(1), { numbered: session.next() });
+  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_BUSY" });
+  await expect(leader.openSession()).rejects.toThrow("session");
+  session.settle(1);
+  await leader.submit(session.keepRequest());
+  await log.commitAll();
+  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ answer: 2 });
+});
+
+test("a call far ahead of its session's window is refused, and a huge acknowledgement is cheap", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const first = (await leader.openSession()).next();
+  const far = first && { ...first, sequence: 2 ** 50 };
+  await leader.call(add(1), { numbered: first });
+  expect(await leader.call(add(1), { numbered: far })).toMatchObject({
+    code: "QUORATE_SESSION_WINDOW",
+  });
+  const numbered = far && { ...far, acknowledgedBelow: 2 ** 50 };
+  expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 2 });
+});
+
+test("a member that starts from a snapshot repeats the answers, with their places", async () => {
+  const log = new ScriptedLog();
+  const first = await log.addLeader();
+  const numbered = (await first.openSession()).next();
+  const results = [await first.call(add(1), { numbered }), await first.call(add(1), { key: "k" })];
+  const second = log.add();
+  await second.restore(first.snapshot());
+  await log.elect(second);
+  const repeated = [
+    await second.call(add(1), { numbered }),
+    await second.call(add(1), { key: "k" }),
+  ];
+  expect(repeated).toEqual(results.map((result) => ({ ...result, replayed: true })));
+  expect(second.snapshot()).toEqual(first.snapshot());
+});
+
+test("a snapshot that is cut short or of another machine is refused", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  await leader.call(add(1), { key: "k" });
+  const snapshot = leader.snapshot();
+  const damaged = Array.from(snapshot.keys(), (length) => snapshot.subarray(0, length));
+  for (const bytes of [...damaged, Buffer.from('{"count":1}')]) {
+    await expect(new ScriptedLog().add().restore(bytes)).rejects.toMatchObject({
+      code: "QUORATE_SNAPSHOT_CORRUPT",
+    });
+  }
+});

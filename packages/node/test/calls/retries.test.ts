@@ -1,0 +1,60 @@
+// A call that may have stopped a leader must not stop all of them.
+import { defineState } from "@quorate/state";
+import { expect, test } from "vitest";
+import { vmTimeLimit } from "../../src/calls/time-limit.ts";
+import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
+
+const retry = { key: "k", isRetry: true };
+
+test("a retry runs only after its start is committed", async () => {
+  const log = new ScriptedLog();
+  let runs = 0;
+  const leader = await log.addLeader({ timeLimit: (run) => ((runs += 1), run()) });
+  const call = await leader.send(add(1), retry);
+  expect(runs).toBe(0);
+  await log.commitAll();
+  expect({ runs, call }).toMatchObject({ runs: 1, call: { result: { answer: 1 } } });
+});
+
+test("a call that was started under a lost leader is abandoned, but not the retries behind it", async () => {
+  const log = new ScriptedLog();
+  const first = await log.addLeader();
+  await first.send(add(1), retry);
+  await first.send(add(10), { ...retry, key: "innocent" });
+  await log.commit();
+  log.proposals.length = 0;
+  const second = await log.addLeader();
+  expect(await second.call(add(1), retry)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  expect(await second.call(add(10), { ...retry, key: "innocent" })).toMatchObject({ answer: 10 });
+});
+
+test("an endless loop in a retry is ended and undone, and the other calls take effect", async () => {
+  const looping = defineState({
+    ...bank,
+    commands: {
+      ...bank.commands,
+      loop({ numbers }) {
+        for (;;) numbers.set("n", 1000);
+      },
+    },
+  });
+  const log = new ScriptedLog();
+  const leader = await log.addLeader({ state: { bank: looping }, timeLimit: vmTimeLimit() });
+  const loop = await leader.send({ path: "bank.loop" }, retry);
+  const others = [await leader.send(add(1)), await leader.send(add(1))];
+  await log.commitAll();
+  expect(loop.result).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
+  expect(await leader.call({ path: "bank.loop" }, retry)).toMatchObject({ replayed: true });
+});
+
+test("with a slow disk, many retries need only a few commits", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  for (let key = 0; key < 12; key += 1) await leader.send(add(1), { ...retry, key: String(key) });
+  for (let commits = 0; commits < 3; commits += 1) {
+    await log.clock.jump(200);
+    await log.commit();
+  }
+  expect(leader.read()).toBe(12);
+});
