@@ -19,11 +19,15 @@ type Context = {
   readonly leaderWithinMs?: number;
 };
 
+/**
+ * Only a member that fails its own checks rebuilds. `QUORATE_STATE_DIVERGED` is absent, because the
+ * damaged state may be the leader's: the intact members would then replace their data with it.
+ */
 const damageCodes: readonly string[] = [
   "QUORATE_LOG_CORRUPT",
   "QUORATE_SNAPSHOT_CORRUPT",
   "QUORATE_STORE_OUTDATED",
-  "QUORATE_STATE_DIVERGED",
+  "QUORATE_STATE_CORRUPT",
 ];
 const defaultLeaderWithinMs = 30_000;
 const askEveryMs = 250;

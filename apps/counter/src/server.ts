@@ -93,14 +93,10 @@ export async function startServer(
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-function nodeOptionsOf({
-  cluster,
-  id,
-  members,
-  formUntil,
-  raft,
-  limits: { maxStateBytes, ...limits },
-}: Config) {
+function nodeOptionsOf({ cluster, id, members, formUntil, raft, limits: all }: Config) {
+  const { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs, ...limits } = all;
+  const ofState = { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs };
+  const given = Object.entries(ofState).filter(([, value]) => value !== undefined);
   return {
     cluster,
     id,
@@ -110,7 +106,7 @@ function nodeOptionsOf({
     formUntil,
     raft,
     limits,
-    ...(maxStateBytes !== undefined && { stateLimits: { maxStateBytes } }),
+    stateLimits: Object.fromEntries(given),
   } satisfies Partial<ServiceOptions>;
 }
 

@@ -3,7 +3,6 @@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { type StartNodeOptions, startNode, type StateNode } from "@quorate/node";
 import type { CommandFailure, RefusalsOf } from "@quorate/state";
-import { defaultMaxStateBytes } from "./heap.ts";
 import { manifest } from "./manifest.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 import { type RunningService as Served, serve, type ServeOptions } from "@quorate/server";
@@ -20,8 +19,8 @@ export type ServiceOptions = Omit<StartNodeOptions<ServiceState>, "state"> &
 export type RunningService = Served & { readonly node: StateNode<ServiceState> };
 
 /**
- * Numbers take up to nine bytes in the log, and four in a request. With this limit, every body that HTTP accepts fits, unless the
- * transport carries less.
+ * Numbers take up to nine bytes in a call, and four in JSON. With this limit, every body that HTTP
+ * accepts fits.
  */
 const maxCommandBytes = 2.5 * 1024 * 1024;
 
@@ -30,14 +29,12 @@ export async function startService(options: ServiceOptions): Promise<RunningServ
   checkArgument(shape.anyObject, "options", options);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes, ...options.limits };
-  const stateLimits = { maxStateBytes: defaultMaxStateBytes(), ...options.stateLimits };
-  const onCommandFailed = ({ path, index, error }: CommandFailure): void =>
-    onDefect(new Error(`the command ${path} at index ${index} has thrown`, { cause: error }));
+  const onCommandFailed = ({ path, error }: CommandFailure): void =>
+    onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
   const node = await startNode({
     onCommandFailed,
     ...options,
     limits,
-    stateLimits,
     state: serviceState,
   });
   try {

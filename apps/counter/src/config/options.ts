@@ -4,6 +4,7 @@
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import type { ClientLimits } from "@quorate/server";
 import { defaultClientLimits, defaultHttpLimits, type HttpLimits } from "@quorate/server/http";
+import type { StateLimits } from "@quorate/state";
 import { InvalidArgumentError } from "commander";
 import { accessKind } from "./access.ts";
 import {
@@ -125,12 +126,17 @@ const snapshots = {
   ),
 } satisfies Record<Exclude<keyof SnapshotOptions, "store">, unknown>;
 
+/** The limits of the leader apply. The defaults of the sizes depend on the memory of the process. */
+const stateLimits = {
+  maxStateBytes: optional(whole(1), "memory of all counters, registers and locks in bytes"),
+  maxEffectBytes: optional(whole(1), "bytes of the writes and results of one request"),
+  feedBytes: optional(whole(1), "bytes of the latest writes that the change feed keeps"),
+  maxAnswerBytes: optional(whole(1), "memory of the results that are kept for repeated requests"),
+  keyWindowMs: optional(whole(1000), "how long an idempotency key is recognized"),
+} satisfies Partial<Record<keyof StateLimits, unknown>>;
+
 const nodeLimits = {
-  maxStateBytes: optional(
-    whole(1),
-    "size of all counters and registers in bytes; the leader's limit applies",
-  ),
-  maxCommandBytes: optional(whole(1), "largest command in the log"),
+  maxCommandBytes: optional(whole(1), "largest call, and largest entry of the log"),
   maxUncommittedBytes: optional(whole(1), "bytes of writes that are not committed yet"),
   maxPendingReads: optional(whole(1), "waiting reads"),
   maxInflightMessages: optional(whole(1), "messages to one node without a response"),
@@ -139,7 +145,7 @@ const nodeLimits = {
     whole(1),
     "entries that a learner may be missing when it becomes a voter",
   ),
-} satisfies Record<keyof NodeLimits | "maxStateBytes", unknown>;
+} satisfies Record<keyof NodeLimits, unknown>;
 
 export const options = {
   cluster: required(text("name"), "name of the cluster"),
@@ -243,7 +249,7 @@ export const options = {
   },
   raft,
   snapshots,
-  limits: nodeLimits,
+  limits: { ...stateLimits, ...nodeLimits },
   log: {
     level: withDefault(
       "info",

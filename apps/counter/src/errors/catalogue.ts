@@ -60,7 +60,9 @@ const systemError = entry(
 /** Remedies that name the commands and settings of the service, in place of those of the HTTP interface. */
 const hints: Readonly<Record<string, string>> = {
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
-  QUORATE_STATE_DIVERGED: "Start the node with --rebuild: the others send it everything.",
+  QUORATE_STATE_CORRUPT:
+    "Check the memory of the machine. Then start the node again: it reads its state from disk.",
+  QUORATE_STATE_FULL: "Delete counters or registers, or raise limits.maxStateBytes on every node.",
   QUORATE_UNAUTHENTICATED:
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   QUORATE_TLS_REQUIRED: "Give every member an https:// address.",
@@ -72,7 +74,9 @@ const hints: Readonly<Record<string, string>> = {
 const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NOT_LEADER: noLeader,
   QUORATE_NO_LEADER: noLeader,
+  QUORATE_RELEASE_OUTDATED: noLeader,
   QUORATE_CLUSTER_CHANGED: preconditionFailed,
+  QUORATE_CURSOR_EXPIRED: preconditionFailed,
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,
   QUORATE_UNREACHABLE: unreachable,

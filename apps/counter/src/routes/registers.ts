@@ -15,28 +15,46 @@ import {
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
 import * as v from "valibot";
+import { maxTtlMs, ttlRule } from "../state/inputs.ts";
 import type {
   ExpectedRevision,
+  InspectedRegister,
   Register,
   registers,
   Revisions,
   Written,
 } from "../state/registers.ts";
 
+const notTtl = `must be ${ttlRule}`;
+/** The member `ttlMs` of a write. */
+export const timeToLive = optional(
+  v.pipe(v.number(notTtl), v.integer(notTtl), v.minValue(1, notTtl), v.maxValue(maxTtlMs, notTtl)),
+  "The register is deleted after this time, in ms. Without it, the register does not expire.",
+);
 const stored = v.object({
   key: v.string(),
   value: storableJson,
   revision: v.pipe(v.number(), v.integer()),
+  ttlMs: optional(v.number(), "The time to live that the last write has given, in ms."),
 });
-const page = { registers: v.array(stored), next: v.nullable(v.string()) };
+const inspected = v.object({
+  ...stored.entries,
+  remainingMs: optional(v.number(), "The time until the register is deleted, in ms."),
+});
+const next = v.nullable(v.string());
+const page = { registers: v.array(inspected), next };
 /** The members of the events of one register, and of a page. */
-export const registerEvents = [v.partial(stored, ["value", "revision"]).entries, page];
+export const registerEvents = [
+  v.partial(stored, ["value", "revision"]).entries,
+  { registers: v.array(stored), next },
+];
 
-const found = answerSchema(stored.entries);
+const found = answerSchema(inspected.entries);
 const write = { kind: "write", responses: { 200: found, 201: found } } as const;
 const comparison = {
   expected: optional(storableJson, "If absent, the register must not exist."),
   value: storableJson,
+  ttlMs: timeToLive,
 };
 const operations = {
   list: {
@@ -50,7 +68,7 @@ const operations = {
     ...write,
     summary: "Set a register",
     headers: conditionHeaders,
-    body: { value: storableJson },
+    body: { value: storableJson, ttlMs: timeToLive },
   },
   compare: { ...write, summary: "Set a register if it has the expected value", body: comparison },
   delete: {
@@ -67,31 +85,24 @@ export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (
   read,
 ) => {
   http.get("/v1/registers", operations.list, async (exchange, request) =>
-    exchange.answer(registerPage(await read.registers.list(request, exchange))),
+    exchange.answer(registerPage(await read.registers.inspectPage(request, exchange))),
   );
   http.get("/v1/registers/:key", operations.get, async (exchange) => {
     const key = exchange.parameter("key");
-    const register = await read.registers.get(key, exchange);
+    const register = await read.registers.inspect(key, exchange);
     if (register === undefined)
       throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
     return answer(exchange, key, register);
   });
-  http.put("/v1/registers/:key", operations.set, (exchange, { value, ...headers }) => {
-    const input = { key: exchange.parameter("key"), value, ...conditionOf(headers) };
+  http.put("/v1/registers/:key", operations.set, (exchange, { value, ttlMs, ...headers }) => {
+    const input = { key: exchange.parameter("key"), value, ttlMs, ...conditionOf(headers) };
     return written(exchange, input, call.registers.set(input, exchange));
   });
-  http.post(
-    "/v1/registers/:key/compare-and-set",
-    operations.compare,
-    (exchange, { expected, value }) => {
-      const input = {
-        key: exchange.parameter("key"),
-        value,
-        ...(expected !== undefined && { expected }),
-      };
-      return written(exchange, input, call.registers.compareAndSet(input, exchange));
-    },
-  );
+  http.post("/v1/registers/:key/compare-and-set", operations.compare, (exchange, body) => {
+    const { expected, value, ttlMs } = body;
+    const input = { key: exchange.parameter("key"), value, ttlMs, expected };
+    return written(exchange, input, call.registers.compareAndSet(input, exchange));
+  });
   http.delete("/v1/registers/:key", operations.delete, async (exchange, headers) => {
     const input = { key: exchange.parameter("key"), ...conditionOf(headers) };
     await withRevision(exchange, call.registers.delete(input, exchange));
@@ -99,11 +110,9 @@ export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (
   });
 };
 
-export function registerPage({ entries, next }: Page<Register>): object {
-  return {
-    registers: entries.map(([key, { value, revision }]) => ({ key, value, revision })),
-    next: next ?? null,
-  };
+export function registerPage(listed: Page<InspectedRegister>): object {
+  const all = listed.entries.map(([key, register]) => ({ key, ...register }));
+  return { registers: all, next: listed.next ?? null };
 }
 
 function conditionOf(headers: Parameters<typeof conditionsOf>[0]): { expected?: ExpectedRevision } {
@@ -119,27 +128,28 @@ function conditionOf(headers: Parameters<typeof conditionsOf>[0]): { expected?: 
 /** Tags are compared as strings: `"02"` is not the tag of any revision. */
 function revisionsOf(tags: Tags): Revisions {
   if (tags === "any") return tags;
-  const ofRevisions = tags.filter((tag) => /^"(0|[1-9]\d{0,14})"$/.test(tag));
-  return ofRevisions.map((tag) => Number(tag.slice(1, -1)));
+  const ofNumbers = tags.filter((tag) => /^"(0|[1-9]\d*)"$/.test(tag));
+  return ofNumbers.map((tag) => Number(tag.slice(1, -1))).filter(Number.isSafeInteger);
 }
 
 async function written(
   exchange: Exchange,
-  { key, value }: { readonly key: string; readonly value: Register["value"] },
+  { key, value, ttlMs }: { key: string; value: Register["value"]; ttlMs: number | undefined },
   writing: Promise<Written>,
 ): Promise<Response> {
   const { revision, created } = await withRevision(exchange, writing);
-  return answer(exchange, key, { value, revision }, created ? 201 : 200);
+  const expiry = ttlMs !== undefined && { ttlMs };
+  return answer(exchange, key, { value, revision, ...expiry }, created ? 201 : 200);
 }
 
 function answer(
   exchange: Exchange,
   key: string,
-  { value, revision }: Register,
+  register: InspectedRegister,
   status?: number,
 ): Response {
-  exchange.headers["etag"] = `"${revision}"`;
-  return exchange.answer({ key, value, revision }, status);
+  exchange.headers["etag"] = `"${register.revision}"`;
+  return exchange.answer({ key, ...register }, status);
 }
 
 /** The refusal of a write has the present revision in a header, too. */

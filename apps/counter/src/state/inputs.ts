@@ -12,6 +12,14 @@ export function isName(name: unknown): boolean {
   return 3 * name.length <= nameRule.maxBytes || encoder.encode(name).length <= nameRule.maxBytes;
 }
 
+/** The longest time to live: ten years. */
+export const maxTtlMs = 10 * 365 * 24 * 60 * 60 * 1000;
+export const ttlRule = `a whole number of milliseconds from 1 to ${maxTtlMs}`;
+
+export function isTtl(ttlMs: unknown): boolean {
+  return typeof ttlMs === "number" && Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= maxTtlMs;
+}
+
 /** Returns true if JSON can express plain data: it has no bytes, bigints and infinite numbers. */
 export function isJson(value: unknown): boolean {
   if (value === null || typeof value === "string" || typeof value === "boolean") return true;

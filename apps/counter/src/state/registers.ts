@@ -1,21 +1,26 @@
-// Registers: JSON values that can be written on condition.
+// Registers: JSON values that can be written on condition, and can expire.
 
 import {
   defineState,
   isSameData,
   type PageRequest,
+  type ReadableTable,
   refusal,
   table,
   type WritableTable,
 } from "@quorate/state";
 import type { JsonValue } from "@quorate/server/http";
-import { isJson, isName, nameRule } from "./inputs.ts";
+import { isJson, isName, isTtl, nameRule, ttlRule } from "./inputs.ts";
 
-/**
- * The revision grows with each write, also after a deletion or a restore. It is the log index of
- * the write, plus an offset that each restore raises.
- */
-export type Register = { readonly value: JsonValue; readonly revision: number };
+export type Register = {
+  readonly value: JsonValue;
+  /** Grows with each write, also after a deletion or a restore. */
+  readonly revision: number;
+  /** The time to live that the last write has given, in ms. Absent if it does not expire. */
+  readonly ttlMs?: number;
+};
+/** A register with the time until its deletion, in ms, if it expires. */
+export type InspectedRegister = Register & { readonly remainingMs?: number };
 /** A list of revisions. `any` matches every register that exists. */
 export type Revisions = readonly number[] | "any";
 /**
@@ -30,35 +35,22 @@ export type ExpectedRevision =
 /** The result of a write. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
-/** A restore skips at least so many revisions: the lost cluster may have used them. */
-const RESTORE_MARGIN = 2 ** 40;
-/** Limits the effect of a wrong clock, so that revisions stay exact numbers. */
-const MAX_OFFSET_BY_CLOCK = 2 ** 52;
-
 /** The registers of the service. */
 export const registers = defineState({
-  tables: {
-    registers: table<Register>("registers"),
-    revisions: table<number>("registerRevisions"),
-  },
-  onRestore({ revisions }, restoredAt) {
-    // The time separates two restores of one backup.
-    const byClock = Math.min(restoredAt * 1000, MAX_OFFSET_BY_CLOCK);
-    const byMargin = (revisions.get("offset") ?? 0) + RESTORE_MARGIN;
-    revisions.set("offset", Math.max(byClock, byMargin));
-  },
+  tables: { registers: table<Register>("registers") },
   commands: {
-    set(tables, { key, value, expected }: Change<ExpectedRevision>, { index }) {
-      const register = tables.registers.get(key);
-      return isExpected(register, expected)
-        ? write(tables, { key, value, index })
-        : unexpected(register);
+    set({ registers: all }, change: Change<ExpectedRevision>, { revision }) {
+      const register = all.get(change.key);
+      if (!isExpected(register, change.expected)) return unexpected(register);
+      return write(all, change, revision);
     },
     /** Compares values deeply. Without `expected`, the register must not exist. */
-    compareAndSet(tables, { key, value, expected }: Change<JsonValue>, { index }) {
-      const register = tables.registers.get(key);
-      if (isSameData(register?.value, expected)) return write(tables, { key, value, index });
-      return unexpected(register, register?.value);
+    compareAndSet({ registers: all }, change: Change<JsonValue>, { revision }) {
+      const register = all.get(change.key);
+      if (!isSameData(register?.value, change.expected)) {
+        return unexpected(register, register?.value);
+      }
+      return write(all, change, revision);
     },
     delete({ registers: all }, { key, expected }: Keyed & { expected?: ExpectedRevision }) {
       const register = all.get(key);
@@ -72,16 +64,26 @@ export const registers = defineState({
   queries: {
     get: ({ registers: all }, key: string) => all.get(key),
     list: ({ registers: all }, request: PageRequest | undefined) => all.page(request),
+    // `get` and `list` lack the remaining time, because a watch on them would change all the time.
+    inspect({ registers: all }, key: string) {
+      const register = all.get(key);
+      return register && inspected(all, key, register);
+    },
+    inspectPage({ registers: all }, request: PageRequest | undefined) {
+      const page = all.page(request);
+      const entries = page.entries.map(([key, each]) => [key, inspected(all, key, each)] as const);
+      return { ...page, entries };
+    },
   },
 });
 
-type Tables = {
-  readonly registers: WritableTable<Register>;
-  readonly revisions: WritableTable<number>;
-};
 type Keyed = { readonly key: string };
-type Write = Keyed & { readonly value: JsonValue; readonly index: number };
-type Change<Expected> = Keyed & { readonly value: JsonValue; readonly expected?: Expected };
+type Write = Keyed & {
+  readonly value: JsonValue;
+  /** The register is deleted after this time, in ms. Without it, the register no longer expires. */
+  readonly ttlMs?: number | undefined;
+};
+type Change<Expected> = Write & { readonly expected?: Expected | undefined };
 
 function isExpected(
   register: Register | undefined,
@@ -102,13 +104,25 @@ function isExpected(
   return (oneOf === undefined || matches(oneOf)) && !matches(noneOf ?? []);
 }
 
-function write({ registers: all, revisions }: Tables, { key, value, index }: Write) {
+function write(all: WritableTable<Register>, { key, value, ttlMs }: Write, revision: number) {
   if (!isName(key)) return refusal("QUORATE_NAME_INVALID", nameRule);
-  if (!isJson(value)) return refusal("QUORATE_REQUEST_INVALID", { field: "value" });
-  const revision = (revisions.get("offset") ?? 0) + index;
+  if (!isJson(value)) return refusal("QUORATE_REQUEST_INVALID", { field: "value", rule: "JSON" });
+  if (ttlMs !== undefined && !isTtl(ttlMs)) {
+    return refusal("QUORATE_REQUEST_INVALID", { field: "ttlMs", rule: ttlRule });
+  }
   const created = !all.has(key);
-  all.set(key, { value, revision });
+  if (ttlMs === undefined) all.set(key, { value, revision });
+  else all.set(key, { value, revision, ttlMs }, { ttlMs });
   return { revision, created };
+}
+
+function inspected(
+  all: ReadableTable<Register>,
+  key: string,
+  register: Register,
+): InspectedRegister {
+  const remainingMs = register.ttlMs === undefined ? undefined : all.remainingMs(key);
+  return remainingMs === undefined ? register : { ...register, remainingMs };
 }
 
 function unexpected(register: Register | undefined, value?: JsonValue) {

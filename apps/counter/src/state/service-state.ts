@@ -23,7 +23,7 @@ export function describeRefusal({
     case "QUORATE_NAME_INVALID":
       return `Names have ${facts.minBytes} to ${facts.maxBytes} bytes of UTF-8.`;
     case "QUORATE_REQUEST_INVALID":
-      return `The member "${facts.field}" is not JSON.`;
+      return `The member "${facts.field}" is not ${facts.rule}.`;
     default:
       // Locks throw their refusals, which the catalogue of errors describes.
       return undefined;
