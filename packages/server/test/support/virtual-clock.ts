@@ -49,6 +49,12 @@ export class VirtualClock implements Clock {
     await quiet();
   }
 
+  /** Jumps, as after the sleep of a device: all timers fire late. */
+  async jump(ms: number): Promise<void> {
+    this.#nowMs += ms;
+    await this.run(1);
+  }
+
   async #next(): Promise<void> {
     await quiet();
     const [timer, ...rest] = this.#timers;
