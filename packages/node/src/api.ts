@@ -255,22 +255,22 @@ export type SnapshotOptions = SnapshotTuning & { readonly store: SnapshotStore }
  */
 export type SnapshotTuning = {
   /** Take one after this many entries, if that comes first. No limit by default. */
-  readonly everyEntries?: number;
+  readonly everyEntries?: number | undefined;
   /**
    * Entries that stay in the log behind a snapshot, for peers that lag a little. Default 10 000, or
    * with a durable log one for each KiB of the snapshot, if that is more.
    */
-  readonly retainEntries?: number;
+  readonly retainEntries?: number | undefined;
   /**
    * Bytes of entries that stay in the log behind a snapshot, if that is less. Default 32 MiB, or
    * with a durable log the size of the snapshot, if that is more.
    */
-  readonly retainBytes?: number;
+  readonly retainBytes?: number | undefined;
   /**
    * Bytes of entries that stay in the log for a peer that is being sent an older snapshot. Beyond it the log is cut, and the
    * peer is sent a newer snapshot as well. Default 256 MiB.
    */
-  readonly pinnedBytes?: number;
+  readonly pinnedBytes?: number | undefined;
 };
 
 /** Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options. */

@@ -166,7 +166,9 @@ function newMachine<S extends State>(
 }
 
 function startRaft({ machine, snapshots, ...options }: RaftSetup) {
-  const { store, ...tuning } = snapshots ?? {};
+  // The options may be inherited, so they are not spread.
+  const { store, everyEntries, retainEntries, retainBytes, pinnedBytes } = snapshots ?? {};
+  const tuning = { everyEntries, retainEntries, retainBytes, pinnedBytes };
   const durableStateMachine = withSnapshots(machine, {
     store,
     clock: options.clock ?? systemClock,
