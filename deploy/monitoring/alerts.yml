@@ -26,6 +26,15 @@ groups:
           summary: "The leader {{ $labels.member }} refuses writes"
           description: A disk or a quota is full, or commits have stalled. Run quorate doctor.
 
+      - alert: QuorateStateDiverged
+        expr: quorate_state_diverged == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The state of {{ $labels.member }} differs from that of the leader"
+          description: >-
+            Run quorate doctor. If all followers report this, the damaged state is the leader's.
+
       - alert: QuorateNoFailureTolerated
         expr: max by (raft_cluster) (quorate_tolerated_failures) == 0 and max by (raft_cluster) (quorate_voters) > 2
         for: 5m

@@ -35,11 +35,15 @@ export type StateSize = AnswersSize & {
   readonly bytes: number;
 };
 
+/** The runs of one command on this member, and the size of their writes and answers. */
+export type CommandEffects = { runs: number; sizeBytes: number };
+
 export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
   readonly tables: TableEngine;
   readonly layer: CallLayer;
+  readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   #isRestoring = false;
 
@@ -50,6 +54,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       limits,
       onCommandFailed,
       onAlarm: onWarning,
+      onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
       ...(around !== undefined && { around }),
     });
     this.layer = new CallLayer({ ...parts, engines: [this.tables] });
@@ -68,6 +73,16 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** The reason for which this member refuses all writes as the leader, if there is one. */
   get refusal(): QuorateError | undefined {
     return this.layer.refusal;
+  }
+
+  /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
+  get divergence(): QuorateError | undefined {
+    return this.tables.divergence;
+  }
+
+  /** By command, since the start. Only the leader runs commands. */
+  get effects(): ReadonlyMap<string, Readonly<CommandEffects>> {
+    return this.#effects;
   }
 
   /** The results are empty: the layer answers the callers itself. */
@@ -116,5 +131,13 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** Ends the timers of the watches. */
   close(): void {
     this.#watches.close();
+  }
+
+  /** Callers cannot make the map grow: an unknown command does not run. */
+  #countRun(path: string, effectBytes: number): void {
+    const effects = this.#effects.get(path) ?? { runs: 0, sizeBytes: 0 };
+    if (effects.runs === 0) this.#effects.set(path, effects);
+    effects.runs += 1;
+    effects.sizeBytes += effectBytes;
   }
 }

@@ -154,7 +154,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   }
   const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
   if (isComparable && status.stateHash !== view.stateHash) {
-    const hint = "Rebuild the node whose state differs from the majority: quorate start --rebuild.";
+    const { hint } = describeCode("QUORATE_STATE_DIVERGED");
     findings.push({
       node,
       detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`,

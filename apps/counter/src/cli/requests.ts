@@ -1,8 +1,8 @@
-// Sends requests to the leader, or to any node that answers. A request that may have taken effect is repeated only if it has an
-// idempotency key, by which the nodes recognise it.
+// Sends requests to the leader, or to any node that answers. A request that may have taken effect
+// is repeated only if it has an idempotency key, and only while the nodes recognize that key.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { clusterIdHeader, wasNotSent } from "@quorate/client/protocol";
+import { clusterIdHeader, keyWindowIn, wasNotSent } from "@quorate/client/protocol";
 import { codeOf, type ErrorFacts, QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "../service.ts";
 import { type Cli, systemCodeOf, UsageError } from "./cli.ts";
@@ -26,6 +26,8 @@ type Turns = {
   readonly endpoints: readonly string[];
   readonly deadline: number;
   readonly withinMs: number;
+  /** For a write with an idempotency key: how long the nodes recognize it. */
+  readonly keyWindowMs?: number;
 };
 type Attempt = ClusterRequest & { readonly endpoint: string; readonly timeoutMs: number };
 
@@ -39,7 +41,19 @@ const pauseMs = 150;
 const maxRedirects = 4;
 const maxRateLimitPauses = 20;
 /** The state gives these answers. An earlier attempt with the same key has had the same answer. */
-const verdicts = /^QUORATE_(?:PRECONDITION|NOT_FOUND|COUNTER_RANGE|KEY_REUSED|KEY_EXPIRED)$/;
+const verdicts: ReadonlySet<string> = new Set([
+  "QUORATE_PRECONDITION",
+  "QUORATE_NOT_FOUND",
+  "QUORATE_COUNTER_RANGE",
+  "QUORATE_KEY_REUSED",
+  "QUORATE_STATE_FULL",
+  "QUORATE_COMMAND_FAILED",
+  "QUORATE_COMMAND_ABANDONED",
+]);
+/** The errors of an attempt that no node has answered. */
+const silences: ReadonlySet<string> = new Set(["QUORATE_UNREACHABLE", "QUORATE_ANSWER_INVALID"]);
+/** The default of the nodes. It applies if a proxy has removed the header with the window. */
+const defaultKeyWindowMs = 60_000;
 
 /**
  * Sends the request until it is answered. Waits while there is no leader, or while another change
@@ -55,34 +69,38 @@ export async function askCluster(
   const endpoints = cli.endpoints().map(originOf);
   const turns = { endpoints, deadline, withinMs };
   const isRepeatableWrite = request.method !== undefined && isRepeatable(request);
-  if (!isRepeatableWrite || cli.clusterId !== undefined) {
-    return askInTurn(cli, request, turns);
-  }
+  if (!isRepeatableWrite) return askInTurn(cli, request, turns);
   // Without the id, one cluster could execute the first attempt, and its successor the second.
   const leader = await askInTurn(cli, leaderRead, turns);
   const leaderFirst = [...new Set([leader.endpoint, ...endpoints])];
-  return askInTurn(cli, request, { ...turns, endpoints: leaderFirst });
+  const keyWindowMs = keyWindowIn(leader.headers) ?? defaultKeyWindowMs;
+  return askInTurn(cli, request, { ...turns, endpoints: leaderFirst, keyWindowMs });
 }
 
 /** Asks one endpoint after the other until the deadline, and keeps the id of the first answer. */
 async function askInTurn(
   cli: Cli,
   given: ClusterRequest,
-  { endpoints, deadline, withinMs }: Turns,
+  { endpoints, deadline, withinMs, keyWindowMs = Infinity }: Turns,
 ): Promise<Answer> {
   const { clusterId } = cli;
   const headers = { ...given.headers, ...(clusterId && { [clusterIdHeader]: clusterId }) };
-  const request = { ...given, headers };
+  let request: ClusterRequest = { ...given, headers };
   cli.isWriting ||= request.method !== undefined;
   // A write that is aborted in flight has an unknown outcome. So even the last attempt gets enough
   // time for an answer such as "no leader".
   const minAttemptMs = request.method === undefined ? 0 : Math.min(withinMs, firstAttemptMs);
   let last: QuorateError | undefined;
   let unknown: QuorateError | undefined;
+  let withoutEffectAtMs = 0;
   for (let attemptMs = firstAttemptMs; ; attemptMs *= 2) {
     let mayPass = false;
     for (const endpoint of endpoints) {
-      const leftMs = Math.max(deadline - performance.now(), minAttemptMs);
+      const nowMs = performance.now();
+      if (unknown === undefined) withoutEffectAtMs = nowMs;
+      // After the window, a repetition would run again. The other half is for its way to a leader.
+      else if (nowMs - withoutEffectAtMs > keyWindowMs / 2) throw tooLate(request, unknown);
+      const leftMs = Math.max(deadline - nowMs, minAttemptMs);
       const timeoutMs = isRepeatable(request) ? Math.min(leftMs, attemptMs) : leftMs;
       const sending = send(cli, { ...request, endpoint, timeoutMs }, maxRedirects);
       const result = await sending.catch(failAfter(request, unknown));
@@ -95,6 +113,10 @@ async function askInTurn(
       }
       mayPass ||= result.retryable;
       if (result.outcome === "unknown") unknown = result;
+      // The write may have stopped the silent node, so the next leader runs it with precautions.
+      if (result.outcome === "unknown" && silences.has(result.code)) {
+        request = { ...given, headers: { ...headers, "raft-retry": "true" } };
+      }
       // Prefer an error that a node returned to an unreachable endpoint.
       if (last === undefined || result.code !== "QUORATE_UNREACHABLE") last = result;
       if (performance.now() >= deadline) break;
@@ -108,7 +130,7 @@ async function askInTurn(
 /** Returns the handler of a final error. A refusal says nothing about an earlier attempt. */
 function failAfter(request: ClusterRequest, unknown: QuorateError | undefined) {
   return (error: unknown): never => {
-    if (unknown === undefined || verdicts.test(codeOf(error) ?? "")) throw error;
+    if (unknown === undefined || verdicts.has(codeOf(error) ?? "")) throw error;
     throw unanswered(request, unknown);
   };
 }
@@ -329,6 +351,13 @@ function changedAfterAttempt(cause: QuorateError): QuorateError {
     details,
     cause,
   });
+}
+
+function tooLate(request: ClusterRequest, cause: QuorateError): QuorateError {
+  const unknownOutcomeHint =
+    "Read back before you repeat it: the nodes will soon forget its idempotency key. " +
+    "To retry for longer, raise limits.keyWindowMs.";
+  return unanswered({ ...request, unknownOutcomeHint }, cause);
 }
 
 function unanswered(request: ClusterRequest, cause: QuorateError): QuorateError {

@@ -5,6 +5,7 @@ import { messageOf } from "@quorate/contracts/adapter-kit";
 import { checkName, describeInexact, findInexactInteger } from "@quorate/server/http";
 import { isSameData, maxPageEntries, type Page } from "@quorate/state";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { maxTtlMs, ttlRule } from "../state/inputs.ts";
 import type { Register } from "../state/registers.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "./options.ts";
@@ -24,6 +25,7 @@ type WriteFlags = Readonly<{
   ifMatch?: number;
   ifAbsent?: true;
   string?: true;
+  ttlMs?: number;
 }>;
 /** A counter or register as HTTP returns it; without `value` after its deletion. */
 type Item = ({ readonly name: string } | { readonly key: string }) & { readonly value?: unknown };
@@ -75,6 +77,10 @@ export function addRegisterCommands(cli: Cli): void {
     "--if-match <revision>",
     "only if the register has this revision",
   ).argParser(parseInteger);
+  const timeToLive = new Option(
+    "--ttl-ms <ms>",
+    "delete the register after this time; without it, the register does not expire",
+  ).argParser(wholeNumber(1, { to: maxTtlMs, expected: ttlRule }));
 
   addReadOptions(register.command("get <key>"))
     .description("print the register's value as JSON")
@@ -82,9 +88,17 @@ export function addRegisterCommands(cli: Cli): void {
       printValue(cli, await read(cli, flags, { path: pathOf(key) })),
     );
 
+  addReadOptions(register.command("ttl <key>"))
+    .description("print the milliseconds until the register expires, or null if it does not")
+    .action(async (key: string, flags: ReadFlags) => {
+      const answer = await read(cli, flags, { path: pathOf(key) });
+      cli.print(answer, `${JSON.stringify(answer["remainingMs"] ?? null)}\n`);
+    });
+
   addWriteOptions(register.command("set <key> <value>"))
     .description("set the register to VALUE: JSON, or else a string")
     .option("--string", "treat VALUE as a string even if it is JSON")
+    .addOption(timeToLive)
     .addOption(ifMatch)
     .option("--if-absent", "only if the register does not exist")
     .action(async (key: string, text: string, flags: WriteFlags) => {
@@ -92,13 +106,14 @@ export function addRegisterCommands(cli: Cli): void {
         throw new UsageError("--if-match and --if-absent cannot be combined", "Use one of them.");
       }
       const headers = flags.ifAbsent ? { "if-none-match": "*" } : {};
-      const body = { value: parseValue(text, flags) };
+      const body = { value: parseValue(text, flags), ttlMs: flags.ttlMs };
       printValue(cli, await write(cli, flags, { method: "PUT", path: pathOf(key), body, headers }));
     });
 
   addWriteOptions(register.command("cas <key> <expected> [value]"))
     .description("set the register to VALUE if it equals EXPECTED")
     .option("--string", "treat both values as strings even if they are JSON")
+    .addOption(timeToLive)
     .option("--if-absent", "only if the register does not exist: cas --if-absent KEY VALUE")
     .action(async (key: string, first: string, second: string | undefined, flags: WriteFlags) => {
       if (flags.ifAbsent && second !== undefined) {
@@ -114,7 +129,7 @@ export function addRegisterCommands(cli: Cli): void {
         );
       }
       const expected = flags.ifAbsent ? undefined : parseValue(first, flags);
-      const body = { expected, value: parseValue(second ?? first, flags) };
+      const body = { expected, value: parseValue(second ?? first, flags), ttlMs: flags.ttlMs };
       printValue(
         cli,
         await write(cli, flags, { method: "POST", path: `${pathOf(key)}/compare-and-set`, body }),
@@ -200,7 +215,7 @@ async function read(
 
 /** Writes once, however often the request must be repeated. Rejects like `askCluster`. */
 async function write(cli: Cli, flags: WriteFlags, request: ClusterRequest): Promise<Body> {
-  const { idempotencyKey = timedKey(), ifMatch } = flags;
+  const { idempotencyKey = crypto.randomUUID(), ifMatch } = flags;
   const own = {
     ...(ifMatch !== undefined && { "if-match": `"${ifMatch}"` }),
     "idempotency-key": idempotencyKey,
@@ -214,12 +229,6 @@ async function write(cli: Cli, flags: WriteFlags, request: ClusterRequest): Prom
     term: Number(headers.get("raft-term")),
   };
   return { ...body, ...position, replayed: headers.has("idempotency-replayed"), idempotencyKey };
-}
-
-/** A UUID of version 7. The nodes refuse such a key when it is too old to be recognised, instead of repeating the write. */
-function timedKey(): string {
-  const time = Date.now().toString(16).padStart(12, "0");
-  return `${time.slice(0, 8)}-${time.slice(8)}-7${crypto.randomUUID().slice(15)}`;
 }
 
 type Selection = { readonly collection: Collection; readonly prefix: string };

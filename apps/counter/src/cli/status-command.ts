@@ -27,6 +27,7 @@ const problemNames: Readonly<Record<string, string>> = {
   QUORATE_NOT_FORMED: "no cluster",
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STATE_FULL: "state full",
+  QUORATE_STATE_DIVERGED: "state differs",
   QUORATE_NATS_UNAVAILABLE: "broker unreachable",
 };
 

@@ -12,7 +12,7 @@ const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
 
 // 1e999 is an integer too: it is refused because of its size.
-const integer = v.pipe(
+export const integer = v.pipe(
   v.number(notInteger),
   v.toMinValue(-1e308),
   v.toMaxValue(1e308),

@@ -2,6 +2,7 @@
 
 import type { DeclareRoutes } from "@quorate/server/http";
 import type { serviceState } from "../state/service-state.ts";
+import { batchRoute } from "./batch.ts";
 import { counterRoutes } from "./counters.ts";
 import { registerRoutes } from "./registers.ts";
 import { watchRoute } from "./watch.ts";
@@ -10,5 +11,6 @@ import { watchRoute } from "./watch.ts";
 export const serviceRoutes: DeclareRoutes<typeof serviceState> = (http, call, read) => {
   counterRoutes(http, call, read);
   registerRoutes(http, call, read);
+  batchRoute(http);
   watchRoute(http);
 };

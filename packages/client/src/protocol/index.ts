@@ -10,6 +10,7 @@ export {
   clusterIdHeader,
   contentType,
   keyWindowHeader,
+  keyWindowIn,
   maxSilenceMs,
   streamPiece,
 } from "./http.ts";

@@ -12,7 +12,10 @@ import { slownessProblems } from "./slowness.ts";
 export type MonitoredNode = {
   readonly raft: { currentStatus(): NodeStatus };
   readonly monitor: NodeMonitor;
-  readonly machine?: Pick<ReplicatedState, "size" | "limits" | "reachedLimit" | "refusal">;
+  readonly machine?: Pick<
+    ReplicatedState,
+    "size" | "limits" | "reachedLimit" | "refusal" | "divergence" | "effects"
+  >;
 };
 
 export const nodeShape: shape.Shape = shape.object({
@@ -161,6 +164,10 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
   if (machine?.refusal !== undefined) yield refusing(machine.refusal.code, machine.refusal.message);
+  if (machine?.divergence !== undefined) {
+    const { code, message } = machine.divergence;
+    yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
+  }
   const limit = machine?.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";

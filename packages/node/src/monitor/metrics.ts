@@ -216,8 +216,20 @@ function stateMetrics({ machine }: MonitoredNode): MetricTable {
   if (machine === undefined) return {};
   return {
     quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
-    quorate_state_bytes: ["Size of all keys and values", () => machine.size().bytes],
+    quorate_state_bytes: ["Memory of all records", () => machine.size().bytes],
     quorate_state_limit_bytes: ["The quota of the state", () => machine.limits.maxStateBytes],
+    quorate_state_diverged: [
+      "1 while the state differs from that of the leader",
+      () => machine.divergence !== undefined,
+    ],
+    quorate_command_runs_total: [
+      "Runs of a command on this node",
+      () => by("command", machine.effects, ({ runs }) => runs),
+    ],
+    quorate_effect_bytes_total: [
+      "Size of the writes and answers of those runs",
+      () => by("command", machine.effects, ({ sizeBytes }) => sizeBytes),
+    ],
     quorate_sessions: ["Open sessions", () => machine.size().sessions],
     quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
     quorate_answers_bytes: [

@@ -1,7 +1,8 @@
 // One request to a route of an application: its checked parts, its calls of the state, and its answer.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { answerOf, type Call, type CallResult, encodeCall } from "@quorate/state";
+import { batchCaller, type Call, type CallResult, encodeCall } from "@quorate/state";
+import { errorOf } from "@quorate/state/internal";
 import type { Caller } from "../access/access-control.ts";
 import type { Role } from "../access/rules.ts";
 import { clusterHeaderOf } from "../expected-cluster.ts";
@@ -11,7 +12,7 @@ import { checkMembers, type JsonObject, parseJson, readValue, storable } from ".
 import { deferredResponse, responseOf } from "./deferred-response.ts";
 import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
-import { idempotencyKeyOf, lastEventIdOf, readRequestOf } from "./request-headers.ts";
+import { callNameOf, lastEventIdOf, readRequestOf } from "./request-headers.ts";
 
 /** The facts that all requests to one route share. `parameters` has their segments in the path. */
 export type RouteContext = {
@@ -82,21 +83,21 @@ export class Exchange {
 
   /** Calls a command, once for each `Idempotency-Key`. Rejects with its refusal, or the error of `StateNode.propose`. */
   async call(call: Call): Promise<unknown> {
-    const key = idempotencyKeyOf(this.request.headers);
-    // A route for the role admin has its own audit record.
-    const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands([call]);
-    const proposal = this.#route.service.node.propose(
-      encodeCall(call, key === undefined ? undefined : { key }),
+    const result = await this.#propose(call);
+    if (result.type === "refused") throw this.#explained(errorOf(result));
+    return result.answer;
+  }
+
+  /**
+   * Calls 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each has its own result: a
+   * refused command does not undo the others. Rejects like `call` if no command has run.
+   */
+  async batch(calls: readonly Call[]): Promise<readonly PromiseSettledResult<unknown>[]> {
+    const submit = batchCaller<object, never>({}, (checked) => this.#propose(checked));
+    const results = await submit(() => calls as []); // the types of the commands are unknown here
+    return (results as readonly PromiseSettledResult<unknown>[]).map((result) =>
+      result.status === "rejected" ? { ...result, reason: this.#explained(result.reason) } : result,
     );
-    if (audit !== undefined)
-      proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
-    const { result } = await proposal;
-    audit?.(result.type === "refused" ? result.code : "ok");
-    const { clusterId } = this.#route.service.node.raft;
-    this.#facts = { clusterId, position: result, consistency: "linearizable" };
-    if (result.replayed) this.headers["idempotency-replayed"] = "true";
-    if (result.type === "refused") throw this.#refusalOf(result);
-    return answerOf(result);
   }
 
   /** Answers a query at the level that the request asks for. Rejects with the error of `RaftNode.query`. */
@@ -143,6 +144,23 @@ export class Exchange {
     return new Response(stream, { status: 200, headers });
   }
 
+  async #propose(call: Call | readonly Call[]): Promise<CallResult> {
+    const { node } = this.#route.service;
+    const name = callNameOf(this.request.headers);
+    const calls = "path" in call ? [call] : call;
+    // A route for the role admin has its own audit record.
+    const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands(calls);
+    const proposal = node.propose(encodeCall(call, name));
+    if (audit !== undefined) {
+      proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
+    }
+    const { result } = await proposal;
+    audit?.(result.type === "refused" ? result.code : "ok");
+    this.#facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
+    if (result.replayed) this.headers["idempotency-replayed"] = "true";
+    return result;
+  }
+
   /** A second reading would succeed only if the body has arrived together with the headers. */
   #unread(): Arrival {
     if (this.#hasReadBody || this.request.bodyUsed)
@@ -156,21 +174,17 @@ export class Exchange {
     return this.#facts;
   }
 
-  /** The facts of a refusal become members of the problem. */
-  #refusalOf(result: Extract<CallResult, { type: "refused" }>): QuorateError {
-    const { code, facts } = result;
+  /** The facts of a command's refusal become members of the problem. */
+  #explained(error: QuorateError): QuorateError {
+    if (!("refusal" in error.details)) return error;
+    const { code, message, hint, retryable, outcome } = error;
+    const facts = error.details["refusal"];
     const details =
-      typeof facts === "object" && facts !== null ? Object.fromEntries(Object.entries(facts)) : {};
+      typeof facts === "object" ? Object.fromEntries(Object.entries(facts ?? {})) : {};
     const described = this.#route.service.describeRefusal(code, facts);
-    if (described !== undefined)
+    if (described !== undefined) {
       return new QuorateError({ code, message: described, hint: "", details });
-    try {
-      answerOf(result);
-    } catch (error) {
-      if (!(error instanceof QuorateError)) throw error;
-      const { message, hint, retryable, outcome } = error;
-      return new QuorateError({ code, message, hint, retryable, outcome, details });
     }
-    throw new Error("a refused call has an answer");
+    return new QuorateError({ code, message, hint, retryable, outcome, details });
   }
 }

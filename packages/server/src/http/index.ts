@@ -8,7 +8,7 @@ export type { JsonObject } from "./body.ts";
 export { conditionHeaders, conditionsOf } from "./conditions.ts";
 export type { Conditions, Tags } from "./conditions.ts";
 export { checkName } from "./names.ts";
-export { requestError } from "./problem.ts";
+export { refusalMembers, requestError } from "./problem.ts";
 export { describeProblem } from "./problem-catalogue.ts";
 export type { ProblemDescription } from "./problem-catalogue.ts";
 export { decimal, optional } from "./operation.ts";

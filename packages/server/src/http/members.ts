@@ -1,6 +1,7 @@
 // The routes of the membership: who belongs to the cluster, and changes of that, answered when they are committed.
 // Thesis chapter 4.
 
+import { keyWindowHeader } from "@quorate/client/protocol";
 import { codeOf } from "@quorate/contracts";
 import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
@@ -249,7 +250,9 @@ function problemOf(
 function listResponse(service: Service, consistency: Consistency): Response {
   const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
   const facts = { clusterId, position: { index, term }, consistency };
-  return jsonAnswer(memberList(service), facts, { headers: { etag: etagOf(service) } });
+  const { keyWindowMs } = service.node.machine.limits;
+  const headers = { etag: etagOf(service), [keyWindowHeader]: String(keyWindowMs) };
+  return jsonAnswer(memberList(service), facts, { headers });
 }
 
 /** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is none with this id. */

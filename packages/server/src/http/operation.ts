@@ -127,17 +127,23 @@ function checkFields<F extends Fields>(
     const value = valueOf(field);
     const result = validate(schema, value);
     if (result.issues !== undefined) {
-      const message =
-        value === undefined ? "is missing" : (result.issues[0]?.message ?? "").slice(0, 200);
+      const [issue] = result.issues;
+      const message = value === undefined ? "is missing" : (issue?.message ?? "").slice(0, 200);
       // The default messages of libraries are whole sentences.
       const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
-      throw requestError("QUORATE_REQUEST_INVALID", `The ${place} "${field}" ${problem}.`, {
-        field,
-      });
+      const subject = `The ${place} "${field}${describePath(issue?.path)}"`;
+      throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`, { field });
     }
     if (result.value !== undefined) values[field] = result.value;
   }
   return values as ValuesOf<F>; // the output of each schema
+}
+
+/** Returns the place of a mistake inside a field, such as `[3].name`. */
+function describePath(path: readonly (PropertyKey | { readonly key: unknown })[] = []): string {
+  const keys = path.map((step) => (typeof step === "object" ? step.key : step));
+  const steps = keys.map((key) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`));
+  return steps.join("").slice(0, 100);
 }
 
 function validate(schema: StandardSchema, value: unknown) {

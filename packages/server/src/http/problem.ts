@@ -1,6 +1,7 @@
 // Errors as HTTP answers: problem details (RFC 9457) with the members that every Quorate error has.
 
 import { QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { clusterHeaderOf } from "../expected-cluster.ts";
 import { responseOf, type ResponseParts } from "./deferred-response.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
@@ -45,7 +46,7 @@ export function problemParts(
     type: problemType(facts.code),
     title: entry.title,
     status,
-    detail: facts.message,
+    detail: publicMessageOf(facts),
     instance: pathOf(url),
     code: facts.code,
     hint: options.hint ?? (facts.hint === "" ? entry.hint : facts.hint),
@@ -65,6 +66,26 @@ export function problemParts(
     text: body,
     headers: { ...problemHeaders, ...cluster, ...retry, ...codings, ...options.headers },
   };
+}
+
+/** Returns the members of a problem that describe one refused command of a batch. */
+export function refusalMembers(error: QuorateError): object {
+  checkArgument(shape.object({ code: shape.string, details: shape.anyObject }), "error", error);
+  const { code, details } = error;
+  const { status } = describeProblem(code);
+  return { ...details, status, code, detail: publicMessageOf(error) };
+}
+
+/** The text of an exception may contain data that the caller must not see. The node logs it. */
+function publicMessageOf({ code, message, details }: QuorateError): string {
+  switch (code) {
+    case "QUORATE_COMMAND_FAILED":
+      return `The command ${String(details["path"])} threw an error. The leader's log has it.`;
+    case "QUORATE_RESTORE_FAILED":
+      return "onRestore threw an error, so writes are refused. The leader's log has it.";
+    default:
+      return message;
+  }
 }
 
 /** An error of the HTTP layer. `details` become members of the problem. */

@@ -1,7 +1,7 @@
 // The headers and query parameters that many routes share: of reads, writes, watches and pages.
 
 import type { QueryOptions } from "@quorate/node";
-import { maxPageEntries } from "@quorate/state";
+import { type CallName, maxPageEntries } from "@quorate/state";
 import * as v from "valibot";
 import { type ClusterIndex, clusterIndexPattern, parseClusterIndex } from "./cluster-index.ts";
 import { conditionHeaders } from "./conditions.ts";
@@ -44,6 +44,12 @@ const idempotencyKey = optional(
   v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
   "A write takes effect once per key.",
 );
+const retryHeaders = {
+  "Raft-Retry": optional(
+    flag,
+    "True if an earlier attempt with this Idempotency-Key got no response.",
+  ),
+};
 const redirect = optional(v.string(), "With `never`, a follower responds with 421 instead of 307.");
 
 /** The headers that every route checks. */
@@ -60,7 +66,7 @@ export const sharedFields: Record<
   { query?: Fields; headers: Fields }
 > = {
   read: { query: { ...readQuery, redirect }, headers: { ...readHeaders, ...conditionHeaders } },
-  write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey } },
+  write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
   watch: { headers: watchHeaders },
 };
 
@@ -81,8 +87,20 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
   ),
 };
 
-/** Returns the key that makes a write safe to repeat. Throws `QUORATE_KEY_INVALID`. */
-export function idempotencyKeyOf(headers: Headers): string | undefined {
+/**
+ * Returns the name that makes a write safe to repeat, if it has one. Throws `QUORATE_KEY_INVALID`
+ * or `QUORATE_REQUEST_INVALID`.
+ */
+export function callNameOf(headers: Headers): CallName | undefined {
+  const key = idempotencyKeyOf(headers);
+  const isRetry = headers.has("raft-retry") && checkHeaders(retryHeaders, headers)["Raft-Retry"];
+  if (key !== undefined) return { key, isRetry: isRetry === true };
+  if (isRetry !== true) return undefined;
+  const message = "Raft-Retry needs the Idempotency-Key of the earlier attempt.";
+  throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Raft-Retry" });
+}
+
+function idempotencyKeyOf(headers: Headers): string | undefined {
   const key = headers.get("idempotency-key") ?? undefined;
   if (key === undefined || v.is(idempotencyKey, key)) return key;
   throw requestError(

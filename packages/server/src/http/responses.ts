@@ -88,6 +88,7 @@ export const status: v.GenericSchema = v.object({
   ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
   ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
   ...v.entriesFromList(["diagnosis", "version"], v.optional(text)),
+  limits: v.record(text, whole),
   electionTimeoutMs: v.array(v.number()),
   clusterId: v.nullable(text),
   votedFor: v.nullable(text),

@@ -21,7 +21,7 @@ import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
 import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
 
 export type TableEngineOptions = RunnerOptions & {
-  /** Called once with `QUORATE_STATE_DIVERGED` if the state differs from that of the leader. */
+  /** Called with `QUORATE_STATE_DIVERGED` when the state begins to differ from the leader's. */
   readonly onAlarm?: ((error: QuorateError) => void) | undefined;
   /** Wraps all code of the user. The simulator replaces the clock and random numbers in it. */
   readonly around?: (<Result>(run: () => Result) => Result) | undefined;
@@ -52,7 +52,7 @@ export class TableEngine implements Engine<Call> {
   #pendingState: PendingState | undefined;
   /** Computed on demand after each change of the progress. */
   #migrations: MigrationStatus | undefined;
-  #hasDiverged = false;
+  #divergence: QuorateError | undefined;
 
   /** Throws `QUORATE_STATE_INVALID` for names that clash. */
   constructor(state: State, options: TableEngineOptions) {
@@ -137,12 +137,17 @@ export class TableEngine implements Engine<Call> {
     await loadSnapshot(this.#committed, pieces);
     this.undo();
     this.#migrations = undefined;
-    this.#hasDiverged = false;
+    this.#divergence = undefined;
     this.#reportReplaced();
   }
 
   get hash(): string {
     return describeChecksum(this.#committed.store.checksum);
+  }
+
+  /** `QUORATE_STATE_DIVERGED` as long as the checksum differs from that in the last effects. */
+  get divergence(): QuorateError | undefined {
+    return this.#divergence;
   }
 
   /** Returns the function that ends the subscription. */
@@ -223,13 +228,17 @@ export class TableEngine implements Engine<Call> {
 
   /** The member continues after a mismatch, because the damaged state may be the leader's. */
   #compareChecksum(leaderChecksum: Checksum): void {
-    if (this.#hasDiverged || isSameChecksum(this.#committed.store.checksum, leaderChecksum)) return;
-    this.#hasDiverged = true;
+    if (isSameChecksum(this.#committed.store.checksum, leaderChecksum)) {
+      this.#divergence = undefined;
+      return;
+    }
+    if (this.#divergence !== undefined) return;
     const { hash } = this;
     const leaderHash = describeChecksum(leaderChecksum);
     const revision = this.#committed.feed.lastRevision;
     const message = `at revision ${revision}, the hash is ${hash}; the leader has ${leaderHash}`;
     const details = { revision, hash, leaderHash };
-    this.#options.onAlarm?.(new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details }));
+    this.#divergence = new QuorateError({ code: "QUORATE_STATE_DIVERGED", message, details });
+    this.#options.onAlarm?.(this.#divergence);
   }
 }

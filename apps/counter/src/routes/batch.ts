@@ -1,0 +1,128 @@
+// The route that takes many writes in one request. They run in order, and each has its own result.
+
+import {
+  answerSchema,
+  optional,
+  refusalMembers,
+  type RouteTable,
+  storableJson,
+} from "@quorate/server/http";
+import type { Call } from "@quorate/state";
+import * as v from "valibot";
+import { isName, nameRule } from "../state/inputs.ts";
+import type { Written } from "../state/registers.ts";
+import { integer } from "./counters.ts";
+import { timeToLive } from "./registers.ts";
+
+const maxWrites = 1000;
+
+const name = v.pipe(
+  v.string("must be a string"),
+  // URLs cannot carry "." and "..", so no other route could read them.
+  v.check(
+    (text) => isName(text) && text.isWellFormed() && text !== "." && text !== "..",
+    `must have ${nameRule.minBytes} to ${nameRule.maxBytes} bytes of UTF-8, and not be . or ..`,
+  ),
+);
+const ifMatch = optional(
+  v.pipe(v.number("must be a revision"), v.safeInteger("must be a revision")),
+  "Only if the register has this revision.",
+);
+const ifAbsent = optional(v.boolean("must be true or false"), "Only if it does not exist.");
+const put = { key: name, value: storableJson, ttlMs: timeToLive };
+const expected = optional(storableJson, "If absent, the register must not exist.");
+const kinds = v.variant(
+  "type",
+  [
+    writeOf("increment", { name, by: v.optional(integer, 1) }),
+    writeOf("put", { ...put, ifMatch, ifAbsent }),
+    writeOf("compare-and-set", { ...put, expected }),
+    writeOf("delete", { key: name, ifMatch }),
+    writeOf("delete-counter", { name }),
+  ],
+  "must be an object with the type increment, put, compare-and-set, delete or delete-counter",
+);
+type Write = v.InferOutput<typeof kinds>;
+
+const write = v.pipe(
+  kinds,
+  v.check(
+    (each) => each.type !== "put" || each.ifMatch === undefined || each.ifAbsent !== true,
+    "has both ifMatch and ifAbsent",
+  ),
+);
+const countRule = `must be an array of 1 to ${maxWrites} writes`;
+const writes = v.pipe(
+  v.array(write, countRule),
+  v.minLength(1, countRule),
+  v.maxLength(maxWrites, countRule),
+);
+const result = v.looseObject({
+  status: v.pipe(v.number(), v.description("The status that this write alone would have.")),
+  value: optional(storableJson, "The counter after an increment, or the value that differs."),
+  revision: v.nullish(v.number()),
+  code: optional(v.string(), "Present if this write was refused, and had no effect."),
+  detail: v.optional(v.string()),
+});
+const operation = {
+  summary: "Make many writes in order. A refused write does not undo the others.",
+  kind: "write",
+  body: { writes },
+  responses: { 200: answerSchema({ results: v.array(result) }) },
+} as const;
+
+export function batchRoute(http: RouteTable): void {
+  http.post("/v1/batch", operation, async (exchange, { writes: all }) => {
+    const settled = await exchange.batch(all.map(callOf));
+    const results = all.map((each, position) => {
+      const end = settled[position];
+      return end?.status === "fulfilled" ? resultOf(each, end.value) : refusalMembers(end?.reason);
+    });
+    return exchange.answer({ results });
+  });
+}
+
+/** A misspelled condition must not be ignored, so unknown members are refused. */
+function writeOf<Type extends string, Members extends v.ObjectEntries>(
+  type: Type,
+  members: Members,
+) {
+  return v.strictObject({ type: v.literal(type), ...members }, (issue) =>
+    issue.expected === "never" ? "is unknown" : "is missing",
+  );
+}
+
+function callOf(each: Write): Call {
+  switch (each.type) {
+    case "increment":
+      return { path: "counters.add", input: { name: each.name, by: each.by } };
+    case "delete-counter":
+      return { path: "counters.delete", input: { name: each.name } };
+    case "put": {
+      const { key, value, ttlMs } = each;
+      const revision = each.ifAbsent === true ? "none" : each.ifMatch;
+      return { path: "registers.set", input: { key, value, ttlMs, expected: revision } };
+    }
+    case "compare-and-set": {
+      const { type: _type, ...input } = each;
+      return { path: "registers.compareAndSet", input };
+    }
+    case "delete":
+      return { path: "registers.delete", input: { key: each.key, expected: each.ifMatch } };
+  }
+}
+
+function resultOf({ type }: Write, answer: unknown): object {
+  switch (type) {
+    case "increment":
+      return { status: 200, value: answer };
+    case "put":
+    case "compare-and-set": {
+      const { revision, created } = answer as Written; // the answer of both commands
+      return { status: created ? 201 : 200, revision };
+    }
+    case "delete":
+    case "delete-counter":
+      return { status: 204 };
+  }
+}
