@@ -2,3 +2,4 @@
 // release.
 
 export { CurrentWatches, type WatchPatience } from "./current-watches.ts";
+export { ReplicatedState } from "./replicated-state.ts";

@@ -15,7 +15,7 @@ import { checkStartOptions } from "./options.ts";
 import { RaftNode } from "./raft-node.ts";
 import { ReplicatedState } from "./replicated-state.ts";
 import { StateNode } from "./state-node.ts";
-import { type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
+import { withSnapshots } from "./streaming-machine.ts";
 
 type SharedOption =
   | "formUntil"
@@ -69,7 +69,7 @@ export type StartNodeOptions<S extends State> = Pick<
 export type RaftSetup = Omit<
   RaftNodeOptions<Call, unknown, undefined>,
   "stateMachine" | "durableStateMachine"
-> & { readonly machine: StreamingStateMachine<Call, unknown, undefined> };
+> & { readonly machine: ReplicatedState };
 
 /** The parts of a node's environment that a simulator replaces. */
 export type NodeHost = {

@@ -1,6 +1,7 @@
 // A simulated cluster: its machines, and everything that they share with the clients and the nemesis.
 
 import type { Configuration } from "@quorate/contracts";
+import type { StreamingStateMachine } from "@quorate/node";
 import type { Build } from "./builds/build.ts";
 import { Rollout } from "./builds/rollout.ts";
 import { Inspector, type Report } from "./checkers/inspector.ts";
@@ -10,15 +11,16 @@ import { MemberLists } from "./member-lists.ts";
 import type { Settings } from "./options.ts";
 import { Network } from "./ports/network.ts";
 import { countLeaderships, countLogChanges, countReads, countSettings } from "./reached.ts";
-import type { AnyStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "./world/random.ts";
 import { World } from "./world/world.ts";
 
 /** The code that the nodes run. */
 export type Code = {
-  readonly stateMachine: () => AnyStateMachine;
+  readonly stateMachine: () => StreamingStateMachine<unknown, unknown, unknown>;
   readonly builds: readonly Build[];
 };
+
+type Violation = { readonly property: string; readonly finding: string; readonly cause?: unknown };
 
 export class Cluster {
   readonly settings: Settings;
@@ -35,7 +37,7 @@ export class Cluster {
   /** The next elected leader crashes after this many effects. */
   ambushEffects: number | undefined;
   /** The first property that did not hold. */
-  violation: { readonly property: string; readonly finding: string } | undefined;
+  violation: Violation | undefined;
 
   constructor(settings: Settings, code: Code, random: SeededRandom) {
     const { world } = this;

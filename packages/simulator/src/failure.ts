@@ -29,7 +29,7 @@ export class SimulationFailure extends Error {
   readonly #facts: FailureFacts;
 
   constructor(facts: FailureFacts) {
-    super(describeFailure(facts));
+    super(describeFailure(facts), facts.cause === undefined ? {} : { cause: facts.cause });
     this.seed = facts.settings.seed;
     this.property = facts.property;
     this.finding = facts.finding;
@@ -54,6 +54,9 @@ type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "wit
   /** Names of the builds in the cluster. */
   readonly builds: readonly string[];
   readonly link?: string | undefined;
+  readonly isApplication?: boolean;
+  /** The error of the user's check. */
+  readonly cause?: unknown;
 };
 
 /** Printed with links to the default address, which is on the local machine. */
@@ -66,7 +69,9 @@ function describeFailure(facts: FailureFacts): string {
     `${property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${finding}`,
     ["The latest events:", ...trace.slice(-25)].join("\n"),
     ["The nodes:", ...nodes].join("\n"),
-    `The same run again:\n${describeSettings(settings, builds)}`,
+    facts.isApplication
+      ? `The same run again: simulateApplication with the same options and seed: ${settings.seed}`
+      : `The same run again:\n${describeSettings(settings, builds)}`,
     shrunk && `A smaller run that fails alike, as a test:\n${describeSettings(shrunk, builds)}`,
     shrunk && `as a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
     link &&

@@ -1,6 +1,14 @@
 // Simulates whole clusters in virtual time from one seed.
 
-export { type ApplicationOptions, type Instance, simulateApplication } from "./application.ts";
+export type { ApplicationFaultChoice, ApplicationFaults } from "./application/faults.ts";
+export type {
+  ApplicationOptions,
+  Instance,
+  InstanceOf,
+  ReleasesOptions,
+  Settling,
+} from "./application/options.ts";
+export { type ApplicationResult, simulateApplication } from "./application/simulate-application.ts";
 export { type Build, presentBuild, type SimulatedNode } from "./builds/build.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./failure.ts";

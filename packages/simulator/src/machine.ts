@@ -2,7 +2,6 @@
 
 import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
 import {
-  asStreaming,
   type NodeEvent,
   type NodeStatus,
   type RaftNodeOptions,
@@ -295,7 +294,7 @@ export class Machine implements ObservedNode {
       originMs,
       rate: random.chance(0.5) ? drift : 1 / drift,
     });
-    const stateMachine = new WatchedStateMachine(asStreaming(this.#cluster.stateMachine()), {
+    const stateMachine = new WatchedStateMachine(this.#cluster.stateMachine(), {
       ballastBytes: settings.snapshots === false ? 0 : (settings.snapshots.ballastBytes ?? 0),
       process,
       pause: (call) => this.#pauseIn(call, process),

@@ -56,7 +56,23 @@ export type SimulationResult = {
   readonly laterHistories: readonly (readonly HistoryEvent[])[];
 };
 
-type Run = { readonly cluster: Cluster; readonly nemesis: Nemesis; readonly clients: Clients };
+type Run = {
+  readonly cluster: Cluster;
+  readonly nemesis: Nemesis;
+  readonly clients: Clients;
+  /** Only for an application: runs after the last fault, and ends its calls. */
+  readonly endApplication?: (until: RunUntil) => Promise<void>;
+};
+
+type Limit = {
+  readonly limitMs: number;
+  /** Default: liveness. */
+  readonly property?: string;
+  readonly finding: () => string;
+};
+
+/** Runs until the condition holds. Fails with `finding` if that takes longer than `limitMs`. */
+export type RunUntil = (condition: () => boolean, limit: Limit) => Promise<void>;
 
 /** Runs to the end. Throws a {@link SimulationFailure} if a property does not hold. */
 export async function execute(run: Run): Promise<SimulationResult> {
@@ -75,6 +91,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
 
   // Bounded liveness: all clients are served again, then all replicas are equal.
   const healedMs = world.nowMs;
+  await run.endApplication?.((condition, limit) => runUntil(run, condition, limit));
   const isServing = (): boolean =>
     clients.wereServedSince(healedMs) && cluster.leader !== undefined;
   await recoverUntil(run, isServing, "no client was served");
@@ -86,7 +103,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
     "the replicas did not become equal",
   );
   const slowElectionMs = await electUnderLastingDelay(run);
-  compareReplicas(cluster);
+  await compareReplicas(cluster);
   failOnViolation(run);
 
   const [history = [], ...laterHistories] = clients.histories;
@@ -119,7 +136,7 @@ async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   const limitMs = SLOW_ELECTION_MS * (settings.stretch ?? 1);
   await runUntil(run, () => inspector.committedEntries > committedEntries, {
     limitMs,
-    finding: `no leader committed within ${limitMs} ms under a lasting delay`,
+    finding: () => `no leader committed within ${limitMs} ms under a lasting delay`,
   });
   const electionMs = world.nowMs - beganMs;
   endDelay();
@@ -129,15 +146,14 @@ async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
 
 function recoverUntil(run: Run, condition: () => boolean, complaint: string): Promise<void> {
   const limitMs = run.cluster.settings.recoveryMs;
-  const finding = `${complaint} within ${limitMs} ms after the last fault`;
+  const finding = () => `${complaint} within ${limitMs} ms after the last fault`;
   return runUntil(run, condition, { limitMs, finding });
 }
 
-/** Runs until the condition holds. Fails with `finding` if that takes longer than `limitMs`. */
 async function runUntil(
   run: Run,
   condition: () => boolean,
-  { limitMs, finding }: { readonly limitMs: number; readonly finding: string },
+  { limitMs, property = "liveness", finding }: Limit,
 ): Promise<void> {
   const { world, machines, report } = run.cluster;
   for (const endMs = world.nowMs + limitMs; world.nowMs < endMs; ) {
@@ -148,7 +164,7 @@ async function runUntil(
     run.nemesis.operator.applyRemedies();
     retireOutsiders(run.cluster);
   }
-  if (!condition()) report("liveness", finding);
+  if (!condition()) report(property, finding());
   failOnViolation(run);
 }
 
@@ -165,7 +181,7 @@ function isConverged(cluster: Cluster): boolean {
 }
 
 /** Returns the members of the leader's configuration that are not lost. */
-function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] {
+export function membersOf({ machines, leader, founders }: Cluster): readonly Machine[] {
   return machines.filter(
     ({ id, isLost }) => isMember(leader?.configuration ?? founders, id) && !isLost,
   );
@@ -192,7 +208,7 @@ function retireOutsiders({ machines, leader, lives }: Cluster): void {
   }
 }
 
-function compareReplicas(cluster: Cluster): void {
+async function compareReplicas(cluster: Cluster): Promise<void> {
   const [first, ...others] = membersOf(cluster).map(({ id, stateMachine }) => ({
     id,
     state: stateMachine?.state(),
@@ -206,12 +222,17 @@ function compareReplicas(cluster: Cluster): void {
     );
   }
   const restored = cluster.stateMachine();
-  restored.restore(first.state);
+  const position = { clusterId: "none", index: 0, term: 0, configuration: cluster.founders };
+  await restored.restore(inOneChunk(first.state), { ...position, sizeBytes: first.state.length });
   if (isSameBytes(first.state, snapshotBytes(restored.snapshot()))) return;
   cluster.report("snapshots", "a state machine restored from a snapshot has another snapshot");
 }
 
-function failOnViolation({ cluster, nemesis, clients }: Run): void {
+async function* inOneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield bytes;
+}
+
+function failOnViolation({ cluster, nemesis, clients, endApplication }: Run): void {
   const { violation, world, settings, rollout, machines } = cluster;
   if (violation === undefined) return;
   throw new SimulationFailure({
@@ -220,6 +241,7 @@ function failOnViolation({ cluster, nemesis, clients }: Run): void {
     settings,
     script: nemesis.script,
     builds: rollout.names,
+    isApplication: endApplication !== undefined,
     trace: world.trace.describeLatest(),
     history: clients.histories.at(-1) ?? [],
     nodes: machines.map(({ id, running }) => running?.node?.explain() ?? `${id} is down.`),

@@ -1,6 +1,7 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import { asStreaming } from "@quorate/node";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster.ts";
 import { SimulationFailure } from "./failure.ts";
@@ -55,7 +56,9 @@ async function runOnce(
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
   const random = new SeededRandom(seed);
-  const cluster = new Cluster(expandOptions(options, random), { stateMachine, builds }, random);
+  const streaming = () => asStreaming(stateMachine());
+  const settings = expandOptions(options, random);
+  const cluster = new Cluster(settings, { stateMachine: streaming, builds }, random);
   const nemesis = new Nemesis(cluster, random.fork());
   const clients = new Clients(cluster, workload, random);
   if (onStep !== undefined) watch(cluster.world, cluster.machines, onStep);

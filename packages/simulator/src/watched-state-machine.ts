@@ -2,12 +2,7 @@
 // contain their last index, to detect snapshots that are stored under a wrong one, and padding up
 // to the size that a run requires.
 
-import type {
-  CommittedCommand,
-  SnapshotContent,
-  StateMachine,
-  StoredSnapshot,
-} from "@quorate/contracts";
+import type { CommittedCommand, SnapshotContent, StoredSnapshot } from "@quorate/contracts";
 import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/adapter-kit";
 import type { StreamingStateMachine } from "@quorate/node";
 
@@ -15,8 +10,6 @@ import type { StreamingStateMachine } from "@quorate/node";
 const INDEX_BYTES = 8;
 
 /** The simulation passes queries and results on without looking at them. */
-export type AnyStateMachine = StateMachine<unknown, unknown, unknown>;
-
 type Machine = StreamingStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 type Results = readonly unknown[];

@@ -66,6 +66,12 @@ export class CallLayer {
     return this.#committed.answers.size;
   }
 
+  /** The name, the last revision and the time of the last batch that was applied. */
+  get progress(): Readonly<Pick<CommittedState, "lastBatch" | "revision" | "elapsedMs">> {
+    const { lastBatch, revision, elapsedMs } = this.#committed;
+    return { lastBatch, revision, elapsedMs };
+  }
+
   /** Call it once, when the Raft node has started. */
   connect(log: Log): void {
     this.#log = log;

@@ -1,108 +1,132 @@
-// A replicated counter, and clients that repeat each addition until it is answered, in sessions: what to simulate when the subject is
-// that a command takes effect once. State is kept per run: a run begins with operation 1.
-import type { StateMachine } from "@quorate/contracts";
-import {
-  type Call,
-  type CallResult,
-  defineState,
-  encodeCall,
-  encodeOpenSession,
-  ReplicatedState,
-  table,
-} from "@quorate/state";
-import type { CommandOperation, Operation, Recorded, Workload } from "../../src/index.ts";
+// A replicated counter with sessions (thesis 6.3), and clients that repeat each addition until it is
+// answered. The workload keeps its state for one run, which begins with operation 1.
+import type { CommittedCommand, StateMachine } from "@quorate/contracts";
+import type { CommandOperation, Recorded, Workload } from "../../src/index.ts";
 
-const counter = defineState({
-  tables: { values: table<number>("values") },
-  commands: {
-    add({ values }, by: number) {
-      const value = (values.get("c") ?? 0) + by;
-      values.set("c", value);
-      return value;
-    },
-  },
-  queries: { get: ({ values }) => values.get("c") ?? 0 },
-});
+type Command =
+  | { readonly f: "open" | "tick" }
+  | { readonly f: "add"; readonly session: number; readonly sequence: number; readonly by: number };
 
-/** What a client remembers of its session. */
+/** `discarded`: the session has answered a later command since. */
+type Result = number | "expired" | "discarded";
+
+/** The latest command of a session. */
+type KeptSession = { readonly sequence: number; readonly answer: number; readonly tick: number };
+type CounterState = { value: number; tick: number; sessions: Record<number, KeptSession> };
+
+/** The part of a session that its client remembers. */
 type Session = { id: number | undefined; sequence: number };
 
-/** How much time the log lets pass with each entry about time, in ms. */
-const TICK_MS = 1000;
+class SessionCounter implements StateMachine<undefined, number, Result> {
+  readonly #expireAfterTicks: number;
+  #state: CounterState = { value: 0, tick: 0, sessions: {} };
+
+  constructor(expireAfterTicks: number) {
+    this.#expireAfterTicks = expireAfterTicks;
+  }
+
+  apply(batch: readonly CommittedCommand[]): readonly Result[] {
+    return batch.map(({ index, data }) => this.#execute(decode(data) as Command, index));
+  }
+
+  query(): number {
+    return this.#state.value;
+  }
+
+  snapshot(): Uint8Array {
+    return encode(this.#state);
+  }
+
+  restore(snapshot: Uint8Array): void {
+    this.#state = decode(snapshot) as CounterState;
+  }
+
+  #execute(command: Command, index: number): Result {
+    const state = this.#state;
+    const { tick, sessions } = state;
+    if (command.f !== "add") {
+      if (command.f === "tick") state.tick += 1;
+      else sessions[index] = { sequence: 0, answer: 0, tick };
+      return index;
+    }
+    const { session, sequence, by } = command;
+    const kept = sessions[session];
+    if (kept === undefined || tick - kept.tick >= this.#expireAfterTicks) return "expired";
+    if (sequence < kept.sequence) return "discarded";
+    if (sequence === kept.sequence) return kept.answer;
+    state.value += by;
+    sessions[session] = { sequence, answer: state.value, tick };
+    return state.value;
+  }
+}
 
 /**
- * The state machine and the workload. Histories fit the model `counter`, without the operations `open` and `tick`. With
- * `expireAfterTicks`, time passes in the log, and sessions end that are not used for so many ticks.
+ * Returns the state machine and the workload. Histories fit the model `counter`, without the
+ * operations `open` and `tick`. With `expireAfterTicks`, sessions end when they were not used for
+ * so many ticks.
  */
-export function sessionCounter({ expireAfterTicks }: { readonly expireAfterTicks?: number } = {}): {
-  readonly stateMachine: () => StateMachine<Call, unknown, CallResult>;
-  readonly workload: Workload<Call, unknown, CallResult>;
+export function sessionCounter({ expireAfterTicks = Infinity } = {}): {
+  readonly stateMachine: () => StateMachine<undefined, number, Result>;
+  readonly workload: Workload<undefined, number, Result>;
 } {
-  const limits =
-    expireAfterTicks === undefined ? {} : { sessionTimeoutMs: expireAfterTicks * TICK_MS };
+  const mayExpire = expireAfterTicks < Infinity;
   let sessions = new Map<number, Session>();
   return {
-    stateMachine: () => new ReplicatedState({ counter }, { limits }),
-    workload: ({ random, client, operation }): Operation<Call, unknown, CallResult> => {
+    stateMachine: () => new SessionCounter(expireAfterTicks),
+    workload: ({ random, client, operation }) => {
       if (operation === 1) sessions = new Map();
       const session = sessions.get(client) ?? { id: undefined, sequence: 0 };
       sessions.set(client, session);
       const chance = random();
-      if (chance < 0.2) return { f: "read", key: "c", query: { path: "counter.get" } };
-      if (expireAfterTicks !== undefined && chance < 0.3) {
-        // A new state has no rules yet, so it proposes them with the time.
-        const command = new ReplicatedState({ counter }, { limits }).due(operation * TICK_MS);
-        if (command !== undefined)
-          return { f: "tick", command, record: (): Recorded => ({ type: "ok", value: operation }) };
-      }
-      return session.id === undefined
-        ? open(session)
-        : add(session, 1 + Math.floor(random() * 9), expireAfterTicks !== undefined);
+      if (chance < 0.2) return { f: "read", key: "c", query: undefined };
+      if (mayExpire && chance < 0.3) return { f: "tick", command: encode({ f: "tick" }) };
+      if (session.id === undefined) return open(session);
+      return add(session, 1 + Math.floor(random() * 9), mayExpire);
     },
   };
 }
 
 /** Opening is not repeated: a client without an answer opens another session. */
-function open(session: Session): CommandOperation<CallResult> {
+function open(session: Session): CommandOperation<Result> {
   return {
     f: "open",
-    command: encodeOpenSession(),
+    command: encode({ f: "open" }),
     record: (result) => {
-      if (result.type !== "answered")
-        throw new Error(`opening a session was refused with ${result.code}`);
-      session.id = Number(result.answer);
+      session.id = Number(result);
       session.sequence = 0;
       return { type: "ok", value: session.id };
     },
   };
 }
 
-function add(session: Session, delta: number, mayExpire: boolean): CommandOperation<CallResult> {
+function add(session: Session, by: number, mayExpire: boolean): CommandOperation<Result> {
   session.sequence += 1;
   const { id = 0, sequence } = session;
-  // A client that gives up does not know whether the number is used, and continues in another session.
+  // A client that gives up cannot know whether the number is used, so it opens another session.
   session.id = undefined;
-  const name = { session: id, sequence, acknowledgedBelow: sequence };
   return {
     f: "add",
     key: "c",
-    value: delta,
-    command: encodeCall({ path: "counter.add", input: delta }, name),
+    value: by,
+    command: encode({ f: "add", session: id, sequence, by }),
     record: (result): Recorded => {
-      if (isExpired(result)) return { type: "info" };
-      if (result.type !== "answered")
-        throw new Error(`an addition was refused with ${result.code}`);
+      if (result === "expired") return { type: "info" };
+      if (result === "discarded") throw new Error("the answer to an open addition was discarded");
       session.id = id;
-      return { type: "ok", value: [delta, Number(result.answer)] };
+      return { type: "ok", value: [by, result] };
     },
     repeatable: {
-      answer: (result) => (result.type === "answered" ? String(Number(result.answer)) : undefined),
-      // Where no time passes, an unknown session was lost.
-      isExpired: (result) => mayExpire && isExpired(result),
+      answer: (result) => (typeof result === "number" ? String(result) : undefined),
+      // Without ticks, an unknown session was lost.
+      isExpired: (result) => mayExpire && result === "expired",
     },
   };
 }
 
-function isExpired(result: CallResult): boolean {
-  return result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN";
+function encode(value: Command | CounterState): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(value));
+}
+
+function decode(bytes: Uint8Array): unknown {
+  return JSON.parse(new TextDecoder().decode(bytes));
 }

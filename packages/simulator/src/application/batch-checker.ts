@@ -1,0 +1,99 @@
+// The properties of the committed batches of every application: their time and their revisions.
+
+import type { CommittedCommand } from "@quorate/contracts";
+import type { ReplicatedState } from "@quorate/node";
+import type { Cluster } from "../cluster.ts";
+import type { Machine } from "../machine.ts";
+
+/** The state of a member before or after an entry. */
+type Progress = ReplicatedState["layer"]["progress"] & { readonly hash: string };
+
+/** A value of `elapsedMs`, and a true time before which the leader did not count on from it. */
+type Reading = { readonly elapsedMs: number; readonly trueMs: number };
+
+/** The latest batch of one cluster id, and the readings that limit the next batch of its term. */
+type Timeline = {
+  readonly index: number;
+  readonly term: number;
+  /** The time of the batch, when the first member applied it. */
+  readonly applied: Reading;
+  readonly limit: Reading;
+};
+
+/** `elapsedMs` is a whole number. */
+const ROUNDING_MS = 1.001;
+
+export class BatchChecker {
+  readonly #cluster: Cluster;
+  readonly #fastestRate: number;
+  readonly #timelines = new Map<string, Timeline>();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#fastestRate = 1 + cluster.settings.faults.clockDrift;
+  }
+
+  /** Applies the entries one at a time, and checks the state after each. */
+  apply(
+    member: { readonly machine: Machine; readonly state: ReplicatedState },
+    entries: readonly CommittedCommand[],
+  ): undefined[] {
+    const { machine, state } = member;
+    return entries.map((entry) => {
+      const before = progressOf(state);
+      // Tables apply at once.
+      void state.apply([entry]);
+      const after = progressOf(state);
+      this.#checkOrder(`index ${entry.index} at ${machine.id}`, before, after);
+      const isBatch = after.lastBatch !== before.lastBatch;
+      if (isBatch) this.#checkRate(member, entry);
+      return undefined;
+    });
+  }
+
+  #checkOrder(place: string, before: Progress, after: Progress): void {
+    const { report } = this.#cluster;
+    if (after.elapsedMs < before.elapsedMs) {
+      const change = `from ${before.elapsedMs} to ${after.elapsedMs}`;
+      report("elapsed time", `${place} sets elapsedMs back ${change}`);
+    }
+    const hasWritten = after.hash !== before.hash;
+    if (after.revision < before.revision + (hasWritten ? 1 : 0)) {
+      const revisions = `the revision ${after.revision} after ${before.revision}`;
+      report("unique revisions", `${place} ${hasWritten ? "writes with" : "sets"} ${revisions}`);
+    }
+  }
+
+  /** If `elapsedMs` ran ahead, a lock would expire while its holder still relies on it. */
+  #checkRate(
+    { machine, state }: { readonly machine: Machine; readonly state: ReplicatedState },
+    { index, term }: CommittedCommand,
+  ): void {
+    const { world, report } = this.#cluster;
+    const last = this.#timelines.get(machine.clusterId);
+    if (last !== undefined && index <= last.index) return;
+    const applied = { elapsedMs: state.layer.progress.elapsedMs, trueMs: world.nowMs };
+    // A new leader begins to count after it has applied the last batch of its predecessor.
+    let limit = last?.term === term ? last.limit : last?.applied;
+    limit ??= { elapsedMs: 0, trueMs: 0 };
+    if (this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
+      const countedMs = applied.elapsedMs - limit.elapsedMs;
+      const passedMs = (applied.trueMs - limit.trueMs).toFixed(1);
+      report("elapsed time", `index ${index} has counted ${countedMs} ms within ${passedMs} ms`);
+    }
+    if (state.layer.leadingTerm === term) {
+      const present = { elapsedMs: state.layer.queryContext().elapsedMs, trueMs: world.nowMs };
+      if (this.#leadMs(present) < this.#leadMs(limit)) limit = present;
+    }
+    this.#timelines.set(machine.clusterId, { index, term, applied, limit });
+  }
+
+  /** Returns by how much a reading is ahead of the fastest clock. */
+  #leadMs({ elapsedMs, trueMs }: Reading): number {
+    return elapsedMs - this.#fastestRate * trueMs;
+  }
+}
+
+function progressOf(state: ReplicatedState): Progress {
+  return { ...state.layer.progress, hash: state.stateHash() };
+}

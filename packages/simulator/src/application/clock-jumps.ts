@@ -1,0 +1,56 @@
+// Sets the wall clocks of single machines forwards or back, and corrects them soon afterwards.
+
+import type { NodeId } from "@quorate/contracts";
+import type { Cluster } from "../cluster.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { FaultInjector } from "./faults.ts";
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 24 * 60 * MINUTE_MS;
+/** The largest error of a jump is one of these, so that small errors are as frequent as large ones. */
+const MAX_ERRORS_MS = [1000, MINUTE_MS, DAY_MS, 3650 * DAY_MS];
+
+export class ClockJumps {
+  readonly #cluster: Cluster;
+  readonly #faults: FaultInjector;
+  readonly #random: SeededRandom;
+  /** The latest jump of each machine. It outlasts a restart of the process. */
+  readonly #jumps = new Map<NodeId, { readonly byMs: number; readonly untilMs: number }>();
+
+  constructor(cluster: Cluster, faults: FaultInjector, random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#faults = faults;
+    this.#random = random;
+    this.#planNext();
+  }
+
+  /** Returns by how much the wall clock of a machine has jumped at present. */
+  errorMs(id: NodeId): number {
+    const jump = this.#jumps.get(id);
+    if (jump === undefined || this.#faults.strengths.clockJump === 0) return 0;
+    return this.#cluster.world.nowMs < jump.untilMs ? jump.byMs : 0;
+  }
+
+  #planNext(): void {
+    const { world, settings } = this.#cluster;
+    const perMinute = this.#faults.strengths.clockJump;
+    if (perMinute === 0) return;
+    const everyMs = ((settings.stretch ?? 1) * MINUTE_MS) / perMinute;
+    world.after(everyMs * this.#random.between(0.1, 1.9), () => {
+      if (this.#faults.strengths.clockJump === 0) return;
+      this.#jump();
+      this.#planNext();
+    });
+  }
+
+  #jump(): void {
+    const { world, settings, machines, leader } = this.#cluster;
+    const random = this.#random;
+    const { id } = leader !== undefined && random.chance(0.5) ? leader : random.pick(machines);
+    const byMs = Math.round(random.between(-1, 1) * random.pick(MAX_ERRORS_MS));
+    const forMs = random.heavyTail(600, 5000) * (settings.stretch ?? 1);
+    this.#jumps.set(id, { byMs, untilMs: world.nowMs + forMs });
+    this.#faults.injected.clockJump += 1;
+    world.trace.note("clockJump", id, byMs, { byMs, forMs });
+  }
+}

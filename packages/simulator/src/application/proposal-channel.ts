@@ -1,0 +1,62 @@
+// The way of the leader's entries from the layer for calls to Raft. It may stall, reject an entry or
+// report a timeout, but it keeps the order of the entries.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Process } from "../ports/process.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { FaultInjector } from "./faults.ts";
+
+type ChannelParts = {
+  readonly process: Process;
+  readonly faults: FaultInjector;
+  readonly random: SeededRandom;
+  /** True at the end of a run. No entry passes then, so the members can become equal. */
+  readonly isClosed: () => boolean;
+};
+
+export class ProposalChannel {
+  readonly #parts: ChannelParts;
+  /** The proposals that wait, oldest first; undefined unless the channel stalls. */
+  #stalled: (() => void)[] | undefined;
+
+  constructor(parts: ChannelParts) {
+    this.#parts = parts;
+  }
+
+  /** Calls `propose` now, later or never. */
+  send<Result>(propose: () => Promise<Result>): Promise<Result> {
+    const { process, faults, random, isClosed } = this.#parts;
+    const { promise, resolve, reject } = Promise.withResolvers<Result>();
+    const pass = (): void => {
+      if (isClosed()) return;
+      if (faults.strikes("rejectedProposal", random)) reject(rejected());
+      else propose().then(resolve, reject);
+    };
+    if (this.#stalled === undefined && faults.strikes("stalledProposal", random)) this.#stall();
+    if (faults.strikes("timedOutProposal", random)) {
+      process.post(random.between(0, 5), () => reject(timedOut()));
+    }
+    if (this.#stalled === undefined) pass();
+    else this.#stalled.push(pass);
+    return promise;
+  }
+
+  #stall(): void {
+    const { process, random } = this.#parts;
+    const stalled: (() => void)[] = [];
+    this.#stalled = stalled;
+    process.post(random.heavyTail(100, 2000), () => {
+      this.#stalled = undefined;
+      for (const pass of stalled) pass();
+    });
+  }
+}
+
+function rejected(): QuorateError {
+  return new QuorateError({ code: "QUORATE_BUSY", message: "simulated: Raft rejected an entry" });
+}
+
+function timedOut(): QuorateError {
+  const message = "simulated: an entry was not committed in time; the outcome is unknown";
+  return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message });
+}

@@ -1,0 +1,111 @@
+// The end of an application's run, after the last fault: every member must serve calls again. With
+// `settle`, the members then run one release, the programs return, and the user's check runs.
+
+import { messageOf } from "@quorate/contracts/adapter-kit";
+import type { State } from "@quorate/state";
+import type { Machine } from "../machine.ts";
+import { membersOf, type RunUntil } from "../run.ts";
+import type { Application, Program } from "./application.ts";
+import { noApplicationFaults } from "./faults.ts";
+import type { Settling } from "./options.ts";
+
+const DEFAULT_TIMEOUT_MS = 60_000;
+
+export async function endApplication(application: Application, until: RunUntil): Promise<void> {
+  const { settle } = application.options;
+  application.faults.strengths = noApplicationFaults;
+  if (settle !== undefined) deploy(application, settle);
+  await untilServing(application, until);
+  if (settle !== undefined) {
+    await endPrograms(application, settle, until);
+    await runCheck(application, settle, until);
+  }
+  application.isClosed = true;
+}
+
+/** Returns the name of a release in scripts and failures. */
+export function nameOfRelease(release: number): string {
+  return `release ${release}`;
+}
+
+function deploy({ cluster, options }: Application, settle: Settling<State>): void {
+  const name = nameOfRelease(settle.release ?? options.releases.length - 1);
+  for (const machine of cluster.machines) {
+    if (cluster.rollout.buildOf(machine.id).name === name) continue;
+    cluster.rollout.assign(machine.id, name);
+    if (machine.running !== undefined) machine.start();
+  }
+}
+
+/** Requires that `ready()` resolves on each member, which takes a committed batch. */
+function untilServing(application: Application, until: RunUntil): Promise<void> {
+  const { cluster } = application;
+  const probes = new Map<Program, "waiting" | "served">();
+  const isServed = (machine: Machine): boolean => {
+    const program = application.programOf(machine);
+    if (program === undefined) return false;
+    if (!probes.has(program)) {
+      probes.set(program, "waiting");
+      program.instance.node.ready().then(
+        () => probes.set(program, "served"),
+        () => probes.delete(program),
+      );
+    }
+    return probes.get(program) === "served";
+  };
+  const unserved = () => membersOf(cluster).filter((machine) => !isServed(machine));
+  const limitMs = cluster.settings.recoveryMs;
+  return until(() => cluster.leader !== undefined && unserved().length === 0, {
+    limitMs,
+    finding: () => `${idsOf(unserved())} did not become ready within ${limitMs} ms without faults`,
+  });
+}
+
+async function endPrograms(application: Application, settle: Settling<State>, until: RunUntil) {
+  const { cluster } = application;
+  const { calmMs = 0, timeoutMs = DEFAULT_TIMEOUT_MS } = settle;
+  const calmUntilMs = cluster.world.nowMs + calmMs;
+  await until(() => cluster.world.nowMs >= calmUntilMs, { limitMs: Infinity, finding: () => "" });
+  application.ending.abort();
+  const isBusy = (machine: Machine) => application.programOf(machine)?.hasReturned !== true;
+  const busy = () => membersOf(cluster).filter(isBusy);
+  await until(() => cluster.leader !== undefined && busy().length === 0, {
+    limitMs: timeoutMs,
+    property: "settling",
+    finding: () =>
+      `main has not returned on ${idsOf(busy())} within ${timeoutMs} ms: ` +
+      "let it return when its signal is aborted, or raise settle.timeoutMs",
+  });
+  // The program of a removed node may wait for ever. It must not write during the check.
+  for (const machine of cluster.machines.filter(isBusy)) {
+    machine.isRetired = true;
+    machine.crash();
+  }
+}
+
+async function runCheck(application: Application, settle: Settling<State>, until: RunUntil) {
+  const { cluster } = application;
+  const { check, timeoutMs = DEFAULT_TIMEOUT_MS } = settle;
+  const [machine] = membersOf(cluster);
+  const program = machine && application.programOf(machine);
+  if (program === undefined) throw new Error("the settled cluster has no running member");
+  let hasEnded = false;
+  const run = async (): Promise<void> => {
+    try {
+      await check(program.instance);
+    } catch (cause) {
+      cluster.violation ??= { property: "final state", finding: messageOf(cause), cause };
+    }
+    hasEnded = true;
+  };
+  void run();
+  await until(() => hasEnded, {
+    limitMs: timeoutMs,
+    property: "settling",
+    finding: () => `settle.check has not ended within ${timeoutMs} ms: raise settle.timeoutMs`,
+  });
+}
+
+function idsOf(machines: readonly Machine[]): string {
+  return machines.map(({ id }) => id).join(", ") || "the cluster";
+}

@@ -1,0 +1,123 @@
+// Starts the node of one process of an application: a real `startNode` on simulated ports.
+
+import type { Clock } from "@quorate/contracts";
+import {
+  type NodeEvent,
+  RaftNode,
+  type RaftNodeOptions,
+  type RaftSetup,
+  startNode,
+  type StateNode,
+  withSnapshots,
+} from "@quorate/node";
+import type { Call, State } from "@quorate/state";
+import { resolveLimits } from "@quorate/state/internal";
+import type { Host } from "../builds/build.ts";
+import type { Machine } from "../machine.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { BatchChecker } from "./batch-checker.ts";
+import type { FaultInjector } from "./faults.ts";
+import type { AnyApplication } from "./options.ts";
+import { ProposalChannel } from "./proposal-channel.ts";
+import { withSeededGlobals } from "./seeded-globals.ts";
+
+const TIMER_STEP_MS = 40;
+
+export type MemberParts = {
+  readonly options: AnyApplication;
+  readonly machine: Machine;
+  readonly ports: RaftNodeOptions<unknown, unknown, unknown>;
+  readonly host: Host;
+  readonly random: SeededRandom;
+  readonly faults: FaultInjector;
+  readonly batches: BatchChecker;
+  readonly isClosed: () => boolean;
+};
+
+export function startMember(state: State, parts: MemberParts): Promise<StateNode<State>> {
+  const { options, ports, host, random, faults } = parts;
+  const { process, clock, report } = host;
+  const store = ports.durableStateMachine?.snapshots;
+  const wallClock = () => clock.wallTime();
+  return startNode({
+    cluster: ports.clusterName,
+    id: ports.nodeId,
+    members: {},
+    state,
+    storage: ports.storage,
+    transport: ports.transport,
+    ...(store !== undefined && { snapshots: { store } }),
+    stateLimits: resolveLimits(options.stateLimits),
+    clock: {
+      ...coarseClock(parts),
+      // The checkers inspect a node after each turn of its Raft loop. This work is no such turn.
+      defer: (work) =>
+        process.postTurn(() => {
+          work();
+          return false;
+        }),
+    },
+    wallClock,
+    random: random.next,
+    onEvent: (event) => onEvent(event, parts),
+    onCommandFailed:
+      options.onCommandFailed ??
+      (({ path, error }) => report("commands", `${path} threw ${String(error)}`)),
+    host: {
+      startRaft: (setup) => startRaft(setup, parts),
+      around: withSeededGlobals({ wallTime: wallClock, random: random.fork().next }),
+      timeLimit: (run) => {
+        const result = run();
+        return faults.strikes("timedOutCommand", random) ? undefined : result;
+      },
+    },
+  });
+}
+
+async function startRaft({ machine: state, ...setup }: RaftSetup, parts: MemberParts) {
+  const { options, machine, ports, host, batches } = parts;
+  const { process, clock } = host;
+  const { snapshots, ...withoutStore } = setup;
+  const checked = host.watch<Call, unknown, undefined>({
+    apply: (entries) =>
+      process.isAlive ? batches.apply({ machine, state }, entries) : state.apply(entries),
+    query: state.query.bind(state),
+    snapshot: () => state.snapshot(),
+    restore: (chunks, snapshot) => state.restore(chunks, snapshot),
+  });
+  const raft = await RaftNode.start<Call, unknown, undefined>({
+    ...withoutStore,
+    ...ports,
+    limits: { ...ports.limits, ...options.limits },
+    clock: coarseClock(parts),
+    stateMachine: undefined,
+    durableStateMachine: withSnapshots(checked, { store: snapshots?.store, clock }),
+    onEvent: (event) => setup.onEvent?.(event),
+  });
+  const channel = new ProposalChannel({ ...parts, process });
+  const propose = raft.propose.bind(raft);
+  raft.propose = (data, bounds) => channel.send(() => propose(data, bounds));
+  return raft;
+}
+
+function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
+  if (event.type === "nodeWarning" && event.code === "QUORATE_STATE_DIVERGED") {
+    host.report("equal replicas", `${ports.nodeId} reports ${event.code}: ${event.detail}`);
+  }
+  ports.onEvent?.(event);
+}
+
+/**
+ * The fixed intervals of a node, such as those of its retries, would make up most of a stretched
+ * run. So its timers are late.
+ */
+function coarseClock({ options, host }: MemberParts): Clock {
+  const { clock } = host;
+  const minDelayMs = TIMER_STEP_MS * ((options.stretch ?? 1) - 1);
+  return {
+    now: () => clock.now(),
+    wallTime: () => clock.wallTime(),
+    schedule: (atMs, work) => clock.schedule(Math.max(atMs, clock.now() + minDelayMs), work),
+    defer: (work) => clock.defer(work),
+  };
+}
