@@ -24,7 +24,9 @@ export type Recall =
       readonly outcome: Uint8Array;
       readonly isByKey: boolean;
     }
-  | { readonly type: "refused"; readonly outcome: CallOutcome };
+  | { readonly type: "refused"; readonly outcome: CallOutcome }
+  /** The key belongs to another request, but only until it expires. */
+  | { readonly type: "keyTaken"; readonly outcome: CallOutcome; readonly requestHash: number };
 
 const unknownCall: Recall = { type: "new", started: undefined };
 const done: CallOutcome = { type: "answered", answer: undefined };
@@ -200,8 +202,10 @@ export function hashOfRequest({ engine, body }: CallRequest): number {
 function compare(answer: KeptAnswer | undefined, requestHash: number, isByKey: boolean): Recall {
   if (answer === undefined) return unknownCall;
   if (answer.requestHash !== requestHash) {
-    const name = isByKey ? "idempotency key" : "number in the session";
-    return refused("QUORATE_KEY_REUSED", `the ${name} belongs to another request`);
+    const code = "QUORATE_KEY_REUSED";
+    if (!isByKey) return refused(code, "the number in the session belongs to another request");
+    const outcome = rejection(code, "the idempotency key belongs to another request");
+    return { type: "keyTaken", outcome, requestHash };
   }
   if (answer.outcome === undefined) return { type: "new", started: answer };
   return { type: "answered", answer, outcome: answer.outcome, isByKey };

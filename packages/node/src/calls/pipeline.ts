@@ -212,6 +212,13 @@ export class Pipeline {
     recall: Exclude<Recall, { type: "new" }>,
   ): RunEnd {
     if (recall.type === "refused") return this.#answer(submission, recall.outcome);
+    if (recall.type === "keyTaken") {
+      // Unless this refusal is kept, a late duplicate could run when the key has expired.
+      const outcome = encodeOutcome(recall.outcome).slice();
+      const refusal = { requestHash: recall.requestHash, outcome, index: 0, term: 0 };
+      if (numbered !== undefined) this.answers.keepByNumber(numbered, refusal);
+      return this.#hold(submission, outcome);
+    }
     const { answer, outcome, isByKey } = recall;
     // The caller's own repetitions must not depend on the window of the key.
     if (isByKey && numbered !== undefined) this.answers.keepByNumber(numbered, { ...answer });

@@ -184,3 +184,14 @@ test("a snapshot that is cut short or of another machine is refused", async () =
     });
   }
 });
+
+test("a call that was refused for its key cannot succeed late, when the key has expired", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const numbered = (await leader.openSession()).next();
+  await leader.call(add(1), { key: "k" });
+  const refused = { code: "QUORATE_KEY_REUSED" };
+  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(refused);
+  await log.pass(61_000);
+  expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(refused);
+});
