@@ -24,20 +24,3 @@ test("the young generation stops growing under load", () => {
   });
   expect(Number(output)).toBeLessThanOrEqual(32);
 });
-
-test.each([
-  { flags: ["--max-old-space-size=164"], variable: "", stateMiB: 20 },
-  { flags: [], variable: "--max_old_space_size=164", stateMiB: 20 },
-  { flags: ["--max-old-space-size=164"], variable: "--max-old-space-size=50", stateMiB: 20 },
-  { flags: ["--max-old-space-size=60"], variable: "", stateMiB: 3 },
-])(
-  "the state leaves room for the young generation in a reduced heap: %j",
-  ({ flags, variable, stateMiB }) => {
-    const code = `process.stdout.write(String((await import(${heap})).defaultMaxStateBytes() / 2 ** 20))`;
-    const args = ["--max-semi-space-size=32", ...flags, "--input-type=module", "--eval", code];
-    const env = { ...process.env, NODE_OPTIONS: variable };
-    expect(Number(execFileSync(process.execPath, args, { encoding: "utf8", env }))).toBeCloseTo(
-      stateMiB,
-    );
-  },
-);

@@ -349,7 +349,7 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "Call another member, and deploy the release with that migration to this one.",
   ),
   QUORATE_RESTORE_FAILED: permanent(
-    "onRestore threw an error, so the restored cluster refuses writes",
+    "The restored cluster refuses writes, because onRestore threw an error",
     "Correct onRestore and deploy the correction. The next leader runs it again.",
   ),
   QUORATE_CURSOR_EXPIRED: permanent(

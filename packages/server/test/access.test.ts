@@ -5,6 +5,7 @@ import { connect as connectSocket } from "node:net";
 import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/protocol";
+import { migratePath } from "@quorate/state/internal";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
 import {
@@ -15,7 +16,7 @@ import {
   serve,
   type ServeOptions,
 } from "../src/index.ts";
-import { hit, type Shop } from "./support/cluster.ts";
+import { hit, longNames, type Shop } from "./support/cluster.ts";
 import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -153,7 +154,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
         access: { tokens, limits: { bytesPerSecond: 100 } },
       });
       const name = "x".repeat(100_000);
-      await node.call.counters.add({ name, by: 1 });
+      await node.batch((call) => longNames(25).map((each) => call.counters.add(each)));
       const { counters } = client(port, { token: "app-token" }).read;
       await (large === "request" ? counters.get(name) : counters.all());
       expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({
@@ -241,7 +242,7 @@ test("the preflight of a listed host needs no token, permits the client's route 
   ).toEqual([
     ["access-control-allow-headers", "authorization, content-type, raft-cluster-id"],
     ["access-control-allow-origin", "https://shop.example"],
-    ["access-control-expose-headers", "raft-cluster-id"],
+    ["access-control-expose-headers", "raft-cluster-id, raft-key-window-ms"],
     ["access-control-max-age", "600"],
   ]);
   expect((await ask(undefined, "/v1/client", { method: "POST", headers })).status).toBe(401);
@@ -355,5 +356,18 @@ describe("with TLS", () => {
     await once(silent, "connect");
     expect((await fetchWith({ tls })(`${service.url}/livez`, {})).status).toBe(200);
     await closed;
+  });
+});
+
+test("the built-in command for migrations needs the role admin, on both ports", async () => {
+  const { client, ask } = await start();
+  const post = (token: string) =>
+    ask(token, "/v1/call/quorate/migrate", { method: "POST", body: '"counters.step"' });
+  expect((await post("app-token")).status).toBe(403);
+  // The state has no such step.
+  expect((await post("operator-token")).status).toBe(404);
+  const migrate = () => [{ path: migratePath, input: "counters.step" }] as never;
+  await expect(client("clientUrl", { token: "app-token" }).batch(migrate)).rejects.toMatchObject({
+    code: "QUORATE_FORBIDDEN",
   });
 });

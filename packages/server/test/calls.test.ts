@@ -2,7 +2,7 @@
 import { QuorateError } from "@quorate/contracts";
 import { refusalOf } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
+import { Cluster, hit, longNames, type Shop, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;
 afterEach(() => cluster.close());
@@ -212,10 +212,10 @@ test("a large call waits longer before it is sent to another member too", async 
   const client = cluster.connect("tcp", [leader, ...followers]);
   await cluster.settle(client.call.counters.add(hit));
   cluster.suspend(leader);
-  const call = client.call.counters.add({ name: "x".repeat(200 * 1024), by: 1 });
+  const batch = client.batch((call) => longNames(52).map((each) => call.counters.add(each)));
   await cluster.clock.run(390);
   expect(cluster.connections.map(({ member }) => member)).toEqual([leader]);
-  expect(await cluster.settle(call)).toBe(1);
+  expect(await cluster.settle(batch)).toHaveLength(52);
 });
 
 test("of many calls to a suspended leader, only a few search for the next one", async () => {
@@ -304,7 +304,7 @@ test("a client whose session has ended goes on in a new one, also at a new leade
   await cluster.settle(client.call.counters.add(hit));
   await cluster.settle(cluster.member(cluster.leader).node.raft.transferLeadership());
   const { sessionTimeoutMs } = cluster.member("a").node.machine.limits;
-  await cluster.clock.run(sessionTimeoutMs + 1000);
+  await cluster.clock.run(sessionTimeoutMs + 5000);
   await cluster.settle(cluster.member("a").node.call.counters.add(hit));
   expect(cluster.member(cluster.leader).node.machine.size().sessions).toBe(1);
   const input = { ...hit };

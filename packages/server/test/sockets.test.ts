@@ -12,7 +12,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { type ClientPortOptions, serve as serveNode } from "../src/index.ts";
 import { listenClients } from "../src/serve-clients.ts";
-import { hit, type Shop } from "./support/cluster.ts";
+import { hit, longNames, type Shop } from "./support/cluster.ts";
 import { httpServer } from "./support/http-server.ts";
 import { singleMember } from "./support/single-member.ts";
 
@@ -171,7 +171,7 @@ test("a client that does not read its answers does not keep a listener from clos
   timeout: 15_000,
 }, async () => {
   const { listener } = await serve();
-  await node.call.counters.add({ name: "x".repeat(1_000_000), by: 1 });
+  await node.batch((call) => longNames(250).map((each) => call.counters.add(each)));
   const conditions = {
     consistency: "stale",
     forward: false,

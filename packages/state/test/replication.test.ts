@@ -78,3 +78,23 @@ test.each<[string, (pieces: Uint8Array[]) => Uint8Array[], string]>([
 function hexOf({ engine }: Member): string[] {
   return Array.from(engine.snapshot(), (piece) => Buffer.from(piece).toString("hex"));
 }
+
+test("a divergence lasts until the records are equal again, and the next one is a new alarm", () => {
+  const onAlarm = vi.fn<() => void>();
+  const leader = new Member({ notes });
+  const follower = new Member({ notes }, { onAlarm });
+  const replicate = (key: string) => {
+    leader.run("notes.edit", { set: [key] });
+    leader.commit(follower);
+    return follower.engine.divergence?.code;
+  };
+  leader.call("notes.edit", { set: ["missed"] });
+  expect(["a", "b", "missed"].map(replicate)).toEqual([
+    "QUORATE_STATE_DIVERGED",
+    "QUORATE_STATE_DIVERGED",
+    undefined,
+  ]);
+  leader.call("notes.edit", { set: ["missed too"] });
+  replicate("c");
+  expect(onAlarm).toHaveBeenCalledTimes(2);
+});

@@ -16,7 +16,8 @@ import {
   type QueryOptions,
   type SnapshotSource,
 } from "@quorate/node";
-import { type Call, type RefusalsOf, ReplicatedState } from "@quorate/state";
+import { InstantState } from "@quorate/node/test/support/instant-state.ts";
+import type { Call, RefusalsOf, StateLimits } from "@quorate/state";
 import {
   createHttpHandler,
   type HttpHandler,
@@ -31,9 +32,15 @@ import { describeRefusal, serviceState } from "../../src/state/service-state.ts"
 /** The id of the cluster of every fake node, unless its `status` has another one. */
 export const fakeClusterId = "5f0c2a9e41d7b386";
 
+type FakeOptions = HttpOptions & {
+  readonly id?: string;
+  readonly stateLimits?: Partial<StateLimits>;
+};
+
 /** A fake node, its state machine, and the HTTP interface over them. */
 export class FakeService {
-  readonly machine = new ReplicatedState(serviceState);
+  readonly state: InstantState;
+  readonly machine: InstantState["machine"];
   readonly monitor = new NodeMonitor({ id: "n1" });
   readonly defects: unknown[] = [];
   readonly clock: Clock = systemClock;
@@ -67,9 +74,10 @@ export class FakeService {
   readonly transfers: (string | undefined)[] = [];
   readonly #id: string;
   readonly #limits: HttpOptions["limits"];
-  #index = 1;
 
-  constructor(options: { readonly id?: string } & HttpOptions = {}) {
+  constructor(options: FakeOptions = {}) {
+    this.state = new InstantState(serviceState, options.stateLimits);
+    this.machine = this.state.machine;
     this.#id = options.id ?? "n1";
     this.#limits = options.limits;
     this.handle = createHttpHandler(this.#service(), {
@@ -133,11 +141,8 @@ export class FakeService {
         this.proposals += 1;
         if (this.gate !== undefined) await this.gate;
         if (this.failure !== undefined) throw this.failure;
-        this.#index += 1;
-        const position = { index: this.#index, term: 2 };
-        const [result] = this.machine.apply([{ ...position, data: this.machine.admit(data) }]);
-        if (result === undefined) throw new Error("the machine gave no result");
-        return { ...position, result };
+        const result = await this.state.propose(data);
+        return { index: result.index, term: result.term, result };
       },
       writeRefusals: () => Promise.resolve([]),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
@@ -157,9 +162,9 @@ export class FakeService {
         const asked = options?.consistency ?? "linearizable";
         const consistency = asked === "lease" && !this.hasLease ? "linearizable" : asked;
         if (this.failure !== undefined && consistency !== "stale") throw this.failure;
-        if ((options?.minIndex ?? 0) > this.#index)
-          throw indexNotReached(options?.minIndex, this.#index);
-        return { index: this.#index, term: 2, answer: this.machine.query(query), consistency };
+        if ((options?.minIndex ?? 0) > this.state.index)
+          throw indexNotReached(options?.minIndex, this.state.index);
+        return { index: this.state.index, term: 2, answer: this.machine.query(query), consistency };
       },
       changeMembership: async (changes: readonly MembershipChange[], options: object) => {
         this.changes.push({ changes, options });
@@ -178,7 +183,7 @@ export class FakeService {
 
   /** What a leader says of itself. */
   leaderStatus(): NodeStatus {
-    const index = this.#index;
+    const index = this.state.index;
     const status = {
       clusterName: "demo",
       clusterId: fakeClusterId,

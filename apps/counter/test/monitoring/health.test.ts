@@ -186,3 +186,19 @@ test.each<Fault>([
   await cluster.write("big", "small");
   expect((await cluster.get("n2", "/readyz")).status).toBe(200);
 });
+
+test("a state that differs from the leader's is reported as long as it does", async () => {
+  await using cluster = await VirtualCluster.start();
+  await cluster.damage("n3", "damaged");
+  await cluster.write();
+  await cluster.clock.run(200);
+  expect((await cluster.status("n3")).problems).toMatchObject([{ code: "QUORATE_STATE_DIVERGED" }]);
+  expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state differs$/m);
+  expect(await cluster.cli(["doctor"])).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringMatching(/n3 differs from that of the leader.*empty data directory/s),
+  });
+  await cluster.write("damaged");
+  await cluster.clock.run(200);
+  expect((await cluster.status("n3")).problems).toEqual([]);
+});

@@ -195,6 +195,7 @@ const scenarios: [when: string, alerts: string[], action: (cluster: VirtualClust
       ["MembershipProblem"],
       (cluster) => cluster.startEmpty("n3", { members: { n3: { http: "http://n3.test" } } }),
     ],
+    ["a state differs", ["StateDiverged"], (cluster) => cluster.damage("n3", "other")],
     ["the leader changes", ["FrequentElections"], (cluster) => cluster.lead("n2")],
     [
       "the leader's disk is full",
@@ -247,4 +248,17 @@ test.for(scenarios)(
 test("every alert has a scenario", () => {
   const names = Array.from(read("alerts.yml").matchAll(/alert: Quorate(\w+)/g), ([, name]) => name);
   expect(new Set(scenarios.flatMap(([, alerts]) => alerts))).toEqual(new Set(names));
+});
+
+test("the leader counts the runs and the effect bytes of each command", async () => {
+  await using cluster = await start();
+  await cluster.write("a", "x".repeat(1000));
+  await cluster.write("b", "x".repeat(2000));
+  const valuesOf = (id: string, metric: string) =>
+    metricsOf(cluster.service(id).node).find(({ name }) => name === metric)?.values;
+  const labels = { command: "registers.set" };
+  const value = expect.toSatisfy((bytes: number) => bytes > 3000 && bytes < 3300);
+  expect(valuesOf("n1", "quorate_command_runs_total")).toMatchObject([{ labels, value: 2 }]);
+  expect(valuesOf("n1", "quorate_effect_bytes_total")).toMatchObject([{ labels, value }]);
+  expect(valuesOf("n2", "quorate_effect_bytes_total")).toEqual([]);
 });

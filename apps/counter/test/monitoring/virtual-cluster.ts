@@ -4,6 +4,7 @@ import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@
 import { memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { VirtualClock } from "@quorate/node/test/support/virtual-clock.ts";
 import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
+import { encodeBody } from "@quorate/state/internal";
 import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";
 import { type Run, run } from "../cli/run.ts";
 
@@ -82,6 +83,18 @@ export class VirtualCluster implements AsyncDisposable {
 
   write(key = "key", value = "value"): Promise<unknown> {
     return this.settle(this.service("n1").node.call.registers.set({ key, value }));
+  }
+
+  /** Changes a register on one node alone, as a defect would. The next write reveals that. */
+  async damage(id: string, key: string): Promise<void> {
+    const { tables, layer } = this.service(id).node.machine;
+    const context = layer.queryContext();
+    const body = encodeBody({ path: "registers.set", input: { key, value: "wrong" } });
+    tables.run(body, { ...context, revision: context.revision + 1 });
+    tables.seal();
+    tables.confirm();
+    await this.write();
+    await this.clock.run(200);
   }
 
   async get(id: string, path: string, headers: Record<string, string> = {}) {

@@ -1,7 +1,8 @@
 // Commands and queries in plain JSON, without a route of the application.
 
 import type { StateNode } from "@quorate/node";
-import { beforeEach, expect, test } from "vitest";
+import { decodeRequest } from "@quorate/state/internal";
+import { beforeEach, expect, test, vi } from "vitest";
 import { type RunningService, serve } from "../../src/index.ts";
 import type { Shop } from "../support/cluster.ts";
 import { singleMember } from "../support/single-member.ts";
@@ -88,3 +89,32 @@ test.each([
 ])("%s %s has the status %i", async (method, path, status, code) => {
   expect(await send(method, path)).toMatchObject({ status, json: { code } });
 });
+
+test("the text of a command's exception does not reach the caller", async () => {
+  const reply = await send("POST", "/v1/call/counters/fail", "the password is swordfish");
+  expect(reply).toMatchObject({
+    status: 500,
+    json: { code: "QUORATE_COMMAND_FAILED", path: "counters.fail", outcome: "none" },
+  });
+  expect(JSON.stringify(reply.json)).not.toContain("swordfish");
+});
+
+test.each([
+  [{ "idempotency-key": "k" }, false],
+  [{ "idempotency-key": "k", "raft-retry": "false" }, false],
+  [{ "idempotency-key": "k", "raft-retry": "true" }, true],
+])("with the headers %j, the leader gets a retry: %s", async (headers, isRetry) => {
+  const proposals = vi.spyOn(node, "propose");
+  expect((await send("POST", "/v1/call/counters/add", hit, headers)).json).toMatchObject({
+    answer: 2,
+  });
+  expect(proposals.mock.calls.map(([bytes]) => decodeRequest(bytes))).toMatchObject([{ isRetry }]);
+});
+
+test.each([{ "raft-retry": "true" }, { "idempotency-key": "k", "raft-retry": "yes" }])(
+  "the headers %j are refused",
+  async (headers) => {
+    const reply = await send("POST", "/v1/call/counters/add", hit, headers);
+    expect(reply).toMatchObject({ status: 400, json: { field: "Raft-Retry" } });
+  },
+);

@@ -5,7 +5,7 @@ import type { ByteChannelEvents } from "@quorate/client/protocol";
 import { locks } from "@quorate/locks";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { readBeginning, startNode, type StateNode, writeNewCluster } from "@quorate/node";
-import { defineState, refusal, table } from "@quorate/state";
+import { defineState, refusal, type StateLimits, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port.ts";
 import { AccessControl, anonymousCaller } from "../../src/access/access-control.ts";
 import { answerClient } from "../../src/client-requests.ts";
@@ -23,6 +23,9 @@ export const counters = defineState({
       own.set(name, value);
       return value;
     },
+    fail(_tables, secret: string): never {
+      throw new Error(secret);
+    },
     reset: ({ counters: own }, name: string) => void own.delete(name),
   },
   adminCommands: ["reset"],
@@ -36,6 +39,11 @@ export type Shop = typeof shop;
 
 /** A call of `counters.add`. */
 export const hit = { name: "hits", by: 1 };
+
+/** Returns inputs of `counters.add` whose names have 4,000 bytes each. */
+export function longNames(count: number): (typeof hit)[] {
+  return Array.from({ length: count }, (_, at) => ({ name: String(at).padEnd(4000, "x"), by: 1 }));
+}
 
 const state = { ...shop, locks: locks.state };
 /** A client of the test cluster. */
@@ -69,9 +77,14 @@ export class Cluster {
   readonly #hanging = new Set<string>();
   readonly #ids = ["a", "b", "c"];
   #seed = 1;
+  #stateLimits: Partial<StateLimits> = {};
 
-  static async start(limits: Partial<ClientLimits> = {}): Promise<Cluster> {
+  static async start(
+    limits: Partial<ClientLimits> = {},
+    stateLimits: Partial<StateLimits> = {},
+  ): Promise<Cluster> {
     const cluster = new Cluster();
+    cluster.#stateLimits = stateLimits;
     for (const id of cluster.#ids) await cluster.#add(id, { limits });
     for (const { node } of cluster.members.values()) await cluster.clock.settle(node.ready());
     return cluster;
@@ -192,6 +205,7 @@ export class Cluster {
       id,
       members: Object.fromEntries(ids.map((member) => [member, member])),
       state,
+      stateLimits: this.#stateLimits,
       storage,
       snapshots: { store },
       transport: this.#network.transport(id),

@@ -15,6 +15,7 @@ export async function singleMember(): Promise<StateNode<Shop>> {
     transport: memoryNetwork().transport("a"),
     raft: { electionTimeoutMs: [20, 30], heartbeatMs: 5 },
     onEvent: () => {},
+    onCommandFailed: () => {},
   });
   await node.ready();
   return node;

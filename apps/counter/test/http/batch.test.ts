@@ -1,0 +1,94 @@
+// `POST /v1/batch`: many writes in one request.
+
+import { expect, test } from "vitest";
+import { FakeService } from "./fake-node.ts";
+
+const hit = { type: "increment", name: "hits" };
+
+function send(service: FakeService, writes: unknown, headers: Record<string, string> = {}) {
+  return service.request("POST", "/v1/batch", { body: { writes }, headers });
+}
+
+test("the writes run in order in one proposal, and a refused one does not undo others", async () => {
+  const service = new FakeService();
+  const reply = await send(service, [
+    hit,
+    { ...hit, by: -5 },
+    { type: "put", key: "k", value: "a", ifAbsent: true },
+    { type: "put", key: "k", value: "b", ifAbsent: true },
+    { type: "compare-and-set", key: "k", expected: "a", value: "c" },
+    { type: "compare-and-set", key: "k", expected: "a", value: "d" },
+    { type: "put", key: "k", value: "e", ifMatch: 4 },
+    { type: "delete", key: "k", ifMatch: 4 },
+    { type: "delete", key: "k" },
+    { type: "delete", key: "k" },
+    { ...hit, by: -Number.MAX_SAFE_INTEGER },
+    { type: "delete-counter", name: "hits" },
+  ]);
+  const unexpected = { status: 412, code: "QUORATE_PRECONDITION", detail: expect.any(String) };
+  expect(reply).toMatchObject({ status: 200, json: { index: 2, term: 2 } });
+  expect(reply.json["results"]).toMatchObject([
+    { status: 200, value: 1 },
+    { status: 200, value: -4 },
+    { status: 201, revision: 3 },
+    { ...unexpected, revision: 3 },
+    { status: 200, revision: 4 },
+    { ...unexpected, revision: 4, value: "c" },
+    { status: 200, revision: 5 },
+    { ...unexpected, revision: 5 },
+    { status: 204 },
+    { status: 404, code: "QUORATE_NOT_FOUND" },
+    { status: 422, code: "QUORATE_COUNTER_RANGE" },
+    { status: 204 },
+  ]);
+  expect(service.proposals).toBe(1);
+});
+
+test("a batch takes effect once for each idempotency key", async () => {
+  const service = new FakeService();
+  const key = { "idempotency-key": "k" };
+  const first = await send(service, [hit, hit], key);
+  const second = await send(service, [hit, hit], key);
+  expect(second.json).toEqual(first.json);
+  expect(second.headers.get("idempotency-replayed")).toBe("true");
+  expect((await send(service, [hit], key)).json).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  expect((await service.request("GET", "/v1/counters/hits")).json).toMatchObject({ value: 2 });
+});
+
+test("a batch may have 1,000 writes", async () => {
+  const writes = Array.from({ length: 1000 }, () => hit);
+  expect((await send(new FakeService(), writes)).json["results"]).toHaveLength(1000);
+});
+
+test("a write beyond a limit of the state is refused alone", async () => {
+  const service = new FakeService({ stateLimits: { maxStateBytes: 100_000 } });
+  const reply = await send(service, [{ type: "put", key: "k", value: "x".repeat(200_000) }, hit]);
+  expect(reply.json["results"]).toMatchObject([{ status: 507 }, { status: 200 }]);
+});
+
+test.each<[writes: unknown, detail: string]>([
+  [undefined, '"writes" is missing'],
+  [[], '"writes" must be an array of 1 to 1000 writes'],
+  [Array.from({ length: 1001 }, () => hit), '"writes" must be an array of 1 to 1000 writes'],
+  [[hit, null], '"writes[1]" must be an object with the type'],
+  [[hit, { type: "read" }], '"writes[1].type" must be an object with the type'],
+  [[hit, { type: "increment" }], '"writes[1].name" is missing'],
+  [[hit, { ...hit, by: 0.5 }], '"writes[1].by" must be an integer'],
+  [[hit, { ...hit, name: ".." }], '"writes[1].name" must have 1 to 256 bytes'],
+  [[hit, { ...hit, name: "\ud800" }], '"writes[1].name" must have 1 to 256 bytes'],
+  [[hit, { type: "put", key: "k" }], '"writes[1].value" is missing'],
+  [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], '"writes[1].ifmatch" is unknown'],
+  [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], '"writes[1].ttlMs" must be'],
+  [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], '"writes[0]" has both'],
+])("a mistake refuses the whole batch: %#", async (writes, detail) => {
+  const service = new FakeService();
+  expect(await send(service, writes)).toMatchObject({
+    status: 400,
+    json: { detail: expect.stringContaining(detail), outcome: "none" },
+  });
+  expect(service.proposals).toBe(0);
+});
+
+test("a condition in a header is refused, because it would be ignored", async () => {
+  expect((await send(new FakeService(), [hit], { "if-match": '"1"' })).status).toBe(400);
+});

@@ -1,0 +1,68 @@
+// A replicated state whose log commits every entry at once. For tests of servers without Raft.
+
+import { QuorateError, systemClock } from "@quorate/contracts";
+import type { CallResult, State, StateLimits } from "@quorate/state";
+import { decodeOutcome, decodeRequest, resolveLimits, resultOf } from "@quorate/state/internal";
+import { encodeEntry } from "../../src/calls/entries.ts";
+import { ReplicatedState } from "../../src/replicated-state.ts";
+
+/** The term of all entries. The first entry is the leader's barrier. */
+const TERM = 2;
+
+export class InstantState {
+  readonly machine: ReplicatedState;
+  #index = 0;
+
+  constructor(state: State, limits: Partial<StateLimits> = {}) {
+    this.machine = new ReplicatedState(state, {
+      limits: resolveLimits(limits),
+      clock: systemClock,
+      wallClock: Date.now,
+      random: Math.random,
+      timeLimit: (run) => run(),
+      onCommandFailed: () => {},
+      onWarning: () => {},
+    });
+    this.machine.layer.connect({
+      propose: (data) => this.#commit(data),
+      activeMs: () => systemClock.now(),
+      notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" }),
+      fail: (error) => {
+        throw error;
+      },
+      maxCommandBytes: 4 * 1024 * 1024,
+      maxUncommittedBytes: Infinity,
+    });
+    this.machine.layer.setRole(TERM);
+  }
+
+  /** The index of the last entry. The barrier counts from the start. */
+  get index(): number {
+    return Math.max(1, this.#index);
+  }
+
+  /** Like `StateNode.propose`, but resolves with the result alone. */
+  propose(data: Uint8Array): Promise<CallResult> {
+    return new Promise((resolve, reject) => {
+      this.machine.layer.submit({
+        request: decodeRequest(data),
+        isAbandoned: false,
+        onRun: () => {},
+        onResult: (end) => resolve(resultOf(decodeOutcome(end.outcome), end, end.replayed)),
+        onFailure: reject,
+      });
+    });
+  }
+
+  /** Commits the first entry of a cluster that was restored at this time, in ms since 1970. */
+  restore(restoredAt: number): Promise<void> {
+    return this.#commit(encodeEntry({ type: "restore", restoredAt }));
+  }
+
+  async #commit(data: Uint8Array): Promise<void> {
+    // The leader does not expect an entry to be applied while it proposes the entry.
+    await Promise.resolve();
+    this.#index += 1;
+    await this.machine.apply([{ index: this.#index, term: TERM, data }]);
+  }
+}

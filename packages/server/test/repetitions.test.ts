@@ -1,0 +1,180 @@
+// How a client names and repeats its commands, and which outcome it reports.
+
+import type { StateClient } from "@quorate/client";
+import { QuorateError } from "@quorate/contracts";
+import { type CallRequest, decodeRequest, rejection } from "@quorate/state/internal";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
+
+let cluster: Cluster;
+afterEach(() => cluster.close());
+
+type Propose = ReturnType<Cluster["member"]>["node"]["propose"];
+
+const wires: readonly Wire[] = ["tcp", "http"];
+const place = { index: 1, term: 1 };
+
+/** Returns a client that has made one call, and asks only the leader. */
+async function warmClient(wire: Wire): Promise<StateClient<Shop>> {
+  const client = cluster.connect(wire, [cluster.leader]);
+  await cluster.settle(client.call.counters.add(hit));
+  return client;
+}
+
+/** Lets `script` answer the next calls at a member, one each. Returns all calls that arrive. */
+function intercept(id: string, ...script: ((run: () => ReturnType<Propose>) => unknown)[]) {
+  const { node } = cluster.member(id);
+  const propose = node.propose.bind(node);
+  const calls: CallRequest[] = [];
+  vi.spyOn(node, "propose").mockImplementation(async (bytes) => {
+    const request = decodeRequest(bytes);
+    if (request.type !== "call") return propose(bytes);
+    calls.push(request);
+    const step = script.shift() ?? ((run) => run());
+    return step(() => propose(bytes)) as ReturnType<Propose>;
+  });
+  return calls;
+}
+
+function refuse(code: string) {
+  return () => ({ ...place, result: { ...rejection(code, "refused"), ...place, replayed: false } });
+}
+
+/** The call takes effect, but the leader reports that it does not know. */
+async function runAndTimeOut(run: () => Promise<unknown>): Promise<never> {
+  await run();
+  throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "no commit in time" });
+}
+
+function errorOf(call: Promise<unknown>): Promise<unknown> {
+  return cluster.settle(call.catch((error: unknown) => error));
+}
+
+function namesOf(calls: readonly CallRequest[]): ReadonlySet<unknown> {
+  return new Set(calls.map(({ numbered, key }) => numbered?.sequence ?? key));
+}
+
+describe.each(wires)("over %s", (wire) => {
+  test("an attempt after a silent one is marked as a retry", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    await cluster.settle(client.call.counters.add(hit));
+    const arrivals = cluster.followers.map((id) => intercept(id));
+    cluster.suspend(cluster.leader);
+    expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+    expect(new Set(arrivals.flat().map(({ isRetry }) => isRetry))).toEqual(new Set([true]));
+  });
+
+  test("an attempt after an answered one is not marked", async () => {
+    cluster = await Cluster.start();
+    const client = await warmClient(wire);
+    const calls = intercept(cluster.leader, refuse("QUORATE_BUSY"), runAndTimeOut);
+    expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+    expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, false, false]);
+    expect(namesOf(calls).size).toBe(1);
+  });
+
+  test("a call that the leader's release lacks is repeated under new names", async () => {
+    cluster = await Cluster.start();
+    const client = await warmClient(wire);
+    const refusals = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"].map(refuse);
+    const calls = intercept(cluster.leader, ...refusals);
+    expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+    expect(namesOf(calls).size).toBe(3);
+  });
+
+  test("a command that stays unknown ends before its timeout, without an effect", async () => {
+    cluster = await Cluster.start();
+    const client = await warmClient(wire);
+    const startMs = cluster.clock.now();
+    const unknown = () => [{ path: "counters.subtract" }] as never;
+    expect(await errorOf(client.batch(unknown, { timeoutMs: 3000 }))).toMatchObject({
+      code: "QUORATE_COMMAND_UNKNOWN",
+      outcome: "none",
+    });
+    expect(cluster.clock.now() - startMs).toBeGreaterThan(2000);
+  });
+
+  test.each(["QUORATE_BUSY", "QUORATE_SESSION_WINDOW"])(
+    "%s says nothing about an earlier attempt",
+    async (code) => {
+      cluster = await Cluster.start();
+      const client = await warmClient(wire);
+      intercept(cluster.leader, runAndTimeOut, ...Array.from({ length: 99 }, () => refuse(code)));
+      const call = client.call.counters.add(hit, { timeoutMs: 1000 });
+      expect(await errorOf(call)).toMatchObject({ outcome: "unknown" });
+    },
+  );
+});
+
+test("a connection that breaks during a call makes the next attempt a retry", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("tcp");
+  const calls = intercept(cluster.leader, (run) => {
+    cluster.connections.at(-1)?.cut("reset");
+    return run();
+  });
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+  expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, true]);
+});
+
+test("with a session, an unknown command gets a new number and keeps the caller's key", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("tcp");
+  const calls = intercept(cluster.leader, refuse("QUORATE_COMMAND_UNKNOWN"));
+  await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "k" }));
+  expect(calls).toMatchObject([2, 3].map((sequence) => ({ key: "k", numbered: { sequence } })));
+});
+
+test("without a session, an unknown command with the caller's key is not repeated", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("http");
+  const calls = intercept(cluster.leader, refuse("QUORATE_COMMAND_UNKNOWN"));
+  const call = client.call.counters.add(hit, { idempotencyKey: "k" });
+  expect(await errorOf(call)).toMatchObject({ code: "QUORATE_COMMAND_UNKNOWN" });
+  expect(calls).toHaveLength(1);
+});
+
+test("a first attempt in an ended session is repeated in a new session", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("tcp");
+  const calls = intercept(cluster.leader, refuse("QUORATE_SESSION_UNKNOWN"));
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+  expect(new Set(calls.map(({ numbered }) => numbered?.secret)).size).toBe(2);
+});
+
+test("a repeated call in an ended session has an unknown outcome", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("tcp");
+  intercept(cluster.leader, runAndTimeOut, refuse("QUORATE_SESSION_UNKNOWN"));
+  expect(await errorOf(client.call.counters.add(hit))).toMatchObject({
+    code: "QUORATE_SESSION_UNKNOWN",
+    outcome: "unknown",
+  });
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(3);
+});
+
+describe("when the window of its key has passed", () => {
+  const busyForLong = Array.from({ length: 12 }, () => refuse("QUORATE_BUSY"));
+
+  test("a call with a session still takes effect once", async () => {
+    cluster = await Cluster.start({}, { keyWindowMs: 500 });
+    const client = await warmClient("tcp");
+    intercept(cluster.leader, runAndTimeOut, ...busyForLong);
+    const startMs = cluster.clock.now();
+    expect(await cluster.settle(client.call.counters.add(hit, { idempotencyKey: "k" }))).toBe(2);
+    expect(cluster.clock.now() - startMs).toBeGreaterThan(2000);
+  });
+
+  test.each([{}, { idempotencyKey: "k" }])(
+    "a call without a session has stopped repeating: %j",
+    async (options) => {
+      cluster = await Cluster.start({}, { keyWindowMs: 500 });
+      const client = await warmClient("http");
+      intercept(cluster.leader, runAndTimeOut, ...busyForLong);
+      const call = client.call.counters.add(hit, options);
+      expect(await errorOf(call)).toMatchObject({ outcome: "unknown" });
+      expect(await cluster.settle(client.read.counters.get("hits"))).toBe(2);
+    },
+  );
+});
