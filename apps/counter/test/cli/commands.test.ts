@@ -115,7 +115,7 @@ test("a condition that does not hold ends with 5", async () => {
   expect(await run(["register", "delete", "r", "--if-match", "9"], nodes)).toMatchObject({
     exitCode: 5,
   });
-  expect(await run(["register", "delete", "r", "--if-match", "2"], nodes)).toMatchObject({
+  expect(await run(["register", "delete", "r", "--if-match", "1"], nodes)).toMatchObject({
     exitCode: 0,
   });
 });

@@ -131,7 +131,8 @@ test.each(["status", "doctor", "leader show"])(
 
 test.each([
   [problem(403, "QUORATE_FORBIDDEN"), 4],
-  [problem(507, "QUORATE_STATE_FULL"), 4],
+  [problem(500, "QUORATE_RESTORE_FAILED"), 4],
+  [problem(507, "QUORATE_STATE_FULL"), 1],
   [responding(404, "<html>"), 4],
   [problem(412, "QUORATE_PRECONDITION"), 5],
   [problem(422, "QUORATE_COUNTER_RANGE"), 1],

@@ -10,6 +10,7 @@ const members = "/v1/cluster/members";
 /** The register has the revision 2, and the members the configuration index 2. */
 beforeEach(async () => {
   service = new FakeService();
+  await service.request("PUT", register, { body: { value: 0 } });
   await service.request("PUT", register, { body: { value: 1 } });
   service.status = { configurationIndex: 2 };
 });

@@ -44,7 +44,7 @@ test("a watch shows the present state, and every kind of change with its index",
   await service.request("PUT", "/v1/registers/r", { body: { value: { a: [1] } } });
   expect(await events.next()).toEqual({
     id: `id: 2@${fakeClusterId}`,
-    data: { key: "r", value: { a: [1] }, revision: 2, index: 2 },
+    data: { key: "r", value: { a: [1] }, revision: 1, index: 2 },
   });
   await service.request("PUT", "/v1/registers/other", { body: { value: 1 } });
   await service.request("DELETE", "/v1/registers/r");

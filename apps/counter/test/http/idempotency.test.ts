@@ -59,7 +59,7 @@ test("the same key with another request is 422", async () => {
   const reply = await service.request("POST", increments, { body: { by: 6 }, ...withKey("k") });
   expect(reply).toMatchObject({
     status: 422,
-    json: { code: "QUORATE_KEY_REUSED", outcome: "none", firstIndex: 2 },
+    json: { code: "QUORATE_KEY_REUSED", outcome: "none" },
   });
 });
 

@@ -20,13 +20,13 @@ test("setting answers 201 for a new register and 200 afterwards", async () => {
   expect(created.json).toEqual({
     key: "config",
     value: { a: [null], b: 1 },
-    revision: 2,
+    revision: 1,
     index: 2,
     term: 2,
   });
-  expect(created.headers.get("etag")).toBe('"2"');
+  expect(created.headers.get("etag")).toBe('"1"');
   const changed = await put("x");
-  expect(changed).toMatchObject({ status: 200, json: { value: "x", revision: 3 } });
+  expect(changed).toMatchObject({ status: 200, json: { value: "x", revision: 2 } });
 });
 
 test.each([null, false, 0, "", [], {}, "\u0000é🎉", { __proto__x: 1 }])(
@@ -45,9 +45,9 @@ test("reading answers the value with its revision as ETag, and 404 if there is n
   await put(1);
   const reply = await service.request("GET", path);
   expect(reply.status).toBe(200);
-  expect(reply.json).toEqual({ key: "config", value: 1, revision: 2, index: 2, term: 2 });
+  expect(reply.json).toEqual({ key: "config", value: 1, revision: 1, index: 2, term: 2 });
   expect(Object.fromEntries(reply.headers)).toMatchObject({
-    etag: '"2"',
+    etag: '"1"',
     "raft-index": "2",
     "raft-term": "2",
     "raft-consistency": "linearizable",
@@ -59,10 +59,10 @@ test("If-Match lets only the current revision through", async () => {
   const refused = await put(2, { "if-match": '"9"' });
   expect(refused).toMatchObject({
     status: 412,
-    json: { code: "QUORATE_PRECONDITION", outcome: "none", exists: true, revision: 2 },
+    json: { code: "QUORATE_PRECONDITION", outcome: "none", exists: true, revision: 1 },
   });
-  expect(refused.headers.get("etag")).toBe('"2"');
-  expect(await put(2, { "if-match": '"2"' })).toMatchObject({ status: 200, json: { revision: 4 } });
+  expect(refused.headers.get("etag")).toBe('"1"');
+  expect(await put(2, { "if-match": '"1"' })).toMatchObject({ status: 200, json: { revision: 2 } });
   expect(await put(3, { "if-match": "*" })).toMatchObject({ status: 200 });
 });
 
@@ -78,7 +78,7 @@ test("If-None-Match: * only creates", async () => {
   expect(await put(1, { "if-none-match": "*" })).toMatchObject({ status: 201 });
   expect(await put(2, { "if-none-match": "*" })).toMatchObject({
     status: 412,
-    json: { revision: 2 },
+    json: { revision: 1 },
   });
 });
 
@@ -96,8 +96,8 @@ test("compare-and-set writes over the expected value, compared deeply", async ()
   await put({ a: 1, b: [2] });
   const body = '{"expected":{"b":[2],"a":1},"value":"next"}';
   const reply = await service.request("POST", `${path}/compare-and-set`, { body });
-  expect(reply).toMatchObject({ status: 200, json: { key: "config", value: "next", revision: 3 } });
-  expect(reply.headers.get("etag")).toBe('"3"');
+  expect(reply).toMatchObject({ status: 200, json: { key: "config", value: "next", revision: 2 } });
+  expect(reply.headers.get("etag")).toBe('"2"');
 });
 
 test("a failed compare-and-set is 412 with the current value", async () => {
@@ -106,7 +106,7 @@ test("a failed compare-and-set is 412 with the current value", async () => {
   const reply = await service.request("POST", `${path}/compare-and-set`, { body });
   expect(reply).toMatchObject({
     status: 412,
-    json: { code: "QUORATE_PRECONDITION", exists: true, revision: 2, value: { a: 1 } },
+    json: { code: "QUORATE_PRECONDITION", exists: true, revision: 1, value: { a: 1 } },
   });
 });
 
@@ -139,7 +139,7 @@ test("deleting with If-Match needs the current revision", async () => {
   expect(await service.request("DELETE", path, { headers: { "if-match": '"7"' } })).toMatchObject({
     status: 412,
   });
-  expect(await service.request("DELETE", path, { headers: { "if-match": '"2"' } })).toMatchObject({
+  expect(await service.request("DELETE", path, { headers: { "if-match": '"1"' } })).toMatchObject({
     status: 204,
   });
 });

@@ -24,6 +24,7 @@ test("a leader's status names every member with its progress", async () => {
     lastIndex: 1,
     firstIndex: 1,
     stateHash: service.machine.stateHash(),
+    limits: expect.objectContaining({ keyWindowMs: 60_000, maxStateBytes: 2 ** 30 }),
     members: [
       {
         id: "n1",

@@ -251,7 +251,7 @@ test("every alert has a scenario", () => {
 });
 
 test("the leader counts the runs and the effect bytes of each command", async () => {
-  await using cluster = await start();
+  await using cluster = await VirtualCluster.start();
   await cluster.write("a", "x".repeat(1000));
   await cluster.write("b", "x".repeat(2000));
   const valuesOf = (id: string, metric: string) =>
