@@ -43,6 +43,7 @@ export function becomeLeader(server: Server, { voters, incarnations }: WonElecti
     activeAt: server.now,
     idleAt: Number.NEGATIVE_INFINITY,
     restMs: 0,
+    expectedPauseMs: 0,
     offeredAt: server.now,
     behindFollowersSince: undefined,
     transfer: undefined,

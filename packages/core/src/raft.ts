@@ -7,6 +7,7 @@ import { dispatch } from "./dispatch.ts";
 import { campaignEarly, onCandidateDurable, onElectionTimer, onVoteStored } from "./election.ts";
 import { onLeaderDisconnected } from "./election-timer.ts";
 import { invalid } from "./errors.ts";
+import { expectPause } from "./expected-pause.ts";
 import { allowForming, shortLists } from "./forming.ts";
 import { wake } from "./idle-leader.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
@@ -207,6 +208,14 @@ export class Raft {
       if (server.role.name === "leader") onPeerDisconnected(server, server.role, peer);
       else if (peer === server.leaderId) onLeaderDisconnected(server);
     });
+  }
+
+  /**
+   * Announces that this leader may not send anything for `ms` milliseconds, so that its followers
+   * wait that much longer. It applies until the next call, or the end of the leadership. 0 ends it.
+   */
+  expectPause(ms: number, now: number): void {
+    this.#input(now, (server) => expectPause(server, ms));
   }
 
   /**

@@ -78,6 +78,8 @@ export type Leader = {
   idleAt: number;
   /** For how long the idle leader has last requested no responses. */
   restMs: number;
+  /** See expected-pause.ts. */
+  expectedPauseMs: number;
   /** Time of the election or of the last offer of leadership. Limits the rate of offers. */
   offeredAt: number;
   /** Since when entries are committed that are not on the leader's own disk yet. */
@@ -272,7 +274,9 @@ export class Server {
   get extensionMs(): number {
     const { role, pace, now } = this;
     if (role.name === "preCandidate") return 0;
-    if (role.name === "leader") return pace.extensionMs(now) + this.backoff.longestMs;
+    if (role.name === "leader") {
+      return pace.extensionMs(now) + this.backoff.longestMs + role.expectedPauseMs;
+    }
     if (role.name !== "follower" || role.leaderId === undefined) return pace.extensionMs(now);
     return pace.isDisconnected ? 0 : pace.graceMs + pace.extensionMs(now);
   }

@@ -248,3 +248,24 @@ test.each([true, false])(
     expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 4, round: 0 }]);
   },
 );
+
+describe("an expected pause", () => {
+  test("is announced at once, and until the leader withdraws it", () => {
+    const server = idleLeader();
+    server.raft.propose(bytes("x"));
+    lead(server, 10);
+    server.raft.expectPause(2000, server.now);
+    expect(lead(server, 60)).toEqual([2050, 2050]);
+    server.raft.expectPause(0, server.now);
+    expect(lead(server, 10)).toEqual([50]);
+  });
+
+  test("does not cost the leader its majority", () => {
+    const server = idleLeader();
+    server.raft.propose(bytes("x"));
+    lead(server, 10);
+    server.raft.expectPause(2000, server.now);
+    server.wait(1500);
+    expect(server.raft.isLeader).toBe(true);
+  });
+});

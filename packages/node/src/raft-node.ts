@@ -289,6 +289,16 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     return this.#turns.activeMs();
   }
 
+  /**
+   * Announces that this leader may block its event loop for `ms` milliseconds, so that its followers
+   * start no election. Commit an entry before the pause: then they have received the announcement.
+   * It applies until the next call, or the end of the leadership. 0 ends it.
+   */
+  expectPause(ms: number): void {
+    checkArgument(shape.wholeNumber({ from: 0 }), "ms", ms);
+    this.#resume(() => this.#raft.expectPause(ms, this.#loop.clock.now()));
+  }
+
   /** The state of this moment. Works in every state, also after a failure. */
   currentStatus(): NodeStatus {
     const { clusterName, incarnation } = this.#identity;

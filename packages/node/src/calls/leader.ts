@@ -13,6 +13,7 @@ import { Outbox } from "./outbox.ts";
 import { Pipeline, type PipelineParts } from "./pipeline.ts";
 import { Retries } from "./retries.ts";
 import { type Submission, SubmissionQueue } from "./submission.ts";
+import { TIME_LIMIT_MS } from "./time-limit.ts";
 import { TurnTimer } from "./turn-timer.ts";
 
 export type LeaderParts = PipelineParts & {
@@ -37,6 +38,8 @@ type Running = { readonly type: "running"; readonly pipeline: Pipeline; readonly
 
 /** After so much work, a turn lets the process handle other inputs. */
 const TURN_BUDGET_MS = 10;
+/** Covers a retry up to its time limit, and sealing or committing the largest batch. */
+const EXPECTED_PAUSE_MS = 2 * TIME_LIMIT_MS;
 /** The pause before a rejected barrier is proposed again, unless a request arrives. */
 const BARRIER_RETRY_MS = 1000;
 /** Keys are forgotten in steps of this length, so that each key does not cost a batch. */
@@ -54,6 +57,7 @@ export class Leader {
   /** The two clocks at the first barrier of this term. Time without a leader does not count. */
   #origin: { readonly elapsedMs: number; readonly activeMs: number } | undefined;
   #timedOut: Submission | undefined;
+  #expectsPause = false;
 
   constructor(parts: LeaderParts, term: number) {
     this.term = term;
@@ -129,7 +133,7 @@ export class Leader {
     const phase = this.#phase;
     if (phase.type === "needsBarrier") this.#proposeBarrier();
     if (phase.type === "refusing") this.#failWaiting(phase.error);
-    if (phase.type !== "running") return;
+    if (phase.type !== "running") return this.#expectPause(false);
     const { pipeline } = phase;
     if (pipeline.hasRoom) this.#runDue(pipeline);
     if (!this.#runWaiting(pipeline)) return;
@@ -139,6 +143,7 @@ export class Leader {
     if (pipeline.canSeal) this.#seal(phase);
     // Otherwise the next turn follows when a batch is confirmed.
     if (pipeline.hasRoom) this.#turns.after(this.#nextDueMs(pipeline) - this.#now());
+    this.#expectPause(this.#retries.isStarting || pipeline.hasLargeBatch);
   }
 
   /** Returns false if it has ended with an undo. */
@@ -205,6 +210,12 @@ export class Leader {
     this.#parts.held.hold(batch.name, held);
     if (wasFull) this.#turns.soon();
     outbox.send(batch);
+  }
+
+  #expectPause(isExpected: boolean): void {
+    if (isExpected === this.#expectsPause) return;
+    this.#expectsPause = isExpected;
+    this.#parts.log.expectPause(isExpected ? EXPECTED_PAUSE_MS : 0);
   }
 
   #proposeBarrier(): void {

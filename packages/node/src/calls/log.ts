@@ -10,6 +10,8 @@ export type Log = {
   propose(entry: Uint8Array): Promise<unknown>;
   /** Monotonic milliseconds, without long pauses of Raft's loop. */
   activeMs(): number;
+  /** Tells the followers that this leader may block its loop for so long. 0 ends that. */
+  expectPause(ms: number): void;
   /** Returns the error for a request that this member cannot run, because it does not lead. */
   notLeading(): QuorateError;
   /** Stops the member because of a defect. */

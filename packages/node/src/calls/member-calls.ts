@@ -85,8 +85,8 @@ export class MemberCalls implements CallOwner {
     if (request === undefined) return;
     const committed = request.type === "call" ? layer.committedResult(request) : undefined;
     if (committed !== undefined) this.onResult(call, committed, request);
-    else if (layer.leadingTerm !== undefined) layer.submit(call.newAttempt(request, false));
-    else forwarder.submit(call.newAttempt(request, true));
+    else if (layer.leadingTerm !== undefined) layer.submit(call.newAttempt(request));
+    else forwarder.submit(call.newAttempt(request));
   }
 
   onResult(call: OutgoingCall, encoded: EncodedResult, request: Request): void {

@@ -20,7 +20,7 @@ type NodeCallsParts = {
   readonly layer: CallLayer;
   readonly raft: Pick<
     RaftNode<never, unknown, unknown>,
-    "propose" | "activeMs" | "fail" | "limits" | "currentStatus" | "peerCalls"
+    "propose" | "activeMs" | "expectPause" | "fail" | "limits" | "currentStatus" | "peerCalls"
   >;
   readonly clock: Clock;
   readonly monitor: NodeMonitor;
@@ -49,6 +49,7 @@ export class NodeCalls {
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),
       activeMs: () => raft.activeMs(),
+      expectPause: (ms) => raft.expectPause(ms),
       notLeading: () => this.#notLeading(),
       fail: (error) => raft.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
       maxCommandBytes: raft.limits.maxCommandBytes,

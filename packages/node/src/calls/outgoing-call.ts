@@ -77,15 +77,14 @@ export class OutgoingCall implements Sleeper {
     return mayHaveEffect ? "unknown" : "none";
   }
 
-  /** True if a leader may have stopped while it ran this call. */
+  /** True if this call may have stopped a leader, or have cost it the leadership. */
   get isRetry(): boolean {
-    return this.#attempts.some(
-      ({ isForwarded, isAnswered, mayHaveEffect }) => isForwarded && !isAnswered && mayHaveEffect,
-    );
+    const wasDropped = this.lastError?.code === "QUORATE_PROPOSAL_DROPPED";
+    return wasDropped || this.#attempts.some(({ mayHaveEffect }) => mayHaveEffect);
   }
 
-  newAttempt(request: Request, isForwarded: boolean): Attempt {
-    const attempt = new Attempt(this, request, { isForwarded, timeoutMs: this.#attemptMs });
+  newAttempt(request: Request): Attempt {
+    const attempt = new Attempt(this, request, this.#attemptMs);
     // Ended attempts without an effect decide nothing any more.
     const relevant = this.#attempts.filter((each) => each.mayHaveEffect || !each.isAnswered);
     this.#attempts = relevant.length === 0 ? [attempt] : [...relevant, attempt];
@@ -148,21 +147,15 @@ export class OutgoingCall implements Sleeper {
 
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
-  readonly isForwarded: boolean;
   readonly timeoutMs: number;
   mayHaveEffect = false;
   isAnswered = false;
   readonly #call: OutgoingCall;
 
-  constructor(
-    call: OutgoingCall,
-    request: Request,
-    way: { readonly isForwarded: boolean; readonly timeoutMs: number },
-  ) {
+  constructor(call: OutgoingCall, request: Request, timeoutMs: number) {
     this.#call = call;
     this.request = request;
-    this.isForwarded = way.isForwarded;
-    this.timeoutMs = way.timeoutMs;
+    this.timeoutMs = timeoutMs;
   }
 
   get isAbandoned(): boolean {

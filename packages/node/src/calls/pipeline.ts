@@ -33,6 +33,7 @@ export type RunEnd = "held" | "needsStart" | "timedOut";
 const MAX_IN_FLIGHT = 2;
 /** An open batch of this size takes no further calls. */
 const FULL_BYTES = 256 * 1024;
+const LARGE_BYTES = 8 * FULL_BYTES;
 /** The memory of the objects around a held answer. */
 const HELD_BYTES = 64;
 
@@ -63,6 +64,13 @@ export class Pipeline {
 
   get isIdle(): boolean {
     return this.#inFlight.length === 0 && !this.isNeeded;
+  }
+
+  /** True if a batch is in flight whose commit blocks the event loop for long. */
+  get hasLargeBatch(): boolean {
+    return this.#inFlight.some(({ sections }) =>
+      sections.some(({ length }) => length > LARGE_BYTES),
+    );
   }
 
   get canSeal(): boolean {

@@ -4,6 +4,9 @@
 // leader simply ran it, it would stop one after the other. So a leader first commits that the call
 // is started, and then runs it under a time limit. A call that was started in an earlier term and
 // has no answer is abandoned.
+//
+// A call that merely takes longer than an election timeout also costs its leader the leadership.
+// So the next leader announces a pause to its followers before it runs the call.
 
 import { type Submission, SubmissionQueue } from "./submission.ts";
 
@@ -25,6 +28,11 @@ export class Retries {
     return this.#waiting.sizeBytes;
   }
 
+  /** True from the start of a call until it has run. */
+  get isStarting(): boolean {
+    return this.#starting !== undefined || this.#started.size > 0;
+  }
+
   add(submission: Submission, nowMs: number): void {
     const isIdle = this.#waiting.size === 0 && this.#starting === undefined;
     if (isIdle) this.#waitingSinceMs = nowMs;
@@ -36,7 +44,7 @@ export class Retries {
    * `start` returns false for a call that needs no start any more.
    */
   startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
-    if (this.#waiting.size === 0 || this.#starting !== undefined || this.#started.size > 0) return;
+    if (this.#waiting.size === 0 || this.isStarting) return;
     const count = 2 ** Math.floor((nowMs - this.#waitingSinceMs) / DOUBLING_MS);
     const calls: Submission[] = [];
     while (calls.length < count) {

@@ -58,3 +58,12 @@ test("with a slow disk, many retries need only a few commits", async () => {
   }
   expect(leader.read()).toBe(12);
 });
+
+test("the followers expect a pause of the leader until the retry has run", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  await leader.send(add(1), retry);
+  expect(leader.pausesMs).toEqual([2000]);
+  await log.commitAll();
+  expect(leader.pausesMs).toEqual([2000, 0]);
+});

@@ -148,6 +148,7 @@ export class Member {
   readonly layer: CallLayer;
   readonly tables: TableEngine;
   readonly warnings: string[] = [];
+  readonly pausesMs: number[] = [];
   readonly #log: ScriptedLog;
 
   constructor(log: ScriptedLog, options: MemberOptions) {
@@ -171,6 +172,7 @@ export class Member {
           log.proposals.push({ data, term: log.term, resolve, reject });
         }),
       activeMs: () => clock.now(),
+      expectPause: (ms) => this.pausesMs.push(ms),
       notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "not leading" }),
       fail: (error) => {
         throw error;
