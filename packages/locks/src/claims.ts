@@ -36,7 +36,7 @@ export function firstClaim({ lockClaims }: Readable, name: string): StoredClaim 
   return entry && { key: entry[0], claim: entry[1] };
 }
 
-/** Returns the claims on a lock in the order of their arrival. A claim counts until it is deleted. */
+/** Returns the claims on a lock in the order of their arrival, until they are deleted. */
 export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
   const queue: StoredClaim[] = [];
   let after: string | undefined;
@@ -51,7 +51,7 @@ export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
 /**
  * Deletes expired claims from the front of a queue, and returns the first claim that remains.
  *
- * The leader deletes expired records in slices. A lock must not wait for the slices of other tables.
+ * The leader deletes expired records in slices. A lock must not wait for those of other tables.
  */
 export function firstLiveClaim(tables: Writable, name: string): StoredClaim | undefined {
   for (;;) {

@@ -1,9 +1,10 @@
-// The inputs of the commands with their bounds. The API checks them before it sends a call, and the leader before the log.
+// The inputs of the commands with their bounds. The API checks them before it sends a call, and the
+// leader before it runs the command.
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "@quorate/state";
 
-/** Identifies a claim on a lock. The id is random and no query returns it, so other callers cannot release the claim. */
+/** Identifies a claim on a lock. The id is random, so no other caller uses it by accident. */
 export type ClaimName = { readonly name: string; readonly id: string };
 
 export type ClaimInput = ClaimName & { readonly owner: string; readonly ttlMs: number };

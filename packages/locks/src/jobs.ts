@@ -59,8 +59,8 @@ export function lockOfRun(name: string, dueAt: number): string {
 }
 
 /**
- * Grants a due time to its first caller, which may repeat the call. Also returns the incomplete runs
- * that the caller must report.
+ * Grants a due time to its first caller, which may repeat the call. Also returns the incomplete
+ * runs that the caller must report.
  */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
   const { name, id, dueAt } = input;
@@ -91,7 +91,7 @@ export function finishRun(tables: Writable, { name, id }: ClaimName): void {
 
 /**
  * Lets a blocked job continue with the first due time after the present. Earlier due times may have
- * started before the job was blocked. Returns false, and changes nothing, if the job is not blocked.
+ * started before the job was blocked. Returns false, without effect, if the job is not blocked.
  */
 export function resetJob(
   tables: Writable,
@@ -101,7 +101,7 @@ export function resetJob(
   const job = tables.lockJobs.get(name);
   if (job === undefined || !isBlocked(job, context)) return false;
   const { now } = context;
-  // The run in the future has listed all due times before it as missed. Most of them will now start.
+  // The run in the future has listed the due times before it as missed. Most of them can now start.
   const incomplete = job.incomplete.flatMap((found) => {
     const { run } = found;
     if (run.reason !== "missed" || run.dueAt <= now) return [found];
@@ -111,7 +111,7 @@ export function resetJob(
   return true;
 }
 
-/** Returns true if the latest due time is so far ahead that a correct clock would have refused it. */
+/** Returns true if the latest due time is so far ahead that `startRun` would refuse it now. */
 export function isBlocked({ latestDueAt }: Job, { now }: Context): boolean {
   return latestDueAt > now + MAX_AHEAD_MS;
 }

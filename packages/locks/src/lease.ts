@@ -6,7 +6,7 @@
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
 import type { ClaimInput } from "./inputs.ts";
-import type { Grant } from "./queue.ts";
+import type { Grant, WatchedClaim } from "./queue.ts";
 import type { state } from "./state.ts";
 
 type State = { readonly locks: typeof state };
@@ -56,7 +56,7 @@ export class Lease {
   #wake = (): void => {};
   /** The watch has reported a change since the last call was sent. */
   #hasNews = false;
-  #isWatching = false;
+  #watching: { readonly key: string; readonly stop: AbortController } | undefined;
   #lastError: unknown;
   #released: Promise<void> | undefined;
 
@@ -91,6 +91,7 @@ export class Lease {
     this.#hasEnded = true;
     leasesOf(this.#parts.caller).delete(this);
     this.#cancelExpiry();
+    this.#stopWatching();
     this.#wake();
     const { name } = this.claim;
     this.#ending.abort(
@@ -117,15 +118,17 @@ export class Lease {
     const { ttlMs } = this.claim;
     for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
       const { answer, leftMs } = await this.send(ask, patienceMs);
-      if (answer.retryInMs !== undefined) {
-        void this.#watch();
-        await this.#pauseUnlessNews(Math.min(answer.retryInMs, ttlMs / RENEWALS_PER_TTL));
-      } else if (answer.token === undefined) {
+      const { token, retryInMs, watchKey: key } = answer;
+      if (key !== undefined && retryInMs !== undefined) {
+        void this.#watch({ key });
+        await this.#pauseUnlessNews(Math.min(retryInMs, ttlMs / RENEWALS_PER_TTL));
+      } else if (key === undefined || token === undefined) {
         this.end("QUORATE_LOCK_LOST", "held by another owner");
         return answer;
       } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
         this.#extend(leftMs);
-        this.#keep(answer.token).catch((error: unknown) =>
+        this.#stopWatching();
+        this.#keep({ key, token }).catch((error: unknown) =>
           this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
         );
         return answer;
@@ -158,23 +161,21 @@ export class Lease {
         return { answer, leftMs };
       } catch (error) {
         signal.throwIfAborted();
-        const isTemporary =
-          isQuorateError(error) && (error.retryable || error.outcome === "unknown");
-        if (!isTemporary || clock.now() >= giveUpMs) throw error;
+        if (!isTemporary(error) || clock.now() >= giveUpMs) throw error;
         this.#lastError = error;
       }
       await this.#pause(pauseMs);
     }
   }
 
-  async #keep(token: number): Promise<void> {
+  async #keep({ key, token }: { readonly key: string; readonly token: number }): Promise<void> {
     const { caller, maxClockDrift } = this.#parts;
     const { name, id, ttlMs } = this.claim;
     const untilRenewalMs = () =>
       (this.#leftMs?.() ?? 0) - ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
     await this.#pause(Math.min(WATCH_AFTER_MS, untilRenewalMs()));
     while (this.check()) {
-      void this.#watch();
+      void this.#watch({ key, token });
       await this.#pauseUnlessNews(untilRenewalMs());
       const { answer, leftMs } = await this.send((bounds) =>
         caller.call.locks.renew({ name, id, token }, bounds),
@@ -204,23 +205,34 @@ export class Lease {
     this.end("QUORATE_LOCK_LOST", `not renewed within its time to live of ${this.claim.ttlMs} ms`);
   }
 
-  /** Wakes a waiting claim that has become the first, and a holder that no longer is. A watch may be stale: only calls decide. */
-  async #watch(): Promise<void> {
-    if (this.#isWatching) return;
-    this.#isWatching = true;
-    const { name, id } = this.claim;
+  /**
+   * Wakes a waiter when the claim ahead has ended, and a holder when its own claim has ended. A
+   * watch may be stale, so only calls decide.
+   */
+  async #watch(claim: WatchedClaim): Promise<void> {
+    if (this.#hasEnded || this.#watching?.key === claim.key) return;
+    this.#stopWatching();
+    const watching = { key: claim.key, stop: new AbortController() };
+    this.#watching = watching;
     // The watch outlasts an outage, so that the lock is handed over as soon as the outage ends.
-    const options = { signal: this.signal, timeoutMs: Number.POSITIVE_INFINITY };
+    const options = { signal: watching.stop.signal, timeoutMs: Number.POSITIVE_INFINITY };
     try {
-      for await (const isFirst of this.#parts.caller.watch.locks.isFirst({ name, id }, options)) {
-        if (isFirst === (this.#leftMs !== undefined)) continue;
+      for await (const exists of this.#parts.caller.watch.locks.hasClaim(claim, options)) {
+        if (exists) continue;
         this.#hasNews = true;
         this.#wake();
       }
     } catch {
       // The next renewal detects the change too, and starts another watch.
     }
-    this.#isWatching = false;
+    if (this.#watching === watching) {
+      this.#watching = undefined;
+    }
+  }
+
+  #stopWatching(): void {
+    this.#watching?.stop.abort();
+    this.#watching = undefined;
   }
 
   async #pauseUnlessNews(ms: number): Promise<void> {
@@ -232,8 +244,21 @@ export class Lease {
     const { clock } = this.#parts;
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#wake = resolve;
-    await promise.then(clock.schedule(clock.now() + Math.max(ms, MIN_PAUSE_MS), resolve));
+    const cancelTimer = clock.schedule(clock.now() + Math.max(ms, MIN_PAUSE_MS), resolve);
+    await promise;
+    cancelTimer();
   }
+}
+
+/**
+ * The cluster abandons a call if two leaders in a row were lost with it, because its command may be
+ * the cause. The commands of locks are harmless, and two elections must not end a lock or a waiter.
+ */
+function isTemporary(error: unknown): boolean {
+  if (!isQuorateError(error)) return false;
+  return (
+    error.retryable || error.outcome === "unknown" || error.code === "QUORATE_COMMAND_ABANDONED"
+  );
 }
 
 /** Counts down by the faster of two clocks: the monotonic one stops while a machine is suspended, and the wall clock can be set back. */

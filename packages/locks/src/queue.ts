@@ -1,8 +1,8 @@
 // The rules of a lock. A lock is a queue of claims in the order of their arrival, and the first
-// claim holds it. A claim expires unless it is renewed. Its time is `context.elapsedMs`, which never
-// runs faster than real time: no setting of a clock and no election passes a lock on early.
+// claim holds it. A claim expires unless it is renewed. Its time is `context.elapsedMs`, which
+// never runs faster than real time: no setting of a clock and no election passes a lock on early.
 
-import { type Context, refusal, type WritableTables } from "@quorate/state";
+import { type Context, type ReadableTables, refusal, type WritableTables } from "@quorate/state";
 import {
   claimTables,
   firstLiveClaim,
@@ -16,14 +16,28 @@ import {
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
 
-/** The token; or the time until the first claim expires, for a claim that waits; or neither. */
-export type Grant = { readonly token?: number; readonly retryInMs?: number };
+/** The answer to a claim. It is empty for a claim that neither holds the lock nor waits. */
+export type Grant = {
+  /** Present if the claim holds the lock. */
+  readonly token?: number;
+  /** Present if the claim waits: the time until the first claim expires. */
+  readonly retryInMs?: number;
+  /**
+   * The key to watch with `hasClaim`: the holder's own key, or the key of the claim ahead of a
+   * waiter. So a release or an expiry wakes one waiter, not all of them.
+   */
+  readonly watchKey?: string;
+};
+
+/** A holder passes its token, because another claim can take the key of a deleted claim. */
+export type WatchedClaim = { readonly key: string; readonly token?: number | undefined };
 
 export type AcquireInput = ClaimInput & { readonly waits: boolean };
 export type HeldLock = { readonly name: string; readonly token: number };
 export type RevokeInput = { readonly name: string; readonly immediately?: boolean };
 
 export const queueTables = { ...claimTables, ...tokenTables };
+type Readable = ReadableTables<typeof queueTables>;
 type Writable = WritableTables<typeof queueTables>;
 
 const MAX_CLAIMS = 256;
@@ -35,7 +49,7 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
     const { key, claim } = first ?? newClaim(input, []);
     const token = claim.token ?? nextToken(tables, context);
     storeRenewed(tables, { key, claim: { ...claim, token } });
-    return { token };
+    return { token, watchKey: key };
   }
   if (!input.waits) return {};
   const queue = queueOf(tables, input.name);
@@ -43,7 +57,8 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
   if (!waiter.claim.isRevoked) {
     storeRenewed(tables, waiter);
   }
-  return { retryInMs: remainingMs(tables, first.key) };
+  const ahead = queue.findLast(({ key }) => key < waiter.key) ?? first;
+  return { retryInMs: remainingMs(tables, first.key), watchKey: ahead.key };
 }
 
 /** Gives the holder its full time again. Unlike `acquire`, it never grants a lock that was lost. */
@@ -80,6 +95,18 @@ export function revoke(tables: Writable, { name, immediately }: RevokeInput): bo
     storeRevoked(tables, first);
   }
   return true;
+}
+
+/**
+ * Returns true if a claim exists and, given a token, holds its lock with that token.
+ *
+ * It reads one key and no time. A watch that scans or reads the time runs only at intervals, which
+ * would delay every handover.
+ */
+export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim): boolean {
+  const claim = lockClaims.get(key);
+  if (claim === undefined) return false;
+  return token === undefined || (claim.token === token && !claim.isRevoked);
 }
 
 /**

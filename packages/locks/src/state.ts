@@ -2,7 +2,7 @@
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import { checked, defineState } from "@quorate/state";
-import { firstClaim, queueOf, remainingMs } from "./claims.ts";
+import { queueOf, remainingMs } from "./claims.ts";
 import { claim, type ClaimName, claimName, natural, schema, text } from "./inputs.ts";
 import * as jobs from "./jobs.ts";
 import * as queue from "./queue.ts";
@@ -41,11 +41,7 @@ const definition = defineState({
   adminCommands: ["revoke", "raiseTokens", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
-    /** Does not read the time, so a watch runs only when a claim is written or deleted. */
-    isFirst(tables, { name, id }: ClaimName) {
-      const first = firstClaim(tables, name)?.claim;
-      return first?.id === id && !first.isRevoked;
-    },
+    hasClaim: queue.hasClaim,
     get(tables, name: string) {
       const [first, ...others] = queueOf(tables, name);
       if (first === undefined) return undefined;

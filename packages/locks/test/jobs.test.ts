@@ -7,7 +7,7 @@ import { Cron, scheduledJobs } from "croner";
 import { schedule } from "node-cron";
 import { expect, test, vi } from "vitest";
 import { once } from "../src/croner.ts";
-import type { Locks } from "../src/index.ts";
+import type { Locks, RunOptions } from "../src/index.ts";
 import { oncePer } from "../src/interval.ts";
 import { OncePer } from "../src/nestjs.ts";
 import { coordinator } from "../src/node-cron.ts";
@@ -15,6 +15,7 @@ import { pass, settle, start, startCluster } from "./support/cluster.ts";
 
 type Work = (run: { readonly dueAt: number }) => unknown;
 const [name, pattern, everyMs] = ["a:job", "*/2 * * * * *", 2000];
+const YEAR_MS = 365 * 86_400_000;
 
 async function startNest(locks: Locks, work: Work, decorators: readonly unknown[]) {
   class Reports {
@@ -105,4 +106,85 @@ test("a run that throws passes its error on and is finished", async () => {
     running: [],
     incomplete: [],
   });
+});
+
+/** Runs a job in every second on all members. The leader's clock is a year ahead for a moment. */
+async function blockJob() {
+  const cluster = await startCluster();
+  const started: number[] = [];
+  const errors: unknown[] = [];
+  const onError = (error: unknown) => void errors.push(error);
+  const options = { name, everyMs: 1000, onError, onIncomplete: () => {} };
+  for (const { locks } of cluster.all) {
+    const guard = oncePer(locks, options, ({ dueAt }) => started.push(dueAt - start));
+    setInterval(() => void guard(), 100);
+  }
+  await pass(1000);
+  cluster.a.ahead.wallMs = YEAR_MS;
+  await pass(200);
+  cluster.a.ahead.wallMs = 0;
+  await pass(1500);
+  return { ...cluster, started, errors };
+}
+
+test("a job that a wrong clock has blocked is reported to schedulers and by its query", async () => {
+  const { b, started, errors } = await blockJob();
+  expect(started).toEqual([2000, 3000, YEAR_MS + 3000]);
+  expect(errors.at(-1)).toMatchObject({
+    code: "QUORATE_JOB_BLOCKED",
+    message: expect.stringContaining("2031-01-01T00:00:03.000Z"),
+    hint: expect.stringContaining("resetJob"),
+  });
+  expect((await settle(b.locks.inspectJob(name)))?.blockedForMs).toBeGreaterThan(YEAR_MS - 5000);
+  expect(await settle(b.locks.runOnce("other", { dueAt: Date.now() }, () => {}))).toBe(true);
+});
+
+test("after a reset, a job continues, and lists only past due times as missed", async () => {
+  const { b, started } = await blockJob();
+  expect(await settle(b.locks.resetJob(name))).toBe(true);
+  expect(await settle(b.locks.runOnce(name, { dueAt: start + 3000 }, () => {}))).toBe(false);
+  await pass(2000);
+  expect(started.slice(3)).toEqual([6000, 7000]);
+  expect(await settle(b.locks.inspectJob(name))).toEqual({
+    latestDueAt: start + 7000,
+    running: [],
+    incomplete: [
+      { reason: "missed", after: start + 3000, dueAt: expect.closeTo(start + 5200, -2) },
+    ],
+  });
+});
+
+test("a reset changes nothing in a job that is not blocked", async () => {
+  const { a } = await startCluster();
+  const early = { dueAt: Date.now() + 30_000 };
+  await settle(a.locks.runOnce(name, early, () => {}));
+  expect(await settle(a.locks.resetJob(name))).toBe(false);
+  expect(await settle(a.locks.runOnce(name, early, () => {}))).toBe(false);
+});
+
+test("a run of the future that finishes after the reset hides no later report", async () => {
+  const { a } = await startCluster();
+  const { startRun, finishRun } = a.node.call.locks;
+  a.ahead.wallMs = YEAR_MS;
+  const future = { name, id: "1", owner: "a", ttlMs: 1000, dueAt: start + YEAR_MS };
+  await settle(startRun({ ...future, previousDueAt: 0 }));
+  a.ahead.wallMs = 0;
+  await settle(a.locks.resetJob(name));
+  await settle(finishRun({ name, id: "1" }));
+  await pass(5000);
+  const onIncomplete = vi.fn<(run: object) => void>();
+  const run = { dueAt: Date.now(), previousDueAt: Date.now() - 1000, onIncomplete };
+  await settle(a.locks.runOnce(name, run, () => {}));
+  expect(onIncomplete.mock.calls.flat()).toMatchObject([{ reason: "missed" }]);
+});
+
+test("one instance whose clock is ahead neither blocks a job nor causes a report", async () => {
+  const { b } = await startCluster();
+  const run = (options: RunOptions) => settle(b.locks.runOnce(name, options, () => {}));
+  await run({ dueAt: start });
+  await expect(run({ dueAt: start + YEAR_MS })).rejects.toMatchObject({
+    code: "QUORATE_CLOCK_AHEAD",
+  });
+  expect(await run({ dueAt: start + 1000, previousDueAt: start + YEAR_MS })).toBe(true);
+  expect(await settle(b.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
 });

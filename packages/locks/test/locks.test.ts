@@ -1,5 +1,6 @@
 // Locks and leadership on three members in virtual time.
 
+import { QuorateError } from "@quorate/contracts";
 import { expect, test, vi } from "vitest";
 import { type Lock, locks } from "../src/index.ts";
 import { pass, settle, startCluster } from "./support/cluster.ts";
@@ -32,7 +33,7 @@ test("waiting owners are visible, and get the lock at once in the order of their
   await pass(2 * ttlMs);
   const shown = await settle(a.locks.inspect("x"));
   expect(shown).toMatchObject({ owner: "b", token: first.token, waiting: ["c", "a"] });
-  expect(shown?.remainingMs).toSatisfy((ms: number) => ms > 2000 && ms <= 3100);
+  expect(shown?.remainingMs).toSatisfy((ms: number) => ms > 2000 && ms <= ttlMs);
   const releasedAt = Date.now();
   void first.release();
   const second = await settle(waitingC);
@@ -84,19 +85,104 @@ test.each([HOUR_MS, -HOUR_MS])(
   },
 );
 
-test("a new leader grants the full time again, counted from its election", async () => {
+test("a waiter that leaves from the middle of the queue does not delay the next one", async () => {
+  const { a, b, c } = await startCluster();
+  const first = await settle(a.locks.acquire("x", { ttlMs: HOUR_MS }));
+  const leaving = new AbortController();
+  const middle = b.locks.acquire("x", { ttlMs: HOUR_MS, signal: leaving.signal });
+  await pass(50);
+  const last = c.locks.acquire("x", { ttlMs: HOUR_MS });
+  await pass(50);
+  leaving.abort();
+  await expect(settle(middle)).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+  await pass(50);
+  const releasedAt = Date.now();
+  void first.release();
+  await settle(last);
+  expect(Date.now() - releasedAt).toBeLessThan(50);
+});
+
+test("the leader deletes an expired claim without any call, and a watch sees it", async () => {
+  const { b, c } = await startCluster();
+  const claim = { name: "x", id: "1", owner: "dead", ttlMs, waits: true };
+  const { watchKey: key = "" } = await settle(b.node.call.locks.acquire(claim));
+  const grantedAt = Date.now();
+  const answers = c.node.watch.locks.hasClaim({ key });
+  expect((await settle(answers.next())).value).toBe(true);
+  expect((await settle(answers.next())).value).toBe(false);
+  expect(Date.now() - grantedAt).toSatisfy((ms: number) => Math.abs(ms - ttlMs) < 50);
+  expect(await settle(c.locks.inspect("x"))).toBeUndefined();
+});
+
+test("a new leader continues the remaining time", async () => {
   const { a, b, c } = await startCluster();
   await settle(b.locks.acquire("x", { ttlMs }));
   b.isolate();
   await pass(2000);
+  await settle(c.locks.tryAcquire("x"));
   await settle(a.node.raft.transferLeadership("c"));
-  await pass(ttlMs - 100);
+  await pass(ttlMs - 2200);
   expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
   await pass(300);
   expect(await settle(c.locks.tryAcquire("x"))).toBeDefined();
 });
 
-test("a leader that returns writes the time before its first grant", async () => {
+test("repeated elections in an idle cluster do not postpone an expiry for ever", async () => {
+  const { a, b, c } = await startCluster();
+  await settle(b.locks.acquire("x", { ttlMs }));
+  b.isolate();
+  for (const [leader, next] of [
+    [a, "c"],
+    [c, "a"],
+    [a, "c"],
+    [c, "a"],
+  ] as const) {
+    await pass(ttlMs / 2);
+    await settle(leader.node.raft.transferLeadership(next));
+  }
+  expect(await settle(c.locks.inspect("x"))).toBeUndefined();
+});
+
+test("an outage uses up no time, although the estimate of a follower runs on", async () => {
+  const { a, b, c, network } = await startCluster();
+  await settle(a.locks.acquire("x", { ttlMs }));
+  await pass(100);
+  await settle(a.node.close());
+  b.isolate();
+  await pass(3 * ttlMs);
+  const stale = b.node.read.locks.get("x", { consistency: "stale" });
+  expect(await settle(stale)).toMatchObject({ owner: "a", remainingMs: 0 });
+  network.heal();
+  await pass(1500);
+  expect(await settle(c.locks.tryAcquire("x"))).toBeUndefined();
+});
+
+test("the remaining time of a lock does not depend on any wall clock", async () => {
+  const { a, b } = await startCluster();
+  await settle(b.locks.acquire("x", { ttlMs }));
+  a.ahead.wallMs = HOUR_MS;
+  const shown = await settle(a.locks.inspect("x"));
+  expect(shown?.remainingMs).toSatisfy((ms: number) => ms > ttlMs - 100 && ms <= ttlMs);
+});
+
+test("a renewal logs few bytes, however long the queue is", async () => {
+  const { a } = await startCluster();
+  const claim = { name: "x", owner: "a", ttlMs: HOUR_MS, waits: true };
+  const { acquire, renew } = a.node.call.locks;
+  const { token = 0 } = await settle(acquire({ ...claim, id: "holder" }));
+  await settle(
+    Promise.all(Array.from({ length: 200 }, (_, at) => acquire({ ...claim, id: `${at}` }))),
+  );
+  await settle(renew({ name: "x", id: "holder", token }));
+  const write = vi.spyOn(a.storage, "write");
+  await settle(renew({ name: "x", id: "holder", token }));
+  await settle(acquire({ ...claim, id: "100" }));
+  const sizes = write.mock.calls.flatMap(([{ entries }]) => entries.map(({ data }) => data.length));
+  expect(sizes).toHaveLength(2);
+  expect(Math.max(...sizes)).toBeLessThan(400);
+});
+
+test("a leader that is elected again counts a grant from its present time", async () => {
   const { a, b } = await startCluster();
   await pass(2 * ttlMs);
   await settle(a.locks.revoke("x"));
@@ -194,6 +280,17 @@ test("without a majority, tryAcquire rejects and acquire waits", async () => {
   await pass(1000);
   network.heal();
   expect((await settle(waiting)).signal.aborted).toBe(false);
+});
+
+test("a call that was abandoned after two lost leaders is repeated", async () => {
+  const { node } = (await startCluster()).a;
+  const abandoned = new QuorateError({ code: "QUORATE_COMMAND_ABANDONED", message: "abandoned" });
+  const acquire = vi
+    .fn<typeof node.call.locks.acquire>(node.call.locks.acquire)
+    .mockRejectedValueOnce(abandoned);
+  const call = { locks: { ...node.call.locks, acquire } };
+  const caller = { call, read: node.read, watch: node.watch, signal: node.signal };
+  expect((await settle(locks(caller).acquire("x"))).signal.aborted).toBe(false);
 });
 
 test("invalid arguments are named", async () => {

@@ -140,3 +140,36 @@ test("a lock in the backup is revoked, and passes on after its time to live", as
   await pass(600);
   expect(await settle(locks(node).tryAcquire("x"))).toBeDefined();
 });
+
+test("a restore gives holder and waiters their full time again, in their order", async () => {
+  const lost = await startAt(start);
+  for (const id of ["holder", "first", "second"]) {
+    await settle(
+      lost.node.call.locks.acquire({ name: "x", id, owner: id, ttlMs: 3000, waits: true }),
+    );
+  }
+  await pass(2800);
+  await lost.take();
+  const backup = await lost.backUp();
+  await settle(lost.node.close());
+  const { node } = await startAt(start + DAY_MS, backup);
+  await pass(2500);
+  expect(await settle(locks(node).inspect("x"))).toMatchObject({
+    owner: "holder",
+    isRevoked: true,
+    waiting: ["first", "second"],
+  });
+});
+
+test("tokens do not repeat after restores, even if a clock once showed the year 9999", async () => {
+  let cluster = await startAt(Date.UTC(9999));
+  await cluster.take();
+  for (const now of [start, Date.UTC(9999), 0]) {
+    const backup = await cluster.backUp();
+    const highest = await cluster.loseAt(now);
+    cluster = await startAt(now, backup);
+    const { token } = await settle(locks(cluster.node).acquire(`new ${now}`));
+    expect(token).toBeGreaterThan(highest);
+    expect(token).toBeLessThan(8.1e15);
+  }
+});

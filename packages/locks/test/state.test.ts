@@ -10,14 +10,25 @@ const guarded = defineState({
     write: (tables, token: number, context) =>
       locks.state.commands.check(tables, { name: "x", token }, context),
   },
-  queries: {},
+});
+/** Acquires a lock whose claims are due, before the leader has deleted them. */
+const overdue = defineState({
+  tables: { ...locks.state.tables },
+  commands: {
+    acquire(tables, _input: undefined, context) {
+      for (const [key, stored] of Array.from(tables.lockClaims.entries())) {
+        tables.lockClaims.set(key, stored, { ttlMs: 0 });
+      }
+      return locks.state.commands.acquire(tables, { ...claim, id: "next" }, context);
+    },
+  },
 });
 const claim = { name: "x", id: "1", owner: "a", ttlMs: 1000, waits: true };
 const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 function start() {
   const time = { now: 1.9e12 };
-  const local = localState({ locks: locks.state, guarded }, { now: () => time.now });
+  const local = localState({ locks: locks.state, guarded, overdue }, { now: () => time.now });
   const tokenOf = async (name: string) =>
     Number((await local.call.locks.acquire({ ...claim, name })).token);
   return { ...local, time, tokenOf };
@@ -53,12 +64,54 @@ test("a queue has 256 places, and claims that expire give theirs up", async () =
 });
 
 test("expired locks with names that are never used again do not accumulate", async () => {
-  const { machine, tokenOf, time } = start();
-  for (const name of numbers(1000)) {
+  const { size, tokenOf, time } = start();
+  for (const name of numbers(100)) {
     time.now += 500;
     await tokenOf(String(name));
   }
-  expect(machine.size().keys).toBeLessThan(100);
+  expect(size().keys).toBeLessThan(5);
+});
+
+test("a token is at least the revision, even if the clock shows 1970", async () => {
+  const { call, tokenOf, time } = start();
+  time.now = 0;
+  for (const _ of numbers(5)) await call.locks.raiseTokens({ above: 0 });
+  expect(await tokenOf("x")).toBe(6);
+});
+
+test("a claim lasts its whole time to live, although elapsedMs is rounded down", async () => {
+  const { call, tokenOf, time } = start();
+  time.now += 0.75;
+  await tokenOf("x");
+  time.now += 999.5;
+  expect(await call.locks.acquire({ ...claim, id: "2" })).not.toHaveProperty("token");
+  time.now += 1;
+  expect(await call.locks.acquire({ ...claim, id: "2" })).toHaveProperty("token");
+});
+
+test("a lock passes on before the leader has deleted the expired claims", async () => {
+  const { call, read, tokenOf } = start();
+  const token = await tokenOf("x");
+  await call.locks.acquire({ ...claim, id: "2" });
+  expect((await call.overdue.acquire()).token).toBeGreaterThan(token);
+  expect(await read.locks.get("x")).toMatchObject({ waiting: [] });
+});
+
+test("a revoked claim keeps its remaining time, and cannot extend it", async () => {
+  const { call, read, tokenOf, time } = start();
+  const token = await tokenOf("x");
+  time.now += 600;
+  await call.locks.revoke({ name: "x" });
+  expect(await call.locks.renew({ name: "x", id: "1", token })).toBe(false);
+  expect(await call.locks.acquire(claim)).not.toHaveProperty("token");
+  expect(await read.locks.get("x")).toMatchObject({ isRevoked: true, remainingMs: 401 });
+});
+
+test("names that begin alike have separate queues", async () => {
+  const { read, tokenOf } = start();
+  const names = ["x", "x1", 'x":', 'x":0000000000000001', "x\\"];
+  for (const name of names) expect(await tokenOf(name)).toBeGreaterThan(0);
+  expect(await read.locks.get("x")).toMatchObject({ waiting: [] });
 });
 
 test("a job has at most 32 running runs and 32 reports, and no due time in the future", async () => {
@@ -72,7 +125,7 @@ test("a job has at most 32 running runs and 32 reports, and no due time in the f
   await expect(run(time.now + 61_000)).rejects.toMatchObject({ code: "QUORATE_CLOCK_AHEAD" });
 });
 
-test("invalid input does not enter the log", async () => {
+test("invalid input is refused", async () => {
   await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow(
     "locks.acquire: ttlMs: must be",
   );

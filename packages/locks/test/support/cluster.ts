@@ -36,10 +36,11 @@ export async function startCluster(seed = 1) {
       now: () => performance.now() + ahead.monotonicMs,
       wallTime: wallClock,
     };
+    const storage = memoryLogStorage();
     const place = {
       id,
       members,
-      storage: memoryLogStorage(),
+      storage,
       transport: network.transport(id),
       onEvent: () => {},
     };
@@ -56,7 +57,7 @@ export async function startCluster(seed = 1) {
         network.cut({ from: other, to: id });
       }
     };
-    return { node, locks: locks(node, { clock }), ahead, isolate };
+    return { node, locks: locks(node, { clock }), ahead, isolate, storage };
   };
   const all = await settle(Promise.all([startMember("a"), startMember("b"), startMember("c")]));
   await settle(Promise.all(all.map(({ node }) => node.ready())));
