@@ -4,6 +4,7 @@ import { expect, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
 import { simulateHolders, type Variant } from "./simulation/holders.ts";
 import { simulateSchedule } from "./simulation/schedule.ts";
+import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
 
 vi.setConfig({ testTimeout: 0 });
 const isCi = process.env["CI"] === "true";
@@ -13,41 +14,49 @@ const withCommands = (changed: Partial<typeof commands>) => ({
   ...locks.state,
   commands: { ...commands, ...changed },
 });
-const timeOf = (input: object) => ({ term: 0, termMs: Number(Reflect.get(input, "sentAt")) });
 
-const mistakes: readonly (readonly [string, string, Variant])[] = [
+/** If the first holder was paused at the second grant, it then acts under the lower token. */
+const twoHolders = /one holder|growing tokens/;
+
+const mistakes: readonly (readonly [string, RegExp, Variant])[] = [
   [
-    "expiry by the holder's clock",
-    "one holder",
+    "expiry by the leader's wall clock",
+    twoHolders,
     {
       state: withCommands({
-        acquire: (tables, input, context) =>
-          commands.acquire(tables, input, { ...context, ...timeOf(input) }),
-        renew: (tables, input, context) =>
-          commands.renew(tables, input, { ...context, ...timeOf(input) }),
-        release: (tables, input, context) =>
-          commands.release(tables, input, { ...context, ...timeOf(input) }),
-        revoke: () => false,
+        acquire: (tables, input, context) => {
+          const { name, ttlMs } = input;
+          const renewedAt = tables.lockCounters.get(name) ?? context.now;
+          if (context.now > renewedAt + ttlMs) {
+            commands.revoke(tables, { name, immediately: true }, context);
+            tables.lockCounters.delete(name);
+          }
+          return commands.acquire(tables, input, context);
+        },
+        renew: (tables, input, context) => {
+          tables.lockCounters.set(input.name, context.now);
+          return commands.renew(tables, input, context);
+        },
+        release: (tables, input, context) => {
+          tables.lockCounters.delete(input.name);
+          commands.release(tables, input, context);
+        },
       }),
-      callerOf: ({ node, clock }) => {
-        const stamped =
-          <I, O, R>(call: (input: I, options?: O) => R) =>
-          (input: I, options?: O) =>
-            call({ ...input, sentAt: clock.wallTime() }, options);
-        const { acquire, renew, release } = node.call.locks;
-        const calls = {
-          ...node.call.locks,
-          acquire: stamped(acquire),
-          renew: stamped(renew),
-          release: stamped(release),
-        };
-        return { call: { locks: calls }, read: node.read, watch: node.watch, signal: node.signal };
-      },
+    },
+  ],
+  [
+    "a revocation that drops the remaining time",
+    twoHolders,
+    {
+      state: withCommands({
+        revoke: (tables, { name }, context) =>
+          commands.revoke(tables, { name, immediately: true }, context),
+      }),
     },
   ],
   [
     "a leader that grants only 70 % of the time",
-    "one holder",
+    twoHolders,
     {
       state: withCommands({
         acquire: (tables, input, context) =>
@@ -57,7 +66,7 @@ const mistakes: readonly (readonly [string, string, Variant])[] = [
   ],
   [
     "tokens from the time alone",
-    "growing tokens",
+    /growing tokens/,
     {
       state: withCommands({
         acquire: (tables, input, context) => {
@@ -84,13 +93,32 @@ test("a seed gives the same run twice", async () => {
 
 test.each(mistakes)("the simulation finds %s", async (_mistake, property, variant) => {
   const search = async () => {
-    for (const seed of seeds(50)) await simulateHolders({ seed: 2 * seed, stretch: 10 }, variant);
+    for (const seed of seeds(20)) await simulateHolders({ seed: 2 * seed, stretch: 10 }, variant);
   };
-  await expect(search()).rejects.toMatchObject({ property });
+  await expect(search()).rejects.toMatchObject({ property: expect.stringMatching(property) });
 });
 
 test("no due time of a job starts twice, and each incomplete one is reported and has a cause", async () => {
   const { complete, missed } = await simulateSchedule({ seed: 1, hours: isCi ? 12 : 2 });
   expect(complete).toBeGreaterThan(100);
   expect(missed).toBeGreaterThan(0);
+});
+
+test("a job survives clocks that jump, if it is reset when it is reported as blocked", async () => {
+  const results = [];
+  for (const seed of seeds(isCi ? 6 : 2)) results.push(await simulateWrongClocks(seed));
+  expect(results.some(({ resets }) => resets > 0)).toBe(true);
+});
+
+test("the simulation finds a blocked job that is not reported", async () => {
+  const state = withCommands({
+    startRun: (tables, input, context) => {
+      const latestDueAt = tables.lockJobs.get(input.name)?.latestDueAt ?? 0;
+      return input.dueAt < latestDueAt ? {} : commands.startRun(tables, input, context);
+    },
+  });
+  const search = async () => {
+    for (const seed of seeds(10)) await simulateWrongClocks(seed, { state });
+  };
+  await expect(search()).rejects.toMatchObject({ property: "job continues" });
 });

@@ -3,14 +3,15 @@
 
 import { checkHistory, type HistoryEvent, lock as lockModel } from "@quorate/linearizability";
 import { type Instance, simulateApplication } from "@quorate/simulator";
-import { type Lock, locks, type LocksCaller } from "../../src/index.ts";
+import { type Lock, locks } from "../../src/index.ts";
+import { Witness } from "./witness.ts";
 
 export type Member = Instance<{ readonly locks: typeof locks.state }>;
+type Holder = Member & { readonly witness: Witness };
 
-/** Replaces parts of the package, to plant a mistake. */
+/** Replaces the state of the package, to plant a mistake. */
 export type Variant = {
   readonly state?: typeof locks.state;
-  readonly callerOf?: (member: Member) => LocksCaller;
 };
 
 const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
@@ -20,6 +21,7 @@ const faults = {
   pause: 8,
   suspend: 4,
   clockDrift: 0.05,
+  clockJump: 6,
   crash: 2,
   crashMidTurn: 1,
   crashAll: 0.3,
@@ -34,7 +36,7 @@ export async function simulateHolders(
   { seed, stretch }: { seed: number; stretch: number },
   variant: Variant = {},
 ) {
-  const { state = locks.state, callerOf = ({ node }) => node } = variant;
+  const { state = locks.state } = variant;
   const resource = new Resource((seed % 2 === 0 ? 600 : 1500) * stretch);
   const result = await simulateApplication({
     seed,
@@ -46,7 +48,8 @@ export async function simulateHolders(
     raft: { heartbeatMs: 50 * stretch, electionTimeoutMs: [150 * stretch, 300 * stretch] },
     snapshots: { everyEntries: 100, retainEntries: 10 },
     state: { locks: state },
-    main: (member) => compete(member, callerOf(member), resource),
+    main: (member) =>
+      compete({ ...member, witness: new Witness(member, resource.ttlMs) }, resource),
   });
   const { verdict } = checkHistory(resource.history, lockModel({ expires: true }));
   if (verdict !== "linearizable")
@@ -54,10 +57,10 @@ export async function simulateHolders(
   return { ...result, counts: resource.counts };
 }
 
-function compete(member: Member, caller: LocksCaller, resource: Resource): Promise<unknown> {
-  const { clock, random, sleep } = member;
+function compete(member: Holder, resource: Resource): Promise<unknown> {
+  const { node, witness, random, sleep } = member;
   const { ttlMs } = resource;
-  const api = locks(caller, { clock });
+  const api = locks(node, { clock: witness.clock });
   const lead = async () => {
     for await (const lock of api.lead("leader", { ttlMs })) await resource.use(member, lock, 100);
   };
@@ -65,7 +68,7 @@ function compete(member: Member, caller: LocksCaller, resource: Resource): Promi
     for (let round = 0; ; round += 1) {
       await sleep(random() * 8 * ttlMs);
       if (random() < 0.1) await api.revoke(random() < 0.5 ? "leader" : "work").catch(() => {});
-      const holder = `${member.node.id} at ${member.trueMs()}, round ${round}`;
+      const holder = `${node.id} at ${member.trueMs()}, round ${round}`;
       const acquired = resource.invoke("acquire", holder);
       const lock = await (random() < 0.5
         ? api.acquire("work", { ttlMs })
@@ -76,7 +79,7 @@ function compete(member: Member, caller: LocksCaller, resource: Resource): Promi
         // Also after the lock was lost, like work that was under way.
         const checked = resource.invoke("check", holder);
         checked(
-          await caller.call.locks.check({ name: "work", token: lock.token }).then(
+          await node.call.locks.check({ name: "work", token: lock.token }).then(
             () => lock.token,
             () => undefined,
           ),
@@ -87,26 +90,31 @@ function compete(member: Member, caller: LocksCaller, resource: Resource): Promi
   return Promise.all([lead(), work()]);
 }
 
+/** The signal of a lock can abort in time only under these conditions. */
+function canSeeExpiry({ isRunning, witness }: Holder): boolean {
+  return isRunning() && !witness.hasMissedTime();
+}
+
 /** Receives the actions of all holders, and checks them. */
 class Resource {
   readonly ttlMs: number;
   readonly history: HistoryEvent[] = [];
   readonly counts = { grants: 0, actions: 0, lost: 0 };
-  readonly #latest = new Map<string, { readonly member: Member; readonly lock: Lock }>();
+  readonly #latest = new Map<string, { readonly member: Holder; readonly lock: Lock }>();
 
   constructor(ttlMs: number) {
     this.ttlMs = ttlMs;
   }
 
   async use(
-    member: Member,
+    member: Holder,
     lock: Lock,
     steps: number,
     beforeRelease?: () => Promise<void>,
   ): Promise<void> {
     this.counts.grants += 1;
     for (let step = 0; step < steps && !lock.signal.aborted; step += 1) {
-      if (member.isRunning()) this.#act(member, lock);
+      if (canSeeExpiry(member)) this.#act(member, lock);
       await member.sleep(this.ttlMs / 10);
     }
     if (lock.signal.aborted) this.counts.lost += 1;
@@ -127,14 +135,14 @@ class Resource {
       });
   }
 
-  #act(member: Member, lock: Lock): void {
+  #act(member: Holder, lock: Lock): void {
     this.counts.actions += 1;
     const before = this.#latest.get(lock.name);
     this.#latest.set(lock.name, { member, lock });
     if (before === undefined || before.lock === lock) return;
     const facts = `${member.node.id} acts on "${lock.name}" under ${lock.token}, after ${before.member.node.id} under ${before.lock.token}`;
     if (lock.token <= before.lock.token) member.report("growing tokens", facts);
-    if (before.member.isRunning() && !before.lock.signal.aborted)
+    if (canSeeExpiry(before.member) && !before.lock.signal.aborted)
       member.report("one holder", `${facts}, whose signal is not aborted`);
   }
 }
