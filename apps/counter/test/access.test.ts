@@ -137,6 +137,8 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(await quorate("lock x --token-file ~/app -- /bin/sh -c :", env)).toBe("exit 0");
   expect(await quorate("locks release x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
   expect(await quorate("locks release x --token-file ~/first", env)).toBe("free\nexit 0");
+  expect(await quorate("jobs reset x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
+  expect(await quorate("jobs reset x --token-file ~/first", env)).toBe("not blocked\nexit 0");
   for (const command of [
     "locks show x",
     "counter add hits",

@@ -66,7 +66,11 @@ export function addLockCommands(cli: Cli): void {
     });
 }
 
-async function openLocks(cli: Cli, owner = `${hostname()}:${process.pid}`) {
+/** Connects a client. Disposing of the result closes it. */
+export async function openLocks(
+  cli: Cli,
+  owner: string = `${hostname()}:${process.pid}`,
+): Promise<AsyncDisposable & { readonly locks: Locks }> {
   // Reports wrong endpoints and certificates like every other command.
   await askCluster(cli, { path: "/v1/status" });
   const client = await connectClient(cli);

@@ -8,6 +8,7 @@ import { addCompletion } from "./completion.ts";
 import { addConfigCommands, addStartCommand } from "./config-commands.ts";
 import { addDiskCommands } from "./disk-commands.ts";
 import { addDoctorCommand } from "./doctor-command.ts";
+import { addJobCommands } from "./job-commands.ts";
 import { addLeaderCommands } from "./leader-commands.ts";
 import { addLockCommands } from "./lock-commands.ts";
 import { addMemberCommands } from "./member-commands.ts";
@@ -41,6 +42,7 @@ export async function runCli(argv: readonly string[], io: CliIo, version: string
   addCounterCommands(cli);
   addRegisterCommands(cli);
   addLockCommands(cli);
+  addJobCommands(cli);
   const snapshot = cli.program
     .command("snapshot")
     .description("take, save, restore and inspect snapshots");

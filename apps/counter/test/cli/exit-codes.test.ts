@@ -39,6 +39,8 @@ const reads = [
   "lock a -- true",
   "locks show a",
   "locks release a",
+  "jobs show a",
+  "jobs reset a",
   "snapshot take",
   "snapshot save ~/file",
   "snapshot backup ~/backups",

@@ -1,0 +1,53 @@
+// quorate jobs show|reset
+
+import type { IncompleteRun, Locks } from "@quorate/locks";
+import type { Cli } from "./cli.ts";
+import { openLocks } from "./lock-commands.ts";
+import { addClusterOptions } from "./options.ts";
+import { nameText } from "./terminal.ts";
+
+export function addJobCommands(cli: Cli): void {
+  const group = cli.program.command("jobs").description("inspect and reset scheduled jobs");
+  addClusterOptions(group.command("show <name>"))
+    .description("print the latest due time of a job, and its running and incomplete runs")
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      const job = await session.locks.inspectJob(name);
+      cli.report({ job: job ?? null }, describeJob(job));
+    });
+
+  addClusterOptions(group.command("reset <name>"))
+    .description("let a job continue whose latest due time a wrong clock has put in the future")
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      cli.isWriting = true;
+      const wasBlocked = await session.locks.resetJob(name);
+      cli.report({ name, wasBlocked }, wasBlocked ? "reset\n" : "not blocked\n");
+    });
+}
+
+function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
+  if (job === undefined) return "never started\n";
+  const lines = [
+    `latest       ${dateText(job.latestDueAt)}`,
+    ...job.running.map(({ dueAt, owner }) => `running      ${dateText(dueAt)} ${nameText(owner)}`),
+    ...job.incomplete.map(describeIncomplete),
+  ];
+  if (job.blockedForMs !== undefined) {
+    lines.push(
+      "blocked      The latest due time is in the future, so no earlier due time starts.",
+      "             Correct the clocks, and then run quorate jobs reset.",
+    );
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+function describeIncomplete(run: IncompleteRun): string {
+  return run.reason === "missed"
+    ? `missed       after ${dateText(run.after)} until ${dateText(run.dueAt)}`
+    : `interrupted  ${dateText(run.dueAt)} ${nameText(run.owner)}`;
+}
+
+function dateText(timeMs: number): string {
+  return new Date(timeMs).toISOString();
+}

@@ -1,0 +1,50 @@
+// quorate jobs, with a real node.
+
+import { connect } from "@quorate/client";
+import { locks } from "@quorate/locks";
+import { afterAll, expect, test, vi } from "vitest";
+import { MemoryCluster } from "../support/memory-cluster.ts";
+import { run } from "./run.ts";
+
+vi.setConfig({ testTimeout: 120_000 });
+const YEAR_MS = 365 * 86_400_000;
+const realNow = Date.now;
+const clocks = { aheadMs: 0 };
+vi.spyOn(Date, "now").mockImplementation(() => realNow() + clocks.aheadMs);
+const cluster = await MemoryCluster.start(1);
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+const env = { QUORATE_ENDPOINTS: "http://n1.test" };
+async function quorate(words: string): Promise<string> {
+  const io = { env, fetch: (url: string, init: RequestInit) => cluster.fetch(url, init) };
+  const { stdout, stderr } = await run(words.split(" "), {}, io);
+  return stdout + stderr;
+}
+
+/** Runs the present due time of a job while all clocks are ahead. */
+async function runAhead(name: string, aheadMs: number): Promise<boolean> {
+  const fetch = (url: string, init: RequestInit) => cluster.fetch(url, init);
+  const state = { locks: locks.state };
+  await using client = connect<typeof state>({ endpoints: ["http://n1.test"], fetch });
+  clocks.aheadMs = aheadMs;
+  try {
+    return await locks(client).runOnce(name, { dueAt: Date.now() }, () => {});
+  } finally {
+    clocks.aheadMs = 0;
+  }
+}
+
+test("a job that has never started is not blocked", async () => {
+  expect(await quorate("jobs show unknown")).toBe("never started\n");
+  expect(await quorate("jobs reset unknown")).toBe("not blocked\n");
+});
+
+test("a job that a wrong clock has blocked is shown, and runs again after a reset", async () => {
+  await runAhead("report", YEAR_MS);
+  await expect(runAhead("report", 0)).rejects.toMatchObject({ code: "QUORATE_JOB_BLOCKED" });
+  expect(await quorate("jobs show report")).toMatch(/^latest .*\nblocked .*quorate jobs reset/s);
+  expect(await quorate("jobs show report -o json")).toContain('"blockedForMs":');
+  expect(await quorate("jobs reset report")).toBe("reset\n");
+  expect(await runAhead("report", 1000)).toBe(true);
+  expect(await quorate("jobs show report")).toMatch(/^latest +\S+Z\n$/);
+});
