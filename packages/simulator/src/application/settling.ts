@@ -14,9 +14,11 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 export async function endApplication(application: Application, until: RunUntil): Promise<void> {
   const { settle } = application.options;
   application.faults.strengths = noApplicationFaults;
-  if (settle !== undefined) deploy(application, settle);
+  // This comes first, because the restart with another release would cure a member that hangs.
   await untilServing(application, until);
   if (settle !== undefined) {
+    deploy(application, settle);
+    await untilServing(application, until);
     await endPrograms(application, settle, until);
     await runCheck(application, settle, until);
   }

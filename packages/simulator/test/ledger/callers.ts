@@ -1,0 +1,219 @@
+// The program of the ledger. Each member makes calls of its own, and passes on the requests of one
+// outside client, which repeats them at any later time.
+import { isQuorateError } from "@quorate/contracts";
+import type { StateCallOptions } from "@quorate/node";
+import { answerOf, type CallName, type CallResult, encodeCall } from "@quorate/state";
+import { CallerSession, encodeRequest, markRetry } from "@quorate/state/internal";
+import type { InstanceOf } from "../../src/index.ts";
+import type { Records, WriteRecord } from "./records.ts";
+import type { JournalEntry, releases } from "./releases.ts";
+
+export type Member = InstanceOf<typeof releases>;
+type Answer = { readonly entry: JournalEntry };
+
+/** A request of the outside client that has a name, so it may be repeated. */
+type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
+
+const WORKERS = 2;
+/** These refusals are recorded under the name of their request. */
+const finalCodes = ["QUORATE_COMMAND_UNKNOWN", "QUORATE_COMMAND_ABANDONED"];
+
+export class Callers {
+  readonly #records: Records;
+  /** False if keys expire during the run. A repetition by key may then take effect again. */
+  readonly #keysLast: boolean;
+  readonly #keyed: WriteRecord[] = [];
+  readonly #named: NamedRequest[] = [];
+  #session: CallerSession | undefined;
+  #leader: { readonly member: Member; readonly term: number } | undefined;
+
+  constructor(records: Records, { keysLast }: { readonly keysLast: boolean }) {
+    this.#records = records;
+    this.#keysLast = keysLast;
+  }
+
+  /** Begins operations without waiting for earlier ones, so that a fault meets many of them. */
+  readonly main = async (member: Member): Promise<void> => {
+    const { signal, sleep, random, report } = member;
+    const running: Promise<void>[] = [];
+    while (!signal.aborted) {
+      const count = random() < 0.1 ? 3 * WORKERS : WORKERS;
+      for (let started = 0; started < count; started += 1) {
+        running.push(this.#operate(member).catch((error) => report("answers", String(error))));
+        if (random() < 0.7) await sleep(4 * random());
+      }
+      await sleep(random() < 0.02 ? 1500 : 250 * random());
+    }
+    await Promise.all(running);
+  };
+
+  async #operate(member: Member): Promise<void> {
+    const term = member.node.machine.layer.leadingTerm;
+    if (term !== undefined) this.#noteLeader(member, term);
+    if (term !== undefined && member.random() < 0.6) return this.#serveClient(member);
+    const choice = member.random();
+    if (choice < 0.3) return this.#read(member);
+    if (choice < 0.4) return this.#batch(member);
+    if (choice < 0.6) return this.#callWithKey(member);
+    const record = this.#newWrite(member);
+    const command = commandOf(member);
+    return this.#attempt(member, record, command(record.write, optionsOf(member)));
+  }
+
+  #noteLeader(member: Member, term: number): void {
+    if (term <= (this.#leader?.term ?? 0)) return;
+    if (this.#leader?.member === member) this.#records.count("elected again");
+    this.#leader = { member, term };
+  }
+
+  #newWrite({ random, trueMs }: Member): WriteRecord {
+    const { writes } = this.#records;
+    const write = {
+      id: writes.length + 1,
+      account: random() < 0.7 ? "a" : "b",
+      ifOdd: pick(random, ["write", "write", "refuse", "throw"] as const),
+      ttlMs: random() < 0.3 ? Math.ceil(800 * random()) : 0,
+      blobBytes: random() < 0.06 ? Math.ceil(12_000 * random()) : 0,
+      answerBytes: random() < 0.004 ? 34_000 : 0,
+    };
+    const record = { write, began: this.#records.at(trueMs()), possibleAttempts: 0 };
+    writes.push(record);
+    return record;
+  }
+
+  /** The answers that a crashed process receives do not count. */
+  async #attempt(member: Member, record: WriteRecord, answer: Promise<Answer>): Promise<void> {
+    const { isRunning, trueMs } = member;
+    record.possibleAttempts += 1;
+    const [end] = await Promise.allSettled([answer]);
+    if (!isRunning()) return;
+    if (end.status === "rejected") this.#records.fail(record, end.reason, trueMs());
+    else this.#records.decide(record, { type: "written", entry: end.value.entry }, trueMs());
+  }
+
+  async #read({ node, random, trueMs, isRunning }: Member): Promise<void> {
+    const account = random() < 0.7 ? "a" : "b";
+    const isStale = random() < 0.4;
+    const began = this.#records.at(trueMs());
+    try {
+      const consistency = isStale ? "stale" : "linearizable";
+      const last = await node.read.ledger.last(account, { consistency, timeoutMs: 1000 });
+      const end = this.#records.at(trueMs());
+      if (isRunning()) this.#records.reads.push({ account, isStale, last, began, end });
+    } catch (error) {
+      if (!isQuorateError(error)) throw error;
+    }
+  }
+
+  async #batch(member: Member): Promise<void> {
+    const records = Array.from({ length: 3 }, () => this.#newWrite(member));
+    // Every release has this command.
+    const { batch } = member.node as Extract<Member, { release: 0 }>["node"];
+    const ends = batch(
+      (call) => records.map(({ write }) => call.ledger.write(write)),
+      optionsOf(member),
+    );
+    const attempts = records.map(async (record, position) => {
+      const answer = ends.then((all) => {
+        const end = all[position];
+        if (end?.status !== "fulfilled") throw end?.reason;
+        return end.value;
+      });
+      await this.#attempt(member, record, answer);
+    });
+    await Promise.all(attempts);
+  }
+
+  /** Often repeats a recent call of any member, which may still be in flight. */
+  #callWithKey(member: Member): Promise<void> {
+    const isRepeated = this.#keysLast && this.#keyed.length > 0 && member.random() < 0.5;
+    const record = isRepeated ? pickRecent(member.random, this.#keyed) : this.#newWrite(member);
+    if (!isRepeated) this.#keyed.push(record);
+    const options = { ...optionsOf(member), idempotencyKey: `key ${record.write.id}` };
+    return this.#attempt(member, record, member.node.call.ledger.write(record.write, options));
+  }
+
+  async #serveClient(member: Member): Promise<void> {
+    const { random } = member;
+    if (this.#named.length > 0 && random() < 0.4) {
+      return this.#repeat(member, pickRecent(random, this.#named));
+    }
+    const session = this.#session;
+    if (session === undefined) return this.#openSession(member);
+    const record = this.#newWrite(member);
+    const path = `ledger.${pick(random, ["write", "write", "added", "removed"])}`;
+    const numbered = random() < 0.7 ? session.next() : undefined;
+    const hasKey = random() < 0.4 && (this.#keysLast || numbered !== undefined);
+    const name: CallName = { numbered, key: hasKey ? `key ${record.write.id}` : undefined };
+    const request = { record, bytes: encodeCall({ path, input: record.write }, name) };
+    const attempts = [this.#send(member, request, request.bytes)];
+    if (numbered !== undefined || hasKey) {
+      this.#named.push(request);
+      if (random() < 0.3) attempts.push(this.#repeat(member, request));
+    }
+    await Promise.all(attempts);
+    // A late acknowledgement leaves time for repetitions that get the kept answer.
+    if (random() < 0.1) await member.sleep(500);
+    if (numbered !== undefined) session.settle(numbered.sequence);
+    if (!member.isRunning() || random() < 0.02) this.#session = undefined;
+  }
+
+  #repeat(member: Member, request: NamedRequest): Promise<void> {
+    this.#records.count("duplicate");
+    const { bytes } = request;
+    return this.#send(member, request, member.random() < 0.3 ? markRetry(bytes) : bytes);
+  }
+
+  #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {
+    const answer = member.node.propose(bytes, optionsOf(member)).then(({ result }) => {
+      if (member.isRunning()) this.#onResult(member, request, result);
+      return answerOf(result) as Answer; // the answer of every command
+    });
+    return this.#attempt(member, request.record, answer);
+  }
+
+  #onResult({ trueMs }: Member, request: NamedRequest, result: CallResult): void {
+    const { record } = request;
+    if (result.type === "refused" && result.code === "QUORATE_SESSION_UNKNOWN") {
+      this.#session = undefined;
+    }
+    if (result.type === "refused" && finalCodes.includes(result.code)) {
+      this.#records.decide(record, { type: "rejected", code: result.code }, trueMs());
+    }
+    if (result.type !== "answered") return;
+    if (result.replayed) this.#records.count("replayed");
+    const place = `${result.index}:${result.term}`;
+    request.place ??= place;
+    if (request.place === place) return;
+    throw new Error(`write ${record.write.id} was answered at ${request.place} and at ${place}`);
+  }
+
+  async #openSession({ node, isRunning }: Member): Promise<void> {
+    const request = encodeRequest({ type: "openSession" });
+    const opened = await node.propose(request, { timeoutMs: 1000 }).catch(() => undefined);
+    if (opened?.result.type !== "answered" || !isRunning()) return;
+    this.#session = new CallerSession(opened.result.answer);
+  }
+}
+
+/** Returns a command of this member's release. The leader's release may lack it. */
+function commandOf(member: Member) {
+  if (member.random() < 0.7) return member.node.call.ledger.write;
+  return member.release === 0 ? member.node.call.ledger.removed : member.node.call.ledger.added;
+}
+
+function optionsOf({ random, clock }: Member): StateCallOptions {
+  const timeoutMs = pick(random, [20, 300, 1500, 4000]);
+  if (random() < 0.9) return { timeoutMs };
+  const caller = new AbortController();
+  clock.schedule(clock.now() + 10 * random() ** 3, () => caller.abort());
+  return { timeoutMs, signal: caller.signal };
+}
+
+function pick<Item>(random: () => number, items: readonly Item[]): Item {
+  return items[Math.floor(random() * items.length)] as Item; // no list is empty
+}
+
+function pickRecent<Item>(random: () => number, items: readonly Item[]): Item {
+  return pick(random, random() < 0.7 ? items.slice(-4) : items);
+}

@@ -1,0 +1,73 @@
+// What the callers of the ledger were told, in the order in which it happened.
+import { isDeepStrictEqual } from "node:util";
+import { QuorateError } from "@quorate/contracts";
+import { refusalOf } from "@quorate/state";
+import type { JournalEntry, releases, Write } from "./releases.ts";
+
+/** `step` orders all moments of a run. */
+export type Moment = { readonly step: number; readonly trueMs: number };
+
+/** The end of a write, which no repetition may change. */
+export type Verdict =
+  | { readonly type: "written"; readonly entry: JournalEntry }
+  /** The command has seen the write `previous`, and has refused or thrown. */
+  | { readonly type: "refused"; readonly previous: number | null }
+  /** Quorate has refused the call for good. */
+  | { readonly type: "rejected"; readonly code: string };
+
+export type WriteRecord = {
+  readonly write: Write;
+  readonly began: Moment;
+  /** The attempts that have not ended with the outcome `none`. */
+  possibleAttempts: number;
+  end?: Moment & { readonly verdict: Verdict };
+};
+
+export type ReadRecord = {
+  readonly account: string;
+  readonly isStale: boolean;
+  readonly last: number | null;
+  readonly began: Moment;
+  readonly end: Moment;
+};
+
+export class Records {
+  readonly writes: WriteRecord[] = [];
+  readonly reads: ReadRecord[] = [];
+  /** How often each situation or error code occurred. */
+  readonly counts: Record<string, number> = {};
+  #steps = 0;
+
+  at(trueMs: number): Moment {
+    this.#steps += 1;
+    return { step: this.#steps, trueMs };
+  }
+
+  count(name: string): void {
+    this.counts[name] = (this.counts[name] ?? 0) + 1;
+  }
+
+  /** Throws if the write has ended in another way before. */
+  decide(record: WriteRecord, verdict: Verdict, trueMs: number): void {
+    this.count(verdict.type);
+    record.end ??= { ...this.at(trueMs), verdict };
+    if (isDeepStrictEqual(record.end.verdict, verdict)) return;
+    const both = [record.end.verdict, verdict].map((each) => JSON.stringify(each));
+    throw new Error(`write ${record.write.id} has ended twice: ${both.join(" and ")}`);
+  }
+
+  /** Records the error of one attempt. Throws errors that are not Quorate's. */
+  fail(record: WriteRecord, error: unknown, trueMs: number): void {
+    if (!(error instanceof QuorateError)) throw error;
+    this.count(error.code);
+    this.count(`outcome ${error.outcome}`);
+    if (error.outcome === "none") record.possibleAttempts -= 1;
+    const thrown = /odd after write (\d+)/.exec(error.message)?.[1];
+    const previous = refusalOf<(typeof releases)[0]>(error)?.facts.previous ?? thrown;
+    if (previous !== undefined) {
+      this.decide(record, { type: "refused", previous: Number(previous) }, trueMs);
+    } else if (error.code === "QUORATE_COMMAND_FAILED") {
+      throw error;
+    }
+  }
+}

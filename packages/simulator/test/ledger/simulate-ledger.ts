@@ -1,0 +1,59 @@
+// One run of the ledger: the real layer for calls with three releases, under faults.
+import assert from "node:assert/strict";
+import { type ApplicationFaultChoice, simulateApplication } from "../../src/index.ts";
+import { audit } from "./audit.ts";
+import { Callers } from "./callers.ts";
+import { Records } from "./records.ts";
+import { releases } from "./releases.ts";
+
+/** Leaves the cluster enough time to commit, and often puts the leader's batches in doubt. */
+const aroundTheLayer: ApplicationFaultChoice = {
+  rejectedProposal: 0.04,
+  timedOutProposal: 0.02,
+  stalledProposal: 0.04,
+  timedOutCommand: 0.1,
+  clockJump: 30,
+  clockDrift: 0.05,
+  duplicate: 0.1,
+  replay: 0.05,
+  delay: 0.05,
+  loss: 0.03,
+  transfer: 40,
+  isolate: 20,
+  pause: 10,
+  upgrade: 40,
+  crashMidTurn: 10,
+  slowFlush: 0.1,
+};
+
+/** Rejects with a `SimulationFailure` if a property does not hold. */
+export async function simulateLedger(seed: number) {
+  const records = new Records();
+  // The divisors have no common factor, so all combinations occur.
+  const keysLast = seed % 5 < 3;
+  const result = await simulateApplication({
+    seed,
+    releases,
+    main: new Callers(records, { keysLast }).main,
+    nodes: [3, 3, 2, 3, 5, 3, 1][seed % 7] ?? 3,
+    durationMs: 5000,
+    faults: (["swarm", aroundTheLayer, "all", aroundTheLayer] as const)[seed % 4] ?? "all",
+    // Small entries split batches into parts. The small window makes Raft reject some of them.
+    limits: { maxCommandBytes: 2000, ...(seed % 3 === 0 && { maxUncommittedBytes: 10_000 }) },
+    stateLimits: {
+      feedBytes: 2000,
+      ...(keysLast ? { keyWindowMs: 600_000 } : { keyWindowMs: 300, sessionTimeoutMs: 1000 }),
+      ...(seed % 11 === 0 && { maxInFlight: 8 }),
+      ...(seed % 13 === 0 && !keysLast && { maxAnswerBytes: 20_000 }),
+    },
+    onCommandFailed: () => records.count("thrown"),
+    settle: {
+      async check({ node, sleep }) {
+        await sleep(1500);
+        assert.equal(await node.read.ledger.leases(), 0, "a lease has not expired");
+        audit(records, await node.read.ledger.journal());
+      },
+    },
+  });
+  return { ...result, counts: records.counts };
+}
