@@ -23,16 +23,39 @@ export type ForwardedSubmission = Submission & {
 type ForwarderParts = {
   readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
+  readonly limits: MessageLimits;
   /** Returns the leader, or the error for requests that have none to go to. */
   readonly findLeader: () => { readonly id: NodeId; readonly term: number } | QuorateError;
 };
 
-/** A further request or outcome is added to a message only within this size. */
-const MESSAGE_BYTES = 32 * 1024;
+type LeaderEnd = {
+  readonly layer: CallLayer;
+  readonly limits: MessageLimits;
+  readonly notLeading: () => QuorateError;
+};
+
+/** A further request or outcome is added to a message only within these limits. */
+export type MessageLimits = { readonly payloadBytes: number; readonly requests: number };
+
+const MAX_PAYLOAD_BYTES = 32 * 1024;
 const MAX_REQUESTS = 128;
+/** The room for the name of a request, or for its error or short outcome. */
+const BYTES_PER_REQUEST = 512;
 const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 
 const writer = new DataWriter();
+
+/**
+ * Returns limits within which a message is no larger than a command, so the transport can carry it.
+ * A message that is dropped for its size would be sent again with the same calls, until they time out.
+ */
+export function messageLimits(maxCommandBytes: number): MessageLimits {
+  const halfBytes = maxCommandBytes / 2;
+  return {
+    payloadBytes: Math.min(MAX_PAYLOAD_BYTES, halfBytes),
+    requests: Math.min(MAX_REQUESTS, Math.ceil(halfBytes / BYTES_PER_REQUEST)),
+  };
+}
 
 /** The follower's end. */
 export class Forwarder {
@@ -56,7 +79,7 @@ export class Forwarder {
       for (const submission of unsent) submission.onFailure(leader);
       return;
     }
-    for (const submissions of inMessages(unsent)) {
+    for (const submissions of inMessages(unsent, this.#parts.limits)) {
       writer.values(callTypes.requests, leader.term);
       for (const { request } of submissions) writer.block(encodeRequest(request));
       void this.#send(leader.id, writer.take(), submissions);
@@ -85,8 +108,7 @@ export class Forwarder {
 /** The leader's end. Resolves with the response when all requests have ended. */
 export async function answerForwarded(
   message: Uint8Array,
-  layer: CallLayer,
-  notLeading: () => QuorateError,
+  { layer, limits, notLeading }: LeaderEnd,
 ): Promise<Uint8Array> {
   const reader = new DataReader(message);
   reader.byte();
@@ -108,7 +130,7 @@ export async function answerForwarded(
     else layer.submit({ request, isAbandoned: false, onRun, onResult: onEnd, onFailure: onEnd });
   }
   if (open > 0) await promise;
-  for (const end of ends) writeEnd(end);
+  for (const end of ends) writeEnd(end, limits);
   return writer.take();
 }
 
@@ -116,13 +138,14 @@ function onRun(): void {}
 
 function* inMessages(
   submissions: readonly ForwardedSubmission[],
+  { payloadBytes, requests }: MessageLimits,
 ): Generator<ForwardedSubmission[]> {
   let message: ForwardedSubmission[] = [];
   let sizeBytes = 0;
   for (const submission of submissions) {
     const { request } = submission;
     const bodyBytes = request.type === "call" ? request.body.length : 0;
-    const isFull = message.length === MAX_REQUESTS || sizeBytes + bodyBytes > MESSAGE_BYTES;
+    const isFull = message.length === requests || sizeBytes + bodyBytes > payloadBytes;
     if (isFull && message.length > 0) {
       yield message;
       message = [];
@@ -134,11 +157,11 @@ function* inMessages(
   if (message.length > 0) yield message;
 }
 
-function writeEnd(end: EncodedResult | QuorateError): void {
+function writeEnd(end: EncodedResult | QuorateError, { payloadBytes }: MessageLimits): void {
   if (end instanceof Error) {
     writer.byte(kinds.failure);
     writer.block(encodeFailure(end));
-  } else if (end.outcome.length > 256 && writer.length + end.outcome.length > MESSAGE_BYTES) {
+  } else if (end.outcome.length > 256 && writer.length + end.outcome.length > payloadBytes) {
     // A transport would drop a response that is too large. The answer reaches the follower anyway.
     writer.byte(kinds.readFromLog);
   } else {

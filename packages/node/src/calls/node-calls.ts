@@ -12,7 +12,7 @@ import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { RaftNode } from "../raft-node.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { DirectRequests } from "./direct-requests.ts";
-import { answerForwarded, Forwarder } from "./forwarding.ts";
+import { answerForwarded, Forwarder, type MessageLimits, messageLimits } from "./forwarding.ts";
 import { MemberCalls } from "./member-calls.ts";
 
 type NodeCallsParts = {
@@ -34,6 +34,7 @@ const untilDecided: CallOptions = { timeoutMs: Infinity };
 export class NodeCalls {
   readonly #parts: NodeCallsParts;
   readonly #writes: Operation;
+  readonly #messageLimits: MessageLimits;
   readonly #own: MemberCalls;
   readonly #direct: DirectRequests;
 
@@ -41,7 +42,9 @@ export class NodeCalls {
     const { layer, raft, clock, monitor, ending } = parts;
     const operation = monitor.measurements.operations.write;
     const findLeader = () => this.#findLeader();
-    const forwarder = new Forwarder({ peers: raft.peerCalls, clock, findLeader });
+    const limits = messageLimits(raft.limits.maxCommandBytes);
+    const forwarder = new Forwarder({ peers: raft.peerCalls, clock, limits, findLeader });
+    this.#messageLimits = limits;
     this.#parts = parts;
     this.#writes = operation;
     this.#own = new MemberCalls({ layer, forwarder, clock, operation });
@@ -86,7 +89,11 @@ export class NodeCalls {
   /** Answers the requests that another member has forwarded. */
   async answer(message: Uint8Array): Promise<Uint8Array> {
     try {
-      return await answerForwarded(message, this.#parts.layer, () => this.#notLeading());
+      return await answerForwarded(message, {
+        layer: this.#parts.layer,
+        limits: this.#messageLimits,
+        notLeading: () => this.#notLeading(),
+      });
     } catch {
       // The message is malformed. An empty response is unreadable too, so the member repeats it.
       return new Uint8Array(0);

@@ -53,6 +53,32 @@ test("answers that are too large for a message reach a follower's callers throug
   expect(largest).toBeLessThan(40_000);
 });
 
+test.each([
+  { name: "long inputs", input: { name: "n".repeat(1000), by: 1 } },
+  { name: "short inputs", input: hit },
+])("many forwarded calls with $name fit a transport for small messages", async ({ input }) => {
+  // A transport for 8 KiB leaves this much for a command.
+  const { follower } = await started(counters, { limits: { maxCommandBytes: 4096 } });
+  cluster.isLost = (message) => message.type === "callRequest" && message.data.length > 8192;
+  const calls = Array.from({ length: 128 }, (_, at) =>
+    follower.call.counters.add(input, { idempotencyKey: `${"k".repeat(100)}${at}` }),
+  );
+  expect(await cluster.settle(Promise.all(calls))).toContain(128);
+});
+
+test("large forwarded answers need no response that is too large for the transport", async () => {
+  const { follower } = await started(wordy, { limits: { maxCommandBytes: 4096 } });
+  let largest = 0;
+  cluster.onSend = (message) => {
+    if (message.type === "callResponse") largest = Math.max(largest, message.data.length);
+  };
+  const lengths = [20_000, ...Array.from({ length: 100 }, () => 200)];
+  await cluster.settle(
+    Promise.all(lengths.map((by) => follower.call.counters.add({ name: "", by }))),
+  );
+  expect(largest).toBeLessThanOrEqual(4096);
+});
+
 test("an idle member acknowledges large answers, so that they do not fill the memory", async () => {
   const { leader, follower } = await started(wordy);
   await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
