@@ -20,6 +20,13 @@ export type SessionUse = {
   readonly answers: Map<number, KeptAnswer>;
 };
 
+/** A numbered call that was answered by its key, with the answer of an earlier batch. */
+export type Repetition = {
+  readonly session: number;
+  readonly sequence: number;
+  readonly key: string;
+};
+
 /** The memory of the objects around a kept outcome or session, and of a key. */
 export const OVERHEAD_BYTES = 400;
 
@@ -32,6 +39,7 @@ export class AnswerChanges {
   readonly used: Map<number, SessionUse> = new Map();
   readonly ended: Set<number> = new Set();
   readonly keys: Map<string, KeptAnswer> = new Map();
+  readonly repetitions: Repetition[] = [];
   /** How long the keys are kept. A later leader with a shorter window must not forget them early. */
   readonly keyWindowMs: number;
   /** The memory of the answers that were added on the leader. */
@@ -54,6 +62,9 @@ export class AnswerChanges {
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
       changes.keys.set(reader.text(), readAnswer(reader));
     }
+    for (const repetition of reader.list(() => readRepetition(reader))) {
+      changes.repetitions.push(repetition);
+    }
     return changes;
   }
 
@@ -74,6 +85,10 @@ export class AnswerChanges {
     for (const [key, answer] of this.keys) {
       writer.value(key);
       writeAnswer(writer, answer);
+    }
+    writer.value(this.repetitions.length);
+    for (const { session, sequence, key } of this.repetitions) {
+      writer.values(session, sequence, key);
     }
   }
 
@@ -115,4 +130,8 @@ export function readAnswer(reader: DataReader): KeptAnswer {
   const outcome = reader.value();
   if (outcome !== undefined && !(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
   return { requestHash, outcome, index: 0, term: 0 };
+}
+
+function readRepetition(reader: DataReader): Repetition {
+  return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.text() };
 }

@@ -55,6 +55,12 @@ export class KeptAnswers {
       const session = this.#sessions.get(id);
       if (session !== undefined) this.#use(session, use, elapsedMs);
     }
+    // Otherwise a further repetition would report this batch as the place of the effect.
+    for (const { session, sequence, key } of changes.repetitions) {
+      const answer = changes.used.get(session)?.answers.get(sequence);
+      const first = this.keys.get(key, 0);
+      if (answer !== undefined && first !== undefined) setPlace(answer, first);
+    }
     for (const id of changes.ended) this.end(id);
     const windowMs = changes.keyWindowMs;
     for (const [key, answer] of changes.keys) {

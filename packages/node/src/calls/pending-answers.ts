@@ -85,6 +85,13 @@ export class PendingAnswers {
     this.#open.sizeBytes += sizeOf(answer);
   }
 
+  /** Keeps the answer of a key under a number too, which does not depend on the key's window. */
+  keepRepetition(numbered: NumberedCall, key: string, first: KeptAnswer): void {
+    this.keepByNumber(numbered, { ...first });
+    if (this.#open.keys.get(key) === first) return;
+    this.#open.repetitions.push({ session: numbered.session, sequence: numbered.sequence, key });
+  }
+
   keepByKey(key: string, answer: KeptAnswer): void {
     this.#open.keys.set(key, answer);
     this.#open.sizeBytes += sizeOf(answer);

@@ -216,7 +216,7 @@ export class Pipeline {
   /** A repetition is held like a new call: its first answer may be in a batch that is lost. */
   #holdKnown(
     submission: Submission,
-    { numbered }: CallRequest,
+    { numbered, key }: CallRequest,
     recall: Exclude<Recall, { type: "new" }>,
   ): RunEnd {
     if (recall.type === "refused") return this.#answer(submission, recall.outcome);
@@ -228,8 +228,9 @@ export class Pipeline {
       return this.#hold(submission, outcome);
     }
     const { answer, outcome, isByKey } = recall;
-    // The caller's own repetitions must not depend on the window of the key.
-    if (isByKey && numbered !== undefined) this.answers.keepByNumber(numbered, { ...answer });
+    if (isByKey && numbered !== undefined && key !== undefined) {
+      this.answers.keepRepetition(numbered, key, answer);
+    }
     return this.#hold(submission, outcome, answer);
   }
 

@@ -90,6 +90,26 @@ test("a number or a key that is used for another request is refused", async () =
   expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
+test("a call that is answered by its key keeps the place of that answer", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  const first = await leader.call(add(1), { key: "k" });
+  expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
+  expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
+});
+
+test("a call that is answered by a pending key keeps the place of that answer", async () => {
+  const log = new ScriptedLog();
+  const follower = log.add();
+  const leader = await log.addLeader();
+  const name = { numbered: (await leader.openSession()).next(), key: "k" };
+  const first = await leader.send(add(1), { key: "k" });
+  await leader.call(add(1), name);
+  await log.elect(follower);
+  expect(await follower.call(add(1), name)).toEqual({ ...first.result, replayed: true });
+});
+
 test("a key lasts for the window of its leader, whatever the wall clock and later leaders do", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader({ limits: { keyWindowMs: 5000 } });
