@@ -74,8 +74,8 @@ export class ProcessClock implements Clock {
     const onTimer = (): void => {
       // A timer that fired during a pause can still be cancelled.
       if (event.isCancelled) return;
-      // The machine was suspended since.
-      if (this.#missedMs > 0 && this.#reading() < atMs - ROUNDING_MS) {
+      // The machine was suspended since, or its clock has become slower. The clock must not jump.
+      if (this.#reading() < atMs - ROUNDING_MS) {
         event = arm();
         return;
       }
