@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process from "node:process";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { directedMutants } from "./mutants/call-mutants.ts";
+import { failingTests } from "./mutants/directed.ts";
 import { hunt } from "./mutants/hunt.ts";
 import { mutants } from "./mutants/mutants.ts";
 import { mutate, writeMutant } from "./mutants/mutate.ts";
@@ -20,6 +22,15 @@ describe("mistakes are found", () => {
       expect(finding).not.toMatchObject({ property: "unexpected stop" });
     },
   );
+
+  test.each(directedMutants)("a server that $name fails its directed test", async (mutant) => {
+    const failing = await failingTests(mutant);
+    expect(failing).toContain(mutant.test.title);
+    // A copy that is simply broken would fail this test too.
+    expect(failing).not.toContain(
+      "calls that arrive while two batches are in flight share the next entry",
+    );
+  });
 
   test("the same hunt finds nothing in the sources as they are", async () => {
     const nothing = { name: "no mistake", edits: [] };

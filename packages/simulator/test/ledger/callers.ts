@@ -155,7 +155,14 @@ export class Callers {
     // A late acknowledgement leaves time for repetitions that get the kept answer.
     if (random() < 0.1) await member.sleep(500);
     if (numbered !== undefined) session.settle(numbered.sequence);
-    if (!member.isRunning() || random() < 0.02) this.#session = undefined;
+    if (random() < 0.05) await this.#leaveSession(member, session);
+  }
+
+  /** Closes the session, or lets it expire. Duplicates of its requests still arrive afterwards. */
+  async #leaveSession({ node, random }: Member, session: CallerSession): Promise<void> {
+    this.#session = undefined;
+    if (random() < 0.3) return;
+    await node.propose(encodeRequest(session.closeRequest())).catch(() => undefined);
   }
 
   #repeat(member: Member, request: NamedRequest): Promise<void> {

@@ -1,12 +1,6 @@
 // Three releases of a ledger. Each write replaces the last write of an account, and leaves an entry
 // in a journal. So the final journal shows which calls took effect, how often, and in which order.
-import {
-  type Context,
-  defineState,
-  refusal,
-  table,
-  type WritableTables,
-} from "@quorate/state";
+import { type Context, defineState, refusal, table, type WritableTables } from "@quorate/state";
 
 export type Write = {
   /** Unique in a run. */

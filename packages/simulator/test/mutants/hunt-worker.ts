@@ -52,15 +52,15 @@ const simulator = names.includes("simulator")
   : "../../src/index.ts";
 // The copy has the same types as the package itself.
 const { registers, simulate } = (await import(simulator)) as typeof Simulator;
-const { sessionCounter } = await import("../support/session-counter.ts");
 
 async function run(seed: number): Promise<void> {
+  if (workload === "ledger") {
+    const { simulateLedger } = await import("../ledger/simulate-ledger.ts");
+    await simulateLedger(seed);
+    return;
+  }
   const nodes = seed % 2 === 0 ? 3 : 5;
-  const options = { seed, nodes, faults, shrinkRuns: 0 };
-  // Every second seed with sessions that expire while their clients repeat a command.
-  const sessions = sessionCounter(seed % 2 === 0 ? { expireAfterTicks: 2 } : {});
-  if (workload === "sessions") await simulate({ ...options, thinkMs: 50, ...sessions });
-  else await simulate({ ...options, ...registers() });
+  await simulate({ seed, nodes, faults, shrinkRuns: 0, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

@@ -1,6 +1,7 @@
 // Mistakes that implementations of Raft have made, as edits of the sources. The simulator must find each of them. An edit that
 // no longer fits the source fails loudly: then the mistake must be written anew for the new source.
 import type { FaultOptions } from "../../src/index.ts";
+import { callMutants } from "./call-mutants.ts";
 import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
@@ -24,10 +25,15 @@ export type Mutant = {
   readonly edits: readonly Edit[];
   /** Found within few enough seeds for every test run. */
   readonly isFast?: boolean;
-  /** Clients that repeat their commands through sessions; default: registers. */
-  readonly workload?: "sessions";
+  /** The application of `test/ledger`, with its own faults; default: registers. */
+  readonly workload?: "ledger";
   /** Where the seeds' own choice of faults would take too long to come to it. */
   readonly faults?: Partial<FaultOptions>;
+};
+
+/** A mistake in `@quorate/node` that no property reports, and the test there that fails with it. */
+export type DirectedMutant = Pick<Mutant, "name" | "edits"> & {
+  readonly test: { readonly file: string; readonly title: string };
 };
 
 /** Elections, replication, commitment, reads. */
@@ -322,4 +328,5 @@ export const mutants: readonly Mutant[] = [
   ...identityMutants,
   ...membershipMutants,
   ...stateMutants,
+  ...callMutants,
 ];

@@ -1,4 +1,4 @@
-// Mistakes about snapshots, sessions and damaged disks. Thesis chapters 5 and 6.3.
+// Mistakes about snapshots and damaged disks. Thesis chapter 5.
 import type { Mutant } from "./mutants.ts";
 
 export const stateMutants: readonly Mutant[] = [
@@ -35,18 +35,6 @@ export const stateMutants: readonly Mutant[] = [
         file: "replica.ts",
         find: "if (entries.length === 0 || this.isBusy) return;",
         replace: "if (entries.length === 0) return;",
-      },
-    ],
-  },
-  {
-    name: "leaves the sessions out of its snapshots",
-    workload: "sessions",
-    edits: [
-      {
-        package: "state",
-        file: "snapshot.ts",
-        find: "{ tables, ...answers.view() }",
-        replace: "{ tables, sessions: [], keys: [] }",
       },
     ],
   },
@@ -90,44 +78,6 @@ export const stateMutants: readonly Mutant[] = [
         find: "const stored = await taken;",
         replace:
           "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await taken;",
-      },
-    ],
-  },
-  {
-    name: "forgets the sessions when another server leads",
-    isFast: true,
-    workload: "sessions",
-    edits: [
-      {
-        package: "state",
-        file: "apply.ts",
-        find: "  contents.term = term;",
-        replace:
-          "  if (term !== contents.term) for (const { id } of answers.view().sessions) answers.close(id);\n  contents.term = term;",
-      },
-    ],
-  },
-  {
-    name: "remembers answers only as long as its process lives",
-    workload: "sessions",
-    edits: [
-      {
-        package: "state",
-        file: "kept-answers.ts",
-        find: "for (const [sequence, call] of calls) {",
-        replace: "for (const [sequence, call] of calls.slice(0, 0)) {",
-      },
-    ],
-  },
-  {
-    name: "takes a command of a session that has expired",
-    workload: "sessions",
-    edits: [
-      {
-        package: "state",
-        file: "kept-answers.ts",
-        find: 'return refused(call, "QUORATE_SESSION_UNKNOWN", { session: name.session });',
-        replace: "{ this.open(name.session, call.now); return undefined; }",
       },
     ],
   },

@@ -1,0 +1,44 @@
+// The real layer for calls under all faults, with three releases: see `ledger/audit.ts` for the
+// checks. `pnpm --filter @quorate/simulator ledger 17 1` repeats the seed 17.
+import { expect, test } from "vitest";
+import { simulateLedger } from "./ledger/simulate-ledger.ts";
+import { sumOf } from "./support/sums.ts";
+
+const SEEDS = 40;
+
+/** A run without these would pass for the wrong reason. */
+const situations = [
+  "written",
+  "refused",
+  "thrown",
+  "outcome none",
+  "outcome unknown",
+  "duplicate",
+  "replayed",
+  "elected again",
+  "QUORATE_ANSWER_DISCARDED",
+  "QUORATE_COMMAND_ABANDONED",
+  "QUORATE_COMMAND_UNKNOWN",
+  "QUORATE_PROPOSAL_DROPPED",
+  "QUORATE_SESSION_UNKNOWN",
+  "clockJump",
+  "rejectedProposal",
+  "stalledProposal",
+  "timedOutProposal",
+  "timedOutCommand",
+  "rollbacks",
+  "snapshotsInstalled",
+];
+
+test("each call takes effect as its caller was told, in a linearizable order", async () => {
+  const runs: Record<string, number>[] = [];
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const { counts, faults, reached } = await simulateLedger(seed);
+    runs.push({ ...counts, ...faults, ...reached });
+  }
+  expect(situations.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
+});
+
+test("a seed repeats its run", async () => {
+  expect(await simulateLedger(3)).toEqual(await simulateLedger(3));
+});

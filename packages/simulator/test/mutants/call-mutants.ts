@@ -1,0 +1,251 @@
+// Mistakes in the layer for calls and in its engine for tables: one or more for each of their rules.
+import type { DirectedMutant, Edit, Mutant } from "./mutants.ts";
+
+function inLayer(file: string, find: string, replace: string): Edit {
+  return { package: "node", file: `calls/${file}`, find, replace };
+}
+
+const PREDECESSOR_CHECK = "return isSameName(predecessor, this.lastBatch);";
+const KEEP_ANSWER =
+  "this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !run.dependsOnRelease);";
+const HOLD = "    this.#held.push({ submission, outcome, first });\n";
+
+/** Answers at once if the condition holds, instead of holding the answer until its batch commits. */
+function answersEarly(condition: string): Edit {
+  const result = "{ index: first?.index || 1, term: first?.term || 1, outcome, replayed: false }";
+  return inLayer(
+    "pipeline.ts",
+    HOLD,
+    `if (${condition}) submission.onResult(${result});\nelse ${HOLD}`,
+  );
+}
+
+const mistakes: readonly Mutant[] = [
+  {
+    name: "applies a batch without checking its predecessor",
+    isFast: true,
+    edits: [inLayer("committed-state.ts", PREDECESSOR_CHECK, "return true;")],
+  },
+  {
+    name: "releases answers when their proposal resolves",
+    isFast: true,
+    edits: [
+      inLayer(
+        "outbox.ts",
+        "const onApplied = (): void => {",
+        "const onApplied = (place): void => {",
+      ),
+      inLayer(
+        "outbox.ts",
+        "if (isLast) this.#held.fail(name, dropped);\n      this.#inFlightBytes",
+        "if (isLast) this.#held.release(name, place);\n      this.#inFlightBytes",
+      ),
+    ],
+  },
+  {
+    name: "does not hold refusals and errors",
+    edits: [answersEarly("first === undefined && outcome[0] === 1")],
+  },
+  {
+    name: "does not look up pending answers",
+    isFast: true,
+    edits: [inLayer("pending-answers.ts", "answer ??= use.answers.get(sequence);", "")],
+  },
+  {
+    name: "does not look up pending keys",
+    edits: [inLayer("pending-answers.ts", "if (answer !== undefined) return answer;", "")],
+  },
+  {
+    name: "does not hold the repetition of a pending call",
+    edits: [
+      answersEarly("first !== undefined"),
+      // The place of a pending answer is unknown. The lost answer must be found, not that place.
+      {
+        package: "state",
+        file: "result.ts",
+        find: 'return { type: "answered", index, term,',
+        replace: 'return { type: "answered", index: 1, term: 1,',
+      },
+    ],
+  },
+  {
+    name: "does not record refusals and errors",
+    edits: [
+      inLayer(
+        "pipeline.ts",
+        KEEP_ANSWER,
+        `if (outcome[0] === 0 || run.dependsOnRelease) ${KEEP_ANSWER}`,
+      ),
+    ],
+  },
+  {
+    name: "does not record an unknown command",
+    edits: [inLayer("pipeline.ts", KEEP_ANSWER, `if (!run.dependsOnRelease) ${KEEP_ANSWER}`)],
+  },
+  {
+    name: "runs a call whose answer was acknowledged",
+    isFast: true,
+    edits: [inLayer("pending-answers.ts", "if (sequence < acknowledgedBelow) {", "if (false) {")],
+  },
+  {
+    name: "reports no effect after an undo",
+    edits: [
+      inLayer(
+        "outbox.ts",
+        "this.#held.fail(name, () => failure);",
+        "this.#held.fail(name, dropped);",
+      ),
+    ],
+  },
+  {
+    name: "lets queries see pending writes",
+    edits: [
+      {
+        package: "state",
+        file: "engine/table-engine.ts",
+        find: "runQuery(query, input, { store, context, observer })",
+        replace:
+          "runQuery(query, input, { store: this.#pendingState ?? store, context, observer })",
+      },
+    ],
+  },
+  {
+    name: "drops a newer pending write at a commit",
+    edits: [
+      {
+        package: "state",
+        file: "engine/pending-table.ts",
+        find: "if (this.#writes.get(write.key) === write) {",
+        replace: "{",
+      },
+    ],
+  },
+  {
+    name: "does not undo after a failed proposal",
+    edits: [inLayer("outbox.ts", "if (!this.#isClosed) this.#onFailure();", "")],
+  },
+  {
+    name: "runs calls before the first entry of its term is applied",
+    edits: [
+      inLayer(
+        "leader.ts",
+        'if (phase.type === "needsBarrier") this.#proposeBarrier();',
+        'if (phase.type === "needsBarrier") { this.#proposeBarrier(); if (this.#origin === undefined) this.onBarrier(this.#phase.name); }',
+      ),
+    ],
+  },
+  {
+    name: "counts elapsed time by the wall clock",
+    edits: [
+      inLayer(
+        "leader.ts",
+        "this.#parts.log.activeMs() - this.#origin.activeMs",
+        "Math.max(0, this.#parts.wallClock() - this.#origin.activeMs)",
+      ),
+      inLayer("leader.ts", "activeMs: log.activeMs() }", "activeMs: this.#parts.wallClock() }"),
+    ],
+  },
+  {
+    name: "counts elapsed time too fast",
+    edits: [
+      inLayer(
+        "leader.ts",
+        "this.#parts.log.activeMs() - this.#origin.activeMs",
+        "1.2 * (this.#parts.log.activeMs() - this.#origin.activeMs)",
+      ),
+    ],
+  },
+  {
+    name: "gives an expiry no revision of its own",
+    edits: [inLayer("pipeline.ts", "this.#revision += engine.runDue(", "engine.runDue(")],
+  },
+  {
+    name: "leaves the kept answers out of its snapshots",
+    edits: [
+      inLayer("snapshot.ts", "session.answers.entries().toSorted(([a], [b]) => a - b)", "[]"),
+      inLayer("snapshot.ts", "const keys = state.answers.keys.view();", "const keys = [];"),
+    ],
+  },
+  {
+    name: "forgets the kept answers when another server leads",
+    edits: [
+      inLayer(
+        "call-layer.ts",
+        "      this.#committed.unfinished.discard();",
+        "      this.#committed.unfinished.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
+      ),
+    ],
+  },
+  {
+    name: "runs a call of a session that has ended",
+    edits: [
+      inLayer(
+        "pending-answers.ts",
+        'return { type: "refused", outcome: sessionUnknown(numbered) };',
+        "return unknownCall;",
+      ),
+    ],
+  },
+];
+
+export const callMutants: readonly Mutant[] = mistakes.map((mutant) => ({
+  ...mutant,
+  workload: "ledger",
+}));
+
+export const directedMutants: readonly DirectedMutant[] = [
+  // Entries keep their order, and a barrier follows each undo. So a batch that timed out is
+  // decided before its replacement exists.
+  {
+    name: "names the predecessor of a batch by a count",
+    test: {
+      file: "calls/batches.test.ts",
+      title: "a batch that timed out cannot stand in for its replacement",
+    },
+    edits: [
+      inLayer(
+        "committed-state.ts",
+        PREDECESSOR_CHECK,
+        "return predecessor.counter === this.count;",
+      ),
+      inLayer("committed-state.ts", "  revision = 0;", "  revision = 0;\n  count = 0;"),
+      inLayer(
+        "committed-state.ts",
+        "this.lastBatch = batch.name;",
+        "this.lastBatch = batch.name;\nthis.count += 1;",
+      ),
+      inLayer(
+        "pipeline.ts",
+        "this.#inFlight.at(-1)?.name ?? committed.lastBatch",
+        "{ term: 0, counter: committed.count + this.#inFlight.length }",
+      ),
+      inLayer("snapshot.ts", "writer.values(FORMAT, ", "writer.values(FORMAT, state.count, "),
+      inLayer(
+        "snapshot.ts",
+        "  state.lastBatch = ",
+        "  state.count = reader.wholeNumber(0);\n  state.lastBatch = ",
+      ),
+    ],
+  },
+  // The predecessor protects the data of such a batch, and its time only falls behind.
+  {
+    name: "applies a batch that is logged in another term",
+    test: {
+      file: "calls/batches.test.ts",
+      title: "a batch that enters the log in a later term than its own is skipped",
+    },
+    edits: [inLayer("committed-state.ts", "if (name.term !== entry.term) return false;", "")],
+  },
+  // Random runs find it at once, but only because the joined bytes stop the members.
+  {
+    name: "joins the parts of a batch across a gap",
+    test: { file: "calls/batches.test.ts", title: "a batch with a lost part has no effect" },
+    edits: [
+      inLayer(
+        "parts.ts",
+        "previous?.position === part.position - 1 &&",
+        "previous !== undefined &&",
+      ),
+    ],
+  },
+];
