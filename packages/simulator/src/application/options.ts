@@ -136,6 +136,7 @@ export function checkApplication(options: unknown): AnyApplication {
   if (state !== undefined && given.releases !== undefined) {
     throw invalidOption("state and releases are both given: give only one of them");
   }
+  if (Object.is(given.faults, null)) throw invalidOption("faults is null: leave it out");
   const [first = state, ...later] = given.releases ?? [];
   if (first === undefined) throw invalidOption(`the application has no state: ${hint}`);
   checkOption("wallClockErrorMs", given.wallClockErrorMs ?? 0, [0, 1e12]);
