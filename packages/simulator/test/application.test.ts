@@ -101,7 +101,7 @@ test("wall clocks jump forwards and back by years, and are right again in the en
   expect(Math.min(...errorsMs)).toBeLessThan(-365 * DAY_MS);
 });
 
-test("programs run for calmMs without faults, and may reject with their signal's reason", async () => {
+test("programs run for calmMs, and may then reject with their signal's reason", async () => {
   const abortedMs: number[] = [];
   await simulateApplication({
     ...calm,
@@ -139,7 +139,7 @@ test.each([
   });
 });
 
-test("a program that calls without a pause does not prevent the comparison of the members", async () => {
+test("the members are compared even if a program calls without a pause", async () => {
   const { committed } = await simulateApplication({
     ...calm,
     durationMs: 500,

@@ -46,8 +46,8 @@ const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 const writer = new DataWriter();
 
 /**
- * Returns limits within which a message is no larger than a command, so the transport can carry it.
- * A message that is dropped for its size would be sent again with the same calls, until they time out.
+ * Returns limits within which a message is no larger than a command, so the transport carries it.
+ * A dropped message would be sent again with the same calls, until they time out.
  */
 export function messageLimits(maxCommandBytes: number): MessageLimits {
   const halfBytes = maxCommandBytes / 2;

@@ -7,7 +7,7 @@ import type { FaultInjector } from "./faults.ts";
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** The largest error of a jump is one of these, so that small errors are as frequent as large ones. */
+/** Each jump has one of these bounds, so that small errors are as frequent as large ones. */
 const MAX_ERRORS_MS = [1000, MINUTE_MS, DAY_MS, 3650 * DAY_MS];
 
 export class ClockJumps {

@@ -12,7 +12,7 @@ const kinds = {
   rejectedProposal: { usual: 0.02, max: 0.5 },
   /** Probability that the proposal of an entry times out. The entry may still commit. */
   timedOutProposal: { usual: 0.01, max: 0.5 },
-  /** Probability that an entry waits up to 2 s on its way to Raft, and all later entries with it. */
+  /** Probability that an entry waits up to 2 s on its way to Raft, and later ones with it. */
   stalledProposal: { usual: 0.02, max: 1 },
   /** Probability that a call exceeds its time limit when it is repeated after a leader was lost. */
   timedOutCommand: { usual: 0.05, max: 1 },

@@ -11,7 +11,7 @@ import type { ApplicationFaultChoice } from "./faults.ts";
 /** One process of a simulated application. */
 export type Instance<S extends State, Release extends number = number> = {
   readonly node: StateNode<S>;
-  /** The position of this process's state in `releases`. Comparing it narrows the type of `node`. */
+  /** The position of its state in `releases`. Comparing it narrows the type of `node`. */
   readonly release: Release;
   /** The only source of time that the program may use outside of commands and queries. */
   readonly clock: Clock;

@@ -1,5 +1,5 @@
-// The way of the leader's entries from the layer for calls to Raft. It may stall, reject an entry or
-// report a timeout, but it keeps the order of the entries.
+// The way of the leader's entries from the layer for calls to Raft. It may stall, reject an entry
+// or report a timeout, but it keeps the order of the entries.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Process } from "../ports/process.ts";

@@ -1,4 +1,4 @@
-// Mistakes in the layer for calls and in its engine for tables: one or more for each of their rules.
+// Mistakes in the layer for calls and in its engine for tables: at least one for each rule.
 import type { DirectedMutant, Edit, Mutant } from "./mutants.ts";
 
 function inLayer(file: string, find: string, replace: string): Edit {
@@ -10,7 +10,7 @@ const KEEP_ANSWER =
   "this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !run.dependsOnRelease);";
 const HOLD = "    this.#held.push({ submission, outcome, first });\n";
 
-/** Answers at once if the condition holds, instead of holding the answer until its batch commits. */
+/** Answers at once if the condition holds, instead of holding the answer for its batch. */
 function answersEarly(condition: string): Edit {
   const result = "{ index: first?.index || 1, term: first?.term || 1, outcome, replayed: false }";
   return inLayer(

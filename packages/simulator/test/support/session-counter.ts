@@ -1,5 +1,5 @@
-// A replicated counter with sessions (thesis 6.3), and clients that repeat each addition until it is
-// answered. The workload keeps its state for one run, which begins with operation 1.
+// A replicated counter with sessions (thesis 6.3), and clients that repeat each addition until it
+// is answered. The workload keeps its state for one run, which begins with operation 1.
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 import type { CommandOperation, Recorded, Workload } from "../../src/index.ts";
 
