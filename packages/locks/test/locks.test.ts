@@ -42,6 +42,20 @@ test("waiting owners are visible, and get the lock at once in the order of their
   expect((await settle(waitingA)).token).toBeGreaterThan(second.token);
 });
 
+test("a waiter that was cut off gets the lock at once, not at its next renewal", async () => {
+  const { b, c, network } = await startCluster();
+  const first = await settle(b.locks.acquire("x", { ttlMs: 120_000 }));
+  const waiting = c.locks.acquire("x", { ttlMs: 120_000 });
+  await pass(500);
+  c.isolate();
+  await pass(10_000);
+  await settle(first.release());
+  network.heal();
+  const healedAt = Date.now();
+  await settle(waiting);
+  expect(Date.now() - healedAt).toBeLessThan(2000);
+});
+
 test.each([1, 2, 3, 4, 5].flatMap((seed) => [["a", seed] as const, ["b", seed] as const]))(
   "when holder %s is cut off, its signal aborts, and then another holds within the time to live plus a second (seed %i)",
   async (id, seed) => {
