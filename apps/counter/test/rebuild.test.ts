@@ -9,7 +9,7 @@ import { pino } from "pino";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { checkConfig } from "../src/config/check.ts";
 import type { Config } from "../src/config/types.ts";
-import { startOrRebuild } from "../src/rebuild.ts";
+import { isDamage, startOrRebuild } from "../src/rebuild.ts";
 
 const logger = pino({ level: "silent" });
 const damage = new QuorateError({
@@ -129,4 +129,9 @@ test.each(mismatches)("%s at a start is passed on, and nothing is set aside", as
   });
   await expect(rebuild("rebuild", { status: hasLeader, error })).rejects.toBe(error);
   expect(readdirSync(data)).toHaveLength(files.length + 1);
+});
+
+test("a node that fails its own checksums is damaged, one that differs from its leader is not", () => {
+  const codes = ["QUORATE_STATE_CORRUPT", "QUORATE_SNAPSHOT_CORRUPT", "QUORATE_STATE_DIVERGED"];
+  expect(codes.map((code) => isDamage({ code }))).toEqual([true, true, false]);
 });

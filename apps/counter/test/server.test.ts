@@ -266,6 +266,12 @@ test("the configuration's limit of the state reaches the node", async () => {
   expect(reply).toMatchObject({ status: 507, json: { code: "QUORATE_STATE_FULL" } });
 });
 
+test("the window of keys and the other limits of the state appear in the status", async () => {
+  const limits = { keyWindowMs: 5000, maxEffectBytes: 7000, feedBytes: 8000, maxAnswerBytes: 9000 };
+  await using server = await start({ limits });
+  expect((await replyOf(await fetch(`${server.url}/v1/status`))).json).toMatchObject({ limits });
+});
+
 test("the configuration's limits of HTTP reach the node and its listener", async () => {
   await using server = await start({ http: { maxWatches: 1, maxHeaderBytes: 1000 } });
   const watch = `${server.url}/v1/watch?counter=hits`;

@@ -2,6 +2,7 @@
 
 import { type LogStorage, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import type { NodeStatus } from "@quorate/server/http";
 import { expect, test } from "vitest";
 import { startService } from "../src/index.ts";
 import { eventually } from "./support/eventually.ts";
@@ -215,6 +216,12 @@ test("a target that does not answer is given up, and the old leader goes on", as
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const target = cluster.ids.find((id) => id !== leader) ?? "";
+  // A target that lacks an entry is never told to take over, and the outcome would be certain.
+  const { json: written } = await cluster.request(leader, "POST", increments);
+  await eventually("the leader knows that the target has the whole log", async () => {
+    const { members } = (await cluster.request(leader, "GET", "/v1/status")).json as NodeStatus;
+    return members.find(({ id, matchIndex }) => id === target && matchIndex === written["index"]);
+  });
   await cluster.stopNode(target);
   const reply = await cluster.request(leader, "POST", leaderTransfer, { body: { to: target } });
   expect(reply).toMatchObject({

@@ -41,6 +41,9 @@ test("parameters have the bounds, and routes the roles, that the node enforces",
 });
 
 test.each<[string, string, number, object?]>([
+  ["post", "/v1/batch", 200, { writes: [{ type: "put", key: "k", value: 1, ttlMs: 5000 }] }],
+  ["post", "/v1/batch", 200, { writes: [{ type: "delete", key: "absent" }] }],
+  ["post", "/v1/batch", 400, { writes: [{ type: "delete", name: "k" }] }],
   ["post", "/v1/counters/{name}/increments", 200, { by: -2 }],
   ["post", "/v1/counters/{name}/increments", 400, { by: 1.5 }],
   ["post", "/v1/counters/{name}/increments", 400, { other: 1 }],
