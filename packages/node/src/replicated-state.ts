@@ -38,6 +38,7 @@ export type StateSize = AnswersSize & {
 /** The runs of one command on this member, and the size of their writes and answers. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
+/** The state as one member holds it: its records, sessions, limits and watches. */
 export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;

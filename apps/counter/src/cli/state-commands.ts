@@ -1,4 +1,4 @@
-// quorate counter get|add|delete|list|watch and quorate register get|set|cas|delete|list|watch
+// quorate counter get|add|delete|list|watch and quorate register get|ttl|set|cas|delete|list|watch
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
@@ -72,7 +72,7 @@ export function addCounterCommands(cli: Cli): void {
 
 export function addRegisterCommands(cli: Cli): void {
   const register = cli.program.command("register").description("read and change registers");
-  const pathOf = (key: string): string => `/v1/registers/${encodeURIComponent(checkName(key))}`;
+  addRegisterReads(cli, register);
   const ifMatch = new Option(
     "--if-match <revision>",
     "only if the register has this revision",
@@ -81,19 +81,6 @@ export function addRegisterCommands(cli: Cli): void {
     "--ttl-ms <ms>",
     "delete the register after this time; without it, the register does not expire",
   ).argParser(wholeNumber(1, { to: maxTtlMs, expected: ttlRule }));
-
-  addReadOptions(register.command("get <key>"))
-    .description("print the register's value as JSON")
-    .action(async (key: string, flags: ReadFlags) =>
-      printValue(cli, await read(cli, flags, { path: pathOf(key) })),
-    );
-
-  addReadOptions(register.command("ttl <key>"))
-    .description("print the milliseconds until the register expires, or null if it does not")
-    .action(async (key: string, flags: ReadFlags) => {
-      const answer = await read(cli, flags, { path: pathOf(key) });
-      cli.print(answer, `${JSON.stringify(answer["remainingMs"] ?? null)}\n`);
-    });
 
   addWriteOptions(register.command("set <key> <value>"))
     .description("set the register to VALUE: JSON, or else a string")
@@ -107,7 +94,8 @@ export function addRegisterCommands(cli: Cli): void {
       }
       const headers = flags.ifAbsent ? { "if-none-match": "*" } : {};
       const body = { value: parseValue(text, flags), ttlMs: flags.ttlMs };
-      printValue(cli, await write(cli, flags, { method: "PUT", path: pathOf(key), body, headers }));
+      const path = registerPathOf(key);
+      printValue(cli, await write(cli, flags, { method: "PUT", path, body, headers }));
     });
 
   addWriteOptions(register.command("cas <key> <expected> [value]"))
@@ -130,20 +118,38 @@ export function addRegisterCommands(cli: Cli): void {
       }
       const expected = flags.ifAbsent ? undefined : parseValue(first, flags);
       const body = { expected, value: parseValue(second ?? first, flags), ttlMs: flags.ttlMs };
-      printValue(
-        cli,
-        await write(cli, flags, { method: "POST", path: `${pathOf(key)}/compare-and-set`, body }),
-      );
+      const path = `${registerPathOf(key)}/compare-and-set`;
+      printValue(cli, await write(cli, flags, { method: "POST", path, body }));
     });
 
   addWriteOptions(register.command("delete <key>"))
     .description("delete the register")
     .addOption(ifMatch)
     .action(async (key: string, flags: WriteFlags) => {
-      cli.print({ key, ...(await write(cli, flags, { method: "DELETE", path: pathOf(key) })) }, "");
+      const answer = await write(cli, flags, { method: "DELETE", path: registerPathOf(key) });
+      cli.print({ key, ...answer }, "");
     });
 
   addPrefixCommands(cli, register, "registers");
+}
+
+function addRegisterReads(cli: Cli, register: Command): void {
+  addReadOptions(register.command("get <key>"))
+    .description("print the register's value as JSON")
+    .action(async (key: string, flags: ReadFlags) =>
+      printValue(cli, await read(cli, flags, { path: registerPathOf(key) })),
+    );
+
+  addReadOptions(register.command("ttl <key>"))
+    .description("print the milliseconds until the register expires, or null if it does not")
+    .action(async (key: string, flags: ReadFlags) => {
+      const answer = await read(cli, flags, { path: registerPathOf(key) });
+      cli.print(answer, `${JSON.stringify(answer["remainingMs"] ?? null)}\n`);
+    });
+}
+
+function registerPathOf(key: string): string {
+  return `/v1/registers/${encodeURIComponent(checkName(key))}`;
 }
 
 function addPrefixCommands(cli: Cli, parent: Command, collection: Collection): void {

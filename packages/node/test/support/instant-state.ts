@@ -26,6 +26,7 @@ export class InstantState {
     this.machine.layer.connect({
       propose: (data) => this.#commit(data),
       activeMs: () => systemClock.now(),
+      expectPause: () => {},
       notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" }),
       fail: (error) => {
         throw error;
