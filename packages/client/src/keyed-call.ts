@@ -23,7 +23,7 @@ export class KeyedCall implements Naming {
     return this.#command.key === undefined;
   }
 
-  /** After the window, a repetition would run again. The other half is for its way to the leader. */
+  /** After the window, a repetition would run again. The other half allows for its delay. */
   get repeatWithinMs(): number {
     return (this.#calls.keyWindowMs ?? DEFAULT_KEY_WINDOW_MS) / 2;
   }

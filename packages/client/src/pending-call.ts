@@ -60,7 +60,7 @@ const overloaded = new Set([
   "QUORATE_SESSION_WINDOW",
 ]);
 
-/** These refusals are recorded under the name of the call. The next leader may accept a new name. */
+/** These refusals are recorded under the name of the call. A later leader may accept a new one. */
 const aboutRelease = new Set(["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"]);
 
 /** A call from its beginning to its end. */

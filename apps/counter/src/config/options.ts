@@ -126,7 +126,7 @@ const snapshots = {
   ),
 } satisfies Record<Exclude<keyof SnapshotOptions, "store">, unknown>;
 
-/** The limits of the leader apply. The defaults of the sizes depend on the memory of the process. */
+/** The limits of the leader apply. The default sizes depend on the memory of the process. */
 const stateLimits = {
   maxStateBytes: optional(whole(1), "memory of all counters, registers and locks in bytes"),
   maxEffectBytes: optional(whole(1), "bytes of the writes and results of one request"),
