@@ -43,7 +43,10 @@ test("a client calls and watches over TCP, many calls at once", async () => {
   expect((await Promise.all(calls)).toSorted((a, b) => a - b)).toEqual(
     calls.map((_, at) => at + 1),
   );
-  expect((await values.next()).value).toBe(2000);
+  // A watch runs after the commit, so the answer to a call can arrive before that of the watch.
+  let latest = await values.next();
+  while (latest.value !== undefined && latest.value < 2000) latest = await values.next();
+  expect(latest.value).toBe(2000);
 });
 
 test("a client calls and watches through an HTTP server, with nothing but fetch", async () => {
