@@ -160,11 +160,8 @@ const mistakes: readonly Mutant[] = [
     edits: [inLayer("pipeline.ts", "this.#revision += engine.runDue(", "engine.runDue(")],
   },
   {
-    name: "leaves the kept answers out of its snapshots",
-    edits: [
-      inLayer("snapshot.ts", "session.answers.entries().toSorted(([a], [b]) => a - b)", "[]"),
-      inLayer("snapshot.ts", "const keys = state.answers.keys.view();", "const keys = [];"),
-    ],
+    name: "does not load the kept answers of a snapshot",
+    edits: [inLayer("snapshot.ts", "answers.keep(session, reader.", "void (session, reader.")],
   },
   {
     name: "forgets the kept answers when another server leads",
