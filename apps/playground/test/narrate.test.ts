@@ -151,7 +151,7 @@ describe("a fault in words", () => {
 
   test("names what goes wrong all along", () => {
     expect(ambientFaults({ ...allFaults, loss: 0.125 })).toContain("13 % of messages lost");
-    expect(ambientFaults(allFaults)).toHaveLength(8);
+    expect(ambientFaults(allFaults)).toHaveLength(10);
   });
 
   test("cuts links only if it says so", () => {

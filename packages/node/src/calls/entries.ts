@@ -35,7 +35,8 @@ const kinds = { part: 0x30, barrier: 0x31, restore: 0x32 } as const;
 /** Later versions of Quorate take their kinds from this range. */
 const LAST_RESERVED_KIND = 0x3f;
 
-const writer = new DataWriter();
+// The annotation keeps the encoder out of bundles that use only `RaftNode`.
+const writer = /* @__PURE__ */ new DataWriter();
 
 export function isSameName(one: BatchName, other: BatchName): boolean {
   return one.term === other.term && one.counter === other.counter;
