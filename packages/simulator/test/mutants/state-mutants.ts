@@ -86,17 +86,10 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "raft-node.ts",
-        find: "this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result));",
-        replace:
-          "try { this.#replica.apply(entries, (entry, result) => this.#calls.proposals.decided(entry, result)); } catch {}",
-      },
-      {
-        package: "node",
         file: "replica.ts",
-        find: '    const commands = entries.filter(({ kind }) => kind === "command");',
+        find: "const results = commands.length === 0 ? [] : startBatch(this.machine, commands);",
         replace:
-          '    const commands = entries.filter(({ kind }) => kind === "command");\n    this.last = entries.at(-1) ?? this.last;',
+          "let results = []; try { if (commands.length > 0) results = startBatch(this.machine, commands); } catch {}",
       },
     ],
   },
