@@ -63,6 +63,23 @@ test("a command that throws fails the run, and the globals are restored", async 
   expect(globals()).toEqual(before);
 });
 
+test("a recovered cluster continues the time and the revisions of the lost one", async () => {
+  const { reached } = await simulateApplication({
+    ...calm,
+    faults: { recover: 60 },
+    durationMs: 6000,
+    mayLoseCluster: true,
+    snapshots: false,
+    async main({ node, sleep }) {
+      for (;;) {
+        await node.call.app.draw().catch(() => {});
+        await sleep(100);
+      }
+    },
+  });
+  expect(reached.clustersRestored).toBeGreaterThan(1);
+});
+
 test("members move forwards and back between releases, and end with the chosen one", async () => {
   const latest = new Map<string, number>();
   const { reached } = await simulateApplication({

@@ -27,6 +27,8 @@ export class BatchChecker {
   readonly #cluster: Cluster;
   readonly #fastestRate: number;
   readonly #timelines = new Map<string, Timeline>();
+  /** Cluster id and term of each leader that has applied an entry of its own. */
+  readonly #leaderships = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -40,6 +42,9 @@ export class BatchChecker {
   ): undefined[] {
     const { machine, state } = member;
     return entries.map((entry) => {
+      if (state.layer.leadingTerm === entry.term) {
+        this.#leaderships.add(`${machine.clusterId} ${entry.term}`);
+      }
       const before = progressOf(state);
       // Tables apply at once.
       void state.apply([entry]);
@@ -76,7 +81,9 @@ export class BatchChecker {
     // A new leader begins to count after it has applied the last batch of its predecessor.
     let limit = last?.term === term ? last.limit : last?.applied;
     limit ??= { elapsedMs: 0, trueMs: 0 };
-    if (this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
+    // A recovered cluster applies the batches of the lost one all at once.
+    const isInherited = !this.#leaderships.has(`${machine.clusterId} ${term}`);
+    if (!isInherited && this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
       const countedMs = applied.elapsedMs - limit.elapsedMs;
       const passedMs = (applied.trueMs - limit.trueMs).toFixed(1);
       report("elapsed time", `index ${index} has counted ${countedMs} ms within ${passedMs} ms`);
