@@ -276,6 +276,15 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A round trip to a member takes longer than the election timeout",
     "Check the network and the load of that member. If the delay is normal, raise the timeouts.",
   ),
+  QUORATE_WORKER_MISSING: permanent(
+    "The worker thread cannot be started",
+    "Keep @quorate/node and the packages of the adapters external in your bundler, for example " +
+      "with --external:@quorate/* of esbuild, and install them beside the bundle.",
+  ),
+  QUORATE_WORKER_FAILED: permanent(
+    "The worker thread has ended",
+    "Correct the cause in the message, then start the node again.",
+  ),
   QUORATE_LOOP_SLOW: retryable(
     "The event loop of a node stalls repeatedly",
     "Check the CPU limit, the memory, and long synchronous work in the process.",

@@ -7,9 +7,11 @@ import {
   isQuorateError,
   type Outcome,
   QuorateError,
+  rootCauseOf,
 } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { NodeId, RaftStatus } from "@quorate/core";
+import type { NodeFailed } from "./api.ts";
 
 /** This server does not lead; the leader is known or not. */
 export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
@@ -61,6 +63,14 @@ export function storageFull(nodeId: NodeId): QuorateError {
     message: `the disk of ${nodeId} has hardly any space left, so it takes no new commands`,
     hint: "free space on it: the node goes on by itself; meanwhile it hands over to a server that may have more, and reads go on",
   });
+}
+
+/** The state of `id` is older than a stale read allows. */
+export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number }): QuorateError {
+  const { ageMs, maxAgeMs } = details;
+  const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown time";
+  const message = `${id} may have missed what was committed for ${age}, the limit is ${maxAgeMs} ms`;
+  return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
 /** The caller stopped waiting. */
@@ -139,6 +149,11 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
     hint,
     cause: error,
   });
+}
+
+export function failedEvent(failure: QuorateError): NodeFailed {
+  const { code, message: detail, hint, details } = failure;
+  return { type: "failed", code, detail, hint, details, stack: rootCauseOf(failure).stack };
 }
 
 type Closable = { close(): Promise<void> } | undefined;

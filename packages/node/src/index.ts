@@ -19,7 +19,9 @@ export { isInPlace } from "./readiness.ts";
 export type { ReplicatedState, StateSize } from "./replicated-state.ts";
 export { type NodeHost, type RaftSetup, startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
+export type { StateRaft } from "./state-raft.ts";
 export { asStreaming, type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
+export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
 
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";

@@ -33,7 +33,7 @@ const {
 const fromZero = optional(wholeNumber({ from: 0 }));
 const count = optional(wholeNumber({ from: 1 }));
 
-const storage = port(
+export const storageShape: shape.Shape = port(
   "a log storage",
   "load",
   "initialise",
@@ -63,9 +63,12 @@ const durableMethods = port("a durable state machine", "apply", "query", "persis
 const durableStore = object({ snapshots: optional(snapshotStoreShape) });
 
 /** A log storage and a snapshot store. */
-export const storesShape: shape.Shape = object({ storage, snapshots: snapshotStoreShape });
+export const storesShape: shape.Shape = object({
+  storage: storageShape,
+  snapshots: snapshotStoreShape,
+});
 
-const tuningFields = {
+export const tuningFields: Readonly<Record<keyof api.SnapshotTuning, shape.Shape>> = {
   everyEntries: count,
   retainEntries: fromZero,
   retainBytes: fromZero,
@@ -109,12 +112,18 @@ const limits = object<api.NodeLimits>({
   maxPromotionLag: count,
 });
 
-const transport = port("a transport", "start", "setPeers", "send", "close");
+export const transportShape: shape.Shape = port(
+  "a transport",
+  "start",
+  "setPeers",
+  "send",
+  "close",
+);
 
 const commonOptions = {
   formUntil: optional(formUntilShape),
   wallClock: optional(callback),
-  storage,
+  storage: storageShape,
   snapshots: optional(snapshots),
   onEvent: optional(callback),
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
@@ -131,7 +140,7 @@ const nodeFields = {
   nodeId: text,
   configuration: configurationShape,
   ...commonOptions,
-  transport,
+  transport: transportShape,
   stateMachine: optional(stateMachineShape),
   durableStateMachine: optional(
     (value, path) => durableMethods(value, path) ?? durableStore(value, path),
@@ -146,7 +155,10 @@ const durableNodeOptions = object<NodeOptions>({
   snapshots: optional(snapshotTuning),
 });
 
-const startOptions = object({
+/** The options of `startNode` without a worker. */
+export const startFields: Readonly<
+  Record<string, shape.Shape> & Record<"raft" | "limits", shape.Shape>
+> = {
   cluster: text,
   id: text,
   members: recordOf((value, path) =>
@@ -154,15 +166,23 @@ const startOptions = object({
   ),
   ...commonOptions,
   transport: (value: unknown, path: string) =>
-    typeof value === "function" ? undefined : transport(value, path),
+    typeof value === "function" ? undefined : transportShape(value, path),
   stateLimits: optional(object({})),
   onCommandFailed: optional(callback),
   host: optional(object({ startRaft: optional(callback) })),
-});
+};
+const startOptions = object(startFields);
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` with a wrong type. The state checks itself. */
 export function checkStartOptions(options: unknown): void {
-  check(startOptions, { name: "", value: options, hint: "correct this option of startNode" });
+  const hint = "pass the adapters as objects, or set the option worker";
+  const { storage, transport }: Readonly<Record<string, unknown>> = Object(options);
+  const hasModule = [storage, transport].some((adapter) => "module" in Object(adapter));
+  check(startOptions, {
+    name: "",
+    value: options,
+    hint: hasModule ? hint : "correct this option of startNode",
+  });
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of a node that has another type than it should. */

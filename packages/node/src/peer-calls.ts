@@ -19,6 +19,7 @@ type PeerCallsParts = {
 };
 
 type Question = {
+  readonly to: NodeId;
   readonly type: number;
   readonly about?: unknown;
   readonly expected: shape.Shape;
@@ -65,17 +66,6 @@ export class PeerCalls {
     });
   }
 
-  /** Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time and is JSON of the expected shape. */
-  async ask<Answer>(
-    to: NodeId,
-    { type, about, expected, timeoutMs }: Question,
-  ): Promise<Answer | undefined> {
-    const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
-    const answer = await this.call(to, question, { timeoutMs }).catch(() => undefined);
-    // The shape was checked.
-    return answer && (decodeJson(answer, expected) as Answer | undefined);
-  }
-
   /** Called by the node. */
   receive(message: CallRequest | CallResponse): void {
     if (message.type === "callRequest") void this.#serve(message);
@@ -108,4 +98,18 @@ export class PeerCalls {
     ids[place] = requestId;
     return isKnown;
   }
+}
+
+/**
+ * Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time
+ * and is JSON of the expected shape.
+ */
+export async function ask<Answer>(
+  peers: Pick<PeerCalls, "call">,
+  { to, type, about, expected, timeoutMs }: Question,
+): Promise<Answer | undefined> {
+  const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
+  const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
+  // The shape was checked.
+  return answer && (decodeJson(answer, expected) as Answer | undefined);
 }

@@ -5,7 +5,6 @@
 import {
   type DurableStateMachine,
   type QuorateError,
-  rootCauseOf,
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
@@ -33,6 +32,7 @@ import {
   aborted,
   closeAfter,
   closeAll,
+  failedEvent,
   failureOf,
   lostEntries,
   stopped,
@@ -359,15 +359,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     if (this.#state !== "running") return;
     this.#failure = failure;
     this.#stop("failed");
-    const { code, message: detail, hint, details } = failure;
-    this.#loop.publish({
-      type: "failed",
-      code,
-      detail,
-      hint,
-      details,
-      stack: rootCauseOf(failure).stack,
-    });
+    this.#loop.publish(failedEvent(failure));
     // `close` reports the errors of this.
     void closeAll([this.#options.transport]);
   }

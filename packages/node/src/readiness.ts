@@ -50,7 +50,8 @@ export async function untilInPlace(wait: Wait): Promise<void> {
 async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<void>) {
   for await (const status of statuses()) {
     if (caller.isSettled) return;
-    if (status.commitIndex >= minIndex && isInPlace(status)) return caller.resolve();
+    // The commit index would not do: a member may still be installing its snapshot.
+    if (status.lastApplied >= minIndex && isInPlace(status)) return caller.resolve();
   }
   caller.reject(stopped(id, "none"));
 }

@@ -5,7 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/adapter-kit";
 import type { Ready } from "@quorate/core";
 import type { Consistency, Queried, QueryOptions } from "./api.ts";
-import { busy, notLeader } from "./errors.ts";
+import { busy, notLeader, tooOld } from "./errors.ts";
 import type { Loop } from "./loop.ts";
 import type { Replica } from "./replica.ts";
 import { Waiting } from "./waiting.ts";
@@ -227,14 +227,7 @@ export class PendingReads<Query, Answer> {
     const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(
       this.#loop.clock.now(),
     );
-    if (stateAgeMs <= maxAgeMs) return;
-    const age = Number.isFinite(stateAgeMs) ? `${Math.round(stateAgeMs)} ms` : "an unknown time";
-    const message = `${id} may have missed what was committed for ${age}, the limit is ${maxAgeMs} ms`;
-    throw new QuorateError({
-      code: "QUORATE_STALE_TOO_OLD",
-      message,
-      details: { ageMs: stateAgeMs, maxAgeMs },
-    });
+    if (stateAgeMs > maxAgeMs) throw tooOld(id, { ageMs: stateAgeMs, maxAgeMs });
   }
 
   #timeout(timeoutMs: number, minIndex = 0): QuorateError {

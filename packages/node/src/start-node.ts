@@ -15,7 +15,16 @@ import { checkStartOptions } from "./options.ts";
 import { RaftNode } from "./raft-node.ts";
 import { ReplicatedState } from "./replicated-state.ts";
 import { StateNode } from "./state-node.ts";
+import type { StateRaft } from "./state-raft.ts";
 import { withSnapshots } from "./streaming-machine.ts";
+import {
+  checkWorkerOptions,
+  DEFAULT_HANG_MS,
+  usesWorker,
+  type WorkerNodeOptions,
+} from "./worker/options.ts";
+import { RemoteRaft } from "./worker/remote-raft.ts";
+import { startThread } from "./worker/thread.ts";
 
 type SharedOption =
   | "formUntil"
@@ -61,6 +70,8 @@ export type StartNodeOptions<S extends State> = Pick<
    * `Date.now`.
    */
   readonly wallClock?: () => number;
+  /** For Raft in a worker thread, see `WorkerNodeOptions`. */
+  readonly worker?: false | undefined;
   /** Replaces parts of the environment, for simulators. */
   readonly host?: NodeHost;
 };
@@ -71,9 +82,17 @@ export type RaftSetup = Omit<
   "stateMachine" | "durableStateMachine"
 > & { readonly machine: ReplicatedState };
 
+type Supplied = "monitor" | "clock" | "wallClock" | "onCall" | "onEvent";
+
+/** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
+export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport"> &
+  Required<Pick<RaftSetup, Supplied>>;
+
+type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
+
 /** The parts of a node's environment that a simulator replaces. */
 export type NodeHost = {
-  readonly startRaft?: (setup: RaftSetup) => Promise<RaftNode<Call, unknown, undefined>>;
+  readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
   /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
   readonly around?: <T>(run: () => T) => T;
   /** Ends a repeated call that runs for too long. Default: one second, with `node:vm`. */
@@ -82,7 +101,8 @@ export type NodeHost = {
 
 /**
  * Starts a member of a cluster. From here on the node owns `storage` and `transport`: `close()` closes them, and so does a failed
- * start. Rejects like `RaftNode.start`.
+ * start. Rejects like `RaftNode.start`; with the option `worker`, also with
+ * `QUORATE_WORKER_MISSING` or `QUORATE_WORKER_FAILED`.
  *
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
@@ -92,10 +112,10 @@ export type NodeHost = {
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
 export async function startNode<S extends State>(
-  options: StartNodeOptions<S>,
+  options: StartNodeOptions<S> | WorkerNodeOptions<S>,
 ): Promise<StateNode<S>> {
-  checkStartOptions(options);
-  const { cluster, id, state, snapshots, host = {} } = options;
+  (usesWorker(options) ? checkWorkerOptions : checkStartOptions)(options);
+  const { cluster, id, state } = options;
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
   const onWarning = (warning: NodeWarning): void => {
@@ -118,16 +138,20 @@ export async function startNode<S extends State>(
     }
     onEvent(event);
   };
-  const raft = await (host.startRaft ?? startRaft)({
+  const setup = {
     ...raftOptionsOf(options, listed),
     machine,
     monitor,
     measuresProposals: false,
     clock,
     wallClock,
-    onCall: async (data) => (await started.promise).answer(data),
+    onCall: async (data: Uint8Array) => (await started.promise).answer(data),
     onEvent: onRaftEvent,
-  });
+  };
+  const address = listed.get(id)?.peer ?? "";
+  const { raft, store } = usesWorker(options)
+    ? await startInWorker(setup, options, address)
+    : await startHere(setup, options, address);
   const configuration = () => raft.currentStatus().configuration;
   const stateNode = new StateNode(state, {
     id,
@@ -140,7 +164,7 @@ export async function startNode<S extends State>(
     clock,
     wallClock,
     ending,
-    snapshots: snapshots?.store,
+    snapshots: store,
     onWarning,
   });
   started.resolve(stateNode);
@@ -148,7 +172,7 @@ export async function startNode<S extends State>(
 }
 
 function newMachine<S extends State>(
-  options: StartNodeOptions<S>,
+  options: AnyOptions<S>,
   onWarning: (warning: NodeWarning) => void,
 ): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
@@ -165,6 +189,32 @@ function newMachine<S extends State>(
   });
 }
 
+async function startHere<S extends State>(
+  setup: CommonSetup,
+  { storage, snapshots, transport, host }: StartNodeOptions<S>,
+  address: string,
+) {
+  const raft = await (host?.startRaft ?? startRaft)({
+    ...setup,
+    storage,
+    transport: typeof transport === "function" ? transport(address) : transport,
+    ...(snapshots !== undefined && { snapshots }),
+  });
+  return { raft, store: snapshots?.store };
+}
+
+async function startInWorker<S extends State>(
+  setup: CommonSetup,
+  { worker, storage, snapshots = {}, transport }: WorkerNodeOptions<S>,
+  address: string,
+) {
+  const { hangMs = DEFAULT_HANG_MS, maxHeapBytes } = worker === true ? {} : worker;
+  const { store, ...tuning } = snapshots;
+  const thread = startThread({ storage, store, transport, address }, maxHeapBytes);
+  const raft = await RemoteRaft.start({ ...setup, snapshots: tuning, hangMs }, thread);
+  return { raft, store: raft.store };
+}
+
 function startRaft({ machine, snapshots, ...options }: RaftSetup) {
   // The options may be inherited, so they are not spread.
   const { store, everyEntries, retainEntries, retainBytes, pinnedBytes } = snapshots ?? {};
@@ -178,19 +228,16 @@ function startRaft({ machine, snapshots, ...options }: RaftSetup) {
 
 /** Returns the options of `RaftNode.start` that follow directly from those of `startNode`. */
 function raftOptionsOf<S extends State>(
-  options: StartNodeOptions<S>,
+  options: AnyOptions<S>,
   listed: ReadonlyMap<NodeId, MemberAddress>,
 ) {
-  const { id, transport, formUntil, storage, snapshots, limits, raft, random } = options;
+  const { id, formUntil, limits, raft, random } = options;
   return {
     clusterName: options.cluster,
     nodeId: id,
     configuration: configurationOf([...listed]),
     formUntil,
     peerAddress: (address: string) => decodeAddress(address)?.peer,
-    storage,
-    transport: typeof transport === "function" ? transport(listed.get(id)?.peer ?? "") : transport,
-    ...(snapshots !== undefined && { snapshots }),
     ...(limits !== undefined && { limits }),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),

@@ -28,12 +28,12 @@ import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./new-cluster.ts";
 import { checkCommand, optionsOf } from "./options.ts";
-import { callTypes, type PeerCalls } from "./peer-calls.ts";
-import type { RaftNode } from "./raft-node.ts";
+import { callTypes } from "./peer-calls.ts";
 import { untilInPlace } from "./readiness.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 import { ChecksumReader } from "./snapshot-checksum.ts";
+import type { StateRaft } from "./state-raft.ts";
 import { repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
 
@@ -43,7 +43,7 @@ export type Member = Pick<
   "id" | "cluster" | "raft" | "machine" | "addresses" | "monitor"
 > & {
   readonly snapshots: SnapshotStore | undefined;
-  readonly peers: PeerCalls;
+  readonly peers: StateRaft["peerCalls"];
   readonly clock: Clock;
   /** Milliseconds since 1970. */
   readonly wallClock: () => number;
@@ -91,7 +91,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** The definitions by name. */
   readonly state: S;
   /** The node underneath: status, events, members. */
-  readonly raft: RaftNode<Call, unknown, undefined>;
+  readonly raft: StateRaft;
   /** The state as this member holds it: its hash, its size, watches with indexes. */
   readonly machine: ReplicatedState;
   /** Where the members are. */

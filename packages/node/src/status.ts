@@ -49,7 +49,10 @@ export function reportedStatus(
   const { role, stateAgeMs = 0, contactTimeoutMs } = status;
   const isOutdatedLeader =
     role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
-  if (isRunning && !isOutdatedLeader) return status;
+  return isRunning && !isOutdatedLeader ? status : withoutLeader(status);
+}
+
+export function withoutLeader<Status extends RaftStatus>(status: Status): Status {
   const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }

@@ -9,7 +9,7 @@ import type { CallOptions, Proposed } from "../api.ts";
 import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
-import type { RaftNode } from "../raft-node.ts";
+import type { StateRaft } from "../state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { DirectRequests } from "./direct-requests.ts";
 import { answerForwarded, Forwarder, type MessageLimits, messageLimits } from "./forwarding.ts";
@@ -19,7 +19,7 @@ type NodeCallsParts = {
   readonly id: NodeId;
   readonly layer: CallLayer;
   readonly raft: Pick<
-    RaftNode<never, unknown, unknown>,
+    StateRaft,
     "propose" | "activeMs" | "expectPause" | "fail" | "limits" | "currentStatus" | "peerCalls"
   >;
   readonly clock: Clock;

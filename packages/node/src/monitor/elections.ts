@@ -1,8 +1,8 @@
 // Summarizes an election on its winner: why it started, who voted, and how long writes paused.
 
-import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
+import type { MessageFacts } from "./measurements.ts";
 
 /** Why a node started an election: it had no leader since its start, lost it, gave up leading, or received a transfer. */
 export const electionReasons = [
@@ -68,11 +68,11 @@ export class Elections {
     this.contactMs = nowMs;
   }
 
-  onSent(message: Message): void {
+  onSent(message: MessageFacts): void {
     if (message.type === "voteRequest") this.#asked.add(message.to);
   }
 
-  onReceived({ type, from }: Message, nowMs: number): void {
+  onReceived({ type, from }: MessageFacts, nowMs: number): void {
     if (this.#campaign !== undefined) return;
     if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;

@@ -2,7 +2,7 @@
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import { encodeJson } from "../json.ts";
-import { callTypes } from "../peer-calls.ts";
+import { ask, callTypes } from "../peer-calls.ts";
 import type { Member } from "../state-node.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
 import { healthOf } from "./health.ts";
@@ -65,7 +65,7 @@ export class LeaderReports {
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
     const question = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
-    const report = await peers.ask<Report>(leaderId, question);
+    const report = await ask<Report>(peers, { to: leaderId, ...question });
     if (report?.election !== undefined) monitor.record(report.election);
     return report;
   }

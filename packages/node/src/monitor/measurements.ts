@@ -2,7 +2,7 @@
 // while metrics are collected.
 
 import { type Clock, codeOf, type Message } from "@quorate/contracts";
-import type { NodeId, Ready } from "@quorate/core";
+import type { NodeId } from "@quorate/core";
 import type { Consistency, NodeEvent } from "../api.ts";
 
 const DURATIONS_MS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
@@ -15,6 +15,17 @@ const MAX_ROUND_TRIP_MS = 5000;
 /** So many slow round trips in a row, or stalls within the window, are no longer an accident. */
 const REPETITIONS = 3;
 const STALL_WINDOW_MS = 10_000;
+
+/** A message without its content. `round` is 0 unless it is a heartbeat or the response to one. */
+export type MessageFacts = Pick<Message, "type" | "from" | "to"> & { readonly round: number };
+
+/** A write of `count` entries to the log. */
+export type WriteFacts = {
+  readonly sequence: number;
+  readonly count: number;
+  readonly sizeBytes: number;
+  readonly lastIndex: number | undefined;
+};
 
 /** Counts values by their inclusive upper bounds. The last count is that of larger values. */
 export class Histogram {
@@ -147,19 +158,20 @@ export class Measurements {
       for (const trips of this.roundTrips.values()) trips.round = undefined;
   }
 
-  onWrite({ sequence, entries }: NonNullable<Ready["write"]>, nowMs: number): void {
+  onWrite({ sequence, count, sizeBytes }: WriteFacts, nowMs: number): void {
     this.writes.set(sequence, nowMs);
-    if (entries.length === 0) return;
-    this.batchEntries.add(entries.length);
-    this.batchBytes.add(entries.reduce((sum, { data }) => sum + data.byteLength, 0));
+    if (count === 0) return;
+    this.batchEntries.add(count);
+    this.batchBytes.add(sizeBytes);
   }
 
   onPersisted(sequence: number, nowMs: number): void {
     this.syncsMs.add(nowMs - (this.writes.get(sequence) ?? nowMs));
-    this.writes.delete(sequence);
+    // Writes end in order. A worker thread may have dropped the report of an earlier one.
+    for (const each of this.writes.keys()) if (each <= sequence) this.writes.delete(each);
   }
 
-  onSent(message: Message, nowMs: number): void {
+  onSent(message: MessageFacts, nowMs: number): void {
     if (message.type !== "heartbeatRequest" || message.round === 0) return;
     const trips = this.roundTrips.get(message.to) ?? {
       durationsMs: new Histogram(),
@@ -173,7 +185,7 @@ export class Measurements {
     this.roundTrips.set(message.to, trips);
   }
 
-  onReceived(message: Message, nowMs: number): void {
+  onReceived(message: MessageFacts, nowMs: number): void {
     if (message.type !== "heartbeatResponse") return;
     const trips = this.roundTrips.get(message.from);
     if (trips?.round === undefined || message.round < trips.round) return;

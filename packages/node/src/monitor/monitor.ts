@@ -1,6 +1,6 @@
 // Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
 
-import { type Clock, type LoadedCertificate, systemClock } from "@quorate/contracts";
+import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
@@ -8,7 +8,7 @@ import type { Input } from "../loop.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";
-import { Measurements } from "./measurements.ts";
+import { Measurements, type MessageFacts, type WriteFacts } from "./measurements.ts";
 
 /** The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection works again. */
 export type LinkError = {
@@ -31,6 +31,13 @@ export type MonitorOptions = {
   readonly clock?: Clock;
   readonly wallClock?: () => number;
 };
+
+/** A message or a disk write as plain data, so that a worker thread can report it. */
+export type Observation = { readonly atMs: number } & (
+  | { readonly type: "sent" | "received"; readonly message: MessageFacts }
+  | { readonly type: "write"; readonly write: WriteFacts }
+  | { readonly type: "persisted"; readonly sequence: number }
+);
 
 type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
@@ -137,9 +144,9 @@ export class NodeMonitor {
     return this.measurements.operations;
   }
 
-  /** Called by the node. */
-  onEvent(event: NodeEvent): void {
-    const nowMs = this.#clock.now();
+  /** Called by the node. An event of a worker thread has happened `delayMs` ago. */
+  onEvent(event: NodeEvent, delayMs = 0): void {
+    const nowMs = this.#clock.now() - delayMs;
     if (event.type === "commitAdvanced") return this.#onCommit(event, nowMs);
     if (event.type === "leaderChanged") {
       this.#isFirstCommit = true;
@@ -153,31 +160,47 @@ export class NodeMonitor {
     this.elections.onEvent(event, nowMs);
     this.measurements.onEvent(event);
     this.#updateLinks(event);
-    this.history.add(event, this.wallClock());
+    this.history.add(event, this.wallClock() - Math.round(delayMs));
   }
 
   /** Called by the node. */
-  onReady({ messages, write }: Ready, nowMs: number): void {
-    for (const message of messages) {
-      this.elections.onSent(message);
-      this.measurements.onSent(message, nowMs);
-    }
+  onReady({ messages, write }: Ready, atMs: number): void {
+    for (const message of messages) this.observe({ type: "sent", message: factsOf(message), atMs });
     if (write === undefined) return;
-    this.measurements.onWrite(write, nowMs);
-    this.#written.index = write.entries.at(-1)?.index ?? this.#written.index;
-    if (this.#written.index > this.#commit.index) this.#written.waitsSinceMs ??= nowMs;
+    const { sequence, entries } = write;
+    const sizeBytes = entries.reduce((sum, { data }) => sum + data.byteLength, 0);
+    const facts = { sequence, count: entries.length, sizeBytes, lastIndex: entries.at(-1)?.index };
+    this.observe({ type: "write", write: facts, atMs });
   }
 
   /** Called by the node. */
   onInput(input: Input): void {
-    if (input.type === "persisted")
-      this.measurements.onPersisted(input.sequence, this.#clock.now());
-    if (input.type !== "message") return;
-    const { message, now } = input;
-    this.elections.onReceived(message, now);
-    this.measurements.onReceived(message, now);
-    // A broker reports no connections to peers.
-    if (this.broker !== undefined) resolveError(this.peers.get(message.from));
+    if (input.type === "persisted") {
+      this.observe({ type: "persisted", sequence: input.sequence, atMs: this.#clock.now() });
+    } else if (input.type === "message") {
+      this.observe({ type: "received", message: factsOf(input.message), atMs: input.now });
+    }
+  }
+
+  /** Called by the two methods above, or with what they have found in a worker thread. */
+  observe(observation: Observation): void {
+    const { atMs } = observation;
+    switch (observation.type) {
+      case "sent":
+        this.elections.onSent(observation.message);
+        return this.measurements.onSent(observation.message, atMs);
+      case "received":
+        // A broker reports no connections to peers.
+        if (this.broker !== undefined) resolveError(this.peers.get(observation.message.from));
+        this.elections.onReceived(observation.message, atMs);
+        return this.measurements.onReceived(observation.message, atMs);
+      case "write":
+        this.#written.index = observation.write.lastIndex ?? this.#written.index;
+        if (this.#written.index > this.#commit.index) this.#written.waitsSinceMs ??= atMs;
+        return this.measurements.onWrite(observation.write, atMs);
+      case "persisted":
+        return this.measurements.onPersisted(observation.sequence, atMs);
+    }
   }
 
   #onCommit(event: Extract<NodeEvent, { type: "commitAdvanced" }>, nowMs: number): void {
@@ -229,6 +252,12 @@ export class NodeMonitor {
   #linkError({ code, detail }: Pick<LinkError, "code" | "detail">): LinkError {
     return { code, detail, timeMs: this.wallClock(), current: true };
   }
+}
+
+function factsOf(message: Message): MessageFacts {
+  const { type, from, to } = message;
+  const isHeartbeat = type === "heartbeatRequest" || type === "heartbeatResponse";
+  return { type, from, to, round: isHeartbeat ? message.round : 0 };
 }
 
 function resolveError(peer: Peer | undefined): void {

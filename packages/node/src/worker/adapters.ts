@@ -1,0 +1,99 @@
+// Makes the adapters that the options name. This runs in the worker.
+
+import {
+  isQuorateError,
+  type LogStorage,
+  QuorateError,
+  type SnapshotStore,
+  type Transport,
+} from "@quorate/contracts";
+import { check, messageOf, shape } from "@quorate/contracts/adapter-kit";
+import { snapshotStoreShape, storageShape, transportShape } from "../options.ts";
+import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
+import type { Adapters } from "./raft-host.ts";
+
+export type AdapterModules = {
+  readonly storage: AdapterModule;
+  readonly store: AdapterModule | undefined;
+  readonly transport: AdapterModule;
+  /** This member's address for the other members. */
+  readonly address: string;
+};
+
+/** Rejects with `QUORATE_OPTIONS_INVALID`, or with the coded error of an adapter. */
+export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
+  const stores = await make(modules.storage, "storage");
+  const { storage, snapshots } =
+    isPlainObject(stores) && "storage" in stores
+      ? stores
+      : {
+          storage: stores,
+          snapshots: undefined,
+        };
+  const includedStore = isPlainObject(snapshots) ? snapshots["store"] : undefined;
+  const store = modules.store ? await make(modules.store, "snapshots.store") : includedStore;
+  const made = await make(modules.transport, "transport");
+  const transport: unknown = typeof made === "function" ? made(modules.address) : made;
+  checkAdapter(storageShape, "storage", storage);
+  checkAdapter(shape.optional(snapshotStoreShape), "snapshots.store", store);
+  checkAdapter(transportShape, "transport", transport);
+  // Their shapes were checked.
+  return {
+    storage: storage as LogStorage,
+    store: store as SnapshotStore | undefined,
+    transport: transport as Transport,
+  };
+}
+
+async function make(adapter: AdapterModule, option: string): Promise<unknown> {
+  const { module, export: name } = adapter;
+  const url = String(module);
+  const exported: Readonly<Record<string, unknown>> = await import(/* @vite-ignore */ url).catch(
+    (cause: unknown) => {
+      const message = `the worker thread cannot import ${url}: ${messageOf(cause)}`;
+      const hint = "install the package, and keep it external if you bundle your program";
+      throw invalid(`${option}.module`, { message, hint, cause });
+    },
+  );
+  const factory = exported[name];
+  if (typeof factory !== "function") {
+    const message = `${url} exports no function "${name}"`;
+    const hint = `use one of its exports: ${Object.keys(exported).join(", ")}`;
+    throw invalid(`${option}.export`, { message, hint });
+  }
+  const options = await withAdapters(adapter.options, `${option}.options`);
+  try {
+    return await factory(options);
+  } catch (cause) {
+    if (isQuorateError(cause)) throw cause;
+    const message = `${name} of ${url} threw an error: ${messageOf(cause)}`;
+    throw invalid(option, { message, hint: "correct the options of this adapter", cause });
+  }
+}
+
+/** Returns options in which each module is replaced by its adapter. */
+async function withAdapters(value: unknown, option: string): Promise<unknown> {
+  if (isAdapterModule(value)) return make(value, option);
+  if (Array.isArray(value)) {
+    return Promise.all(value.map((each, position) => withAdapters(each, `${option}[${position}]`)));
+  }
+  if (!isPlainObject(value)) return value;
+  const options: Record<string, unknown> = {};
+  for (const [key, each] of Object.entries(value)) {
+    options[key] = await withAdapters(each, `${option}.${key}`);
+  }
+  return options;
+}
+
+function checkAdapter(expected: shape.Shape, name: string, value: unknown): void {
+  check(expected, { name, value, hint: "name an export that returns such an adapter" });
+}
+
+function invalid(
+  option: string,
+  facts: { readonly message: string; readonly hint: string; readonly cause?: unknown },
+): QuorateError {
+  const message = `${option}: ${facts.message}`;
+  const details = { option };
+  return new QuorateError({ ...facts, code: "QUORATE_OPTIONS_INVALID", message, details });
+}

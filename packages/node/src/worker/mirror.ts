@@ -1,0 +1,72 @@
+// The state of the worker's node as the application's thread knows it. `currentStatus` cannot wait
+// for an answer, so the worker puts a report before each batch of messages.
+
+import type { Clock, QuorateError } from "@quorate/contracts";
+import type { NodeStatus } from "../api.ts";
+import { stopped } from "../errors.ts";
+import { StatusFeed, withoutLeader } from "../status.ts";
+import type { Report } from "./protocol.ts";
+
+type MirrorParts = {
+  readonly clock: Clock;
+  readonly hangMs: number;
+  /** The worker learns only later that this thread has applied an entry. */
+  readonly lastApplied: () => number;
+};
+
+export class Mirror {
+  state: NodeStatus["state"] = "running";
+  failure: QuorateError | undefined;
+  readonly statuses: StatusFeed = new StatusFeed(() => this.status());
+  readonly #parts: MirrorParts;
+  #report: Report | undefined;
+
+  constructor(parts: MirrorParts) {
+    this.#parts = parts;
+  }
+
+  /** The first report arrives before the start ends. */
+  get report(): Report {
+    if (this.#report === undefined) throw new Error("the worker has not reported yet");
+    return this.#report;
+  }
+
+  update(report: Report): void {
+    const before = this.#report?.status;
+    const { lastApplied, role } = report.status;
+    this.#report = report;
+    if (this.state !== "running") return;
+    if (report.hasEvents || lastApplied !== before?.lastApplied || role !== before.role) {
+      this.statuses.onChange();
+    }
+  }
+
+  status(): NodeStatus {
+    const { clock, hangMs, lastApplied } = this.#parts;
+    const { status, atMs } = this.report;
+    const reportAgeMs = clock.now() - atMs;
+    const current = {
+      ...status,
+      state: this.state,
+      lastApplied: Math.max(status.lastApplied, lastApplied()),
+      stateAgeMs: status.stateAgeMs === undefined ? undefined : status.stateAgeMs + reportAgeMs,
+    };
+    // After so long a block, the news of the transfer waits in the channel.
+    const isOutdatedLeader = status.role === "leader" && reportAgeMs > Math.max(hangMs, 1000);
+    return this.state !== "running" || isOutdatedLeader ? withoutLeader(current) : current;
+  }
+
+  explain(): string {
+    const { status, explanation } = this.report;
+    return this.state === "running"
+      ? explanation
+      : stopped(status.id, "none", this.failure).message;
+  }
+
+  stop(state: "failed" | "closed", failure?: QuorateError): void {
+    this.state = state;
+    this.failure = failure;
+    // A node may fail before it has started. Then no reader exists.
+    if (this.#report !== undefined) this.statuses.close();
+  }
+}

@@ -1,0 +1,140 @@
+// The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
+// adapters are named by their modules, and the worker makes them.
+
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import type { State } from "@quorate/state";
+import type { SnapshotTuning } from "../api.ts";
+import { startFields, tuningFields } from "../options.ts";
+import type { StartNodeOptions } from "../start-node.ts";
+
+/** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
+export type AdapterModule = {
+  /** An absolute URL, such as `import.meta.resolve("@quorate/storage-file")`. */
+  readonly module: string | URL;
+  /** The name of the exported function. It may return a promise. */
+  readonly export: string;
+  /**
+   * Plain data: primitives, bytes, arrays and plain objects. An `AdapterModule` inside it, such as
+   * the codec of a transport, is replaced by what its function returns.
+   */
+  readonly options?: unknown;
+};
+
+/** The settings of the worker thread. */
+export type WorkerOptions = {
+  /**
+   * A member whose application's thread has not answered for so many milliseconds transfers its
+   * leadership, and accepts none. Default 5000.
+   */
+  readonly hangMs?: number;
+  /** The limit of the worker's heap, at least 16 MiB. Default: that of Node. */
+  readonly maxHeapBytes?: number;
+};
+
+/** The options of `startNode` with Raft in a worker thread. */
+export type WorkerNodeOptions<S extends State> = Omit<
+  StartNodeOptions<S>,
+  "worker" | "storage" | "snapshots" | "transport" | "clock" | "random"
+> & {
+  /**
+   * Runs Raft, the stores and the transport in a worker thread, so that an application that blocks
+   * its event loop causes no election. Commands and queries stay in the application's thread.
+   */
+  readonly worker: true | WorkerOptions;
+  /** Its function returns a log storage, or both stores as `files` does. */
+  readonly storage: AdapterModule;
+  /** Its function returns a transport, or a function of this member's address as `tcp` does. */
+  readonly transport: AdapterModule;
+  readonly snapshots?: SnapshotTuning & { readonly store?: AdapterModule };
+  readonly clock?: undefined;
+  readonly random?: undefined;
+};
+
+export const DEFAULT_HANG_MS = 5000;
+/** Ends the check of options that contain themselves. */
+const MAX_DEPTH = 32;
+
+const { is, object, optional, text, wholeNumber } = shape;
+
+const hint =
+  "correct this option of startNode. With the option worker, name each adapter like " +
+  '{ module: import.meta.resolve("@quorate/storage-file"), export: "files", options: "./data" }';
+
+const moduleUrl = is(
+  "an absolute URL, as import.meta.resolve returns it",
+  (value) => value instanceof URL || (typeof value === "string" && URL.canParse(value)),
+);
+const notAnObject = is(
+  "{ module, export, options }, because an adapter cannot move to the worker thread",
+  (value) => isPlainObject(value) && "module" in value,
+);
+const absent = is(
+  "absent with the option worker, because the worker thread cannot call it",
+  (value) => value === undefined,
+);
+const workerFields = object<WorkerOptions>({
+  hangMs: optional(wholeNumber({ from: 1 })),
+  maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
+});
+const adapter: shape.Shape = (value, path) => notAnObject(value, path) ?? moduleAt(0)(value, path);
+/** The type check of a group of options, and the check that a port can copy it. */
+const copied =
+  (group: shape.Shape): shape.Shape =>
+  (value, path) =>
+    group(value, path) ?? plainAt(0)(value, path);
+
+const workerNodeOptions = object({
+  ...startFields,
+  worker: (value: unknown, path: string) =>
+    value === true ? undefined : workerFields(value, path),
+  storage: adapter,
+  transport: adapter,
+  snapshots: copied(optional(object({ store: optional(adapter), ...tuningFields }))),
+  raft: copied(startFields.raft),
+  limits: copied(startFields.limits),
+  clock: absent,
+  random: absent,
+  host: optional(object({ startRaft: absent })),
+});
+
+export function usesWorker<S extends State>(
+  options: StartNodeOptions<S> | WorkerNodeOptions<S>,
+): options is WorkerNodeOptions<S> {
+  // The options are not checked yet.
+  const { worker = false }: { readonly worker?: unknown } = Object(options);
+  return worker !== false;
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` for the first option with a wrong type. */
+export function checkWorkerOptions(options: unknown): void {
+  check(workerNodeOptions, { name: "", value: options, hint });
+}
+
+export function isAdapterModule(value: unknown): value is AdapterModule {
+  return isPlainObject(value) && "module" in value && "export" in value;
+}
+
+export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  if (typeof value !== "object" || value === null) return false;
+  // Test runners make objects in another realm, which has an `Object.prototype` of its own.
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+function moduleAt(depth: number): shape.Shape {
+  return object<AdapterModule>({ module: moduleUrl, export: text, options: plainAt(depth + 1) });
+}
+
+/** A port refuses a function, and would silently strip an instance of its methods. */
+function plainAt(depth: number): shape.Shape {
+  return (value, path) => {
+    if (depth > MAX_DEPTH) return { path, expected: "data without a cycle", value };
+    if (isAdapterModule(value)) return moduleAt(depth)(value, path);
+    if (Array.isArray(value)) return shape.listOf(plainAt(depth + 1))(value, path);
+    if (isPlainObject(value)) return shape.recordOf(plainAt(depth + 1))(value, path);
+    const isPrimitive = Object(value) !== value && typeof value !== "symbol";
+    if (isPrimitive || ArrayBuffer.isView(value)) return undefined;
+    const expected = "plain data or { module, export, options }, because a worker thread gets it";
+    return { path, expected, value };
+  };
+}

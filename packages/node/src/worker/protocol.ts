@@ -1,0 +1,82 @@
+// Raft in a worker thread: what the two threads offer each other. Start reading here.
+//
+//   application's thread                       worker
+//   layer for calls, engines, user code        RaftNode, storage, snapshot store, transport
+//   RemoteRaft (remote-raft.ts)      <------>  RaftHost (raft-host.ts)
+//
+// The layer for calls relies on the order of role events, applied entries and the ends of proposals.
+// All of them use one channel (channel.ts), which keeps that order.
+
+import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
+import type { MembershipChange, NodeId } from "@quorate/core";
+import type * as api from "../api.ts";
+import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
+import type { StoreMethods } from "./remote-store.ts";
+import type { EncodedError } from "./thrown.ts";
+
+/** The options of `RaftNode.start` that are plain data, and those of the worker. */
+export type HostSettings = Pick<
+  api.RaftNodeOptions<never, unknown, unknown>,
+  "clusterName" | "nodeId" | "configuration" | "formUntil" | "raft" | "limits"
+> & {
+  readonly snapshots: api.SnapshotTuning;
+  readonly hangMs: number;
+  /** How far the option `wallClock` is ahead of the system's. */
+  readonly wallClockAheadMs: number;
+};
+
+/** The facts of a started node that never change. */
+export type Started = {
+  readonly limits: Required<api.NodeLimits>;
+  readonly timing: NodeMonitor["timing"];
+};
+
+/** The first message of each batch from the worker. No event is newer than the known status. */
+export type Report = {
+  /** The clocks of both threads have the same origin. */
+  readonly atMs: number;
+  readonly status: api.NodeStatus;
+  readonly explanation: string;
+  readonly queues: ReturnType<NodeMonitor["queues"]>;
+  /** True if the batch has events, so that the readers of `status()` must be woken. */
+  readonly hasEvents: boolean;
+};
+
+/** A read whose query has run. `contactAtMs` is given if the read has a `maxAgeMs`. */
+export type Confirmed = api.Queried<undefined> & { readonly contactAtMs?: number };
+
+/** The channel carries the signal of a call. */
+type Call<Argument, Options, Result> = (
+  argument: Argument & { readonly options: Omit<Options, "signal"> },
+  signal?: AbortSignal,
+) => Promise<Result>;
+
+export type WorkerMethods = StoreMethods & {
+  readonly start: (settings: HostSettings) => Promise<Started>;
+  readonly propose: Call<{ data: Uint8Array }, api.CallOptions, api.Proposed<undefined>>;
+  readonly query: Call<{ readId: number }, api.QueryOptions, Confirmed>;
+  readonly changeMembership: Call<
+    { changes: readonly MembershipChange[] },
+    api.ChangeOptions,
+    api.Changed
+  >;
+  readonly transferLeadership: Call<{ to: NodeId | undefined }, api.CallOptions, api.Transferred>;
+  readonly callPeer: Call<{ to: NodeId; data: Uint8Array }, api.CallOptions, Uint8Array>;
+  readonly takeSnapshot: () => Promise<api.LogPosition | undefined>;
+  readonly pong: () => void;
+  readonly fail: (error: EncodedError) => void;
+  readonly close: () => Promise<void>;
+};
+
+export type ApplicationMethods = {
+  readonly apply: (batch: readonly CommittedCommand[]) => Promise<void>;
+  readonly persist: (position: SnapshotPosition) => Promise<StoredSnapshot>;
+  readonly install: (snapshot: StoredSnapshot) => Promise<void>;
+  /** Runs the query of a read, at this point in the order of the applied entries. */
+  readonly runQuery: (readId: number) => void;
+  readonly answerPeer: (data: Uint8Array) => Promise<Uint8Array>;
+  readonly report: (report: Report) => void;
+  readonly event: (timed: { readonly event: api.NodeEvent; readonly atMs: number }) => void;
+  readonly observe: (observation: Observation) => void;
+  readonly ping: () => void;
+};

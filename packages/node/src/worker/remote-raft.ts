@@ -1,0 +1,293 @@
+// The application's side: stands in for a Raft node that runs in a worker thread. The methods are
+// documented at `RaftNode`.
+
+import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { MembershipChange, NodeId } from "@quorate/core";
+import type { Call } from "@quorate/state";
+import type * as api from "../api.ts";
+import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
+import { Broadcast } from "../events.ts";
+import { measure } from "../monitor/measurements.ts";
+import { changesShape, checkCommand, optionsOf } from "../options.ts";
+import type { StateRaft } from "../state-raft.ts";
+import { withSnapshots } from "../streaming-machine.ts";
+import { ActiveTime } from "./active-time.ts";
+import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";
+import { LocalReplica } from "./local-replica.ts";
+import { Mirror } from "./mirror.ts";
+import type * as protocol from "./protocol.ts";
+import { remoteStore } from "./remote-store.ts";
+import { encodeError } from "./thrown.ts";
+import type { CommonSetup } from "../start-node.ts";
+
+/** A thread in which a `RaftHost` runs. */
+export type Thread = Port & {
+  /** The listener is called if the thread ends before `end`. */
+  onCrash(listener: (error: QuorateError) => void): void;
+  /** Sets whether the thread keeps the process alive. At first it does. */
+  keepProcessAlive(isKept: boolean): void;
+  end(): Promise<void>;
+};
+
+export type RemoteSetup = CommonSetup & Pick<protocol.HostSettings, "snapshots" | "hangMs">;
+
+export class RemoteRaft implements StateRaft {
+  readonly peerCalls: StateRaft["peerCalls"];
+  /** The worker's snapshot store. */
+  readonly store: SnapshotStore;
+  readonly #setup: RemoteSetup;
+  readonly #thread: Thread;
+  readonly #channel: Channel<protocol.WorkerMethods>;
+  readonly #replica: LocalReplica<Call>;
+  readonly #mirror: Mirror;
+  readonly #activeTime: ActiveTime;
+  readonly #events = new Broadcast<api.NodeEvent>();
+  #limits: Required<api.NodeLimits> | undefined;
+  #hasCrashed = false;
+  #closing: Promise<void> | undefined;
+
+  /** Use {@link RemoteRaft.start}. */
+  constructor(setup: RemoteSetup, thread: Thread) {
+    const { nodeId: id, clock, hangMs } = setup;
+    const channel = new Channel<protocol.WorkerMethods>({
+      port: thread,
+      clock,
+      methods: this.#methods((position) => machine.persist(position)),
+      onError: (error) => this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
+    });
+    this.store = remoteStore(channel);
+    const machine = withSnapshots(setup.machine, { store: this.store, clock });
+    this.#setup = setup;
+    this.#thread = thread;
+    this.#channel = channel;
+    this.#replica = new LocalReplica({ id, machine, channel, clock });
+    this.#mirror = new Mirror({ clock, hangMs, lastApplied: () => this.#replica.last.index });
+    this.#activeTime = new ActiveTime(clock);
+    this.peerCalls = { call: (to, data, options) => this.#callPeer(to, data, options) };
+    thread.onCrash((error) => this.#onCrash(error));
+  }
+
+  /** Rejects like `RaftNode.start`, or with the error of the thread. The thread has ended then. */
+  static async start(setup: RemoteSetup, thread: Thread): Promise<RemoteRaft> {
+    const raft = new RemoteRaft(setup, thread);
+    try {
+      await raft.#start();
+      return raft;
+    } catch (error) {
+      await thread.end();
+      throw error;
+    }
+  }
+
+  get clusterId(): string | undefined {
+    return this.#mirror.report.status.clusterId;
+  }
+
+  get limits(): Required<api.NodeLimits> {
+    if (this.#limits === undefined) throw new Error("the worker has not started yet");
+    return this.#limits;
+  }
+
+  async propose(data: Uint8Array, options: api.CallOptions = {}): Promise<api.Proposed<undefined>> {
+    checkCommand(data);
+    checkArgument(optionsOf.call, "options", options);
+    const request = { data: withOwnBuffer(data), options: scalarsOf(options) };
+    return this.#channel.call("propose", request, this.#admit(options));
+  }
+
+  query(query: Call, options: api.QueryOptions = {}): Promise<api.Queried<unknown>> {
+    try {
+      checkArgument(optionsOf.query, "options", options);
+      this.#admit(options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    const operation = this.#operations[options.consistency ?? "linearizable"];
+    return measure(operation, () => this.#replica.query(query, options));
+  }
+
+  async takeSnapshot(): Promise<api.LogPosition | undefined> {
+    this.#admit({});
+    return this.#channel.call("takeSnapshot", undefined);
+  }
+
+  async changeMembership(
+    changes: readonly MembershipChange[],
+    options: api.ChangeOptions = {},
+  ): Promise<api.Changed> {
+    checkArgument(changesShape, "changes", changes);
+    checkArgument(optionsOf.change, "options", options);
+    const bounds = this.#admit(options);
+    const request = { changes: changes.map(scalarsOf), options: scalarsOf(options) };
+    return measure(this.#operations.membership, () =>
+      this.#channel.call("changeMembership", request, bounds),
+    );
+  }
+
+  async transferLeadership(to?: NodeId, options: api.CallOptions = {}): Promise<api.Transferred> {
+    checkArgument(shape.optional(shape.text), "to", to);
+    checkArgument(optionsOf.call, "options", options);
+    const bounds = this.#admit(options);
+    return measure(this.#operations.transfer, () =>
+      this.#channel.call("transferLeadership", { to, options: scalarsOf(options) }, bounds),
+    );
+  }
+
+  activeMs(): number {
+    return this.#activeTime.ms;
+  }
+
+  /** A pause of this thread delays no heartbeat, so the followers need no announcement. */
+  expectPause(ms: number): void {
+    checkArgument(shape.count, "ms", ms);
+  }
+
+  currentStatus(): api.NodeStatus {
+    return this.#mirror.status();
+  }
+
+  status(): AsyncIterableIterator<api.NodeStatus> {
+    return this.#mirror.statuses.read();
+  }
+
+  events(): AsyncIterableIterator<api.NodeEvent> {
+    return this.#events.read();
+  }
+
+  explain(): string {
+    return this.#mirror.explain();
+  }
+
+  fail(failure: QuorateError): void {
+    if (this.#mirror.state !== "running") return;
+    this.#channel.notify("fail", encodeError(failure));
+    this.#onFailed(failure, failedEvent(failure));
+  }
+
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close());
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  get #operations() {
+    return this.#setup.monitor.measurements.operations;
+  }
+
+  #methods(persist: protocol.ApplicationMethods["persist"]): protocol.ApplicationMethods {
+    return {
+      persist,
+      apply: (batch) => this.#apply(batch),
+      install: (snapshot) => this.#replica.install(snapshot),
+      runQuery: (readId) => this.#replica.runQuery(readId),
+      answerPeer: (data) => this.#setup.onCall(data).then(withOwnBuffer),
+      report: (report) => {
+        this.#activeTime.onContact();
+        this.#mirror.update(report);
+      },
+      event: ({ event, atMs }) => this.#onEvent(event, atMs),
+      observe: (observation) => this.#setup.monitor.observe(observation),
+      ping: () => {
+        this.#channel.notify("pong", undefined);
+        // The next block may begin in this turn, and two short blocks must not count as a hang.
+        this.#channel.flush();
+      },
+    };
+  }
+
+  async #start(): Promise<void> {
+    const { clusterName, nodeId, configuration, formUntil, snapshots, hangMs } = this.#setup;
+    const { raft = {}, limits = {}, monitor, clock, wallClock } = this.#setup;
+    const wallClockAheadMs = wallClock() - clock.wallTime();
+    const identity = { clusterName, nodeId, configuration, formUntil };
+    const settings = { ...identity, raft, limits, snapshots, hangMs, wallClockAheadMs };
+    const started = await this.#channel.call("start", settings);
+    this.#limits = started.limits;
+    this.#thread.keepProcessAlive(this.#mirror.state === "running");
+    this.#activeTime.maxPauseMs = started.timing.electionTimeoutMs[1];
+    const queue = (name: "proposals" | "reads") => {
+      const sizeOf = () => this.#mirror.report.queues[name] ?? 0;
+      return {
+        get size() {
+          return sizeOf();
+        },
+      };
+    };
+    monitor.attach(started.timing, { proposals: queue("proposals"), reads: queue("reads") });
+  }
+
+  async #apply(batch: Parameters<LocalReplica<Call>["apply"]>[0]): Promise<void> {
+    this.#admit({});
+    try {
+      await this.#replica.apply(batch);
+      this.#mirror.statuses.onChange();
+    } catch (error) {
+      // Watches must not read the incomplete state until the worker has the error.
+      this.fail(failureOf(error, "QUORATE_APPLY_FAILED"));
+      throw error;
+    }
+  }
+
+  async #callPeer(to: NodeId, data: Uint8Array, options: api.CallOptions): Promise<Uint8Array> {
+    const request = { to, data: withOwnBuffer(data), options: scalarsOf(options) };
+    return this.#channel.call("callPeer", request, this.#admit(options));
+  }
+
+  /** Throws if a call cannot begin. Returns the bounds for a call that may have an effect. */
+  #admit({ signal }: api.CallOptions): { signal: AbortSignal | undefined; outcome: Outcome } {
+    if (this.#mirror.state !== "running") throw this.#stopped("none");
+    if (signal?.aborted === true) throw aborted(signal.reason, "none");
+    return { signal, outcome: "unknown" };
+  }
+
+  #stopped(outcome: Outcome): QuorateError {
+    return stopped(this.#setup.nodeId, outcome, this.#mirror.failure);
+  }
+
+  #onEvent(event: api.NodeEvent, atMs: number): void {
+    // A late role event would make the layer for calls lead again.
+    if (this.#mirror.state !== "running") return;
+    if (event.type === "failed") {
+      this.#onFailed(new QuorateError({ ...event, message: event.detail }), event);
+      return;
+    }
+    this.#publish(event, this.#setup.clock.now() - atMs);
+  }
+
+  #onFailed(failure: QuorateError, event: api.NodeFailed): void {
+    this.#mirror.stop("failed", failure);
+    // The worker stays for `close`, but a failed node keeps no process alive.
+    if (this.#limits !== undefined) this.#thread.keepProcessAlive(false);
+    this.#publish(event, 0);
+  }
+
+  #publish(event: api.NodeEvent, delayMs: number): void {
+    this.#setup.monitor.onEvent(event, delayMs);
+    this.#setup.onEvent(event);
+    this.#events.publish(event);
+  }
+
+  #onCrash(error: QuorateError): void {
+    const hasStarted = this.#limits !== undefined;
+    this.#hasCrashed = true;
+    this.#channel.close((outcome) =>
+      hasStarted ? stopped(this.#setup.nodeId, outcome, error) : error,
+    );
+    if (hasStarted) this.fail(error);
+  }
+
+  async #close(): Promise<void> {
+    if (this.#mirror.state === "running") this.#mirror.stop("closed");
+    this.#thread.keepProcessAlive(true);
+    try {
+      if (!this.#hasCrashed) await this.#channel.call("close", undefined);
+    } finally {
+      this.#channel.close((outcome) => this.#stopped(outcome));
+      this.#events.close();
+      await this.#thread.end();
+    }
+  }
+}

@@ -1,0 +1,54 @@
+// Errors as plain data. A port copies only the message and the stack of an error, but callers
+// decide by its code and outcome whether to repeat a call.
+
+import { QuorateError } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
+
+export type EncodedError = {
+  readonly isQuorateError: boolean;
+  readonly message: string;
+  /** The name, the stack, and own properties such as `code`, `hint`, `outcome` and `details`. */
+  readonly properties: Readonly<Record<string, unknown>>;
+  readonly cause: EncodedError | undefined;
+  readonly suppressed: readonly EncodedError[];
+};
+
+/** A chain of causes may be a cycle. */
+const MAX_DEPTH = 8;
+
+export function encodeError(thrown: unknown, depth = 0): EncodedError {
+  const error = thrown instanceof Error ? thrown : new Error(messageOf(thrown));
+  const { cause: _cause, suppressed, ...own } = Object.fromEntries(Object.entries(error));
+  const properties = { ...own, name: error.name, stack: error.stack };
+  const isLast = depth === MAX_DEPTH;
+  const encodeNested = (nested: unknown) => encodeError(nested, depth + 1);
+  return {
+    isQuorateError: error.name === "QuorateError",
+    message: error.message,
+    properties: Object.fromEntries(Object.entries(properties).filter(isCloneable)),
+    cause: isLast || error.cause === undefined ? undefined : encodeNested(error.cause),
+    suppressed: isLast || !Array.isArray(suppressed) ? [] : suppressed.map(encodeNested),
+  };
+}
+
+export function decodeError(encoded: EncodedError): Error {
+  const { message, properties } = encoded;
+  const options = encoded.cause && { cause: decodeError(encoded.cause) };
+  const error = encoded.isQuorateError
+    ? new QuorateError({ code: String(properties["code"]), message, ...options })
+    : new Error(message, options);
+  const suppressed = encoded.suppressed.map(decodeError);
+  const { stack, ...others } = properties;
+  error.stack = String(stack);
+  return Object.assign(error, others, suppressed.length > 0 && { suppressed });
+}
+
+/** One function among the properties would make the port refuse the whole batch. */
+function isCloneable(value: unknown): boolean {
+  try {
+    structuredClone(value);
+    return true;
+  } catch {
+    return false;
+  }
+}

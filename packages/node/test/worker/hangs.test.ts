@@ -1,0 +1,133 @@
+// What happens while the application's thread, or the worker, is blocked.
+
+import { expect, test } from "vitest";
+import { MAX_UNREAD } from "../../src/worker/reporter.ts";
+import { hit } from "../support/state-cluster.ts";
+import { ThreadedCluster } from "../support/threads.ts";
+
+test.each([
+  ["leader", 0],
+  ["follower", 1],
+] as const)("a %s whose application blocks for 4.9 s causes no election", async (_, position) => {
+  const cluster = await ThreadedCluster.start();
+  const [leader] = cluster.roles;
+  const id = cluster.roles[position];
+  const { term } = cluster.node(id).raft.currentStatus();
+  await cluster.block(id, 4900);
+  await cluster.block(id, 4900);
+  expect(await cluster.settle(cluster.node(id).call.counters.add(hit))).toBe(1);
+  expect(cluster.node(id).raft.currentStatus()).toMatchObject({ term, leaderId: leader });
+  expect(cluster.problems).toEqual([]);
+});
+
+test("after 5 s another member leads, and a waiting call takes effect once", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [leader, follower] = cluster.roles;
+  cluster.thread(leader).application.block();
+  const adding = cluster.node(follower).call.counters.add(hit, { timeoutMs: 20_000 });
+  await cluster.clock.run(5400);
+  expect([undefined, leader]).not.toContain(cluster.node(follower).raft.currentStatus().leaderId);
+  expect(cluster.node(leader).raft.currentStatus().role).toBe("follower");
+  expect(await cluster.settle(adding)).toBe(1);
+  cluster.thread(leader).application.resume();
+  expect(await cluster.settle(cluster.node(leader).read.counters.get("hits"))).toBe(1);
+  expect(cluster.problems).toMatchObject([{ id: leader, event: { code: "QUORATE_LOOP_SLOW" } }]);
+});
+
+test.each([1, 2] as const)("leadership passes by the hanging follower %i", async (position) => {
+  const cluster = await ThreadedCluster.start();
+  const { roles } = cluster;
+  const healthy = roles[position === 1 ? 2 : 1];
+  const { term } = cluster.node(healthy).raft.currentStatus();
+  cluster.thread(roles[position]).application.block();
+  await cluster.clock.run(500);
+  cluster.thread(roles[0]).application.block();
+  await cluster.clock.run(6500);
+  const status = cluster.node(healthy).raft.currentStatus();
+  expect(status).toMatchObject({ role: "leader", term: term + 1 });
+});
+
+test("a hanging member that alone can win the election passes leadership on", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [leader, hanging, behind] = cluster.roles;
+  cluster.thread(hanging).application.block();
+  await cluster.clock.run(5500);
+  cluster.isLost = ({ to, type }) => to === behind && type === "appendRequest";
+  await cluster.settle(cluster.node(leader).call.counters.add(hit));
+  await cluster.settle(cluster.node(leader).close());
+  cluster.isLost = () => false;
+  const adding = cluster.node(behind).call.counters.add(hit, { timeoutMs: 3000 });
+  expect(await cluster.settle(adding)).toBe(2);
+});
+
+test.each(["application", "worker"] as const)(
+  "a block of the %s counts as at most one election timeout",
+  async (side) => {
+    const cluster = await ThreadedCluster.start();
+    const { raft } = cluster.node(cluster.leader);
+    const loop = cluster.thread(cluster.leader)[side];
+    const beforeMs = raft.activeMs();
+    loop.block();
+    await cluster.clock.run(4000);
+    loop.resume();
+    await cluster.clock.run(1);
+    expect(raft.activeMs() - beforeMs).toBeLessThanOrEqual(301);
+  },
+);
+
+test("the time of an idle leader runs exactly as fast as its clock", async () => {
+  const cluster = await ThreadedCluster.start();
+  const { layer } = cluster.node(cluster.leader).machine;
+  const beforeMs = layer.queryContext().elapsedMs;
+  await cluster.clock.run(4000);
+  expect(layer.queryContext().elapsedMs - beforeMs).toBe(4000);
+});
+
+test("a lease read that begins after a block does not rest on the old lease", async () => {
+  const cluster = await ThreadedCluster.start({ raft: { leaseReads: true } });
+  const [leader, follower] = cluster.roles;
+  cluster.thread(leader).application.block();
+  cluster.isLost = ({ from, to }) => from === leader || to === leader;
+  await cluster.settle(cluster.node(follower).call.counters.add(hit));
+  const reading = cluster.node(leader).read.counters.get("hits", { consistency: "lease" });
+  cluster.thread(leader).application.resume();
+  await cluster.clock.run(100);
+  cluster.isLost = () => false;
+  expect(await cluster.settle(reading)).toBe(1);
+});
+
+test("a stale read is refused if a block has made its answer too old", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [, follower] = cluster.roles;
+  const { application, worker } = cluster.thread(follower);
+  const options = { consistency: "stale", maxAgeMs: 500 } as const;
+  const call = { path: "counters.get", input: "hits" };
+  worker.block();
+  const reading = cluster.node(follower).raft.query(call, options);
+  const ends = Promise.allSettled([reading]);
+  await cluster.clock.run(1);
+  application.block();
+  worker.resume();
+  await cluster.block(follower, 1000);
+  expect(await ends).toMatchObject([{ reason: { code: "QUORATE_STALE_TOO_OLD" } }]);
+});
+
+test("the reports for a blocked application are limited", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [leader, follower] = cluster.roles;
+  const thread = cluster.thread(follower);
+  thread.application.block();
+  const adding = async () => {
+    for (let count = 0; count < MAX_UNREAD / 4; count += 1) {
+      await cluster.node(leader).call.counters.add(hit);
+    }
+  };
+  await cluster.settle(adding());
+  await cluster.clock.run(200);
+  const sent = thread.batches.length;
+  await cluster.clock.run(1000);
+  expect(thread.batches).toHaveLength(sent);
+  thread.application.resume();
+  const hits = await cluster.settle(cluster.node(follower).read.counters.get("hits"));
+  expect(hits).toBe(MAX_UNREAD / 4);
+});

@@ -1,0 +1,126 @@
+// The option `worker` with real threads and processes.
+
+import { execFile } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { cp, mkdtemp, rm, symlink } from "node:fs/promises";
+import { once } from "node:events";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { systemClock } from "@quorate/contracts";
+import { memoryLogStorage } from "@quorate/memory";
+import { expect, onTestFinished, test } from "vitest";
+import { startNode, type WorkerNodeOptions } from "../../src/index.ts";
+import { counters, hit } from "../support/state-cluster.ts";
+import { makeFail } from "../support/worker-adapters.ts";
+
+const module = new URL("../support/worker-adapters.ts", import.meta.url);
+const state = { counters };
+
+function optionsOf(network: string = randomUUID()): WorkerNodeOptions<typeof state> {
+  const name = { module, export: "networkName", options: { name: network } };
+  return {
+    cluster: "threads",
+    id: "a",
+    members: { a: "a" },
+    state,
+    worker: true,
+    storage: { module, export: "stores" },
+    transport: { module, export: "broadcast", options: { network: name } },
+    onEvent: () => {},
+  };
+}
+
+test("the worker transfers leadership while the application's thread is blocked", async () => {
+  const network = randomUUID();
+  const options = { ...optionsOf(network), members: { a: "a", b: "b" } };
+  await using a = await startNode({ ...options, worker: { hangMs: 200 } });
+  await using b = await startNode({ ...options, id: "b", worker: { hangMs: 600_000 } });
+  await Promise.all([a.ready(), b.ready()]);
+  await expect
+    .poll(async () => {
+      await b.raft.transferLeadership("a").catch(() => {});
+      return a.raft.currentStatus().role;
+    })
+    .toBe("leader");
+  const blocked = new Int32Array(new SharedArrayBuffer(4));
+  const hasTransferred = () => {
+    Atomics.wait(blocked, 0, 0, 1000);
+    return b.raft.currentStatus().role === "leader";
+  };
+  await expect.poll(hasTransferred).toBe(true);
+  expect(await a.call.counters.add(hit, { timeoutMs: 60_000 })).toBe(1);
+});
+
+test("a snapshot in the worker's store can be read", async () => {
+  await using node = await startNode(optionsOf());
+  await node.call.counters.add(hit, { timeoutMs: 60_000 });
+  const source = await node.openSnapshot();
+  let sizeBytes = 0;
+  for await (const chunk of source?.chunks() ?? []) sizeBytes += chunk.byteLength;
+  expect(sizeBytes).toBe(source?.snapshot.sizeBytes);
+});
+
+test.each([
+  ["throw", "has crashed: a defect of the adapter"],
+  ["exit", "it exited with code 3"],
+  ["fill", "has exhausted its heap"],
+])("a worker that ends by %s fails its node", async (how, text) => {
+  const network = randomUUID();
+  await using node = await startNode({ ...optionsOf(network), worker: { maxHeapBytes: 2 ** 25 } });
+  makeFail(network, how);
+  await once(node.signal, "abort");
+  const error = { code: "QUORATE_WORKER_FAILED", message: expect.stringContaining(text) };
+  await expect(node.call.counters.add(hit)).rejects.toMatchObject(error);
+});
+
+test.each<[string, object]>([
+  ["storage", { storage: memoryLogStorage() }],
+  ["transport", { transport: () => {} }],
+  ["snapshots.store", { snapshots: { store: { load() {} } } }],
+  ["storage.options.onFull", { storage: { module, export: "stores", options: { onFull() {} } } }],
+  ["storage.options[0]", { storage: { module, export: "stores", options: [new Map()] } }],
+  ["storage.module", { storage: { module: "@quorate/memory", export: "stores" } }],
+  ["storage.module", { storage: { module: new URL("none.js", module), export: "stores" } }],
+  ["storage.export", { storage: { module, export: "none" } }],
+  ["storage", { storage: { module, export: "networkName", options: { name: "no storage" } } }],
+  ["storage", { worker: false }],
+  ["worker.hangMs", { worker: { hangMs: 0 } }],
+  ["clock", { clock: systemClock }],
+  ["random", { random: Math.random }],
+])("a wrong option %s is refused by its name", async (option, wrong) => {
+  const error = { code: "QUORATE_OPTIONS_INVALID", details: { option } };
+  await expect(startNode({ ...optionsOf(), ...wrong })).rejects.toMatchObject(error);
+});
+
+/** Runs a program that starts a node from `entry`, and must end by itself. */
+async function outputOf(entry: URL): Promise<string> {
+  const program = `
+    import { startNode } from "${entry.href}";
+    try {
+      const node = await startNode({ ...${JSON.stringify(optionsOf())}, state: {} });
+      await node.ready();
+      await node.close();
+      console.log("closed");
+    } catch (error) {
+      console.log(error.code, error.hint);
+    }`;
+  const flags = ["--conditions=quorate-source", "--max-old-space-size=256", "--input-type=module"];
+  return (await promisify(execFile)(process.execPath, [...flags, "--eval", program])).stdout;
+}
+
+test("a process with flags that workers refuse starts a node, and ends after close", async () => {
+  expect(await outputOf(new URL("../../src/index.ts", import.meta.url))).toBe("closed\n");
+});
+
+test("without the worker's file, the start says what to keep external", async () => {
+  const directory = await mkdtemp(join(tmpdir(), "quorate-worker-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const root = join(import.meta.dirname, "../..");
+  const filter = (path: string) => !path.endsWith("main.ts");
+  await cp(join(root, "src"), join(directory, "src"), { recursive: true, filter });
+  await symlink(join(root, "node_modules"), join(directory, "node_modules"));
+  const output = await outputOf(pathToFileURL(join(directory, "src/index.ts")));
+  expect(output).toMatch(/^QUORATE_WORKER_MISSING Keep @quorate\/node .* external/);
+});
