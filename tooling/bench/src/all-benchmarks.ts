@@ -26,6 +26,7 @@ export async function loadBenchmarks({
     import("./benchmarks/machines.ts").then((file) => file.machineBenchmarks),
     import("./benchmarks/calls.ts").then((file) => [
       ...file.embeddedBenchmarks(),
+      ...file.embeddedBenchmarks({ usesWorker: true }),
       ...file.portBenchmarks(),
     ]),
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),

@@ -19,6 +19,7 @@ export interface Settings {
   readonly maxStateBytes: number;
   /** Off when rates are measured, because its timer costs processor time. */
   readonly measuresStalls: boolean;
+  readonly usesWorker: boolean;
 }
 
 export type Actions = typeof actions;
@@ -61,8 +62,7 @@ const node = await startNode({
   members: settings.members,
   state: { store },
   stateLimits: { maxStateBytes: settings.maxStateBytes },
-  ...files(settings.id),
-  transport: tcp({ codec: msgpackCodec() }),
+  ...(settings.usesWorker ? adaptersInWorker() : adaptersHere()),
 });
 
 const operations = {
@@ -119,6 +119,24 @@ const actions = {
     return process.memoryUsage.rss();
   },
 };
+
+function adaptersHere() {
+  return { ...files(settings.id), transport: tcp({ codec: msgpackCodec() }) };
+}
+
+function adaptersInWorker() {
+  const adapter = (name: string, exported: string, options?: unknown) => ({
+    module: import.meta.resolve(name),
+    export: exported,
+    options,
+  });
+  const codec = adapter("@quorate/codec-msgpack", "msgpackCodec");
+  return {
+    worker: true,
+    storage: adapter("@quorate/storage-file", "files", settings.id),
+    transport: adapter("@quorate/transport-tcp", "tcp", { codec }),
+  } as const;
+}
 
 async function putAll(keys: readonly string[]): Promise<void> {
   const results = await node.batch(

@@ -25,6 +25,7 @@ test.for(chosen)("$name yields a figure of the report", patiently, async (benchm
 test("every call of an application is measured", patiently, async () => {
   const benchmarks = [
     ...embeddedBenchmarks({ usesSources: true }),
+    ...embeddedBenchmarks({ usesSources: true, usesWorker: true }).slice(0, 2),
     ...portBenchmarks(serverCommand),
   ];
   const measured = (await measure(benchmarks, briefly)).map(({ name }) => name);

@@ -25,15 +25,21 @@ const embeddedWrites: Readonly<Record<string, Calls>> = {
   single: { operation: "put", at: "leader", inFlight: 1 },
 };
 
-export function embeddedBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
-  const onCluster = sharing(embedded({ keys: KEYS, measuresStalls: false, usesSources }));
-  const group = "embedded";
+/** With `usesWorker`, the group is `worker`: the same calls with Raft in a worker thread. */
+export function embeddedBenchmarks({
+  usesSources = false,
+  usesWorker = false,
+} = {}): readonly Benchmark[] {
+  const onCluster = sharing(
+    embedded({ keys: KEYS, measuresStalls: false, usesSources, usesWorker }),
+  );
+  const group = usesWorker ? "worker" : "embedded";
   return [
     ...Object.entries(embeddedWrites).map(([name, calls]) => {
       const open = onCluster((cluster) => writesInside(cluster, calls));
-      return { group, name: `embedded-${name}`, unit, open };
+      return { group, name: `${group}-${name}`, unit, open };
     }),
-    { group, name: "embedded-stale-read", unit: "µs/read", open: onCluster(staleReads) },
+    { group, name: `${group}-stale-read`, unit: "µs/read", open: onCluster(staleReads) },
   ];
 }
 

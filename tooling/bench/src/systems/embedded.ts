@@ -10,13 +10,16 @@ export interface EmbeddedOptions {
   readonly measuresStalls: boolean;
   /** Runs the sources instead of the built packages. Only for tests: it changes the figures. */
   readonly usesSources: boolean;
+  /** Runs Raft in a worker thread. Default false. */
+  readonly usesWorker?: boolean;
 }
 
 /** More than a key with a value of 128 bytes takes in the quota, or in the heap. */
 const BYTES_PER_KEY = 400;
 const MiB = 2 ** 20;
 
-export function embedded({ keys, measuresStalls, usesSources }: EmbeddedOptions): System {
+export function embedded(options: EmbeddedOptions): System {
+  const { keys, measuresStalls, usesSources, usesWorker = false } = options;
   const maxStateBytes = 64 * MiB + keys * BYTES_PER_KEY;
   const nodeFlags = [
     "--expose-gc",
@@ -27,7 +30,14 @@ export function embedded({ keys, measuresStalls, usesSources }: EmbeddedOptions)
     command({ id, http }, all) {
       if (!usesSources) build();
       const members = Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`]));
-      const settings: Settings = { id, members, controlPort: http, maxStateBytes, measuresStalls };
+      const settings: Settings = {
+        id,
+        members,
+        controlPort: http,
+        maxStateBytes,
+        measuresStalls,
+        usesWorker,
+      };
       const program = join(import.meta.dirname, "../embedded-member.ts");
       return [process.execPath, ...nodeFlags, program, JSON.stringify(settings)];
     },
