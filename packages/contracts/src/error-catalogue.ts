@@ -357,6 +357,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The release of this member lacks a breaking migration that the cluster has begun",
     "Call another member, and deploy the release with that migration to this one.",
   ),
+  QUORATE_MIGRATION_BLOCKED: permanent(
+    "A breaking migration cannot begin, because not every member reports that it has the step",
+    "Deploy the release to every member, remove those that are gone for good, and migrate again.",
+  ),
   QUORATE_RESTORE_FAILED: permanent(
     "The restored cluster refuses writes, because onRestore threw an error",
     "Correct onRestore and deploy the correction. The next leader runs it again.",

@@ -27,7 +27,7 @@ type Question = {
 };
 
 /** The first byte of each call. */
-export const callTypes = { requests: 0x01, leaderReport: 0x02 } as const;
+export const callTypes = { requests: 0x01, leaderReport: 0x02, migrationSteps: 0x03 } as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;

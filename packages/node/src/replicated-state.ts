@@ -1,15 +1,21 @@
 // A state as one member holds it: the engine for tables under the layer for calls, with its
 // watches. The Raft node drives it as its state machine.
 
-import type {
-  Clock,
-  CommittedCommand,
+import {
+  type Clock,
+  type CommittedCommand,
   QuorateError,
-  Random,
-  StoredSnapshot,
+  type Random,
+  type StoredSnapshot,
 } from "@quorate/contracts";
 import type { Call, CommandFailure, State, StateLimits, Watcher } from "@quorate/state";
-import { TableEngine, Watches } from "@quorate/state/internal";
+import {
+  ChangePages,
+  changesPath,
+  releaseOutdated,
+  TableEngine,
+  Watches,
+} from "@quorate/state/internal";
 import { CallLayer } from "./calls/call-layer.ts";
 import type { AnswersSize } from "./calls/kept-answers.ts";
 import type { TimeLimit } from "./calls/time-limit.ts";
@@ -44,6 +50,8 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   readonly limits: StateLimits;
   readonly tables: TableEngine;
   readonly layer: CallLayer;
+  /** Returns the id for cursors. The node sets it, before the first watch. */
+  clusterId = (): string | undefined => undefined;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   #isRestoring = false;
@@ -59,14 +67,21 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       ...(around !== undefined && { around }),
     });
     this.layer = new CallLayer({ ...parts, engines: [this.tables] });
+    const pages = new ChangePages(state, this.tables);
     this.#watches = new Watches({
       clock,
-      query: (call, observer) => this.tables.read(call, this.layer.queryContext(), observer),
+      query: (call, observer) =>
+        call.path === changesPath
+          ? pages.read(call.input, { clusterId: this.#knownClusterId(), observer })
+          : this.tables.read(call, this.layer.queryContext(), observer),
       lastApplied: () => this.layer.lastIndex,
       canRead: () => !this.#isRestoring,
     });
     this.tables.subscribe({
-      onWrite: (table, key) => this.#watches.written(table, key),
+      onWrite: (table, key) => {
+        this.#watches.written(table, key);
+        this.#watches.written(changesPath, table);
+      },
       onReplaced: () => this.#watches.replaced(),
     });
   }
@@ -79,6 +94,12 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
   get divergence(): QuorateError | undefined {
     return this.tables.divergence;
+  }
+
+  /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
+  get outdated(): QuorateError | undefined {
+    const { missing } = this.tables.migrations;
+    return missing.length === 0 ? undefined : releaseOutdated(missing);
   }
 
   /** By command, since the start. Only the leader runs commands. */
@@ -132,6 +153,14 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** Ends the timers of the watches. */
   close(): void {
     this.#watches.close();
+  }
+
+  /** A member has the id in its store a moment after its first contact with the leader. */
+  #knownClusterId(): string {
+    const clusterId = this.clusterId();
+    if (clusterId !== undefined) return clusterId;
+    const message = "this member has not stored the id of its cluster yet";
+    throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
   }
 
   /** Callers cannot make the map grow: an unknown command does not run. */

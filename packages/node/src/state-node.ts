@@ -10,6 +10,7 @@ import {
   type Call,
   type CallResult,
   type Calls,
+  type Changes,
   commandCallers,
   commandPlanners,
   copyCall,
@@ -19,11 +20,14 @@ import {
   type State,
   type Watches,
 } from "@quorate/state";
-import { decodeRequest, encodeBody, TABLES } from "@quorate/state/internal";
+import { changeFollowers, decodeRequest, encodeBody, TABLES } from "@quorate/state/internal";
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { LeaderChanges } from "./leader-changes.ts";
+import { migrate } from "./migrations/migrate.ts";
+import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
+import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./new-cluster.ts";
@@ -86,6 +90,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `QUORATE_STALE_TOO_OLD` when the leader no longer confirms that this member is up to date.
    */
   readonly watch: Watches<S>;
+  /**
+   * The tables of the state, with every committed write: one item for each call, in order. Without
+   * `after`, a copy comes first, which includes every acknowledged write. A feed ends and throws
+   * like a watch. It throws `QUORATE_CURSOR_EXPIRED` if it cannot continue without a gap.
+   */
+  readonly changes: Changes<S>;
   readonly id: NodeId;
   readonly cluster: string;
   /** The definitions by name. */
@@ -144,6 +154,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
       checkArgument(watchOptions, "options", options);
       return watch(copyCall(call), options);
     });
+    this.changes = changeFollowers(state, watch);
+    parts.machine.clusterId = () => parts.raft.clusterId;
+    stepAsideIfOutdated(parts, this.#leaderChanges);
   }
 
   /** Aborted when the node is closed or, with the error as its reason, when it has failed. */
@@ -157,7 +170,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * rolling update, wait for it before the next member stops.
    *
    * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
-   * `QUORATE_MEMBER_BEHIND` after that time, and with `QUORATE_CLOSED` if the node stops.
+   * `QUORATE_MEMBER_BEHIND` after that time, with `QUORATE_CLOSED` if the node stops, and with
+   * `QUORATE_RELEASE_OUTDATED` if its release lacks a breaking migration that has begun.
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
@@ -167,6 +181,26 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
     const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
     await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
+    if (this.machine.outdated !== undefined) throw this.machine.outdated;
+  }
+
+  /**
+   * Runs the migrations of this member's release in their order, in slices between other calls.
+   * Each step takes effect once, even if several members call this, or if it is called again.
+   *
+   * Waits for a leader that has the steps: without limit, or `timeoutMs` for each slice. Rejects
+   * with `QUORATE_MIGRATION_BLOCKED` unless all members report that they have a `breaking` step,
+   * and otherwise like `call`. The slices before an error stay in effect.
+   */
+  async migrate(options: CallOptions = {}): Promise<void> {
+    checkArgument(optionsOf.call, "options", options);
+    const migrator = {
+      member: this.#parts,
+      leaderChanges: this.#leaderChanges,
+      call: (call: Call, bounds: CallOptions) => this.#call(call, bounds).then(answerOf),
+      read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
+    };
+    await migrate(migrator, options);
   }
 
   /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
@@ -177,6 +211,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /** Answers a call of another member. Does not reject: errors are answers too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
+    if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
     return this.#reports.answer(data) ?? new Uint8Array(0);
   }
 
@@ -236,6 +271,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #call(call: Call | readonly Call[], options: StateCallOptions): Promise<CallResult> {
     try {
       checkArgument(optionsOf.stateCall, "options", options);
+      // The leader may accept the call, but this release would misread the answer.
+      if (this.machine.outdated !== undefined) throw this.machine.outdated;
       const body = encodeBody(call);
       return this.#calls.call({ engine: TABLES, body, key: options.idempotencyKey }, options);
     } catch (error) {
@@ -253,7 +290,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
     const { clock } = this.#parts;
-    const isOpen = () => !this.signal.aborted;
+    const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
     return repeat({ ...options, clock, isOpen, leaderChanges: this.#leaderChanges }, attempt);
   }
 }

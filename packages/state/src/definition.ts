@@ -269,11 +269,9 @@ export type Watches<S> = {
 };
 
 /** Options of a change feed. */
-export type ChangesOptions = {
+export type ChangesOptions = WatchOptions & {
   /** The cursor of the last item that was processed. Without it, the feed begins with a copy. */
   readonly after?: string | undefined;
-  /** Ends the feed. */
-  readonly signal?: AbortSignal;
 };
 
 /** The writes of one call to one table, or a part of the first copy of that table. */
@@ -288,11 +286,11 @@ export type Change<Value> = {
  * The tables of a state as functions that return their committed writes, in order and without a
  * gap. A feed throws `QUORATE_CURSOR_EXPIRED` if it no longer has the writes after its cursor.
  */
-export type Changes<S, Options = ChangesOptions> = {
+export type Changes<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
     ? {
         readonly [Alias in keyof T]: (
-          options?: ChangesOptions & Options,
+          options?: ChangesOptions,
         ) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
       }
     : never;

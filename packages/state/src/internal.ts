@@ -3,8 +3,12 @@
 
 export { encodeBody } from "./call.ts";
 export { CallerSession, type OpenedSession } from "./caller-session.ts";
+export { changeFollowers, followChanges } from "./changes/follow.ts";
+export { changesPath } from "./changes/page.ts";
+export { ChangePages } from "./changes/pages.ts";
 export { DataReader, DataWriter } from "./encoding.ts";
 export type { ChangesPage, ChangesRequest, KeyChange } from "./engine/change-feed.ts";
+export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
 export type { CopyPart, CopyPosition, CopyRequest } from "./engine/table-copy.ts";
 export {

@@ -6,7 +6,9 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./batch.ts";
 import { type Call, copyCall, encodeBody } from "./call.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";
-import type { Batch, Calls, Reads, State } from "./definition.ts";
+import { changeFollowers } from "./changes/follow.ts";
+import { localWatch } from "./changes/local-watch.ts";
+import type { Batch, Calls, Changes, Reads, State } from "./definition.ts";
 import type { CommandFailure } from "./engine/failures.ts";
 import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";
@@ -31,6 +33,8 @@ export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
   readonly batch: Batch<S, never>;
   readonly read: Reads<S, never>;
+  /** The change feed. An expiry appears when the state is next used. */
+  readonly changes: Changes<S>;
   /** Runs all steps of migrations that are not done, in order. Rejects like a call. */
   readonly migrate: () => Promise<void>;
   /** Returns 16 hexadecimal digits that are equal for states with equal records. */
@@ -75,6 +79,10 @@ export function localState<S extends State>(
     call: commandCallers(state, call),
     batch,
     read: queryCallers(state, (query) => log.read(query)),
+    changes: changeFollowers(
+      state,
+      localWatch(state, () => log.currentEngine()),
+    ),
     async migrate() {
       for (const { name } of log.currentEngine().migrations.steps) {
         let isDone = false;

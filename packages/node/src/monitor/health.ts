@@ -14,7 +14,7 @@ export type MonitoredNode = {
   readonly monitor: NodeMonitor;
   readonly machine?: Pick<
     ReplicatedState,
-    "size" | "limits" | "reachedLimit" | "refusal" | "divergence" | "effects"
+    "size" | "limits" | "reachedLimit" | "refusal" | "divergence" | "outdated" | "effects"
   >;
 };
 
@@ -164,6 +164,10 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
   if (machine?.refusal !== undefined) yield refusing(machine.refusal.code, machine.refusal.message);
+  if (machine?.outdated !== undefined) {
+    const { code, message } = machine.outdated;
+    yield refusing(code, `${id} refuses commands and queries: ${message}`);
+  }
   if (machine?.divergence !== undefined) {
     const { code, message } = machine.divergence;
     yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };

@@ -51,11 +51,12 @@ export function releaseOutdated(missing: readonly string[]): Rejected {
 }
 
 export function unknownName(
-  kind: "command" | "migration" | "query",
+  kind: "command" | "migration" | "query" | "table",
   name: string,
   known: Iterable<string>,
 ): Rejected {
-  const code = kind === "query" ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
+  const isRead = kind === "query" || kind === "table";
+  const code = isRead ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
   const names = Array.from(known).join(", ") || "none";
   return new Rejected(code, `there is no ${kind} ${shortened(name)}; there are ${names}`, {});
 }

@@ -172,6 +172,11 @@ export class TableEngine implements Engine<Call> {
     return freeBytes <= 0 || hasRefused;
   }
 
+  /** The revision of the latest committed call that wrote a table, or 0. */
+  get lastRevision(): number {
+    return this.#committed.feed.lastRevision;
+  }
+
   /** Returns committed writes of a table without a gap, or throws `QUORATE_CURSOR_EXPIRED`. */
   changesAfter(request: ChangesRequest): ChangesPage {
     return this.#committed.feed.changesAfter(request);

@@ -1,0 +1,119 @@
+// The member's side of the change feed: answers the built-in query for the next page.
+
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import type { State } from "../definition.ts";
+import { releaseOutdated, unknownName } from "../engine/failures.ts";
+import type { TableEngine } from "../engine/table-engine.ts";
+import { fingerprintOf } from "../watches/fingerprint.ts";
+import type { ReadObserver } from "../watches/read-observer.ts";
+import { formatCursor, revisionOf } from "./cursor.ts";
+import { changesPath, encodePage, type Page, type PageRequest, type Slice } from "./page.ts";
+
+type Reading = {
+  readonly clusterId: string;
+  /** Gets the key `changesPath`, with the table's stored name, if the reader has to wait. */
+  readonly observer?: Pick<ReadObserver, "onKey">;
+};
+
+/** A page ends with the first item or record that reaches this size. */
+const PAGE_BYTES = 64 * 1024;
+const SLICE_BYTES = 1024 * 1024;
+/** The large pages that are kept besides the latest one. */
+const MAX_KEPT_BYTES = 16 * SLICE_BYTES;
+
+const { object, optional, string, text, wholeNumber } = shape;
+const requestShape = object<PageRequest>({
+  table: text,
+  cursor: optional(string),
+  nextKey: optional(string),
+  page: optional(text),
+  offset: optional(wholeNumber({ from: 0 })),
+});
+
+export class ChangePages {
+  readonly #engine: TableEngine;
+  /** The stored names of the tables, by the names that readers use. */
+  readonly #tables = new Map<string, string>();
+  /**
+   * Pages of several slices, by fingerprint. A page of a copy differs after every write, so a
+   * reader would otherwise never get all slices of one page.
+   */
+  readonly #kept = new Map<string, Uint8Array>();
+  #keptBytes = 0;
+
+  constructor(state: State, engine: TableEngine) {
+    this.#engine = engine;
+    for (const [definition, { tables }] of Object.entries(state)) {
+      for (const [alias, { name }] of Object.entries(tables)) {
+        this.#tables.set(`${definition}.${alias}`, name);
+      }
+    }
+  }
+
+  /**
+   * Returns the next slice for a reader, or undefined if it has all writes of its table. The state
+   * must include every acknowledged write. Throws `QUORATE_CURSOR_EXPIRED`,
+   * `QUORATE_INPUT_INVALID`, `QUORATE_QUERY_UNKNOWN` and `QUORATE_RELEASE_OUTDATED`.
+   */
+  read(input: unknown, { clusterId, observer }: Reading): Slice | undefined {
+    const hint = "follow the change feed with `changes`";
+    check(requestShape, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
+    const request = input as PageRequest; // checked above
+    const { missing } = this.#engine.migrations;
+    if (missing.length > 0) throw releaseOutdated(missing);
+    const table = this.#tables.get(request.table);
+    if (table === undefined) throw unknownName("table", request.table, this.#tables.keys());
+
+    const { page: begun = "", offset = 0 } = request;
+    const kept = this.#kept.get(begun);
+    if (kept !== undefined) return sliceOf(kept, begun, offset);
+
+    const page = this.#pageOf(table, request, clusterId);
+    if (page === undefined) {
+      observer?.onKey(changesPath, table);
+      return undefined;
+    }
+    const bytes = encodePage(page);
+    if (bytes.length <= SLICE_BYTES) return { page: "", offset: 0, bytes, isLast: true };
+    const fingerprint = fingerprintOf(bytes);
+    this.#keep(fingerprint, bytes);
+    return sliceOf(bytes, fingerprint, fingerprint === begun ? offset : 0);
+  }
+
+  #pageOf(table: string, { cursor, nextKey }: PageRequest, clusterId: string): Page | undefined {
+    const engine = this.#engine;
+    const present = { clusterId, revision: engine.lastRevision };
+    const revision = cursor === undefined ? present.revision : revisionOf(cursor, present);
+    if (cursor === undefined || nextKey !== undefined) {
+      const position = { nextKey: nextKey ?? "", revision };
+      const part = engine.copyPart({ table, position, maxBytes: PAGE_BYTES });
+      const next = { cursor: formatCursor(clusterId, part.revision), nextKey: part.next?.nextKey };
+      const { writes } = part;
+      if (part.next === undefined) return { items: [{ cursor: next.cursor, writes }], next };
+      return { items: writes.length === 0 ? [] : [{ cursor: undefined, writes }], next };
+    }
+    const changes = engine.changesAfter({ table, revision, maxBytes: PAGE_BYTES });
+    if (changes.items.length === 0 && !changes.hasMore) return undefined;
+    const items = changes.items.map((item) => ({
+      cursor: formatCursor(clusterId, item.revision),
+      writes: item.writes,
+    }));
+    return { items, next: { cursor: formatCursor(clusterId, changes.revision) } };
+  }
+
+  #keep(fingerprint: string, bytes: Uint8Array): void {
+    if (this.#kept.has(fingerprint)) return;
+    for (const [oldest, { length }] of this.#kept) {
+      if (this.#keptBytes <= MAX_KEPT_BYTES) break;
+      this.#kept.delete(oldest);
+      this.#keptBytes -= length;
+    }
+    this.#kept.set(fingerprint, bytes);
+    this.#keptBytes += bytes.length;
+  }
+}
+
+function sliceOf(bytes: Uint8Array, page: string, offset: number): Slice {
+  const end = offset + SLICE_BYTES;
+  return { page, offset, bytes: bytes.subarray(offset, end), isLast: end >= bytes.length };
+}
