@@ -2,12 +2,14 @@
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
-import { encodeBody } from "@quorate/state/internal";
+import { encodeBody, followChanges } from "@quorate/state/internal";
 import type {
   Batch,
   Call,
   CallResult,
   Calls,
+  Changes,
+  ChangesOptions,
   PlannedCalls,
   Reads,
   Watches,
@@ -80,6 +82,12 @@ export class StateClient<S> implements AsyncDisposable {
    * throws `QUORATE_UNREACHABLE` if no node serves it for its `timeoutMs`.
    */
   readonly watch: Watches<S>;
+  /**
+   * The tables of the state, with every committed write: one item for each call, in order. Without
+   * `after`, a copy comes first. A feed continues at another node like a watch, without a gap or a
+   * repetition. It throws `QUORATE_CURSOR_EXPIRED` if the cluster no longer has the next writes.
+   */
+  readonly changes: Changes<S>;
   readonly #timeoutMs: number;
   readonly #calls: ClientCalls;
   /** Undefined over HTTP alone: pages come and go, and would leave their sessions behind. Their calls have random keys. */
@@ -104,11 +112,17 @@ export class StateClient<S> implements AsyncDisposable {
     })) as PlannedCalls<S>;
     this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
     this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
-    this.watch = namedFunctions((path) => (input?: unknown, given: WatchOptions = {}) => {
+    const watch = (call: Call, given: WatchOptions = {}) => {
       checkArgument(argumentShapes.bounds, "options", given);
       const { signal, timeoutMs = settings.watchTimeoutMs } = given;
-      return new QueryWatch(this.#calls, { path, input }, { timeoutMs, signal }).answers();
-    }) as Watches<S>;
+      return new QueryWatch(this.#calls, call, { timeoutMs, signal }).answers();
+    };
+    this.watch = namedFunctions(
+      (path) => (input?: unknown, given?: WatchOptions) => watch({ path, input }, given),
+    ) as Watches<S>;
+    this.changes = namedFunctions(
+      (table) => (given?: ChangesOptions) => followChanges(watch, table, given),
+    ) as Changes<S>;
   }
 
   /** Aborted when the client is closed, or with `QUORATE_CLUSTER_CHANGED` as its reason. */

@@ -6,10 +6,13 @@ import type { State } from "@quorate/state";
 import { clientRoute } from "./client-requests.ts";
 import { createHttpHandler, type HttpInterface, type HttpOptions } from "./http/app.ts";
 import { callRoutes } from "./http/call-routes.ts";
+import { changesRoute } from "./http/change-routes.ts";
+import { ChangeStreams } from "./http/change-streams.ts";
 import { EventFeed } from "./http/event-feed.ts";
 import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
 import { metricsRoute } from "./http/metrics.ts";
+import { migrationsRoute } from "./http/migrations.ts";
 import { type DeclareRoutes, routesOf } from "./http/routes.ts";
 import { MembershipMonitor } from "./members/membership-monitor.ts";
 import { NodeAnswers } from "./node-answers.ts";
@@ -73,6 +76,8 @@ export function nodeService<S extends State>(
   const routes = [
     ...routesOf(node.state, declare),
     ...callRoutes,
+    changesRoute,
+    migrationsRoute(node),
     clientRoute(clients, clock),
     feed.route,
     metrics,
@@ -84,6 +89,7 @@ export function nodeService<S extends State>(
     explain: () => membership.explain(),
     committedMsAgo: (index) => membership.commits.msSince(index, clock.now()),
     events,
+    changes: new ChangeStreams({ id: nodeId, watches: events, clock, maxStreams }),
     describeRefusal: options.describeRefusal ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,

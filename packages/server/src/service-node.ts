@@ -2,6 +2,7 @@
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
+import type { ChangeStreams } from "./http/change-streams.ts";
 import type { EventStreams } from "./http/event-streams.ts";
 
 type Node = StateNode<State>;
@@ -26,6 +27,8 @@ export type Service = {
   committedMsAgo(index: number): number | undefined;
   /** Watches over HTTP. */
   readonly events: EventStreams;
+  /** Change feeds over HTTP. */
+  readonly changes: ChangeStreams;
   /** Explains a refusal of a command to people; undefined if the state does not know the code. */
   describeRefusal(code: string, facts: unknown): string | undefined;
   /** Whether the node is shutting down. */

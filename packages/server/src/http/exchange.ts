@@ -1,6 +1,6 @@
 // One request to a route of an application: its checked parts, its calls of the state, and its answer.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { batchCaller, type Call, type CallResult, encodeCall } from "@quorate/state";
 import { errorOf } from "@quorate/state/internal";
 import type { Caller } from "../access/access-control.ts";
@@ -9,6 +9,7 @@ import { clusterHeaderOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
+import { type ChangesView, problemEvent } from "./change-streams.ts";
 import { deferredResponse, responseOf } from "./deferred-response.ts";
 import type { JsonValue } from "./json-value.ts";
 import { nameInPath } from "./names.ts";
@@ -142,6 +143,25 @@ export class Exchange {
       ...streamHeaders,
     };
     return new Response(stream, { status: 200, headers });
+  }
+
+  /**
+   * Resolves with the change feed of a table, such as `shop.orders`, as server-sent events.
+   * `Last-Event-ID` takes precedence over `view.after`. Rejects with the errors of a feed.
+   */
+  async changes(table: string, view: ChangesView): Promise<Response> {
+    const { changes, node } = this.#route.service;
+    const lastEventId = this.request.headers.get("last-event-id") || undefined;
+    const after = lastEventId ?? view.after;
+    const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
+      // A browser never reconnects after an error response.
+      const isTemporary = isQuorateError(error) && error.retryable;
+      if (lastEventId !== undefined && isTemporary) return problemEvent(error);
+      throw error;
+    });
+    const type = { "content-type": "text/event-stream" };
+    const headers = { ...type, ...clusterHeaderOf(node.raft), ...streamHeaders };
+    return new Response(body, { headers });
   }
 
   async #propose(call: Call | readonly Call[]): Promise<CallResult> {

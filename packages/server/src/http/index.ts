@@ -7,6 +7,8 @@ export { storableJson } from "./body.ts";
 export type { JsonObject } from "./body.ts";
 export { conditionHeaders, conditionsOf } from "./conditions.ts";
 export type { Conditions, Tags } from "./conditions.ts";
+export { changeMembers, changesQuery } from "./change-routes.ts";
+export type { ChangesView } from "./change-streams.ts";
 export { checkName } from "./names.ts";
 export { refusalMembers, requestError } from "./problem.ts";
 export { describeProblem } from "./problem-catalogue.ts";

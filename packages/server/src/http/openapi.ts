@@ -53,7 +53,7 @@ function describeRoute({ method, path, role, answer }: Route): object {
   const shared = kind && sharedFields[kind];
   const schema = { type: "string", minLength: 1, maxLength: maxNameBytes };
   const roles = [role];
-  const type = kind === "watch" ? "text/event-stream" : "application/json";
+  const type = kind === "watch" || kind === "changes" ? "text/event-stream" : "application/json";
   const successes = Object.entries(responses).map(([status, sent]) => {
     if (sent === null) return [status, { description: "Success" }];
     const content =

@@ -91,6 +91,8 @@ function knownReasons(service: Service): readonly string[] {
   if (state === "failed") reasons.push(hasFailed);
   if (state === "closed") reasons.push("the node is closed");
   if (leaderId === undefined) reasons.push("no leader is known");
+  const { outdated } = service.node.machine;
+  if (outdated !== undefined) reasons.push(outdated.message);
   const explanation = service.explain();
   if (explanation !== undefined) reasons.push(explanation);
   return reasons;

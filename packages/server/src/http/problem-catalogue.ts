@@ -81,6 +81,7 @@ const entries: Readonly<
   // 507 and not 503: waiting does not help.
   QUORATE_STATE_FULL: known(507),
   QUORATE_RELEASE_OUTDATED: known(503),
+  QUORATE_MIGRATION_BLOCKED: known(409),
   // 500 and not 503: only a corrected release helps.
   QUORATE_COMMAND_FAILED: known(500),
   QUORATE_COMMAND_ABANDONED: known(500),

@@ -68,6 +68,11 @@ export const sharedFields: Record<
   read: { query: { ...readQuery, redirect }, headers: { ...readHeaders, ...conditionHeaders } },
   write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
   watch: { headers: watchHeaders },
+  changes: {
+    headers: {
+      "Last-Event-ID": optional(v.string(), "A cursor. It takes precedence over `after`."),
+    },
+  },
 };
 
 // Forms send empty fields.
