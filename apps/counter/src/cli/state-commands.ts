@@ -7,6 +7,7 @@ import { isSameData, maxPageEntries, type Page } from "@quorate/state";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { maxTtlMs, ttlRule } from "../state/inputs.ts";
 import type { Register } from "../state/registers.ts";
+import { addChangesCommand } from "./changes-command.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "./options.ts";
 import { askCluster, type Body, type ClusterRequest, connectClient } from "./requests.ts";
@@ -131,6 +132,7 @@ export function addRegisterCommands(cli: Cli): void {
     });
 
   addPrefixCommands(cli, register, "registers");
+  addChangesCommand(cli, register);
 }
 
 function addRegisterReads(cli: Cli, register: Command): void {

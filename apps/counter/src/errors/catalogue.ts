@@ -79,6 +79,7 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NO_LEADER: noLeader,
   QUORATE_RELEASE_OUTDATED: noLeader,
   QUORATE_CLUSTER_CHANGED: preconditionFailed,
+  QUORATE_MIGRATION_BLOCKED: preconditionFailed,
   QUORATE_CURSOR_EXPIRED: preconditionFailed,
   QUORATE_LOCK_LOST: preconditionFailed,
   QUORATE_PRECONDITION: preconditionFailed,

@@ -43,11 +43,10 @@ const inspected = v.object({
 });
 const next = v.nullable(v.string());
 const page = { registers: v.array(inspected), next };
+/** A register after a write. Only `key` is present after its deletion. */
+export const registerWrite = v.partial(stored, ["value", "revision"]);
 /** The members of the events of one register, and of a page. */
-export const registerEvents = [
-  v.partial(stored, ["value", "revision"]).entries,
-  { registers: v.array(stored), next },
-];
+export const registerEvents = [registerWrite.entries, { registers: v.array(stored), next }];
 
 const found = answerSchema(inspected.entries);
 const write = { kind: "write", responses: { 200: found, 201: found } } as const;

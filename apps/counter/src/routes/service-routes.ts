@@ -3,6 +3,7 @@
 import type { DeclareRoutes } from "@quorate/server/http";
 import type { serviceState } from "../state/service-state.ts";
 import { batchRoute } from "./batch.ts";
+import { changesRoute } from "./changes.ts";
 import { counterRoutes } from "./counters.ts";
 import { registerRoutes } from "./registers.ts";
 import { watchRoute } from "./watch.ts";
@@ -13,4 +14,5 @@ export const serviceRoutes: DeclareRoutes<typeof serviceState> = (http, call, re
   registerRoutes(http, call, read);
   batchRoute(http);
   watchRoute(http);
+  changesRoute(http);
 };

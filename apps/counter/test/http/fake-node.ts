@@ -24,6 +24,7 @@ import {
   type HttpOptions,
 } from "@quorate/server/src/http/app.ts";
 import { routesOf } from "@quorate/server/http";
+import { ChangeStreams } from "@quorate/server/src/http/change-streams.ts";
 import { EventStreams } from "@quorate/server/src/http/event-streams.ts";
 import { serviceRoutes } from "../../src/routes/service-routes.ts";
 import type { Service, ServiceNode } from "@quorate/server/src/service-node.ts";
@@ -104,18 +105,21 @@ export class FakeService {
 
   #service(): Service {
     const node = this.#node();
+    const maxStreams = this.#limits?.maxWatches ?? 512;
+    const events = new EventStreams({
+      node: node.raft,
+      machine: this.machine,
+      clock: this.clock,
+      maxStreams,
+      onDefect: (error) => this.defects.push(error),
+    });
     return {
       node,
       version: "1.2.3",
       explain: () => this.explanation,
       committedMsAgo: () => this.lagMs,
-      events: new EventStreams({
-        node: node.raft,
-        machine: this.machine,
-        clock: this.clock,
-        maxStreams: this.#limits?.maxWatches ?? 512,
-        onDefect: (error) => this.defects.push(error),
-      }),
+      events,
+      changes: new ChangeStreams({ id: node.id, watches: events, clock: this.clock, maxStreams }),
       describeRefusal: (code, facts) =>
         describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),
       isDraining: () => this.draining,
