@@ -6,7 +6,7 @@ import { defineState, localState, table } from "../src/index.ts";
 const notes = defineState({
   tables: { notes: table<string>("notes"), others: table<string>("others") },
   commands: {
-    fill({ notes }, { keys, length }: { keys: string[]; length: number }) {
+    write({ notes }, { keys, length }: { keys: string[]; length: number }) {
       for (const key of keys) notes.set(key, key.repeat(length));
     },
     remove: ({ notes }, key: string) => void notes.delete(key),
@@ -19,7 +19,7 @@ test("an empty table has a copy with a cursor, and a deletion has no value", asy
   const feed = changes.notes.notes();
   expect((await feed.next()).value).toEqual({ cursor: expect.any(String), writes: [] });
   const waiting = feed.next();
-  await call.notes.fill({ keys: ["a", "b"], length: 1 });
+  await call.notes.write({ keys: ["a", "b"], length: 1 });
   await call.notes.remove("a");
   expect((await waiting).value.writes).toEqual([
     { key: "a", value: "a" },
@@ -32,7 +32,7 @@ test("a cursor outlasts any amount of writes to other tables", async () => {
   const { call, changes } = localState({ notes }, { limits: { feedBytes: 2_000_000 } });
   const { cursor: after } = (await changes.notes.notes().next()).value;
   for (let count = 0; count < 10; count += 1) await call.notes.other(400_000);
-  await call.notes.fill({ keys: ["a"], length: 1 });
+  await call.notes.write({ keys: ["a"], length: 1 });
   const { value } = await changes.notes.notes({ after }).next();
   expect(value.writes).toEqual([{ key: "a", value: "a" }]);
 });
@@ -45,7 +45,7 @@ test("a cursor of another local state is refused", async () => {
 
 test("a record of several slices is copied while other writes go on", async () => {
   const { call, changes } = localState({ notes });
-  await call.notes.fill({ keys: ["a"], length: 3_000_000 });
+  await call.notes.write({ keys: ["a"], length: 3_000_000 });
   const progress = { isCopied: false };
   const copy = changes.notes.notes().next();
   void copy.then(() => (progress.isCopied = true));

@@ -18,7 +18,8 @@ export function localWatch(state: State, currentEngine: () => TableEngine): Star
     const unsubscribe = engine.subscribe({ onCommit: onNews });
     signal?.addEventListener("abort", onNews);
     try {
-      while (signal?.aborted !== true) {
+      for (;;) {
+        if (signal?.aborted === true) break;
         currentEngine();
         yield pages.read(input, { clusterId });
         await news.promise;
