@@ -71,6 +71,9 @@ type DropStep = {
   readonly table?: undefined;
 };
 
+/** A step that `defineState` has checked. It fits all tables, so a definition can be spread. */
+type CheckedMigration = (RewriteStep<never, never> | DropStep) & { readonly breaking?: boolean };
+
 /** Tables, commands and queries that belong together. */
 export type Definition<
   T extends Tables = Tables,
@@ -80,7 +83,7 @@ export type Definition<
   readonly tables: T;
   readonly commands: C;
   readonly queries: Q;
-  readonly migrations: { readonly [step: string]: Migration };
+  readonly migrations: { readonly [step: string]: CheckedMigration };
   /** The commands for which a service requires the role `admin`. */
   readonly adminCommands: readonly string[];
   onRestore?(tables: WritableTables<T>, restoredAt: number, context: Context): void;

@@ -13,7 +13,7 @@ const more = answered({ isDone: false });
 const done = answered({ isDone: true });
 
 function memberWith(step: Step, options?: MemberOptions): Member {
-  return new Member({ notes: { ...notes, migrations: { step } } }, options);
+  return new Member({ notes: defineState({ ...notes, migrations: { step } }) }, options);
 }
 
 function slice(member: Member): unknown {

@@ -3,7 +3,13 @@
 import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { Data } from "../data.ts";
-import { type Context, type Definition, definitionShape, type State } from "../definition.ts";
+import {
+  type Context,
+  type Definition,
+  definitionShape,
+  type Migration,
+  type State,
+} from "../definition.ts";
 import { interned } from "../encoding.ts";
 import type { Tables, WritableTable } from "../table.ts";
 
@@ -84,7 +90,7 @@ function bind(run: unknown, { tables }: Definition): UserFunction {
 }
 
 function stepsOf(definitionName: string, { tables, migrations }: Definition): Step[] {
-  return Object.entries(migrations).map(([stepName, step]) => {
+  return Object.entries<Migration>(migrations).map(([stepName, step]) => {
     const name = `${definitionName}.${stepName}`;
     const isBreaking = step.breaking ?? false;
     if (step.drop !== undefined) return { name, table: step.drop, isBreaking, each: undefined };
