@@ -112,5 +112,6 @@ test.each([
   [{ table: "notes" }, "QUORATE_STATE_INVALID"],
   [{ drop: "old", table: "notes" }, "QUORATE_STATE_INVALID"],
 ])("the step %j is refused", (step, code) => {
-  expect(() => memberWith(step as never)).toThrow(expect.objectContaining({ code }));
+  const unchecked = { ...notes, migrations: { step: step as never } };
+  expect(() => new Member({ notes: unchecked })).toThrow(expect.objectContaining({ code }));
 });
