@@ -142,7 +142,7 @@ export class Leader {
     );
     if (pipeline.canSeal) this.#seal(phase);
     // Otherwise the next turn follows when a batch is confirmed.
-    if (pipeline.hasRoom) this.#turns.after(this.#nextDueMs(pipeline) - this.#now());
+    if (pipeline.hasRoom) this.#planNextTurn(pipeline);
     this.#expectPause(this.#retries.isStarting || pipeline.hasLargeBatch);
   }
 
@@ -165,9 +165,7 @@ export class Leader {
       }
       const nowMs = clock.now();
       if (end === "needsStart") this.#retries.add(submission, nowMs);
-      if (nowMs < endMs) continue;
-      this.#turns.soon();
-      break;
+      if (nowMs >= endMs) break;
     }
     return true;
   }
@@ -181,9 +179,11 @@ export class Leader {
     if (pipeline.isIdle && elapsedMs >= this.#nextEmptyBatchMs()) pipeline.isNeeded = true;
   }
 
-  #nextDueMs(pipeline: Pipeline): number {
+  #planNextTurn(pipeline: Pipeline): void {
+    if (this.#queue.size > 0 || this.#retries.hasStarted) return this.#turns.soon();
     const emptyBatchMs = pipeline.isIdle ? this.#nextEmptyBatchMs() : Infinity;
-    return Math.min(this.#nextDeadlineMs(), pipeline.answers.nextExpiryMs, emptyBatchMs);
+    const dueMs = Math.min(this.#nextDeadlineMs(), pipeline.answers.nextExpiryMs, emptyBatchMs);
+    this.#turns.after(dueMs - this.#now());
   }
 
   #nextDeadlineMs(): number {
@@ -204,11 +204,9 @@ export class Leader {
   }
 
   #seal({ pipeline, outbox }: Running): void {
-    const wasFull = !pipeline.hasRoom;
     const { batch, held } = pipeline.seal(this.#counter, this.#now());
     this.#counter += 1;
     this.#parts.held.hold(batch.name, held);
-    if (wasFull) this.#turns.soon();
     outbox.send(batch);
   }
 

@@ -105,7 +105,7 @@ export class PendingAnswers {
     }
     // Numbers can be guessed. Without the secret, one caller could read the answers of another, or
     // occupy its numbers so that its calls have no effect.
-    const secret = randomId(random) + randomId(random);
+    const secret = [randomId(random), randomId(random)].join("");
     const session = this.#committed.lastSession + pending + 1;
     const opened = { session, secret, maxInFlight, timeoutMs };
     this.#open.opened.push(opened);
@@ -196,14 +196,22 @@ export class PendingAnswers {
 export function hashOfRequest({ engine, body }: CallRequest): number {
   let low = engine;
   let high = body.length;
-  for (let at = 0; at < body.length; at += 1) {
-    const byte = body[at] ?? 0;
-    low = Math.imul(low ^ byte, 0x9e3779b1);
+  for (let at = 0; at < body.length; at += 4) {
+    const word = wordAt(body, at);
+    low = Math.imul(low ^ word, 0x9e3779b1);
     low ^= low >>> 15;
-    high = Math.imul(high + byte, 0x85ebca6b);
+    high = Math.imul(high + word, 0x85ebca6b);
     high ^= high >>> 13;
   }
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
+/** Returns four bytes as a number, or fewer at the end. */
+function wordAt(bytes: Uint8Array, start: number): number {
+  let word = 0;
+  const end = Math.min(start + 4, bytes.length);
+  for (let at = start; at < end; at += 1) word = (word << 8) | (bytes[at] ?? 0);
+  return word;
 }
 
 function compare(answer: KeptAnswer | undefined, requestHash: number, isByKey: boolean): Recall {

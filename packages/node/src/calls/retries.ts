@@ -28,9 +28,14 @@ export class Retries {
     return this.#waiting.sizeBytes;
   }
 
+  /** True if `takeStarted` has a call. */
+  get hasStarted(): boolean {
+    return this.#started.size > 0;
+  }
+
   /** True from the start of a call until it has run. */
   get isStarting(): boolean {
-    return this.#starting !== undefined || this.#started.size > 0;
+    return this.#starting !== undefined || this.hasStarted;
   }
 
   add(submission: Submission, nowMs: number): void {
