@@ -2,7 +2,7 @@
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
-import { encodeBody, followChanges } from "@quorate/state/internal";
+import { Bundler, type Shipment, encodeBody, followChanges } from "@quorate/state/internal";
 import type {
   Batch,
   Call,
@@ -26,7 +26,7 @@ import type {
   ClientReadOptions,
   ConnectOptions,
 } from "./options.ts";
-import { type CallKind, PendingCall } from "./pending-call.ts";
+import { type CallBounds, type CallKind, type Command, PendingCall } from "./pending-call.ts";
 import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import type { ServerStatus, Transferred } from "./protocol/status.ts";
@@ -94,6 +94,7 @@ export class StateClient<S> implements AsyncDisposable {
   readonly #numbered: NumberedCalls | undefined;
   /** Reads the cluster id from the leader, if the first command of the client has no session. */
   readonly #identification: Prerequisite;
+  readonly #bundler: Bundler;
 
   /** Use `connect`. */
   constructor(options: ConnectOptions) {
@@ -104,6 +105,7 @@ export class StateClient<S> implements AsyncDisposable {
       ? new NumberedCalls(this.#calls)
       : undefined;
     this.#identification = new Prerequisite(this.#calls, { kind: identifying, request: emptyRead });
+    this.#bundler = new Bundler((shipment) => this.#ship(shipment), settings.clock);
     // The compiler checks names and inputs, and so do the servers.
     this.call = namedFunctions((path) => this.#command(path)) as Calls<S, ClientCallOptions>;
     const planned = namedFunctions((path) => (input?: unknown) => ({
@@ -188,8 +190,17 @@ export class StateClient<S> implements AsyncDisposable {
 
   #command(path: string) {
     const kind: CallKind = { name: path, needsLeader: true, effect: "once" };
-    return async (input?: unknown, options?: ClientCallOptions): Promise<unknown> =>
-      answerOf(await this.#submit(kind, { path, input }, options));
+    return (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
+      try {
+        checkArgument(argumentShapes.call, "options", options);
+        const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
+        const canShare = this.#numbered && signal === undefined && idempotencyKey === undefined;
+        if (canShare) return this.#bundler.call({ path, input }, timeoutMs);
+        return this.#submit(kind, { path, input }, options).then(answerOf);
+      } catch (error) {
+        return Promise.reject(error);
+      }
+    };
   }
 
   #submit(
@@ -200,7 +211,18 @@ export class StateClient<S> implements AsyncDisposable {
     checkArgument(argumentShapes.call, "options", options);
     const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
     const command = { body: encodeBody(call), key: idempotencyKey };
-    const pending = new PendingCall(this.#calls, kind, { timeoutMs, signal });
+    this.#bundler.flush();
+    return this.#send(kind, command, { timeoutMs, signal });
+  }
+
+  #ship({ path, body, isBundle, isRetry, timeoutMs }: Shipment): Promise<CallResult> {
+    const name = isBundle ? `${path} and other calls` : path;
+    const kind: CallKind = { name, needsLeader: true, effect: "once" };
+    return this.#send(kind, { body, isBundle, isRetry }, { timeoutMs });
+  }
+
+  #send(kind: CallKind, command: Command, bounds: CallBounds): Promise<CallResult> {
+    const pending = new PendingCall(this.#calls, kind, bounds);
     if (this.#numbered === undefined) {
       const keyed = new KeyedCall(this.#calls, pending, command);
       pending.naming = keyed;

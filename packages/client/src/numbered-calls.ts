@@ -145,8 +145,8 @@ class SessionCall implements Naming {
     const [session, numbered] = taken;
     this.#session = session;
     this.#sequence = numbered.sequence;
-    const { body, key } = this.#command;
-    void this.#pending.send(toClientRequest({ type: "call", engine: TABLES, body, key, numbered }));
+    const request = { ...this.#command, type: "call", engine: TABLES, numbered } as const;
+    void this.#pending.send(toClientRequest(request));
   }
 
   release(hasSessionEnded: boolean): void {

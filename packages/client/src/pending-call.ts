@@ -4,7 +4,7 @@
 import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeResult } from "@quorate/state";
-import { errorOf, markRetry } from "@quorate/state/internal";
+import { type CallRequest, errorOf, markRetry } from "@quorate/state/internal";
 import type { ClientCalls, Endpoints } from "./calls.ts";
 import type { Receiver, Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
@@ -24,8 +24,8 @@ export type CallKind = {
   readonly isForAnyCluster?: boolean;
 };
 
-/** The encoded call or batch, and the idempotency key that the caller has given. */
-export type Command = { readonly body: Uint8Array; readonly key: string | undefined };
+/** The encoded call, batch or bundle, and the idempotency key that the caller has given. */
+export type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
 
 /** Gives a command the name by which a leader recognizes its repetitions: a number, or a key. */
 export type Naming = {

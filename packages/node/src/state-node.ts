@@ -20,7 +20,13 @@ import {
   type State,
   type Watches,
 } from "@quorate/state";
-import { changeFollowers, decodeRequest, encodeBody, TABLES } from "@quorate/state/internal";
+import {
+  Bundler,
+  changeFollowers,
+  decodeRequest,
+  encodeBody,
+  TABLES,
+} from "@quorate/state/internal";
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
@@ -38,7 +44,7 @@ import type { ReplicatedState } from "./replicated-state.ts";
 import { chunksOf } from "./snapshot-bytes.ts";
 import { ChecksumReader } from "./snapshot-checksum.ts";
 import type { StateRaft } from "./state-raft.ts";
-import { repeat } from "./waiting.ts";
+import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
 import { queryWatcher } from "./watch.ts";
 
 /** The parts of a node for replicated state, whatever its definitions are. */
@@ -112,6 +118,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #leaderChanges = new LeaderChanges();
   readonly #parts: Member;
   readonly #calls: NodeCalls;
+  readonly #bundler: Bundler;
 
   constructor(state: S, parts: Member) {
     this.#parts = parts;
@@ -137,9 +144,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.raft = parts.raft;
     this.machine = parts.machine;
     this.addresses = parts.addresses;
-    this.call = commandCallers(state, (call, options) =>
-      this.#call(call, options ?? {}).then(answerOf),
+    this.#bundler = new Bundler(
+      ({ body, isBundle, isRetry, timeoutMs }) =>
+        this.#calls.call({ type: "call", engine: TABLES, body, isBundle, isRetry }, { timeoutMs }),
+      parts.clock,
     );
+    this.call = commandCallers(state, (call, options) => this.#callCommand(call, options ?? {}));
     this.batch = batchCaller(commandPlanners(state), (calls, options) =>
       this.#call(calls, options ?? {}),
     );
@@ -268,16 +278,33 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return this.close();
   }
 
-  #call(call: Call | readonly Call[], options: StateCallOptions): Promise<CallResult> {
+  #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {
     try {
-      checkArgument(optionsOf.stateCall, "options", options);
-      // The leader may accept the call, but this release would misread the answer.
-      if (this.machine.outdated !== undefined) throw this.machine.outdated;
-      const body = encodeBody(call);
-      return this.#calls.call({ engine: TABLES, body, key: options.idempotencyKey }, options);
+      this.#checkCall(options);
+      const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, idempotencyKey } = options;
+      const canShare = signal === undefined && idempotencyKey === undefined;
+      return canShare
+        ? this.#bundler.call(call, timeoutMs)
+        : this.#call(call, options).then(answerOf);
     } catch (error) {
       return Promise.reject(error);
     }
+  }
+
+  async #call(call: Call | readonly Call[], options: StateCallOptions): Promise<CallResult> {
+    this.#checkCall(options);
+    const body = encodeBody(call);
+    this.#bundler.flush();
+    return this.#calls.call(
+      { type: "call", engine: TABLES, body, key: options.idempotencyKey },
+      options,
+    );
+  }
+
+  #checkCall(options: StateCallOptions): void {
+    checkArgument(optionsOf.stateCall, "options", options);
+    // The leader may accept the call, but this release would misread the answer.
+    if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }
 
   async #read(given: Call, options: QueryOptions): Promise<unknown> {

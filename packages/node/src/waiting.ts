@@ -18,6 +18,8 @@ export class Waiting<T> {
   isSettled = false;
   /** Records how the call ends. */
   operation: Operation | undefined;
+  /** How many calls it counts as there. */
+  calls = 1;
   readonly #startMs: number;
   readonly #resolve: (value: T) => void;
   readonly #reject: (error: unknown) => void;
@@ -41,13 +43,13 @@ export class Waiting<T> {
 
   resolve(value: T): void {
     if (!this.#settle()) return;
-    this.operation?.succeeded(this.#startMs);
+    this.operation?.succeeded(this.#startMs, this.calls);
     this.#resolve(value);
   }
 
   reject(error: unknown): void {
     if (!this.#settle()) return;
-    this.operation?.failed(error);
+    this.operation?.failed(error, this.calls);
     this.#reject(error);
   }
 

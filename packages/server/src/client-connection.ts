@@ -26,6 +26,7 @@ import {
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";
+import { isBundleRequest } from "@quorate/state/internal";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "./access/access-control.ts";
 import type { ClientLimits } from "./limits.ts";
 import { authorize, type NodeAnswers, type WatchRequest } from "./node-answers.ts";
@@ -249,7 +250,8 @@ export class ClientConnection {
       return;
     }
     try {
-      caller.countRequest();
+      // If it is limited, `authorize` refuses a bundle, and its calls arrive one by one.
+      if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
       answers.checkCluster(request, this.#expectedClusterId);
       const audit = authorize(caller, request);

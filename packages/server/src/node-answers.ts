@@ -13,6 +13,7 @@ import {
   type Place,
   type State,
 } from "@quorate/state";
+import { isBundleRequest } from "@quorate/state/internal";
 import type { Audit, Caller } from "./access/access-control.ts";
 import { checkCluster } from "./expected-cluster.ts";
 import { serverStatus } from "./status.ts";
@@ -47,6 +48,7 @@ export function authorize(caller: Caller, request: ClientRequest): Audit | undef
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
     case "write":
+      if (isBundleRequest(request.request)) caller.checkBundle();
       return caller.requireCommands(
         mayCall(request.request, caller.control.adminCommands) ? decodeCalls(request.request) : [],
       );

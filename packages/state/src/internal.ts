@@ -22,6 +22,7 @@ export {
   type CallRequest,
   decodeRequest,
   encodeRequest,
+  isBundleRequest,
   keyShape,
   markRetry,
   type NumberedCall,
@@ -33,3 +34,5 @@ export { resultOf } from "./result.ts";
 export type { ReadObserver } from "./watches/read-observer.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";
+export { bundleSize, decodeBundle } from "./bundle.ts";
+export { Bundler, type Shipment } from "./bundler.ts";

@@ -30,6 +30,12 @@ export function rejection(
   return { type: "refused", code, facts, message: message.toWellFormed() };
 }
 
+/** Returns true for a refusal that a leader of another release may not repeat. */
+export function dependsOnRelease(outcome: CallOutcome): boolean {
+  if (outcome.type === "answered" || outcome.message === undefined) return false;
+  return outcome.code === "QUORATE_COMMAND_UNKNOWN" || outcome.code === "QUORATE_RELEASE_OUTDATED";
+}
+
 /** The bytes may share a buffer with others. */
 export function encodeOutcome(outcome: CallOutcome): Uint8Array {
   return bytesOf((writer) => writeOutcome(writer, outcome));

@@ -4,6 +4,7 @@
 //   kind of a session request · [session · secret] · [acknowledged]
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { decodeBundle } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
 
@@ -35,6 +36,8 @@ export type CallRequest = CallName & {
   readonly type: "call";
   readonly engine: number;
   readonly body: Uint8Array;
+  /** True if `body` holds the bodies of several calls: see `bundle.ts`. */
+  readonly isBundle?: boolean | undefined;
 };
 
 export type Request =
@@ -50,7 +53,7 @@ const MAX_KEY_BYTES = 128;
 
 const kinds = { call: 0x10, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
 /** Added to the kind of a call. */
-const flags = { numbered: 1, keyed: 2, retry: 4, all: 7 } as const;
+const flags = { numbered: 1, keyed: 2, retry: 4, bundle: 8, all: 15 } as const;
 
 const utf8 = new TextEncoder();
 
@@ -82,16 +85,23 @@ export function decodeCall(bytes: Uint8Array): Call {
 /** Returns the call or the batch that `encodeCall` was given. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
   const request = decodeRequest(bytes);
-  if (request.type === "call" && request.engine === TABLES) return decodeBody(request.body);
+  if (request.type === "call" && request.engine === TABLES && !request.isBundle) {
+    return decodeBody(request.body);
+  }
   return new DataReader(bytes).fail("a call expected");
 }
 
 /** Returns the calls in a request: one, several, or none. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeCalls(bytes: Uint8Array): readonly Call[] {
   const request = decodeRequest(bytes);
-  return request.type === "call" && request.engine === TABLES
-    ? [decodeBody(request.body)].flat()
-    : [];
+  if (request.type !== "call" || request.engine !== TABLES) return [];
+  const bodies = request.isBundle ? decodeBundle(request.body) : [request.body];
+  return bodies.flatMap((body) => decodeBody(body));
+}
+
+export function isBundleRequest(bytes: Uint8Array): boolean {
+  const first = bytes[0] ?? 0;
+  return isCall(first) && (first & flags.bundle) !== 0;
 }
 
 /** Returns the bytes of the same request with `isRetry`. Other requests than calls are unchanged. */
@@ -126,12 +136,17 @@ export function decodeRequest(bytes: Uint8Array): Request {
   return request;
 }
 
-function writeCallHeader(writer: DataWriter, engine: number, name: CallName): void {
-  const { numbered, key, isRetry = false } = name;
+function writeCallHeader(
+  writer: DataWriter,
+  engine: number,
+  name: CallName & Pick<CallRequest, "isBundle">,
+): void {
+  const { numbered, key, isRetry = false, isBundle = false } = name;
   let first: number = kinds.call;
   if (numbered !== undefined) first |= flags.numbered;
   if (key !== undefined) first |= flags.keyed;
   if (isRetry) first |= flags.retry;
+  if (isBundle) first |= flags.bundle;
   writer.byte(first);
   writer.value(engine);
   if (numbered !== undefined) {
@@ -147,7 +162,8 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
   if (key !== undefined && !isKey(key))
     reader.fail(`a key of 1 to ${MAX_KEY_BYTES} bytes expected`);
   const isRetry = (first & flags.retry) !== 0;
-  return { type: "call", engine, numbered, key, isRetry, body: reader.rest() };
+  const isBundle = (first & flags.bundle) !== 0;
+  return { type: "call", engine, numbered, key, isRetry, isBundle, body: reader.rest() };
 }
 
 function readNumber(reader: DataReader): NumberedCall {

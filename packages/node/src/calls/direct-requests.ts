@@ -10,7 +10,7 @@ import type { Operation } from "../monitor/measurements.ts";
 import { Waiting } from "../waiting.ts";
 import { Alarms, type Sleeper } from "./alarms.ts";
 import type { CallLayer } from "./call-layer.ts";
-import type { EncodedResult, Submission } from "./submission.ts";
+import { callsIn, type EncodedResult, type Submission } from "./submission.ts";
 
 export class DirectRequests {
   readonly #layer: CallLayer;
@@ -28,6 +28,7 @@ export class DirectRequests {
   submit(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
     const caller = new Waiting<Proposed<CallResult>>(this.#clock.now(), options, "unknown");
     caller.operation = this.#operation;
+    if (request.type === "call") caller.calls = callsIn(request);
     this.#layer.submit(new DirectRequest(request, caller, this.#waiting));
     return caller.promise;
   }

@@ -150,22 +150,24 @@ export class Leader {
   #runWaiting(pipeline: Pipeline): boolean {
     const { clock } = this.#parts;
     const endMs = clock.now() + TURN_BUDGET_MS;
-    while (pipeline.hasRoom) {
+    while (pipeline.hasRoom && clock.now() < endMs) {
+      if (pipeline.isInBundle) {
+        pipeline.continueBundle(this.#now());
+        continue;
+      }
       const submission = this.#retries.takeStarted() ?? this.#queue.take();
       if (submission === undefined) break;
       // An unrecorded timeout would cost every repetition another second.
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isAbandoned && !hasTimedOut) continue;
       const end = pipeline.run(submission, this.#now(), hasTimedOut);
+      if (end === "needsStart") this.#retries.add(submission, clock.now());
       if (end === "timedOut") {
         this.undo();
         this.#timedOut = submission;
         this.#queue.putBack([submission]);
         return false;
       }
-      const nowMs = clock.now();
-      if (end === "needsStart") this.#retries.add(submission, nowMs);
-      if (nowMs >= endMs) break;
     }
     return true;
   }
@@ -180,7 +182,8 @@ export class Leader {
   }
 
   #planNextTurn(pipeline: Pipeline): void {
-    if (this.#queue.size > 0 || this.#retries.hasStarted) return this.#turns.soon();
+    const hasWork = pipeline.isInBundle || this.#queue.size > 0 || this.#retries.hasStarted;
+    if (hasWork) return this.#turns.soon();
     const emptyBatchMs = pipeline.isIdle ? this.#nextEmptyBatchMs() : Infinity;
     const dueMs = Math.min(this.#nextDeadlineMs(), pipeline.answers.nextExpiryMs, emptyBatchMs);
     this.#turns.after(dueMs - this.#now());

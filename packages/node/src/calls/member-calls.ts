@@ -19,7 +19,7 @@ import { OVERHEAD_BYTES } from "./answer-changes.ts";
 import type { CallLayer } from "./call-layer.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
-import type { EncodedResult } from "./submission.ts";
+import { callsIn, type EncodedResult } from "./submission.ts";
 
 type MemberCallsParts = {
   readonly layer: CallLayer;
@@ -128,8 +128,10 @@ export class MemberCalls implements CallOwner {
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void {
     const { operation } = this.#parts;
     this.#calls.remove(call.key);
-    if (call.task.type === "call" && error === undefined) operation.succeeded(call.startMs);
-    if (call.task.type === "call" && error !== undefined) operation.failed(error);
+    if (call.task.type === "call" && error === undefined)
+      operation.succeeded(call.startMs, callsIn(call.task));
+    if (call.task.type === "call" && error !== undefined)
+      operation.failed(error, callsIn(call.task));
     // Nothing waits for the session any more.
     if (this.#calls.size === 1) this.#opening?.reject(aborted(undefined, "none"));
     if (this.#calls.size === 0) this.#acknowledgeLater();
@@ -157,8 +159,9 @@ export class MemberCalls implements CallOwner {
       call.reject(busy("calls of this member"));
       return undefined;
     }
-    const { engine, body, key } = task;
-    return { type: "call", engine, body, key, numbered, isRetry: call.isRetry };
+    const { engine, body, key, isBundle } = task;
+    const isRetry = task.isRetry === true || call.isRetry;
+    return { type: "call", engine, body, key, numbered, isRetry, isBundle };
   }
 
   #openSession(): void {

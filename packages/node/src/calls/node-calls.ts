@@ -4,7 +4,7 @@
 import { type Clock, isQuorateError, type Outcome, type QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { CallResult } from "@quorate/state";
-import type { Request } from "@quorate/state/internal";
+import type { CallRequest, Request } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
 import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
@@ -62,16 +62,17 @@ export class NodeCalls {
     ending.addEventListener("abort", () => this.#close());
   }
 
-  /** Sends a call to whichever member leads, until it is answered. Throws if it cannot begin. */
-  call(
-    call: { readonly engine: number; readonly body: Uint8Array; readonly key: string | undefined },
-    options: CallOptions,
-  ): Promise<CallResult> {
-    const { engine, body, key } = call;
+  /** Sends a call to whichever member leads, until it is answered. */
+  call(call: Omit<CallRequest, "numbered">, options: CallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#parts.raft.limits;
-    // A transport would drop it on its way to the leader.
-    if (body.length > maxCommandBytes) this.#refuse(tooLarge(body.length, maxCommandBytes));
-    return this.#own.submit({ type: "call", engine, body, key }, options);
+    try {
+      // A transport would drop it on its way to the leader.
+      if (call.body.length > maxCommandBytes) throw tooLarge(call.body.length, maxCommandBytes);
+      return this.#own.submit(call, options);
+    } catch (error) {
+      if (!call.isBundle) this.#writes.failed(error);
+      return Promise.reject(error);
+    }
   }
 
   /** Resolves when the cluster has committed a request of this member. */

@@ -3,7 +3,7 @@
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import type { CallResult } from "@quorate/state";
-import type { CallerSession, NumberedCall, Request } from "@quorate/state/internal";
+import type { CallerSession, CallRequest, NumberedCall, Request } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../waiting.ts";
 import type { Sleeper } from "./alarms.ts";
@@ -12,12 +12,7 @@ import type { EncodedResult } from "./submission.ts";
 
 /** The task of a call. Only `openSession` needs no session. */
 export type Task =
-  | {
-      readonly type: "call";
-      readonly engine: number;
-      readonly body: Uint8Array;
-      readonly key: string | undefined;
-    }
+  | Omit<CallRequest, "numbered">
   | { readonly type: "openSession" }
   | { readonly type: "keepSession" };
 

@@ -2,10 +2,12 @@
 // that are in flight. An undo discards the whole pipeline, and the leader begins a new one.
 
 import type { Engine, EngineContext, Random } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { StateLimits } from "@quorate/state";
 import {
   type CallOutcome,
   type CallRequest,
+  decodeBundle,
   encodeOutcome,
   rejection,
 } from "@quorate/state/internal";
@@ -15,6 +17,7 @@ import type { CommittedState } from "./committed-state.ts";
 import { type BatchName, isSameName } from "./entries.ts";
 import type { HeldAnswer } from "./held-answers.ts";
 import { hashOfRequest, PendingAnswers, type Recall } from "./pending-answers.ts";
+import { RunningBundle } from "./running-bundle.ts";
 import type { Submission } from "./submission.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
 
@@ -29,10 +32,17 @@ export type PipelineParts = {
 /** `timedOut` leaves the engines in an arbitrary state: undo the pipeline. */
 export type RunEnd = "held" | "needsStart" | "timedOut";
 
+type CallEnd = {
+  readonly requestHash: number;
+  readonly outcome: Uint8Array;
+  readonly dependsOnRelease?: boolean | undefined;
+};
+
 /** While one batch is written, the next one waits for the disk. More would only be smaller. */
 const MAX_IN_FLIGHT = 2;
 /** An open batch of this size takes no further calls. */
 const FULL_BYTES = 256 * 1024;
+/** An open batch of this size ends a bundle early. Its commit blocks the event loop for long. */
 const LARGE_BYTES = 8 * FULL_BYTES;
 /** The memory of the objects around a held answer. */
 const HELD_BYTES = 64;
@@ -46,6 +56,7 @@ export class Pipeline {
   #inFlight: readonly Batch[] = [];
   #held: HeldAnswer[] = [];
   #heldBytes = 0;
+  #bundle: RunningBundle | undefined;
   #revision: number;
   #endsRestore = false;
 
@@ -57,9 +68,12 @@ export class Pipeline {
   }
 
   get hasRoom(): boolean {
-    let sizeBytes = this.#heldBytes;
-    for (const engine of this.#parts.committed.engines) sizeBytes += engine.unsealedBytes;
-    return sizeBytes < FULL_BYTES;
+    return this.#bundle !== undefined || this.#openBytes < FULL_BYTES;
+  }
+
+  /** True if `continueBundle` must be called before the next request runs. */
+  get isInBundle(): boolean {
+    return this.#bundle !== undefined;
   }
 
   get isIdle(): boolean {
@@ -74,12 +88,19 @@ export class Pipeline {
   }
 
   get canSeal(): boolean {
-    return this.isNeeded && this.#inFlight.length < MAX_IN_FLIGHT;
+    return this.isNeeded && !this.isInBundle && this.#inFlight.length < MAX_IN_FLIGHT;
   }
 
   /** The requests of the open batch. They were not proposed, so they may run again after an undo. */
   get unsealed(): Submission[] {
-    return this.#held.map(({ submission }) => submission);
+    const running = this.#bundle === undefined ? [] : [this.#bundle];
+    return [...this.#held, ...running].map(({ submission }) => submission);
+  }
+
+  get #openBytes(): number {
+    let sizeBytes = this.#heldBytes + (this.#bundle?.sizeBytes ?? 0);
+    for (const engine of this.#parts.committed.engines) sizeBytes += engine.unsealedBytes;
+    return sizeBytes;
   }
 
   /** Runs a request, or finds its first answer. `hasTimedOut` abandons a started call. */
@@ -98,6 +119,20 @@ export class Pipeline {
       case "closeSession":
         return this.#answer(submission, this.answers.closeSession(request));
     }
+  }
+
+  /** Runs the next call of the bundle in progress, or ends the bundle. */
+  continueBundle(elapsedMs: number): void {
+    const bundle = this.#bundle;
+    if (bundle === undefined) return;
+    const { submission, request, requestHash, nextBody } = bundle;
+    const engine = this.#parts.committed.engines[request.engine];
+    if (nextBody !== undefined && engine !== undefined && this.#openBytes < LARGE_BYTES) {
+      bundle.add(this.#execute(engine, nextBody, elapsedMs).outcome);
+      return;
+    }
+    this.#bundle = undefined;
+    this.#finish(submission, request, { requestHash, outcome: bundle.finish() });
   }
 
   /** Records that a call is started. Returns false if it was answered or refused instead. */
@@ -172,32 +207,54 @@ export class Pipeline {
   ): RunEnd {
     const engine = this.#parts.committed.engines[request.engine];
     if (engine === undefined) return this.#answer(submission, engineUnknown(request));
-    if (request.numbered === undefined && request.key === undefined) {
-      return this.#hold(submission, this.#execute(engine, request, elapsedMs).outcome);
+    const { body } = request;
+    if (request.numbered === undefined && request.key === undefined && !request.isBundle) {
+      return this.#hold(submission, this.#execute(engine, body, elapsedMs).outcome);
     }
     const requestHash = hashOfRequest(request);
     const recall = this.answers.recall(request, requestHash, elapsedMs);
     if (recall.type !== "new") return this.#holdKnown(submission, request, recall);
+    if (request.isBundle) return this.#beginBundle({ submission, request, requestHash });
     const { started } = recall;
     const isStartPending = started === undefined ? request.isRetry === true : started.index === 0;
     if (isStartPending) return "needsStart";
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
-      run = this.#execute(engine, request, elapsedMs);
+      run = this.#execute(engine, body, elapsedMs);
     } else if (hasTimedOut || started.term !== this.#term) {
       run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
     } else {
-      run = this.#parts.timeLimit(() => this.#execute(engine, request, elapsedMs));
+      run = this.#parts.timeLimit(() => this.#execute(engine, body, elapsedMs));
     }
     if (run === undefined) return "timedOut";
-    // Refusals are kept too. Otherwise a late duplicate could succeed after the caller was told that
-    // the call had no effect. The copy keeps no shared buffer in memory.
-    const outcome = run.outcome.slice();
-    this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !run.dependsOnRelease);
+    const { outcome, dependsOnRelease } = run;
+    return this.#finish(submission, request, { requestHash, outcome, dependsOnRelease });
+  }
+
+  #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunEnd {
+    try {
+      // A retry runs none of its calls. The caller repeats each of them alone: see `retries.ts`.
+      const bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
+      this.#bundle = new RunningBundle(call, bodies);
+      return "held";
+    } catch (error) {
+      return this.#answer(call.submission, rejection("QUORATE_BYTES_MALFORMED", messageOf(error)));
+    }
+  }
+
+  /**
+   * Keeps and holds the outcome of a call. Refusals are kept too: otherwise a late duplicate could
+   * succeed after the caller was told that the call had no effect.
+   */
+  #finish(submission: Submission, request: CallRequest, end: CallEnd): RunEnd {
+    const { requestHash, dependsOnRelease = false } = end;
+    // The copy keeps no shared buffer in memory.
+    const outcome = end.outcome.slice();
+    this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);
     return this.#hold(submission, outcome);
   }
 
-  #execute(engine: Engine, { body }: CallRequest, elapsedMs: number): ReturnType<Engine["run"]> {
+  #execute(engine: Engine, body: Uint8Array, elapsedMs: number): ReturnType<Engine["run"]> {
     const run = engine.run(body, this.#contextAt(elapsedMs));
     this.#revision += run.revisions;
     return run;

@@ -2,7 +2,7 @@
 
 import type { QuorateError } from "@quorate/contracts";
 import type { Place } from "@quorate/state";
-import type { Request } from "@quorate/state/internal";
+import { bundleSize, type Request } from "@quorate/state/internal";
 
 /** A committed outcome, still as bytes. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
@@ -17,6 +17,14 @@ export type Submission = {
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;
 };
+
+/** Returns how many writes a request counts as in metrics. */
+export function callsIn(request: {
+  readonly body: Uint8Array;
+  readonly isBundle?: boolean | undefined;
+}): number {
+  return request.isBundle ? bundleSize(request.body) : 1;
+}
 
 /** The memory of the objects around a waiting request. */
 const OVERHEAD_BYTES = 512;

@@ -38,11 +38,11 @@ export class Histogram {
     this.counts = new Float64Array(bounds.length + 1);
   }
 
-  add(value: number): void {
+  add(value: number, count = 1): void {
     let bucket = 0;
     while (value > (this.bounds[bucket] ?? Infinity)) bucket += 1;
-    this.counts[bucket] = (this.counts[bucket] ?? 0) + 1;
-    this.sum += value;
+    this.counts[bucket] = (this.counts[bucket] ?? 0) + count;
+    this.sum += value * count;
   }
 }
 
@@ -56,14 +56,14 @@ export class Operation {
     this.clock = clock;
   }
 
-  succeeded(startMs: number): void {
-    this.durationsMs.add(this.clock.now() - startMs);
+  succeeded(startMs: number, calls = 1): void {
+    this.durationsMs.add(this.clock.now() - startMs, calls);
   }
 
-  failed(error: unknown): void {
+  failed(error: unknown, calls = 1): void {
     const code = codeOf(error) ?? "other";
     const key = this.errors.has(code) || this.errors.size < MAX_CODES ? code : "other";
-    this.errors.set(key, (this.errors.get(key) ?? 0) + 1);
+    this.errors.set(key, (this.errors.get(key) ?? 0) + calls);
   }
 }
 

@@ -1,6 +1,6 @@
 // The calls of a member in a cluster: forwarded together, repeated, and with true outcomes.
-import type { Message } from "@quorate/contracts";
-import { defineState, encodeCall } from "@quorate/state";
+import { codeOf, type Message } from "@quorate/contracts";
+import { type Calls, defineState, encodeCall } from "@quorate/state";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
@@ -32,9 +32,10 @@ test("the calls of one turn share one message and one entry", async () => {
   cluster.onSend = (message) =>
     void (message.type === "callRequest" && message.data[0] === 1 && requests.push(message));
   const { lastIndex } = leader.raft.currentStatus();
-  await cluster.settle(
-    Promise.all(Array.from({ length: 100 }, () => follower.call.counters.add(hit))),
-  );
+  const calls = Array.from({ length: 100 }, () => follower.call.counters.add(hit));
+  await Promise.resolve();
+  const answers = await cluster.settle(Promise.all(calls));
+  expect(answers).toEqual(calls.map((_, at) => at + 1));
   expect(requests).toHaveLength(1);
   expect(leader.raft.currentStatus().lastIndex).toBe(lastIndex + 1);
 });
@@ -144,4 +145,64 @@ test.each([
   await expect(leader.call.counters.add(hit, options)).rejects.toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
   });
+});
+
+test("the calls of a bundle end independently, and an unknown one delays no other", async () => {
+  const { leader, follower } = await started();
+  await follower.close();
+  const commands = { ...counters.commands, reset: () => {} };
+  const next = defineState({ ...counters, commands });
+  const node = await cluster.start(follower.id, next);
+  await cluster.settle(node.ready());
+  // The type of the cluster's nodes lacks the new command.
+  const { add, reset } = (node.call as unknown as Calls<{ counters: typeof next }, never>).counters;
+  const calls = [add(hit), reset(), add({ name: "hits", by: -5 }), add(hit)];
+  const ends: unknown[] = [];
+  for (const call of calls)
+    call.then(
+      (answer) => ends.push(answer),
+      (error: unknown) => ends.push(codeOf(error)),
+    );
+  await cluster.clock.run(100);
+  expect(ends).toEqual([1, "NEGATIVE", 2]);
+  await cluster.settle(leader.raft.transferLeadership(node.id));
+  await cluster.settle(Promise.allSettled(calls));
+  expect(ends).toEqual([1, "NEGATIVE", 2, undefined]);
+});
+
+test("a bundle that is lost with its leader is repeated call by call", async () => {
+  const { leader, follower } = await started();
+  cluster.isLost = ({ from }) => from === leader.id;
+  const calls = Array.from({ length: 20 }, () => follower.call.counters.add(hit));
+  expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map((_, at) => at + 1));
+});
+
+test("the calls of a bundle with large answers all end, in several batches", async () => {
+  const { leader } = await started(wordy);
+  const calls = Array.from({ length: 8 }, () =>
+    leader.call.counters.add({ name: "", by: 900_000 }),
+  );
+  const answers: unknown[] = await cluster.settle(Promise.all(calls));
+  expect(answers.map((answer) => String(answer).length)).toEqual(calls.map(() => 900_000));
+});
+
+test("a leader ends its turn between the slow calls of a bundle, and keeps their order", async () => {
+  let callsInTurn = 0;
+  let mostInTurn = 0;
+  const slow = defineState({
+    ...counters,
+    commands: {
+      add(tables, input: typeof hit) {
+        if (callsInTurn === 0) cluster.clock.defer(() => (callsInTurn = 0));
+        callsInTurn += 1;
+        mostInTurn = Math.max(mostInTurn, callsInTurn);
+        cluster.clock.leap(12);
+        return counters.commands.add(tables, input);
+      },
+    },
+  });
+  const { leader } = await started(slow);
+  const calls = Array.from({ length: 8 }, () => leader.call.counters.add(hit));
+  expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map((_, at) => at + 1));
+  expect(mostInTurn).toBe(1);
 });

@@ -186,6 +186,16 @@ export class Caller {
     return this.requireAdmin({ action: found.map(({ path }) => path).join(", "), input });
   }
 
+  /**
+   * Throws for a client with a limit of requests. Its calls would otherwise pass in bundles of many.
+   * The error is not retryable, so the client sends each call on its own.
+   */
+  checkBundle(): void {
+    if ((this.#account.limits.requestsPerSecond ?? Infinity) === Infinity) return;
+    const message = "a client with a limit of requests must send each call on its own";
+    throw new QuorateError({ code: "QUORATE_RATE_LIMITED", message, retryable: false });
+  }
+
   /** Counts a request. Throws `QUORATE_RATE_LIMITED`. */
   countRequest(): void {
     const { requestsPerSecond = Infinity, bytesPerSecond = Infinity } = this.#account.limits;

@@ -9,7 +9,13 @@ import { transientData } from "../data.ts";
 import type { Context } from "../definition.ts";
 import { DataWriter } from "../encoding.ts";
 import type { StateLimits } from "../limits.ts";
-import { type CallOutcome, encodeOutcome, type Refused, rejection } from "../outcome.ts";
+import {
+  type CallOutcome,
+  dependsOnRelease,
+  encodeOutcome,
+  type Refused,
+  rejection,
+} from "../outcome.ts";
 import { isRefusal } from "../refusal.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, Rejected, unknownName } from "./failures.ts";
@@ -185,9 +191,8 @@ export class CommandRunner {
 
 /** Returns the run of a request in which no command has run. */
 export function refusedRun(refused: Refused): EngineRun {
-  const dependsOnRelease =
-    refused.code === "QUORATE_COMMAND_UNKNOWN" || refused.code === "QUORATE_RELEASE_OUTDATED";
-  return { outcome: encodeOutcome(refused), revisions: 0, dependsOnRelease };
+  const outcome = encodeOutcome(refused);
+  return { outcome, revisions: 0, dependsOnRelease: dependsOnRelease(refused) };
 }
 
 function decoded(request: Uint8Array): PlainCall | readonly PlainCall[] | Refused {
