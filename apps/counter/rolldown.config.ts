@@ -21,11 +21,14 @@ const licences = (fileName: string): Plugin => ({
 /** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
 const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
+/** The service runs Raft in its main thread, so it needs no file for that worker. */
+const unused = /node.dist.worker.(thread|options)\.js$/;
+
 const files: Plugin = {
   name: "files",
   transform(code, id) {
-    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id) || relocatable.test(id))
-      return;
+    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id)) return;
+    if (relocatable.test(id) || unused.test(id)) return;
     this.error(
       `${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`,
     );
