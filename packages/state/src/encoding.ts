@@ -114,7 +114,8 @@ export class DataWriter {
   takePooled(): Uint8Array {
     // V8 keeps up to 64 bytes on its heap, without a buffer.
     if (this.#length <= 64) return this.take();
-    const taken = pool.copy(this.#bytes.subarray(0, this.#length));
+    const taken = pool.allocate(this.#length);
+    taken.set(new Uint8Array(this.#bytes.buffer, 0, this.#length));
     this.clear();
     return taken;
   }
@@ -217,7 +218,8 @@ export class DataReader {
 
   /** @param maxContainerBytes Limits `containerBytes`, for bytes from an untrusted source. */
   constructor(bytes: Uint8Array, maxContainerBytes: number = Infinity) {
-    checkArgument(shape.bytes, "bytes", bytes);
+    // The general check takes longer than reading a short value.
+    if (!(bytes instanceof Uint8Array)) checkArgument(shape.bytes, "bytes", bytes);
     this.#bytes = bytes;
     this.#maxContainerBytes = maxContainerBytes;
   }

@@ -36,3 +36,4 @@ export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";
 export { bundleSize, decodeBundle } from "./bundle.ts";
 export { Bundler, type Shipment } from "./bundler.ts";
+export { recordChecksum } from "./store/checksum.ts";

@@ -21,6 +21,9 @@ export type CallOutcome =
 
 const kinds = { answered: 0, refused: 1 } as const;
 
+/** The outcome of most commands. */
+const withoutAnswer = bytesOf((writer) => writer.values(kinds.answered, undefined));
+
 /** Returns a refusal by Quorate itself. Its caller gets `facts` as the details of the error. */
 export function rejection(
   code: string,
@@ -38,6 +41,7 @@ export function dependsOnRelease(outcome: CallOutcome): boolean {
 
 /** The bytes may share a buffer with others. */
 export function encodeOutcome(outcome: CallOutcome): Uint8Array {
+  if (outcome.type === "answered" && outcome.answer === undefined) return withoutAnswer;
   return bytesOf((writer) => writeOutcome(writer, outcome));
 }
 

@@ -7,6 +7,7 @@ import {
   type CallOutcome,
   type CallRequest,
   type NumberedCall,
+  recordChecksum,
   rejection,
   type SessionName,
 } from "@quorate/state/internal";
@@ -194,24 +195,8 @@ export class PendingAnswers {
 
 /** Returns 53 bits. They detect a caller's mistake, and need not resist an attack. */
 export function hashOfRequest({ engine, body }: CallRequest): number {
-  let low = engine;
-  let high = body.length;
-  for (let at = 0; at < body.length; at += 4) {
-    const word = wordAt(body, at);
-    low = Math.imul(low ^ word, 0x9e3779b1);
-    low ^= low >>> 15;
-    high = Math.imul(high + word, 0x85ebca6b);
-    high ^= high >>> 13;
-  }
+  const [low, high] = recordChecksum("", String(engine), body, undefined);
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
-}
-
-/** Returns four bytes as a number, or fewer at the end. */
-function wordAt(bytes: Uint8Array, start: number): number {
-  let word = 0;
-  const end = Math.min(start + 4, bytes.length);
-  for (let at = start; at < end; at += 1) word = (word << 8) | (bytes[at] ?? 0);
-  return word;
 }
 
 function compare(answer: KeptAnswer | undefined, requestHash: number, isByKey: boolean): Recall {

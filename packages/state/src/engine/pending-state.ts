@@ -66,8 +66,8 @@ export class PendingState {
   /** Writes a key for the running call. Without a record, it deletes the key. */
   write(table: PendingTable, key: string, record: StoredRecord | undefined): void {
     this.#unfinishedWrites += 1;
-    const old = table.get(key);
     let write = table.pendingWrite(key);
+    const old = write === undefined ? table.getCommitted(key) : write.record;
     if (write?.before === undefined) {
       write = { table, key, record, before: { write, tableSize: table.size } };
       this.#running.push(write);

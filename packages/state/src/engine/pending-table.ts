@@ -47,7 +47,10 @@ export class PendingTable implements TableView {
 
   get(key: string): StoredRecord | undefined {
     const write = this.#writes.get(key);
-    if (write !== undefined) return write.record;
+    return write === undefined ? this.getCommitted(key) : write.record;
+  }
+
+  getCommitted(key: string): StoredRecord | undefined {
     if (key !== this.#lastKey) {
       const record = this.#committed.get(key);
       this.#lastKey = key;
