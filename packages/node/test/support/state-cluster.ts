@@ -69,11 +69,22 @@ export class Cluster {
     definition: typeof counters = counters,
     options: Partial<StartNodeOptions<{ readonly counters: typeof counters }>> = {},
   ): Promise<Node> {
-    const node = await startNode({
+    const node = await this.startWith(id, { counters: definition }, options);
+    this.nodes.set(id, node);
+    return node;
+  }
+
+  /** Starts a member with any state. It is not listed in `nodes`. */
+  startWith<S extends State>(
+    id: string,
+    state: S,
+    options: Partial<StartNodeOptions<S>> = {},
+  ): Promise<StateNode<S>> {
+    return startNode({
       cluster: "counting",
       id,
       members: Object.fromEntries(members.map((member) => [member, member])),
-      state: { counters: definition },
+      state,
       storage: memoryLogStorage(this.#disk(id)),
       transport: this.#transport(id),
       onEvent: (event) => {
@@ -85,8 +96,6 @@ export class Cluster {
       random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
       ...options,
     });
-    this.nodes.set(id, node);
-    return node;
   }
 
   /** Replaces the disk of a member that does not run by an empty one. */
