@@ -47,7 +47,7 @@ test.each([
 });
 
 test.each([
-  ["app", /^# pass ([5-9]|\d\d)$/, 0],
+  ["app", /^# pass 2$/, 0],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 7\d$/, 7],
   ["transport", /^# pass 2\d$/, 1],

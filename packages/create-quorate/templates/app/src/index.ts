@@ -1,4 +1,5 @@
-// The replicated state. Commands run on every member, so they may use only their arguments: no clock, randomness or IO.
+// The replicated state. A command can run several times, and only one run takes effect. So it must
+// change nothing but its tables.
 
 import { defineState, refusal, table } from "@quorate/state";
 

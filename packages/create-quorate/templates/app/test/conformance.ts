@@ -1,10 +1,14 @@
-// Tests the rules of the state, and runs the conformance suite: the same commands must give the same state on every member.
+// Tests the rules of the state, without a cluster.
 
 import assert from "node:assert/strict";
-import { describe, test } from "node:test";
-import { stateMachineConformance } from "@quorate/contracts/conformance";
-import { encodeCall, localState, ReplicatedState } from "@quorate/state";
+import { test } from "node:test";
+import { localState } from "@quorate/state";
 import { state } from "../src/index.ts";
+
+await test("a free seat has no guest", async () => {
+  const { read } = localState(state);
+  assert.equal(await read.seats.guest("1"), undefined);
+});
 
 await test("a seat can be booked only once", async () => {
   const { call, read } = localState(state);
@@ -12,17 +16,3 @@ await test("a seat can be booked only once", async () => {
   await assert.rejects(call.seats.book({ seat: "1", guest: "Ben" }), /SEAT_TAKEN/);
   assert.equal(await read.seats.guest("1"), "Ada");
 });
-
-stateMachineConformance(
-  { describe, test },
-  {
-    name: "seats",
-    newMachine: () => new ReplicatedState(state),
-    command: (random) =>
-      encodeCall({
-        path: "seats.book",
-        input: { seat: String(Math.floor(random() * 20)), guest: String(random()) },
-      }),
-    queries: [{ path: "seats.guest", input: "1" }],
-  },
-);
