@@ -870,6 +870,36 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
 
+  tooling/deployments:
+    devDependencies:
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../../packages/codec-msgpack
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../../packages/contracts
+      '@quorate/demo':
+        specifier: workspace:^
+        version: link:../../apps/demo
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../../packages/node
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../../packages/state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
   tooling/faults:
     devDependencies:
       '@quorate/client':

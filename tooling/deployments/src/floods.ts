@@ -1,0 +1,86 @@
+// Ways in which an application can use up the memory of its member. They run in that member.
+
+import { codeOf } from "@quorate/contracts";
+import type { StateNode } from "@quorate/node";
+import { answerOf, type Data } from "@quorate/state";
+import { encodeRequest } from "@quorate/state/internal";
+import type { store } from "./releases.ts";
+
+type Node = StateNode<{ app: typeof store }>;
+/** Returns a whole number from 0 up to, but not including, `end`. */
+type Draw = (end: number) => number;
+type Step = (node: Node, draw: Draw, count: number) => Promise<unknown>;
+
+export type Flood = {
+  readonly kind: keyof typeof steps;
+  readonly seed: number;
+  readonly inFlight: number;
+  /** Each caller ends at its first error, or when so many calls were made. */
+  readonly maxCalls: number;
+};
+
+const KiB = 1024;
+const patient = { timeoutMs: 60_000 };
+/** A call is repeated until its timeout if the kept answers are full. */
+const impatient = { timeoutMs: 2000 };
+
+/** Each returns a value, and the number of keys under which one call stores it. */
+const shapes: readonly ((draw: Draw) => readonly [Data, number])[] = [
+  (draw) => [Array.from({ length: draw(20_000) }, () => null), 20],
+  (draw) => [Array.from({ length: draw(5000) }, () => ({})), 20],
+  (draw) => [draw(10), 500],
+  (draw) => ["€".repeat(draw(1000)), 100],
+  (draw) => [new Uint8Array(draw(900 * KiB)), 2],
+];
+
+const steps = {
+  shapes(node, draw, count) {
+    const [value, copies] = shapes[draw(shapes.length)]?.(draw) ?? [null, 1];
+    const padding = "k".repeat(draw(4) === 0 ? draw(Math.min(4000, (500 * KiB) / copies)) : 0);
+    const keys = Array.from({ length: copies }, (_, at) => `${draw(1e9)}/${count}/${at}${padding}`);
+    const ttlMs = draw(2) === 0 ? 3_600_000 : undefined;
+    return node.call.app.put({ keys, value, ttlMs }, patient);
+  },
+  /** The keys come last in a snapshot, which must therefore save their old values. */
+  overwrites(node, draw, count) {
+    const value = new Uint8Array(400 * KiB).fill(draw(256));
+    return node.call.app.put({ keys: [`z${count % 100}`], value }, patient);
+  },
+  largeCalls: (node) => node.call.app.put({ keys: ["z0"], value: largeValue }, patient),
+  largeAnswers: (node, draw) => node.call.app.answer(draw(900 * KiB), patient),
+  keys(node, draw, count) {
+    const idempotencyKey = `${draw(1e9)}/${count}`.padEnd(draw(128), "k");
+    return node.call.app.answer(draw(20), { idempotencyKey, ...impatient });
+  },
+  async sessions(node) {
+    const { result } = await node.propose(encodeRequest({ type: "openSession" }), patient);
+    return answerOf(result);
+  },
+} satisfies Record<string, Step>;
+
+const largeValue = new Uint8Array(400 * KiB).fill(1);
+
+/** Returns how many calls have ended with each code, or as `answered`. */
+export async function flood(node: Node, plan: Flood): Promise<Record<string, number>> {
+  const ends: Record<string, number> = {};
+  const note = (end: string) => (ends[end] = (ends[end] ?? 0) + 1);
+  const step: Step = steps[plan.kind];
+  let state = plan.seed;
+  const draw: Draw = (end) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return Math.floor((state / 2_147_483_647) * end);
+  };
+  let count = 0;
+  const callUntilError = async () => {
+    while (count < plan.maxCalls) {
+      count += 1;
+      await step(node, draw, count);
+      note("answered");
+    }
+  };
+  const callers = Array.from({ length: plan.inFlight }, () =>
+    callUntilError().catch((error: unknown) => note(codeOf(error) ?? String(error))),
+  );
+  await Promise.all(callers);
+  return ends;
+}

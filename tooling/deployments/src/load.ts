@@ -1,0 +1,63 @@
+// Calls every command of each member's release without a pause, and records the outcomes.
+
+import { setTimeout } from "node:timers/promises";
+import { until } from "@quorate/demo/wait";
+import { type Cluster, type Id, ids } from "./cluster.ts";
+import type { Payment, Release } from "./releases.ts";
+
+const commands: Partial<Record<Release, readonly string[]>> = {
+  first: ["charge", "tip", "gift"],
+  second: ["charge", "donate", "gift"],
+  third: ["charge", "donate"],
+};
+const CALLERS_PER_MEMBER = 3;
+/** Leaves CPU for the members that are starting. */
+const PACE_MS = 10;
+/** A command that the leader lacks is repeated for this long. */
+const TIMEOUT_MS = 300;
+
+export class Load {
+  readonly acknowledged = new Map<string, Payment>();
+  /** The ids of calls that were reported to have no effect. */
+  readonly refused: string[] = [];
+  readonly #cluster: Cluster;
+  readonly #callers: Promise<void>[];
+  #calls = 0;
+  #isStopped = false;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#callers = ids.flatMap((id) =>
+      Array.from({ length: CALLERS_PER_MEMBER }, () => this.#callAt(id)),
+    );
+  }
+
+  async acknowledgeMore(): Promise<void> {
+    const goal = this.acknowledged.size + 20;
+    await until({ what: "more answers", withinMs: 60_000 }, () =>
+      this.acknowledged.size > goal ? true : undefined,
+    );
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.#callers);
+  }
+
+  async #callAt(id: Id): Promise<void> {
+    for (let turn = 0; !this.#isStopped; turn += 1) {
+      await setTimeout(PACE_MS);
+      const member = this.#cluster.member(id);
+      const names = commands[member.setup.release] ?? [];
+      const name = names[turn % names.length];
+      if (!member.isRunning || name === undefined) continue;
+      this.#calls += 1;
+      const key = `${name}-${this.#calls}`;
+      // These commands return their payment.
+      await member.ask("call", name, key, TIMEOUT_MS).then(
+        (payment) => this.acknowledged.set(key, payment as Payment),
+        (error: { outcome?: string }) => error.outcome === "none" && this.refused.push(key),
+      );
+    }
+  }
+}

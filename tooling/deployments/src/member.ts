@@ -1,0 +1,78 @@
+// The program of one member, with files and TCP. Its parent calls `operations` by messages.
+
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { codeOf, isQuorateError } from "@quorate/contracts";
+import { startNode, type StateNode } from "@quorate/node";
+import type { Data } from "@quorate/state";
+import { files } from "@quorate/storage-file";
+import { tcp } from "@quorate/transport-tcp";
+import { flood, type Flood } from "./floods.ts";
+import { type Release, releases, type store } from "./releases.ts";
+
+export type Setup = {
+  readonly id: string;
+  readonly members: Readonly<Record<string, string>>;
+  readonly directory: string;
+  readonly release: Release;
+  /** The limit that a container would report. Nothing enforces it: see `peakBytes`. */
+  readonly processBytes?: number | undefined;
+};
+export type Operations = typeof operations;
+export type Order = { readonly id: number; readonly name: keyof Operations; readonly args: [] };
+export type Reply = { readonly id: number; readonly value?: unknown; readonly error?: object };
+
+type Functions = Record<string, (input: Data, options: object) => Promise<unknown>>;
+
+const { id, members, directory, release, processBytes }: Setup = JSON.parse(process.argv[2] ?? "");
+if (processBytes !== undefined) process.constrainedMemory = () => processBytes;
+
+const node = await startNode({
+  cluster: "shop",
+  id,
+  members,
+  state: { app: releases[release] },
+  transport: tcp({ codec: msgpackCodec() }),
+  ...files(directory),
+});
+node.signal.addEventListener("abort", () => {
+  if (isQuorateError(node.signal.reason)) throw node.signal.reason;
+});
+
+const operations = {
+  ready: () => node.ready(),
+  call: (name: string, input?: Data, timeoutMs = 60_000) =>
+    invoke(node.call.app, name)(input ?? null, { timeoutMs }),
+  read: (name: string, input?: Data) =>
+    invoke(node.read.app, name)(input ?? null, { timeoutMs: 60_000 }),
+  migrate: (timeoutMs = 60_000) => node.migrate({ timeoutMs }),
+  takeSnapshot: () => node.takeSnapshot(),
+  transferTo: (target: string) => node.raft.transferLeadership(target),
+  // The parent floods only the release `store`.
+  flood: (plan: Flood) => flood(node as unknown as StateNode<{ app: typeof store }>, plan),
+  status: () => ({
+    role: node.raft.currentStatus().role,
+    hash: node.machine.stateHash(),
+    peakBytes: process.resourceUsage().maxRSS * 1024,
+  }),
+  close: () => node.close(),
+};
+
+/** The names come from the parent, so they have no types. */
+function invoke(functions: object, name: string): Functions[string] {
+  const found = (functions as Functions)[name];
+  if (found === undefined) throw new Error(`the release ${release} has no function ${name}`);
+  return found;
+}
+
+async function answer(order: Order): Promise<Reply> {
+  try {
+    const operation: (...args: never[]) => unknown = operations[order.name];
+    return { id: order.id, value: await operation(...order.args) };
+  } catch (error) {
+    const outcome = isQuorateError(error) ? error.outcome : undefined;
+    return { id: order.id, error: { message: String(error), code: codeOf(error), outcome } };
+  }
+}
+
+process.on("message", (order: Order) => void answer(order).then((reply) => process.send?.(reply)));
+process.on("disconnect", () => process.exit());

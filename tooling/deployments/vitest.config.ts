@@ -1,0 +1,4 @@
+// Runs one test file at a time, because each test starts several processes.
+import { packageTests } from "../checks/src/vitest-config.ts";
+
+export default packageTests({ fileParallelism: false });
