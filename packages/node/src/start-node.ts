@@ -9,7 +9,7 @@ import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { secureRandom } from "./members/random-id.ts";
-import { memoryOfProcess } from "./memory.ts";
+import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions } from "./options.ts";
 import { RaftNode } from "./raft-node.ts";
@@ -238,7 +238,7 @@ function raftOptionsOf<S extends State>(
     configuration: configurationOf([...listed]),
     formUntil,
     peerAddress: (address: string) => decodeAddress(address)?.peer,
-    ...(limits !== undefined && { limits }),
+    limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),
   };

@@ -26,6 +26,8 @@ type MemberCallsParts = {
   readonly forwarder: Forwarder;
   readonly clock: Clock;
   readonly operation: Operation;
+  /** A call stays in memory until it is answered. At this size of all calls, more are refused. */
+  readonly maxBytes: number;
 };
 
 /** Limits the calls that wait for a session. The session has a limit of its own. */
@@ -37,6 +39,7 @@ const ACKNOWLEDGE_AFTER_MS = 1000;
 export class MemberCalls implements CallOwner {
   readonly #parts: MemberCallsParts;
   readonly #calls: Alarms<OutgoingCall>;
+  #sizeBytes = 0;
   #session: CallerSession | undefined;
   #usedAtMs = 0;
   /** Opens a session for all calls that wait for one. It has no deadline of its own. */
@@ -54,7 +57,8 @@ export class MemberCalls implements CallOwner {
   submit(task: Task, { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: CallOptions): Promise<CallResult> {
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
-    if (this.#calls.size >= MAX_CALLS) throw busy("calls of this member");
+    const isFull = this.#calls.size >= MAX_CALLS || this.#sizeBytes >= this.#parts.maxBytes;
+    if (isFull) throw busy("calls of this member");
     const startMs = this.#parts.clock.now();
     // The cluster may end a session that was idle for so long, and the outcome of a call in flight
     // would then be unknown.
@@ -128,6 +132,7 @@ export class MemberCalls implements CallOwner {
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void {
     const { operation } = this.#parts;
     this.#calls.remove(call.key);
+    this.#sizeBytes -= sizeOf(call.task);
     if (call.task.type === "call" && error === undefined)
       operation.succeeded(call.startMs, callsIn(call.task));
     if (call.task.type === "call" && error !== undefined)
@@ -139,6 +144,7 @@ export class MemberCalls implements CallOwner {
 
   #add(call: OutgoingCall): OutgoingCall {
     call.key = this.#calls.add(call);
+    this.#sizeBytes += sizeOf(call.task);
     return call;
   }
 
@@ -211,4 +217,8 @@ export class MemberCalls implements CallOwner {
       this.submit({ type: "keepSession" }, {}).catch(() => {});
     });
   }
+}
+
+function sizeOf(task: Task): number {
+  return task.type === "call" ? task.body.length : 0;
 }

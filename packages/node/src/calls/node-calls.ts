@@ -31,6 +31,9 @@ type NodeCallsParts = {
 /** A proposal ends when the log has decided on it, or soon after its leader has stepped down. */
 const untilDecided: CallOptions = { timeoutMs: Infinity };
 
+/** A small limit of the log slows a burst of calls down, but must not refuse it. */
+const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
+
 export class NodeCalls {
   readonly #parts: NodeCallsParts;
   readonly #writes: Operation;
@@ -47,7 +50,8 @@ export class NodeCalls {
     this.#messageLimits = limits;
     this.#parts = parts;
     this.#writes = operation;
-    this.#own = new MemberCalls({ layer, forwarder, clock, operation });
+    const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
+    this.#own = new MemberCalls({ layer, forwarder, clock, operation, maxBytes });
     this.#direct = new DirectRequests(layer, clock, operation);
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),

@@ -206,3 +206,12 @@ test("a leader ends its turn between the slow calls of a bundle, and keeps their
   expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map((_, at) => at + 1));
   expect(mostInTurn).toBe(1);
 });
+
+test("a member refuses calls while its unanswered ones fill their share of memory", async () => {
+  const { follower } = await started(wordy, { limits: { maxUncommittedBytes: 2 * 1024 * 1024 } });
+  const call = () => follower.call.counters.add({ name: "x".repeat(1_000_000), by: 0 });
+  const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 12 }, call)));
+  expect(ends.filter(({ status }) => status === "fulfilled")).toHaveLength(9);
+  expect(ends.at(-1)).toMatchObject({ reason: { code: "QUORATE_BUSY", outcome: "none" } });
+  expect(await cluster.settle(call())).toBe("");
+});
