@@ -130,7 +130,7 @@ class SessionCall implements Naming {
   readonly #pending: PendingCall;
   readonly #command: Command;
   #session: Session | undefined;
-  #sequence = 0;
+  #numbered: NumberedCall | undefined;
 
   constructor(owner: NumberedCalls, pending: PendingCall, command: Command) {
     this.#owner = owner;
@@ -144,15 +144,25 @@ class SessionCall implements Naming {
     if (taken === undefined) return;
     const [session, numbered] = taken;
     this.#session = session;
-    this.#sequence = numbered.sequence;
-    const request = { ...this.#command, type: "call", engine: TABLES, numbered } as const;
-    void this.#pending.send(toClientRequest(request));
+    void this.#pending.send(this.#requestWith(numbered));
+  }
+
+  updatedRequest(): ClientRequest | undefined {
+    const last = this.#numbered;
+    const next = last && this.#session?.caller.again(last);
+    return next === undefined || next === last ? undefined : this.#requestWith(next);
   }
 
   release(hasSessionEnded: boolean): void {
     const session = this.#session;
     this.#session = undefined;
-    if (session !== undefined) this.#owner.settle(session, this.#sequence, hasSessionEnded);
+    if (session === undefined || this.#numbered === undefined) return;
+    this.#owner.settle(session, this.#numbered.sequence, hasSessionEnded);
+  }
+
+  #requestWith(numbered: NumberedCall): ClientRequest {
+    this.#numbered = numbered;
+    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, numbered });
   }
 }
 

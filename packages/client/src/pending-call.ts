@@ -35,6 +35,8 @@ export type Naming = {
   readonly repeatWithinMs: number;
   /** Sends the command under a new name. */
   send(): void;
+  /** Returns the request for a further attempt, if it differs from that of the last attempt. */
+  updatedRequest?(): ClientRequest | undefined;
   /** Gives up the name. Idempotent. */
   release(hasSessionEnded: boolean): void;
 };
@@ -312,6 +314,8 @@ export class PendingCall {
       if (this.#open.length === 0) this.end(this.#timedOut(nowMs));
       return;
     }
+    const updated = this.naming?.updatedRequest?.();
+    if (updated !== undefined) this.#request = encodeRequest(updated);
     const { kind, content } = this.#request;
     // The command may have stopped the silent node, so the next leader runs it with precautions.
     const isRetry = this.naming !== undefined && (this.#wasUnanswered || this.#open.length > 0);

@@ -178,3 +178,10 @@ describe("when the window of its key has passed", () => {
     },
   );
 });
+
+test("calls of a session that were refused acknowledge the answers in their way", async () => {
+  cluster = await Cluster.start({}, { maxAnswerBytes: 1000 });
+  const client = await warmClient("tcp");
+  const calls = Array.from({ length: 10 }, () => client.call.counters.add(hit));
+  expect(new Set(await cluster.settle(Promise.all(calls))).size).toBe(10);
+});

@@ -49,6 +49,15 @@ export class CallerSession {
     return { session, secret, sequence, acknowledgedBelow: this.#oldest };
   }
 
+  /**
+   * Returns the number of a repeated call with the present acknowledgement. Without it, calls that
+   * were refused for lack of room would never release the answers that fill the room.
+   */
+  again(numbered: NumberedCall): NumberedCall {
+    if (numbered.acknowledgedBelow === this.#oldest) return numbered;
+    return { ...numbered, acknowledgedBelow: this.#oldest };
+  }
+
   /** The answer has arrived, or is no longer needed: the servers may discard it. Idempotent. */
   settle(sequence: number): void {
     const { maxInFlight } = this.#opened;

@@ -74,7 +74,7 @@ export class PendingAnswers {
     if (byKey.type !== "new") return byKey;
     // An answer is never forgotten early, so a new one needs room.
     const { maxAnswerBytes } = this.#limits;
-    if (this.#sizeBytes >= maxAnswerBytes) {
+    if (this.#sizeBytes >= maxAnswerBytes && !this.#makesRoom(numbered)) {
       const message = `the answers that are kept for repetitions fill ${maxAnswerBytes} bytes`;
       return refused("QUORATE_BUSY", message, { maxAnswerBytes });
     }
@@ -146,6 +146,18 @@ export class PendingAnswers {
     let sizeBytes = this.#committed.sizeBytes;
     for (const changes of this.#changes) sizeBytes += changes.sizeBytes;
     return sizeBytes;
+  }
+
+  /**
+   * True for the oldest open call of a session that has later answers. Its caller can acknowledge
+   * those only after this call. If they fill the room, a refusal would block all sessions.
+   */
+  #makesRoom(numbered: NumberedCall | undefined): boolean {
+    if (numbered === undefined || numbered.sequence !== numbered.acknowledgedBelow) return false;
+    // No acknowledgement releases the answers that are kept by key.
+    if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
+    const answers = this.#findSession(numbered)?.answers.entries() ?? [];
+    return answers.some(([sequence]) => sequence > numbered.sequence);
   }
 
   #recallNumber(numbered: NumberedCall, requestHash: number): Recall {

@@ -215,3 +215,20 @@ test("a member refuses calls while its unanswered ones fill their share of memor
   expect(ends.at(-1)).toMatchObject({ reason: { code: "QUORATE_BUSY", outcome: "none" } });
   expect(await cluster.settle(call())).toBe("");
 });
+
+test("calls that were refused for lack of room acknowledge the answers that fill it", async () => {
+  const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
+  const call = () => follower.call.counters.add({ name: "", by: 10_000 });
+  const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 10 }, call)));
+  expect(ends.filter(({ status }) => status === "rejected")).toEqual([]);
+});
+
+test("the oldest call of a session runs even if later answers fill the room", async () => {
+  const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
+  cluster.isLost = ({ type }) => type === "callRequest";
+  const oldest = follower.call.counters.add({ name: "", by: 1 });
+  await cluster.clock.run(5);
+  cluster.isLost = () => false;
+  await cluster.settle(follower.call.counters.add({ name: "", by: 30_000 }));
+  expect(await cluster.settle(oldest)).toBe("x");
+});
