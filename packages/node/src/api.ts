@@ -251,7 +251,7 @@ export type SnapshotOptions = SnapshotTuning & { readonly store: SnapshotStore }
 
 /**
  * When snapshots are taken and how much of the log stays behind them. A snapshot is taken when the log since the latest one
- * has twice its size, but at least 16 MiB and at most 1 GiB.
+ * has four times its size, between 16 and 64 MiB. Above 32 MiB: twice its size, at most 1 GiB.
  */
 export type SnapshotTuning = {
   /** Take one after this many entries, if that comes first. No limit by default. */

@@ -9,7 +9,6 @@ import {
   type MembershipChange,
   type RaftOptions,
 } from "@quorate/core";
-import { keyShape } from "@quorate/state/internal";
 import { addressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
 import { formUntilShape } from "./members/form-until.ts";
@@ -220,9 +219,8 @@ export const changesShape: shape.Shape = listOf(
 );
 
 /** The options of each kind of call. */
-export const optionsOf: Readonly<Record<"call" | "stateCall" | "query" | "change", shape.Shape>> = {
+export const optionsOf: Readonly<Record<"call" | "query" | "change", shape.Shape>> = {
   call: optional(object<api.CallOptions>(callFields)),
-  stateCall: object({ ...callFields, idempotencyKey: optional(keyShape) }),
   query: object<api.QueryOptions>({
     ...callFields,
     consistency: optional(oneOf("linearizable", "lease", "stale")),

@@ -11,6 +11,8 @@ const MiB = 2 ** 20;
 
 /** A snapshot is due when the log since the latest one has this many times its size, within the limits below. */
 const GROWTH_FACTOR = 2;
+/** So short a log is applied quickly after a restart, and fewer snapshots slow the writes less. */
+const SMALL_GROWTH = { factor: 4, maxBytes: 64 * MiB };
 /** Prevents constant snapshots of a small state. */
 const MIN_GROWTH_BYTES = 16 * MiB;
 /** Limits the log that is applied again after a restart. */
@@ -192,10 +194,9 @@ export function hasOutgrown(
   log: { readonly entries: number; readonly bytes: number },
   sizeBytes: number,
 ): boolean {
-  const wantedBytes = Math.min(
-    MAX_GROWTH_BYTES,
-    Math.max(MIN_GROWTH_BYTES, GROWTH_FACTOR * sizeBytes),
-  );
+  const ofSmallState = Math.min(SMALL_GROWTH.factor * sizeBytes, SMALL_GROWTH.maxBytes);
+  const growthBytes = Math.max(MIN_GROWTH_BYTES, ofSmallState, GROWTH_FACTOR * sizeBytes);
+  const wantedBytes = Math.min(MAX_GROWTH_BYTES, growthBytes);
   return log.bytes + log.entries * ENTRY_OVERHEAD_BYTES >= wantedBytes;
 }
 

@@ -22,6 +22,7 @@ import {
 } from "@quorate/state";
 import {
   Bundler,
+  keyShape,
   changeFollowers,
   decodeRequest,
   encodeBody,
@@ -73,6 +74,11 @@ export type StateCallOptions = CallOptions & {
 
 /** Each attempt of a read gets a timeout of its own, so `RaftNode.query` checks all options but this one. */
 const readOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
+const callOptions = shape.object({
+  timeoutMs: shape.optional(shape.duration),
+  signal: shape.optional(shape.signal),
+  idempotencyKey: shape.optional(keyShape),
+});
 const watchOptions = shape.object({
   signal: shape.optional(shape.signal),
   timeoutMs: shape.optional(shape.duration),
@@ -302,7 +308,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   #checkCall(options: StateCallOptions): void {
-    checkArgument(optionsOf.stateCall, "options", options);
+    checkArgument(callOptions, "options", options);
     // The leader may accept the call, but this release would misread the answer.
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }

@@ -66,21 +66,21 @@ test("a small state is stored once for each 16 MiB of the log", async () => {
   expect(await write(leader, 50)).toEqual([16, 32, 48]);
 });
 
-test("a large state is stored when the log has twice its size", async () => {
-  const leader = await startNew(new SizedState(12));
+test("a larger state is stored when the log has four times its size", async () => {
+  const leader = await startNew(new SizedState(6));
   expect(await write(leader, 70)).toEqual([16, 16 + 24, 16 + 24 + 24]);
 });
 
 test("a restart changes nothing about when the next snapshot is due", async () => {
-  const leader = await startNew(new SizedState(12));
+  const leader = await startNew(new SizedState(6));
   expect(await write(leader, 16 + 10)).toEqual([16]);
   await leader.close();
-  const again = await start(new SizedState(12));
+  const again = await start(new SizedState(6));
   expect(await write(again, 20)).toEqual([24 - 10]);
 });
 
 test("a state that has shrunk is stored more often after its next snapshot", async () => {
-  const state = new SizedState(12);
+  const state = new SizedState(6);
   const leader = await startNew(state);
   expect(await write(leader, 16)).toEqual([16]);
   state.sizeMiB = 1;
@@ -94,6 +94,8 @@ test.each([
     entries: 1024,
     entryBytes: MiB,
   },
+  { what: "twice the size of a large state", sizeBytes: 100 * MiB, entries: 200, entryBytes: MiB },
+  { what: "64 MiB at a state of 20 MiB", sizeBytes: 20 * MiB, entries: 64, entryBytes: MiB },
   { what: "262 144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
 ])("a snapshot is due after $what", ({ sizeBytes, entries, entryBytes }) => {
   const isDueAfter = (count: number) =>

@@ -15,7 +15,7 @@ export type Log = {
   /** Returns the error for a request that this member cannot run, because it does not lead. */
   notLeading(): QuorateError;
   /** Stops the member because of a defect. */
-  fail(error: unknown): void;
+  readonly fail: (error: unknown) => void;
   readonly maxCommandBytes: number;
   readonly maxUncommittedBytes: number;
 };
