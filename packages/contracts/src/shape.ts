@@ -162,6 +162,20 @@ export function object<T>(properties: { readonly [Key in keyof Required<T>]: Sha
   };
 }
 
+/** Like `object`, but refuses other properties: a misspelled option would be ignored. */
+export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
+  const values = object<T>(properties);
+  const known = oneOf(...Object.keys(properties));
+  return (value, path) => {
+    const mismatch = values(value, path);
+    if (mismatch !== undefined || !isObject(value)) return mismatch;
+    for (const key of Object.keys(value)) {
+      if (!Object.hasOwn(properties, key)) return known(key, `a property of ${path}`);
+    }
+    return undefined;
+  };
+}
+
 function isObject(value: unknown): value is object {
   return typeof value === "object" && value !== null;
 }

@@ -134,7 +134,7 @@ export function defineState<
   readonly adminCommands?: readonly string[];
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
-  const hint = "pass { tables, commands, queries } to defineState";
+  const hint = "pass { tables, commands, queries, migrations } to defineState";
   check(shape.object({}), { name: "", value: definition, hint });
   for (const part of Object.keys(definition)) {
     check(partShape, { name: "a part of a definition", value: part, hint });
@@ -163,8 +163,13 @@ const partShape = shape.oneOf(
 
 const breaking = shape.optional(shape.flag);
 const absent = shape.is("absent in a step with drop", (value) => value === undefined);
-const rewriteShape = shape.object({ table: shape.text, each: shape.callback, breaking });
-const dropShape = shape.object({ drop: shape.text, table: absent, each: absent, breaking });
+const rewriteShape = shape.exactObject({
+  table: shape.text,
+  each: shape.callback,
+  breaking,
+  drop: shape.optional(shape.text),
+});
+const dropShape = shape.exactObject({ drop: shape.text, table: absent, each: absent, breaking });
 
 const migrationShape: shape.Shape = (step, path) => {
   const drops =

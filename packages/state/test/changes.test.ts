@@ -53,3 +53,10 @@ test("a record of several slices is copied while other writes go on", async () =
   expect(progress.isCopied).toBe(true);
   expect((await copy).value.writes[0].value).toHaveLength(3_000_000);
 });
+
+test("a cursor under another name than `after` is refused, and does not begin a copy", () => {
+  const { changes } = localState({ notes });
+  expect(() => changes.notes.notes({ cursor: "a.1" } as never)).toThrow(
+    'a property of options must be "after" or "signal" or "timeoutMs", not "cursor".',
+  );
+});

@@ -115,3 +115,18 @@ test.each([
   const unchecked = { ...notes, migrations: { step: step as never } };
   expect(() => new Member({ notes: unchecked })).toThrow(expect.objectContaining({ code }));
 });
+
+test.each([
+  [{ table: "notes", each: (): number => 1, braking: true }, 'not "braking"', /./],
+  [{ drop: "old", braking: true }, 'not "braking"', /./],
+  [{ table: "absent", each: (): number => 1 }, "not among its tables", /key of `tables`/],
+  [{ drop: "notes" }, "still declared", /remove the table from all definitions/],
+])("the error for the step %j names cause and remedy", (step, cause, remedy) => {
+  const unchecked = { ...notes, migrations: { step: step as never } };
+  expect(() => new Member({ notes: unchecked })).toThrow(
+    expect.objectContaining({
+      message: expect.stringContaining(cause),
+      hint: expect.stringMatching(remedy),
+    }),
+  );
+});

@@ -10,7 +10,7 @@ import type { Slice } from "./page.ts";
 /** Watches a query. The first answer must include every acknowledged write. */
 export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<unknown>;
 
-const optionsShape = shape.object<ChangesOptions>({
+const optionsShape = shape.exactObject<ChangesOptions>({
   after: shape.optional(shape.string),
   signal: shape.optional(shape.signal),
   timeoutMs: shape.optional(shape.duration),

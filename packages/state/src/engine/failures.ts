@@ -58,7 +58,9 @@ export function unknownName(
   const isRead = kind === "query" || kind === "table";
   const code = isRead ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
   const names = Array.from(known).join(", ") || "none";
-  return new Rejected(code, `there is no ${kind} ${shortened(name)}; there are ${names}`, {});
+  const owner = isRead ? "the member that answered" : "the leader";
+  const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
+  return new Rejected(code, message, {});
 }
 
 export function commandFailed({ path, error }: CommandFailure): Refused {

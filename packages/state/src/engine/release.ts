@@ -96,7 +96,8 @@ function stepsOf(definitionName: string, { tables, migrations }: Definition): St
     if (step.drop !== undefined) return { name, table: step.drop, isBreaking, each: undefined };
     const table = Object.hasOwn(tables, step.table) ? tables[step.table] : undefined;
     if (table === undefined) {
-      throw invalid(`migration "${name}" names "${step.table}", which is not among its tables`);
+      const problem = `migration "${name}" names "${step.table}", which is not among its tables`;
+      throw invalid(problem, "set `table` of the step to a key of `tables` in its definition");
     }
     return { name, table: table.name, isBreaking, each: step.each.bind(step) };
   });
@@ -123,7 +124,8 @@ function checkTables(definitions: readonly Definition[], steps: readonly Step[])
   for (const { name, table, each } of steps) {
     checkTableName(table);
     if (each === undefined && declared.has(table)) {
-      throw invalid(`migration "${name}" drops the table "${table}", which is still declared`);
+      const problem = `migration "${name}" drops the table "${table}", which is still declared`;
+      throw invalid(problem, "remove the table from all definitions, or remove the step");
     }
   }
 }
@@ -136,10 +138,12 @@ function checkTableName(name: string): void {
   if (!name.isWellFormed()) throw invalid(`the table "${name}" has half a surrogate pair`);
 }
 
-function invalid(problem: string): QuorateError {
+const NAMES_HINT = "names identify tables, commands, queries and migrations: give each one its own";
+
+function invalid(problem: string, hint = NAMES_HINT): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_INVALID",
     message: `the state cannot be used: ${problem}`,
-    hint: "names identify tables, commands, queries and migrations: give each one its own",
+    hint,
   });
 }
