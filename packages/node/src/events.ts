@@ -62,10 +62,15 @@ export function endlessLog(nodeId: string): NodeWarning {
   };
 }
 
+/** Returns the hint as a sentence. The hints of the error catalogue already have a full stop. */
+export function toDo(hint: string): string {
+  return hint.endsWith(".") ? `To do: ${hint}` : `To do: ${hint}.`;
+}
+
 /** The listener of a node that was given none: a server must not stop, or fill its disk, without a word. */
 export function printProblem(event: NodeEvent): void {
   if (event.type === "nodeWarning")
-    console.warn(`${event.code}: ${event.detail}. To do: ${event.hint}.`);
+    console.warn(`${event.code}: ${event.detail}. ${toDo(event.hint)}`);
   if (event.type === "removed") {
     console.warn(
       `This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`,
@@ -73,7 +78,7 @@ export function printProblem(event: NodeEvent): void {
   }
   if (event.type !== "failed") return;
   console.error(
-    `${event.code}: the node has stopped: ${event.detail}. To do: ${event.hint}.\n${event.stack ?? ""}`,
+    `${event.code}: the node has stopped: ${event.detail}. ${toDo(event.hint)}\n${event.stack ?? ""}`,
   );
 }
 

@@ -38,7 +38,7 @@ import {
   stopped,
   storageFull,
 } from "./errors.ts";
-import { Broadcast, endlessLog, printProblem } from "./events.ts";
+import { Broadcast, endlessLog, printProblem, toDo } from "./events.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
 import { parseFormUntil } from "./members/form-until.ts";
@@ -342,9 +342,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       return stopped(this.#identity.nodeId, "none", this.#failure).message;
     const { obstacle, warnings, isWaitingToBeAdded } = this.#members;
     if (isWaitingToBeAdded) return `${this.#identity.nodeId} waits to be added to the cluster.`;
-    if (obstacle !== undefined) return `${obstacle.detail}.\nTo do: ${obstacle.hint}.`;
+    if (obstacle !== undefined) return `${obstacle.detail}.\n${toDo(obstacle.hint)}`;
     const lines = [this.#raft.explain(this.#loop.clock.now())];
-    for (const { detail, hint } of warnings) lines.push(`${detail}.`, `To do: ${hint}.`);
+    for (const { detail, hint } of warnings) lines.push(`${detail}.`, toDo(hint));
     const explanation = lines.join("\n");
     return this.#log.isShortOfSpace
       ? `${explanation}; ${storageFull(this.#identity.nodeId).message}`

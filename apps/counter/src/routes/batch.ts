@@ -25,7 +25,7 @@ const name = v.pipe(
   ),
 );
 const ifMatch = optional(
-  v.pipe(v.number("must be a revision"), v.safeInteger("must be a revision")),
+  v.pipe(v.number("must be a revision, as a number"), v.safeInteger("must be a revision")),
   "Only if the register has this revision.",
 );
 const ifAbsent = optional(v.boolean("must be true or false"), "Only if it does not exist.");

@@ -118,7 +118,7 @@ const entries: Readonly<
   QUORATE_ROUTE_NOT_FOUND: entry(
     404,
     "There is no such route",
-    "The routes are listed in the package's README.",
+    "GET /openapi.json lists the routes. Write a slash within a name or key as %2F.",
   ),
   QUORATE_METHOD_NOT_ALLOWED: entry(
     405,
