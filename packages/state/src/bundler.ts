@@ -8,7 +8,7 @@ import { encodeBundle, maxBundleCalls } from "./bundle.ts";
 import { type Call, encodeBody } from "./call.ts";
 import { DataReader } from "./encoding.ts";
 import { type CallOutcome, dependsOnRelease, errorOf, readOutcome } from "./outcome.ts";
-import type { CallResult } from "./result.ts";
+import { answerOf, type CallResult } from "./result.ts";
 
 /** One call or a bundle, which its sender repeats until it has a result. */
 export type Shipment = {
@@ -35,12 +35,15 @@ type Bundle = { readonly calls: WaitingCall[]; readonly timeoutMs: number; sizeB
 const MAX_BUNDLE_BYTES = 16 * 1024;
 /** The window of a session counts a bundle as one call, so it does not limit their memory. */
 const MAX_CALLS = 10_000;
+/** The bytes of bundled calls are kept twice. Further calls are sent on their own. */
+const MAX_BYTES = 4 * 1024 * 1024;
 
 export class Bundler {
   readonly #send: (shipment: Shipment) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
   #open: Bundle | undefined;
   #callsInFlight = 0;
+  #bytesInFlight = 0;
 
   /** `send` must reject instead of throwing. */
   constructor(send: (shipment: Shipment) => Promise<CallResult>, clock: Pick<Clock, "now">) {
@@ -52,7 +55,15 @@ export class Bundler {
   call(call: Call, timeoutMs: number): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
     const body = encodeBody(call);
+    // If the sender refuses such a call, its bytes must be free at once. A loop over many large
+    // calls would otherwise exhaust the memory before the first rejection arrives.
+    if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
+      this.flush();
+      const shipment = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
+      return this.#send(shipment).then(answerOf);
+    }
     this.#callsInFlight += 1;
+    this.#bytesInFlight += body.length;
     const bundle = this.#bundleFor(body.length, timeoutMs);
     bundle.sizeBytes += body.length;
     return new Promise((resolve, reject) => {
@@ -118,13 +129,18 @@ export class Bundler {
 
   #settle(call: WaitingCall, outcome: CallOutcome): void {
     if (outcome.type === "refused") return this.#reject(call, errorOf(outcome));
-    this.#callsInFlight -= 1;
+    this.#forget(call);
     call.resolve(outcome.answer);
   }
 
   #reject(call: WaitingCall, error: unknown): void {
-    this.#callsInFlight -= 1;
+    this.#forget(call);
     call.reject(error);
+  }
+
+  #forget({ body }: WaitingCall): void {
+    this.#callsInFlight -= 1;
+    this.#bytesInFlight -= body.length;
   }
 }
 
