@@ -17,6 +17,7 @@ import { isBundleRequest } from "@quorate/state/internal";
 import type { Audit, Caller } from "./access/access-control.ts";
 import { checkCluster } from "./expected-cluster.ts";
 import { serverStatus } from "./status.ts";
+import { countedQuery } from "./waiting-inputs.ts";
 import { type Follower, OpenWatches, type Watch } from "./watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
@@ -104,7 +105,7 @@ export class NodeAnswers {
           conditions.timeoutMs > MAX_WAIT_MS
             ? { ...conditions, timeoutMs: MAX_WAIT_MS }
             : conditions;
-        const queried = await this.#node.raft.query(decodeCall(call), options);
+        const queried = await countedQuery(this.#node.raft, decodeCall(call), options);
         return encodeResult(answered(queried, queried.answer));
       }
       const result =

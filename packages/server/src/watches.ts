@@ -5,6 +5,7 @@ import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
 import { type Call, decodeCall } from "@quorate/state";
 import type { ServiceNode } from "./service-node.ts";
+import { countInput } from "./waiting-inputs.ts";
 
 export type WatchParts = {
   readonly node: Pick<ServiceNode["raft"], "query" | "currentStatus" | "clusterId">;
@@ -31,11 +32,13 @@ export type Watch = {
 /** All watches of one kind. */
 export class OpenWatches {
   readonly #watches: CurrentWatches;
+  readonly #node: WatchParts["node"];
   readonly #clock: Clock;
   #isClosed = false;
 
   constructor({ node, machine, clock }: WatchParts) {
     this.#watches = new CurrentWatches({ raft: node, machine, clock });
+    this.#node = node;
     this.#clock = clock;
   }
 
@@ -56,20 +59,24 @@ export class OpenWatches {
       latest = { answer, index };
       resume();
     };
+    let release: (() => void) | undefined;
     const onError = (error: unknown): void => {
       latest = undefined;
+      release?.();
       follower.onError(error);
     };
     let stop: () => void;
     try {
       if (this.#isClosed) throw serverClosing();
       const call = query instanceof Uint8Array ? decodeCall(query) : query;
+      release = countInput(this.#node, call);
       stop = this.#watches.add(call, { onAnswer, onError }, patience);
     } catch (error) {
       stop = this.#clock.schedule(this.#clock.now(), () => onError(error));
     }
     const end = (): void => {
       latest = undefined;
+      release?.();
       stop();
     };
     return { resume, end };

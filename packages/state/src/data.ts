@@ -38,10 +38,21 @@ export function transientData(value: unknown): Data | undefined {
   return value === undefined ? undefined : new DataCopier().copy(value, 0);
 }
 
+/** Returns the approximate memory of plain data. Throws like `transientData`. */
+export function heapBytesOf(value: unknown): number {
+  const copier = new DataCopier();
+  copier.copy(value ?? null, 0);
+  return copier.sizeBytes;
+}
+
 /** Copies and measures one value. */
 class DataCopier {
   #sizeBytes = 0;
   readonly #path: (string | number)[] = [];
+
+  get sizeBytes(): number {
+    return this.#sizeBytes;
+  }
 
   copy(value: unknown, depth: number): Data {
     this.#grow(heapBytes.slot, depth);

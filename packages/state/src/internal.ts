@@ -6,6 +6,7 @@ export { CallerSession, type OpenedSession } from "./caller-session.ts";
 export { changeFollowers, followChanges } from "./changes/follow.ts";
 export { changesPath } from "./changes/page.ts";
 export { ChangePages } from "./changes/pages.ts";
+export { heapBytesOf } from "./data.ts";
 export { DataReader, DataWriter } from "./encoding.ts";
 export type { ChangesPage, ChangesRequest, KeyChange } from "./engine/change-feed.ts";
 export { releaseOutdated } from "./engine/failures.ts";

@@ -7,6 +7,7 @@ import type { Caller } from "../access/access-control.ts";
 import type { Role } from "../access/rules.ts";
 import { clusterHeaderOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
+import { countedQuery } from "../waiting-inputs.ts";
 import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./body.ts";
 import { type ChangesView, problemEvent } from "./change-streams.ts";
@@ -106,7 +107,7 @@ export class Exchange {
     const { raft } = this.#route.service.node;
     const options = readRequestOf(this.request);
     // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-    const { answer, index, term, consistency } = await raft.query(call, options);
+    const { answer, index, term, consistency } = await countedQuery(raft, call, options);
     const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
     this.#facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
     return answer;
