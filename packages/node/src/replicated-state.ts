@@ -55,16 +55,17 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
   #isRestoring = false;
+  #isInUserCode = false;
 
   constructor(state: State, parts: ReplicatedStateParts) {
-    const { limits, clock, around, onCommandFailed, onWarning } = parts;
+    const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
     this.limits = limits;
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
       onAlarm: onWarning,
       onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
-      ...(around !== undefined && { around }),
+      around: (run) => this.#runUserCode(around, run),
     });
     this.layer = new CallLayer({ ...parts, engines: [this.tables] });
     const pages = new ChangePages(state, this.tables);
@@ -109,6 +110,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   /** The results are empty: the layer answers the callers itself. */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
+    if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
     const applying = this.layer.apply(entries);
     return applying ? applying.then(() => results) : results;
@@ -153,6 +155,27 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** Ends the timers of the watches. */
   close(): void {
     this.#watches.close();
+  }
+
+  #runUserCode<T>(around: (run: () => T) => T, run: () => T): T {
+    const wasInUserCode = this.#isInUserCode;
+    this.#isInUserCode = true;
+    try {
+      return around(run);
+    } finally {
+      this.#isInUserCode = wasInUserCode;
+    }
+  }
+
+  /**
+   * A command or query has used its node, whose methods first apply the committed entries. The
+   * records must not change under it: its scans would skip keys, or read memory that was freed.
+   */
+  async #applyLater(entries: readonly CommittedCommand[]): Promise<undefined[]> {
+    await Promise.resolve();
+    // A time limit ends a command without running `finally`.
+    this.#isInUserCode = false;
+    return this.apply(entries);
   }
 
   /** A member has the id in its store a moment after its first contact with the leader. */

@@ -2,7 +2,7 @@
 // which it can end is an outcome.
 
 import { codeOf, type EngineContext, type EngineRun } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { decodeBody, type PlainCall } from "../call.ts";
 import { checkInput } from "../checked.ts";
 import { transientData } from "../data.ts";
@@ -213,7 +213,10 @@ function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context
     returned = error;
   }
   if (isRefusal(returned)) {
-    return { type: "refused", code: returned.code, facts: transientData(returned.facts) };
+    // A copy of a refusal can have any code. An unreadable outcome would stop the caller's member.
+    const { code } = returned;
+    checkArgument(shape.text, "the code of the refusal", code);
+    return { type: "refused", code, facts: transientData(returned.facts) };
   }
   checkSynchronous(returned, "the command");
   return { type: "answered", answer: transientData(returned) };
