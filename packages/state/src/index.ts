@@ -23,7 +23,7 @@ export type { CommandFailure } from "./engine/failures.ts";
 export type { StateSize } from "./engine/table-engine.ts";
 export type { StateLimits } from "./limits.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
-export { refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
+export { isRefusal, refusal, refusalOf, type Refusal, type RefusalsOf } from "./refusal.ts";
 export { maxKeyLength, maxPageEntries, table } from "./table.ts";
 export type {
   Page,

@@ -32,7 +32,7 @@ export function refusal(code: string, facts?: unknown): Refusal {
   return { [mark]: true, code, facts };
 }
 
-/** Returns true if a command returned or threw a refusal. */
+/** Returns true for a refusal, such as the result of a command that was called as a function. */
 export function isRefusal(value: unknown): value is Refusal {
   return typeof value === "object" && value !== null && mark in value;
 }

@@ -1,6 +1,6 @@
 // A state in one process, called like one of a cluster.
 import { expect, test } from "vitest";
-import { defineState, localState, refusalOf, table } from "../src/index.ts";
+import { defineState, isRefusal, localState, refusal, refusalOf, table } from "../src/index.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 import { service } from "./service-state.ts";
 
@@ -66,4 +66,26 @@ test("the hash depends on the records, and not on how they came about", async ()
   expect(one.stateHash()).not.toBe(other.stateHash());
   await one.call.notes.edit({ remove: ["c"] });
   expect(one.stateHash()).toBe(other.stateHash());
+});
+
+test("a command can pass on the refusal of a command that it calls as a function", async () => {
+  const stock = defineState({
+    tables: {},
+    commands: { take: (_tables, count: number) => (count > 1 ? refusal("OUT_OF_STOCK") : count) },
+  });
+  const shop = defineState({
+    tables: { orders: table<number>("orders") },
+    commands: {
+      place(tables, count: number) {
+        const taken = stock.commands.take(tables, count);
+        if (isRefusal(taken)) return taken;
+        tables.orders.set("order", taken);
+        return taken;
+      },
+    },
+  });
+  const { call, size } = localState({ shop });
+  await expect(call.shop.place(2)).rejects.toMatchObject({ code: "OUT_OF_STOCK" });
+  expect(size().keys).toBe(0);
+  expect(await call.shop.place(1)).toBe(1);
 });

@@ -72,6 +72,7 @@ const acceptingAnything = [
   "server/http accessMistake",
   "state encodeFailure",
   "state isSameData",
+  "state isRefusal",
   "state refusalOf",
 ];
 
