@@ -23,7 +23,7 @@ export type StateLimits = {
   readonly keyWindowMs: number;
   /** A session that is not used for this long ends, in ms. Default 10 minutes. */
   readonly sessionTimeoutMs: number;
-  /** Open sessions. Beyond it, opening another one is refused. Default 10 000. */
+  /** Open sessions. Beyond it, a client cannot open another one. Default 10 000. */
   readonly maxSessions: number;
   /** How far a call may be ahead of the oldest unacknowledged one of its session. Default 10 000. */
   readonly maxInFlight: number;

@@ -127,11 +127,25 @@ export async function answerForwarded(
     // A refusal promises that the request has no effect. So a duplicate of this message must not
     // run when this member leads again, perhaps after a restart.
     if (layer.leadingTerm !== term) onEnd(notLeading());
-    else layer.submit({ request, isAbandoned: false, onRun, onResult: onEnd, onFailure: onEnd });
+    else layer.submit(submissionOf(request, onEnd));
   }
   if (open > 0) await promise;
   for (const end of ends) writeEnd(end, limits);
   return writer.take();
+}
+
+function submissionOf(
+  request: Submission["request"],
+  onEnd: (end: EncodedResult | QuorateError) => void,
+): Submission {
+  return {
+    request,
+    isOfMember: true,
+    isAbandoned: false,
+    onRun,
+    onResult: onEnd,
+    onFailure: onEnd,
+  };
 }
 
 function onRun(): void {}

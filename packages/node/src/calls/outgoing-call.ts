@@ -142,6 +142,7 @@ export class OutgoingCall implements Sleeper {
 
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
+  readonly isOfMember = true;
   readonly timeoutMs: number;
   mayHaveEffect = false;
   isAnswered = false;

@@ -7,7 +7,6 @@ import {
   type CallOutcome,
   type CallRequest,
   type NumberedCall,
-  recordChecksum,
   rejection,
   type SessionName,
 } from "@quorate/state/internal";
@@ -33,6 +32,8 @@ const unknownCall: Recall = { type: "new", started: undefined };
 const done: CallOutcome = { type: "answered", answer: undefined };
 /** Limits how often the leader walks through all sessions. */
 const MIN_EXPIRY_INTERVAL_MS = 1000;
+/** Only for members. Without a session, a member never gets ready, and cannot renew its locks. */
+const RESERVED_SESSIONS = 1000;
 
 export class PendingAnswers {
   /** The `elapsedMs` at which a session may have expired. */
@@ -98,10 +99,11 @@ export class PendingAnswers {
     this.#open.sizeBytes += sizeOf(answer);
   }
 
-  openSession(random: Random, elapsedMs: number): CallOutcome {
+  openSession(random: Random, elapsedMs: number, isForClient: boolean): CallOutcome {
     const { maxSessions, maxInFlight, sessionTimeoutMs: timeoutMs } = this.#limits;
     const pending = this.#changes.reduce((sum, { opened }) => sum + opened.length, 0);
-    if (this.#committed.sessions.size + pending >= maxSessions) {
+    const limit = isForClient ? maxSessions : maxSessions + RESERVED_SESSIONS;
+    if (this.#committed.sessions.size + pending >= limit) {
       return rejection("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
     }
     // Numbers can be guessed. Without the secret, one caller could read the answers of another, or
@@ -203,12 +205,6 @@ export class PendingAnswers {
     }
     return this.#committed.keys.get(key, elapsedMs);
   }
-}
-
-/** Returns 53 bits. They detect a caller's mistake, and need not resist an attack. */
-export function hashOfRequest({ engine, body }: CallRequest): number {
-  const [low, high] = recordChecksum("", String(engine), body, undefined);
-  return (high >>> 11) * 2 ** 32 + (low >>> 0);
 }
 
 function compare(answer: KeptAnswer | undefined, requestHash: number, isByKey: boolean): Recall {

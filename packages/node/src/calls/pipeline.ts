@@ -16,7 +16,8 @@ import type { Batch } from "./batch.ts";
 import type { CommittedState } from "./committed-state.ts";
 import { type BatchName, isSameName } from "./entries.ts";
 import type { HeldAnswer } from "./held-answers.ts";
-import { hashOfRequest, PendingAnswers, type Recall } from "./pending-answers.ts";
+import { PendingAnswers, type Recall } from "./pending-answers.ts";
+import { hashOfRequest } from "./request-hash.ts";
 import { RunningBundle } from "./running-bundle.ts";
 import type { Submission } from "./submission.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
@@ -109,8 +110,11 @@ export class Pipeline {
     switch (request.type) {
       case "call":
         return this.#runCall(submission, request, { elapsedMs, hasTimedOut });
-      case "openSession":
-        return this.#answer(submission, this.answers.openSession(this.#parts.random, elapsedMs));
+      case "openSession": {
+        const isForClient = submission.isOfMember !== true;
+        const opened = this.answers.openSession(this.#parts.random, elapsedMs, isForClient);
+        return this.#answer(submission, opened);
+      }
       case "keepSession":
         return this.#answer(
           submission,

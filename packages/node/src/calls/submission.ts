@@ -10,6 +10,8 @@ export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly rep
 /** One attempt of a request. It ends with one call of `onResult` or `onFailure`. */
 export type Submission = {
   readonly request: Request;
+  /** True if a member makes the request for itself, and not for a client. */
+  readonly isOfMember?: boolean;
   /** True if the caller has given up. The leader then drops the request, unless it has run. */
   readonly isAbandoned: boolean;
   /** From now on, the request may take effect. */

@@ -1,6 +1,7 @@
 // The calls of a member in a cluster: forwarded together, repeated, and with true outcomes.
 import { codeOf, type Message } from "@quorate/contracts";
 import { type Calls, defineState, encodeCall } from "@quorate/state";
+import { encodeRequest } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
@@ -231,4 +232,16 @@ test("the oldest call of a session runs even if later answers fill the room", as
   cluster.isLost = () => false;
   await cluster.settle(follower.call.counters.add({ name: "", by: 30_000 }));
   expect(await cluster.settle(oldest)).toBe("x");
+});
+
+test("a member starts and calls although clients have opened all sessions", async () => {
+  const options = { stateLimits: { maxSessions: 4 } };
+  const { leader, follower } = await started(counters, options);
+  const open = () => cluster.settle(leader.propose(encodeRequest({ type: "openSession" })));
+  await open();
+  expect(await open()).toMatchObject({ result: { code: "QUORATE_BUSY" } });
+  await follower.close();
+  const restarted = await cluster.start(follower.id, counters, options);
+  await cluster.settle(restarted.ready({ timeoutMs: 3000 }));
+  expect(await cluster.settle(restarted.call.counters.add(hit))).toBe(1);
 });

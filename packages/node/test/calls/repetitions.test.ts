@@ -215,3 +215,15 @@ test("a call that was refused for its key cannot succeed late, when the key has 
   await log.pass(61_000);
   expect(await leader.call(add(2), { numbered, key: "k" })).toMatchObject(refused);
 });
+
+test("a caller who guesses a key cannot pass another request off as its repetition", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  // These bytes were searched for: the fast hash of this request equals that of `add(1)`.
+  const forged = {
+    path: "bank.context",
+    input: new Uint8Array([0, 0, 12, 87, 225, 48, 71, 107, 128]),
+  };
+  await leader.call(forged, { key: "k" });
+  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+});
