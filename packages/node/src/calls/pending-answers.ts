@@ -159,7 +159,10 @@ export class PendingAnswers {
     // No acknowledgement releases the answers that are kept by key.
     if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
     const answers = this.#findSession(numbered)?.answers.entries() ?? [];
-    return answers.some(([sequence]) => sequence > numbered.sequence);
+    const later = answers.filter(([sequence]) => sequence > numbered.sequence);
+    const laterBytes = later.reduce((sum, [, answer]) => sum + sizeOf(answer), 0);
+    // Otherwise each of 10,000 sessions could add one large answer to a full room.
+    return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxAnswerBytes;
   }
 
   #recallNumber(numbered: NumberedCall, requestHash: number): Recall {

@@ -227,3 +227,20 @@ test("a caller who guesses a key cannot pass another request off as its repetiti
   await leader.call(forged, { key: "k" });
   expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
+
+test("sessions that hold back their oldest call cannot exceed the room without limit", async () => {
+  const log = new ScriptedLog();
+  const wordy = { ...bank, commands: { say: (_: unknown, length: number) => "x".repeat(length) } };
+  const limits = { maxAnswerBytes: 10_000 };
+  const leader = await log.addLeader({ state: { bank: defineState(wordy) }, limits });
+  const heldBack = [];
+  for (let count = 0; count < 20; count += 1) {
+    const session = await leader.openSession();
+    heldBack.push(session.next());
+    await leader.call({ path: "bank.say", input: 0 }, { numbered: session.next() });
+  }
+  for (const numbered of heldBack) {
+    await leader.call({ path: "bank.say", input: 5000 }, { numbered });
+  }
+  expect(leader.layer.size.answerBytes).toBeLessThan(30_000);
+});
