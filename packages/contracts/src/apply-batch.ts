@@ -73,7 +73,9 @@ function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Valu
   return typeof value === "object" && value !== null && "then" in value;
 }
 
-/** A `QuorateError` has its own code and remedy, or comes from a nested call with fewer commands. */
+/**
+ * A `QuorateError` has its own code and remedy, or comes from a nested call with fewer commands.
+ */
 function applyThrew(cause: unknown, batch: readonly CommittedCommand[]): unknown {
   if (isQuorateError(cause)) return cause;
   return applyFailed(batch, { problem: `threw: ${messageOf(cause)}`, cause });

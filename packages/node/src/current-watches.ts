@@ -17,7 +17,9 @@ export type CurrentWatchesParts = {
   readonly clock: Clock;
 };
 
-/** How long confirmations may fail before a watch ends, in ms. With 0, the first failure ends it. */
+/**
+ * How long confirmations may fail before a watch ends, in ms. With 0, the first failure ends it.
+ */
 export type WatchPatience = {
   /** Until the first confirmation. */
   readonly startMs: number;

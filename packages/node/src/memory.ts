@@ -30,8 +30,8 @@ export function memoryOfProcess(): Memory {
 }
 
 /**
- * Adds a default that fits the memory. A leader holds waiting calls, their effects and the entries at
- * once, and the copies stay until the garbage collector runs. So the limit gets a small share.
+ * Adds a default that fits the memory. A leader holds waiting calls, their effects and the entries
+ * at once, and the copies stay until the garbage collector runs. So the limit gets a small share.
  */
 export function logLimitsWithin({ processBytes }: Memory, given: LogLimits = {}): LogLimits {
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = given;

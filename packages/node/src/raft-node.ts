@@ -290,9 +290,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   /**
-   * Announces that this leader may block its event loop for `ms` milliseconds, so that its followers
-   * start no election. Commit an entry before the pause: then they have received the announcement.
-   * It applies until the next call, or the end of the leadership. 0 ends it.
+   * Announces that this leader may block its event loop for `ms` milliseconds, so that its
+   * followers start no election. Commit an entry before the pause: then they have received the
+   * announcement. It applies until the next call, or the end of the leadership. 0 ends it.
    */
   expectPause(ms: number): void {
     checkArgument(shape.wholeNumber({ from: 0 }), "ms", ms);

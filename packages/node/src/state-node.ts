@@ -92,7 +92,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * with `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if no leader answers in time.
    */
   readonly call: Calls<S, StateCallOptions>;
-  /** Sends up to 1,000 calls as one request, with a result for each: `batch((call) => [call.counters.add(…), …])`. */
+  /**
+   * Sends up to 1,000 calls as one request, with a result for each:
+   * `batch((call) => [call.counters.add(…), …])`.
+   */
   readonly batch: Batch<S, StateCallOptions>;
   /** The queries of the state. They see every call that ended before; with `consistency: "stale"` they answer at once. */
   readonly read: Reads<S, QueryOptions>;

@@ -1,5 +1,5 @@
-// Sends the calls of one turn together. A number, a timer, a message and a kept answer for each call
-// would cost more than running its command.
+// Sends the calls of one turn together. A number, a timer, a message and a kept answer for each
+// call would cost more than running its command.
 //
 // The calls stay independent. If one cannot end within its bundle, it is sent again on its own.
 

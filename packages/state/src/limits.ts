@@ -25,7 +25,9 @@ export type StateLimits = {
   readonly sessionTimeoutMs: number;
   /** Open sessions. Beyond it, a client cannot open another one. Default 10 000. */
   readonly maxSessions: number;
-  /** How far a call may be ahead of the oldest unacknowledged one of its session. Default 10 000. */
+  /**
+   * How far a call may be ahead of the oldest unacknowledged one of its session. Default 10 000.
+   */
   readonly maxInFlight: number;
 };
 

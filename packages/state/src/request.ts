@@ -104,7 +104,9 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
   return isCall(first) && (first & flags.bundle) !== 0;
 }
 
-/** Returns the bytes of the same request with `isRetry`. Other requests than calls are unchanged. */
+/**
+ * Returns the bytes of the same request with `isRetry`. Other requests than calls are unchanged.
+ */
 export function markRetry(bytes: Uint8Array): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;

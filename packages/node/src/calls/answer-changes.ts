@@ -40,7 +40,9 @@ export class AnswerChanges {
   readonly ended: Set<number> = new Set();
   readonly keys: Map<string, KeptAnswer> = new Map();
   readonly repetitions: Repetition[] = [];
-  /** How long the keys are kept. A later leader with a shorter window must not forget them early. */
+  /**
+   * How long the keys are kept. A later leader with a shorter window must not forget them early.
+   */
   readonly keyWindowMs: number;
   /** The memory of the answers that were added on the leader. */
   sizeBytes = 0;

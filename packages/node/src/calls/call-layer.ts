@@ -1,7 +1,8 @@
 // The layer for calls: the leader runs each call in an engine, and the log carries the effects.
 // Start reading here.
 //
-// 1. Run: the leader runs the calls of a turn on top of its pending writes (leader.ts, pipeline.ts).
+// 1. Run: the leader runs the calls of a turn on top of its pending writes (leader.ts,
+//    pipeline.ts).
 // 2. Seal: their effects and answers form a batch, which names its predecessor (batch.ts).
 // 3. Apply: every member copies the batch, or skips it if the predecessor is not the last applied
 //    batch (committed-state.ts). The leader then releases the answers (held-answers.ts).

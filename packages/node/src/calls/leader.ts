@@ -25,7 +25,8 @@ export type LeaderParts = PipelineParts & {
 
 /**
  * At its start and after an undo, a leader cannot know which earlier batches will commit. Calls
- * would run on an outdated state, and their batches would be skipped. So it first proposes a barrier.
+ * would run on an outdated state, and their batches would be skipped. So it first proposes a
+ * barrier.
  */
 type Phase =
   | { readonly type: "needsBarrier" }

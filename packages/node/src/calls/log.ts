@@ -5,7 +5,8 @@ import type { QuorateError } from "@quorate/contracts";
 export type Log = {
   /**
    * Resolves when the entry was applied on this member. Rejects with a `QuorateError`, whose
-   * outcome says whether the entry may still commit. Entries enter the log in the order of the calls.
+   * outcome says whether the entry may still commit. Entries enter the log in the order of the
+   * calls.
    */
   propose(entry: Uint8Array): Promise<unknown>;
   /** Monotonic milliseconds, without long pauses of Raft's loop. */

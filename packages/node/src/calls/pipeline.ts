@@ -92,7 +92,9 @@ export class Pipeline {
     return this.isNeeded && !this.isInBundle && this.#inFlight.length < MAX_IN_FLIGHT;
   }
 
-  /** The requests of the open batch. They were not proposed, so they may run again after an undo. */
+  /**
+   * The requests of the open batch. They were not proposed, so they may run again after an undo.
+   */
   get unsealed(): Submission[] {
     const running = this.#bundle === undefined ? [] : [this.#bundle];
     return [...this.#held, ...running].map(({ submission }) => submission);

@@ -1,5 +1,6 @@
-// A bundle of calls while the leader runs them. The leader may end its turn between two of them, but
-// it seals no batch until the bundle has ended: its answer and its effects must commit together.
+// A bundle of calls while the leader runs them. The leader may end its turn between two of them,
+// but it seals no batch until the bundle has ended: its answer and its effects must commit
+// together.
 
 import { type CallRequest, DataWriter, encodeOutcome } from "@quorate/state/internal";
 import type { Submission } from "./submission.ts";

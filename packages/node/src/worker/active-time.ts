@@ -1,7 +1,7 @@
 // The time in which both threads have run. It is the source of `elapsedMs` on a leader.
 //
-// While either thread is blocked, no holder can renew its lock. If that time counted, the first turn
-// after the pause would expire the claims whose renewals wait in the channel.
+// While either thread is blocked, no holder can renew its lock. If that time counted, the first
+// turn after the pause would expire the claims whose renewals wait in the channel.
 
 import type { Clock } from "@quorate/contracts";
 

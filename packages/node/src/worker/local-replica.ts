@@ -1,5 +1,5 @@
-// The state machine in the application's thread, and the reads of its state. The worker decides when
-// a query may run. Only a stale read without a limit of age needs no message.
+// The state machine in the application's thread, and the reads of its state. The worker decides
+// when a query may run. Only a stale read without a limit of age needs no message.
 
 import type {
   Clock,

@@ -4,8 +4,8 @@
 //   layer for calls, engines, user code        RaftNode, storage, snapshot store, transport
 //   RemoteRaft (remote-raft.ts)      <------>  RaftHost (raft-host.ts)
 //
-// The layer for calls relies on the order of role events, applied entries and the ends of proposals.
-// All of them use one channel (channel.ts), which keeps that order.
+// The layer for calls relies on the order of role events, applied entries and the ends of
+// proposals. All of them use one channel (channel.ts), which keeps that order.
 
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import type { MembershipChange, NodeId } from "@quorate/core";

@@ -6,7 +6,9 @@ import { NodeMonitor, type Observation } from "../monitor/monitor.ts";
 import type { Channel } from "./channel.ts";
 import type { ApplicationMethods } from "./protocol.ts";
 
-/** So many events, and so many measurements, wait for a blocked application. Later ones are lost. */
+/**
+ * So many events, and so many measurements, wait for a blocked application. Later ones are lost.
+ */
 export const MAX_UNREAD = 10_000;
 /** These events are never lost, because the calls of the application depend on them. */
 const essential = new Set<NodeEvent["type"]>(["roleChanged", "leaderChanged", "failed"]);

@@ -187,8 +187,8 @@ export class Caller {
   }
 
   /**
-   * Throws for a client with a limit of requests. Its calls would otherwise pass in bundles of many.
-   * The error is not retryable, so the client sends each call on its own.
+   * Throws for a client with a limit of requests. Its calls would otherwise pass in bundles of
+   * many. The error is not retryable, so the client sends each call on its own.
    */
   checkBundle(): void {
     if ((this.#account.limits.requestsPerSecond ?? Infinity) === Infinity) return;

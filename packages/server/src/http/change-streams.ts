@@ -133,7 +133,8 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
         .map(({ key, value }) => ({ key, ...(value !== undefined && membersOf(value)) }));
       const id = cursor === undefined ? "" : `id: ${cursor}\n`;
       const data = JSON.stringify({ ...(beginsCopy && { beginsCopy }), cursor, writes });
-      // An id alone is no event, but keeps the cursor of a reader with a quiet prefix from expiring.
+      // An id alone is no event, but keeps the cursor of a reader with a quiet prefix from
+      // expiring.
       yield writes.length === 0 && !isCopying ? `${id}\n` : `${id}data: ${data}\n\n`;
       beginsCopy = false;
       isCopying = cursor === undefined;

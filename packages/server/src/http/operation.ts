@@ -16,8 +16,9 @@ export type Operation = {
   /** Default: `read` for GET, otherwise `write`. */
   readonly role?: Role;
   /**
-   * Adds the parameters that all reads, writes, watches or change feeds have. Unless `headers` lists
-   * `If-Match` and `If-None-Match`, a write refuses them, and a read compares them with its `ETag`.
+   * Adds the parameters that all reads, writes, watches or change feeds have. Unless `headers`
+   * lists `If-Match` and `If-None-Match`, a write refuses them, and a read compares them with its
+   * `ETag`.
    */
   readonly kind?: "read" | "write" | "watch" | "changes";
   /** Their schemas receive text. */

@@ -2,8 +2,8 @@
 //
 // A reader watches a built-in query, whose answer is the page after its position, or undefined as
 // long as there is none (pages.ts). At the first page it ends that watch, and starts the next one
-// when it needs more (follow.ts). So feeds need no protocol of their own, and a member keeps nothing
-// for a slow reader. They have the budget, the failover and the freshness of watches.
+// when it needs more (follow.ts). So feeds need no protocol of their own, and a member keeps
+// nothing for a slow reader. They have the budget, the failover and the freshness of watches.
 
 import type { Data } from "../data.ts";
 import type { Change } from "../definition.ts";

@@ -4,7 +4,9 @@
 export type ReadObserver = {
   /** The query looked up a key, whether or not the table has it. */
   onKey(table: string, key: string): void;
-  /** The query walked or counted the keys with a prefix. The prefix is empty for the whole table. */
+  /**
+   * The query walked or counted the keys with a prefix. The prefix is empty for the whole table.
+   */
   onScan(table: string, prefix: string): void;
   /** The query read something that changes without a write to its keys, such as `context.now`. */
   onTime(): void;
