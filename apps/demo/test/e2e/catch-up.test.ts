@@ -1,14 +1,14 @@
-// A follower that was down for a long time catches up: ten thousand entries behind, with CI=true a hundred thousand.
+// A follower that was down for a long time catches up: 10,000 writes, with CI=true 100,000.
 import { Agent, request } from "node:http";
 import { expect, test } from "vitest";
 import { inParallel, others, startCluster, transports } from "./harness.ts";
 
-const entries = process.env["CI"] === "true" ? 100_000 : 10_000;
+const writes = process.env["CI"] === "true" ? 100_000 : 10_000;
 /** As many requests wait for one round of replication; more only wait in line. */
 const concurrency = 256;
 
 test.each(transports("nats"))(
-  `over %s, a follower that was down for ${entries} entries catches up`,
+  `over %s, a follower that was down for ${writes} writes catches up`,
   async (transport) => {
     const { cluster, observer, client } = await startCluster(3, transport);
     const leader = await observer.leader();
@@ -16,15 +16,15 @@ test.each(transports("nats"))(
     await cluster.kill(down);
 
     const add = adder(`${cluster.member(leader.id).url}/v1/counters/bulk/increments`);
-    await inParallel(entries, concurrency, async () => {
+    await inParallel(writes, concurrency, async () => {
       // Should this node lose its leadership on a busy machine, the client finds the next one.
       if (!(await add.send())) await client.call.counters.add({ name: "bulk", by: 1 });
     });
     add.close();
 
     await cluster.start(down);
+    expect(await client.read.counters.get("bulk")).toBeGreaterThanOrEqual(writes);
     const { lastApplied } = await observer.leader();
-    expect(lastApplied).toBeGreaterThan(entries);
     await observer.applied(lastApplied, [down]);
     const statuses = await observer.settled(lastApplied);
     expect(new Set([...statuses.values()].map(({ stateHash }) => stateHash)).size).toBe(1);

@@ -7,7 +7,7 @@ function inLayer(file: string, find: string, replace: string): Edit {
 
 const PREDECESSOR_CHECK = "return isSameName(predecessor, this.lastBatch);";
 const KEEP_ANSWER =
-  "this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !run.dependsOnRelease);";
+  "this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);";
 const HOLD = "    this.#held.push({ submission, outcome, first });\n";
 
 /** Answers at once if the condition holds, instead of holding the answer for its batch. */
@@ -74,13 +74,13 @@ const mistakes: readonly Mutant[] = [
       inLayer(
         "pipeline.ts",
         KEEP_ANSWER,
-        `if (outcome[0] === 0 || run.dependsOnRelease) ${KEEP_ANSWER}`,
+        `if (outcome[0] === 0 || dependsOnRelease) ${KEEP_ANSWER}`,
       ),
     ],
   },
   {
     name: "does not record an unknown command",
-    edits: [inLayer("pipeline.ts", KEEP_ANSWER, `if (!run.dependsOnRelease) ${KEEP_ANSWER}`)],
+    edits: [inLayer("pipeline.ts", KEEP_ANSWER, `if (!dependsOnRelease) ${KEEP_ANSWER}`)],
   },
   {
     name: "runs a call whose answer was acknowledged",
