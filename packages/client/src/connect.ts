@@ -217,7 +217,7 @@ export class StateClient<S> implements AsyncDisposable {
 
   #ship({ path, body, isBundle, isRetry, timeoutMs }: Shipment): Promise<CallResult> {
     const name = isBundle ? `${path} and other calls` : path;
-    const kind: CallKind = { name, needsLeader: true, effect: "once" };
+    const kind: CallKind = { name, needsLeader: true, effect: "once", isRetry };
     return this.#send(kind, { body, isBundle, isRetry }, { timeoutMs });
   }
 

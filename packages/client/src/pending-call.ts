@@ -22,6 +22,8 @@ export type CallKind = {
   readonly endpoints?: Endpoints;
   /** True if nodes of any cluster answer it. Its result does not bind the client to a cluster. */
   readonly isForAnyCluster?: boolean;
+  /** True if the command was part of a bundle that got no answer. */
+  readonly isRetry?: boolean;
 };
 
 /** The encoded call, batch or bundle, and the idempotency key that the caller has given. */
@@ -100,8 +102,8 @@ export class PendingCall {
   #quickRounds = 0;
   /** True if a failed attempt may have taken effect. */
   #mayHaveEffect = false;
-  /** True if a node may have received an attempt, and has not answered it. */
-  #wasUnanswered = false;
+  /** The ended attempts that a node may have received, and has not answered. */
+  #lostAttempts = 0;
   /** The last time at which the call had certainly no effect. */
   #withoutEffectAtMs = 0;
 
@@ -232,7 +234,7 @@ export class PendingCall {
   }
 
   onLost(attempt: Attempt, error: QuorateError): void {
-    if (error.outcome === "unknown") this.#wasUnanswered = true;
+    if (error.outcome === "unknown") this.#lostAttempts += 1;
     this.onFailure(attempt, error);
   }
 
@@ -299,7 +301,7 @@ export class PendingCall {
     this.#failed = undefined;
     this.#errors = new Map([[endpoint, refusal]]);
     this.#mayHaveEffect = false;
-    this.#wasUnanswered = false;
+    this.#lostAttempts = 0;
     const waitMs = pauseMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
     // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
@@ -318,8 +320,10 @@ export class PendingCall {
     if (updated !== undefined) this.#request = encodeRequest(updated);
     const { kind, content } = this.#request;
     // The command may have stopped the silent node, so the next leader runs it with precautions.
-    const isRetry = this.naming !== undefined && (this.#wasUnanswered || this.#open.length > 0);
-    const request = isRetry ? { kind, content: markRetry(content) } : this.#request;
+    const unanswered = this.#lostAttempts + this.#open.length;
+    const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
+    const isRetry = this.naming !== undefined && unanswered > 0;
+    const request = isRetry ? { kind, content: markRetry(content, wasLostTwice) } : this.#request;
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
     // Most calls have one attempt, and `push` would reserve room for 17.

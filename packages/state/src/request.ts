@@ -29,6 +29,8 @@ export type CallName = {
    * have stopped that leader, so the next one runs it with precautions.
    */
   readonly isRetry?: boolean;
+  /** True if two attempts got no answer. Only then may a leader abandon the call without a run. */
+  readonly wasLostTwice?: boolean;
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
@@ -51,9 +53,9 @@ export const TABLES = 0;
 
 const MAX_KEY_BYTES = 128;
 
-const kinds = { call: 0x10, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
+const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
 /** Added to the kind of a call. */
-const flags = { numbered: 1, keyed: 2, retry: 4, bundle: 8, all: 15 } as const;
+const flags = { numbered: 1, keyed: 2, retry: 4, bundle: 8, lostTwice: 16, all: 31 } as const;
 
 const utf8 = new TextEncoder();
 
@@ -107,11 +109,11 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
 /**
  * Returns the bytes of the same request with `isRetry`. Other requests than calls are unchanged.
  */
-export function markRetry(bytes: Uint8Array): Uint8Array {
+export function markRetry(bytes: Uint8Array, wasLostTwice: boolean): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;
   const marked = new Uint8Array(bytes);
-  marked[0] = first | flags.retry;
+  marked[0] = first | flags.retry | (wasLostTwice ? flags.lostTwice : 0);
   return marked;
 }
 
@@ -148,6 +150,7 @@ function writeCallHeader(
   if (numbered !== undefined) first |= flags.numbered;
   if (key !== undefined) first |= flags.keyed;
   if (isRetry) first |= flags.retry;
+  if (name.wasLostTwice === true) first |= flags.lostTwice;
   if (isBundle) first |= flags.bundle;
   writer.byte(first);
   writer.value(engine);
@@ -165,7 +168,9 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
     reader.fail(`a key of 1 to ${MAX_KEY_BYTES} bytes expected`);
   const isRetry = (first & flags.retry) !== 0;
   const isBundle = (first & flags.bundle) !== 0;
-  return { type: "call", engine, numbered, key, isRetry, isBundle, body: reader.rest() };
+  const wasLostTwice = (first & flags.lostTwice) !== 0;
+  const body = reader.rest();
+  return { type: "call", engine, numbered, key, isRetry, wasLostTwice, isBundle, body };
 }
 
 function readNumber(reader: DataReader): NumberedCall {

@@ -80,7 +80,9 @@ export class Leader {
 
   submit(submission: Submission): void {
     const { maxUncommittedBytes } = this.#parts.log;
-    if (this.#queue.sizeBytes + this.#retries.sizeBytes >= maxUncommittedBytes) {
+    // A flood of calls may be waiting for the very memory that an acknowledgement would free.
+    const limitBytes = (submission.request.type === "call" ? 1 : 2) * maxUncommittedBytes;
+    if (this.#queue.sizeBytes + this.#retries.sizeBytes >= limitBytes) {
       submission.onFailure(busy("calls"));
       return;
     }

@@ -168,7 +168,8 @@ export class MemberCalls implements CallOwner {
     }
     const { engine, body, key, isBundle } = task;
     const isRetry = task.isRetry === true || call.isRetry;
-    return { type: "call", engine, body, key, numbered, isRetry, isBundle };
+    const wasLostTwice = call.lostAttempts + Number(task.isRetry === true) >= 2;
+    return { type: "call", engine, body, key, numbered, isRetry, wasLostTwice, isBundle };
   }
 
   #openSession(): void {
@@ -214,8 +215,10 @@ export class MemberCalls implements CallOwner {
       this.#cancelAcknowledgement = undefined;
       if (this.#calls.size > 0 || this.#session === undefined) return;
       this.#unacknowledgedBytes = 0;
-      // If this fails, the answers are discarded when the session ends.
-      this.submit({ type: "keepSession" }, {}).catch(() => {});
+      // Until this arrives, the answers may keep out the calls of all others. So it is repeated
+      // for as long as the session lasts.
+      const { timeoutMs } = this.#session;
+      this.submit({ type: "keepSession" }, { timeoutMs }).catch(() => {});
     });
   }
 }

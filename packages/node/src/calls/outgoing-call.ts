@@ -78,6 +78,11 @@ export class OutgoingCall implements Sleeper {
     return wasDropped || this.#attempts.some(({ mayHaveEffect }) => mayHaveEffect);
   }
 
+  /** The number of attempts that have no answer, although a leader may have run them. */
+  get lostAttempts(): number {
+    return this.#attempts.filter((each) => each.mayHaveEffect && !each.isAnswered).length;
+  }
+
   newAttempt(request: Request): Attempt {
     const attempt = new Attempt(this, request, this.#attemptMs);
     // Ended attempts without an effect decide nothing any more.

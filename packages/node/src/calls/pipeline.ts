@@ -222,8 +222,7 @@ export class Pipeline {
     if (recall.type !== "new") return this.#holdKnown(submission, request, recall);
     if (request.isBundle) return this.#beginBundle({ submission, request, requestHash });
     const { started } = recall;
-    const isStartPending = started === undefined ? request.isRetry === true : started.index === 0;
-    if (isStartPending) return "needsStart";
+    if (this.#needsStart(request, started)) return "needsStart";
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
       run = this.#execute(engine, body, elapsedMs);
@@ -235,6 +234,13 @@ export class Pipeline {
     if (run === undefined) return "timedOut";
     const { outcome, dependsOnRelease } = run;
     return this.#finish(submission, request, { requestHash, outcome, dependsOnRelease });
+  }
+
+  #needsStart({ isRetry, wasLostTwice }: CallRequest, started: KeptAnswer | undefined): boolean {
+    if (started === undefined) return isRetry === true;
+    if (started.index === 0) return true;
+    // The leader that started the call has answered, so it lives. It may have handed over.
+    return started.term !== this.#term && wasLostTwice !== true;
   }
 
   #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunEnd {

@@ -3,7 +3,7 @@
 // Such a call may have stopped that leader, by an endless loop or by exhausting the heap. If every
 // leader simply ran it, it would stop one after the other. So a leader first commits that the call
 // is started, and then runs it under a time limit. A call that was started in an earlier term and
-// has no answer is abandoned.
+// has no answer is abandoned, if its caller has now lost two leaders.
 //
 // A call that merely takes longer than an election timeout also costs its leader the leadership.
 // So the next leader announces a pause to its followers before it runs the call.

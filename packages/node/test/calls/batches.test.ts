@@ -191,3 +191,13 @@ test("foreign bytes in the log are ignored, but an entry of a later Quorate stop
     code: "QUORATE_VERSION_UNKNOWN",
   });
 });
+
+test("a full queue still takes the acknowledgements of a session", async () => {
+  const { log, leader } = await started();
+  const session = await leader.openSession();
+  await log.elect(leader);
+  for (let count = 0; count < 20; count += 1) await leader.send(add(1));
+  const acknowledgement = await leader.submit(session.keepRequest());
+  await log.commitAll();
+  expect(acknowledgement).toMatchObject({ result: { type: "answered" } });
+});

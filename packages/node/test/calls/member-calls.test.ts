@@ -245,3 +245,13 @@ test("a member starts and calls although clients have opened all sessions", asyn
   await cluster.settle(restarted.ready({ timeoutMs: 3000 }));
   expect(await cluster.settle(restarted.call.counters.add(hit))).toBe(1);
 });
+
+test("an idle member repeats its acknowledgement until a leader has it", async () => {
+  const { leader, follower } = await started(wordy);
+  await cluster.settle(follower.call.counters.add({ name: "", by: 100_000 }));
+  cluster.isLost = ({ type }) => type === "callRequest";
+  await cluster.clock.run(7000);
+  cluster.isLost = () => false;
+  await cluster.clock.run(9000);
+  expect(leader.machine.size().answerBytes).toBe(0);
+});

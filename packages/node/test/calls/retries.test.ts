@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { vmTimeLimit } from "../../src/calls/time-limit.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 
-const retry = { key: "k", isRetry: true };
+const retry = { key: "k", isRetry: true, wasLostTwice: true };
 
 test("a retry runs only after its start is committed", async () => {
   const log = new ScriptedLog();
@@ -66,4 +66,15 @@ test("the followers expect a pause of the leader until the retry has run", async
   expect(leader.pausesMs).toEqual([2000]);
   await log.commitAll();
   expect(leader.pausesMs).toEqual([2000, 0]);
+});
+
+test("a call is started again if the leader that started it has only handed over", async () => {
+  const log = new ScriptedLog();
+  const first = await log.addLeader();
+  const lostOnce = { key: "k", isRetry: true };
+  await first.send(add(1), lostOnce);
+  await log.commit();
+  log.proposals.length = 0;
+  const second = await log.addLeader();
+  expect(await second.call(add(1), lostOnce)).toMatchObject({ answer: 1 });
 });

@@ -99,7 +99,8 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
 export function callNameOf(headers: Headers): CallName | undefined {
   const key = idempotencyKeyOf(headers);
   const isRetry = headers.has("raft-retry") && checkHeaders(retryHeaders, headers)["Raft-Retry"];
-  if (key !== undefined) return { key, isRetry: isRetry === true };
+  // The header does not count the lost attempts, so there may have been several.
+  if (key !== undefined) return { key, isRetry: isRetry === true, wasLostTwice: isRetry === true };
   if (isRetry !== true) return undefined;
   const message = "Raft-Retry needs the Idempotency-Key of the earlier attempt.";
   throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Raft-Retry" });

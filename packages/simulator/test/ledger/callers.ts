@@ -168,7 +168,7 @@ export class Callers {
   #repeat(member: Member, request: NamedRequest): Promise<void> {
     this.#records.count("duplicate");
     const { bytes } = request;
-    return this.#send(member, request, member.random() < 0.3 ? markRetry(bytes) : bytes);
+    return this.#send(member, request, member.random() < 0.3 ? markRetry(bytes, true) : bytes);
   }
 
   #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {
