@@ -84,6 +84,10 @@ export class Machine implements ObservedNode {
     return this.disk.visible;
   }
 
+  get hasDiskFailed(): boolean {
+    return this.disk.failure !== undefined;
+  }
+
   get durable(): LogImage {
     return this.disk.durable;
   }

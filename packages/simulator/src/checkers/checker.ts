@@ -22,6 +22,8 @@ export type ObservedNode = {
   readonly clusterId: string;
   /** The log as this process sees it. */
   readonly log: LogImage;
+  /** True if the disk refuses every write. The node learns that a moment later. */
+  readonly hasDiskFailed: boolean;
   /** The durable content of the disk. */
   readonly durable: LogImage;
   /** The same, and what was on the disks before that are gone. Each is named by the incarnation in its identity. */

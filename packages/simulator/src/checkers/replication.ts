@@ -55,9 +55,11 @@ export const replicationCheckers: Checkers = {
 
   // After every turn, the log of a server begins and ends at the same entries as the one that it has handed to its disk.
   "log as stored": ({ report }) => ({
-    onTurn: ({ id, log }, { lastIndex, lastTerm, firstIndex, state }) => {
+    onTurn: ({ id, log, hasDiskFailed }, { lastIndex, lastTerm, firstIndex, state }) => {
       // A node that has just failed may have been stopped in the middle of a turn.
       if (state !== "running") return;
+      // The node may have handed over a write, but a failed disk does not show it.
+      if (hasDiskFailed) return;
       if (lastIndex !== log.lastIndex || lastTerm !== log.lastTerm) {
         const stored = `${log.lastIndex}:${log.lastTerm}`;
         report(

@@ -8,6 +8,7 @@ import { LogImage } from "../../src/ports/log-image.ts";
 export const founders: Configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
 export class FakeNode implements ObservedNode {
+  readonly hasDiskFailed = false;
   readonly id: string;
   clusterId = "none";
   readonly incarnation = "first";
