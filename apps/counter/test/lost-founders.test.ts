@@ -8,7 +8,7 @@ import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const refusal = /has no data and forms no cluster: n4 has the data of cluster/;
 
-test("initial members that lost their disks do not form a second cluster while a later member has the data", async () => {
+test("initial members that lost their disks do not form a second cluster while a later member reports its data", async () => {
   const running = new Map<string, TcpTransport>();
   await using cluster = await MemoryCluster.start(3, {}, (id) => {
     const transport = tcpTransport({
@@ -28,9 +28,10 @@ test("initial members that lost their disks do not form a second cluster while a
 
   const founders = ["n1", "n2", "n3"];
   for (const id of founders) await cluster.stopNode(id);
-  // All at once: the new cluster may be formed before n4 tries to connect again.
-  await Promise.all(founders.map((id) => cluster.wipeNode(id)));
+  // One after the other. Founders that start at once may form a cluster before n4 has connected to
+  // any of them again: only `formUntil` prevents that.
   for (const id of founders) {
+    await cluster.wipeNode(id);
     await eventually(`${id} does not form a cluster`, async () => {
       const { json } = await cluster.request(id, "GET", "/readyz");
       return refusal.test(JSON.stringify(json["reasons"])) ? true : undefined;

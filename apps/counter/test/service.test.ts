@@ -117,6 +117,8 @@ test("a node whose storage fails stops answering, says so, and is no longer aliv
   const disk = { failing: false };
   await cluster.startNode("n1", (storage) => failingStorage(storage, disk));
   await cluster.leader();
+  // A write that waits for the first entries of the leader would fail without having run.
+  await cluster.request("n1", "POST", increments);
   disk.failing = true;
   const write = await cluster.request("n1", "POST", increments);
   expect(write).toMatchObject({
