@@ -207,9 +207,15 @@ test("empty nodes form no cluster after formUntil, and print the line to set", {
 }, async () => {
   const operator = await Operator.create("tcp");
   await operator.start(three, three, { formUntil: passed });
-  await operator.logs("n1", "missing volumes look the same");
+  for (const id of three) await operator.logs(id, "missing volumes look the same");
   const cause = /Cause: .*its formUntil has passed.*"formUntil": "([^"]+)"/;
-  const [, formUntil] = cause.exec(await operator.run(three, "doctor", /./)) ?? [];
+  // A node reports the cause a moment after it has logged it.
+  const readHint = async () => {
+    const diagnosis = await operator.run(three, "doctor", /./);
+    expect(diagnosis).toMatch(cause);
+    return cause.exec(diagnosis)?.[1];
+  };
+  const formUntil = await vi.waitFor(readHint, { timeout: 60_000, interval: 50 });
   const check = "config check ~/cluster.json";
   expect(await operator.site.quorate(check)).toContain("has passed: empty nodes form no cluster");
   expect(await operator.site.quorate(`${check} --form-until ${formUntil}`)).toContain(
