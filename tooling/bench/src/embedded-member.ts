@@ -121,7 +121,11 @@ const actions = {
 };
 
 function adaptersHere() {
-  return { ...files(settings.id), transport: tcp({ codec: msgpackCodec() }) };
+  const { storage, snapshots } = files(settings.id);
+  // With the default, the log would keep the whole state, and no follower would get a snapshot.
+  const retained = settings.measuresStalls ? { retainEntries: 1000 } : {};
+  const transport = tcp({ codec: msgpackCodec() });
+  return { storage, snapshots: { ...snapshots, ...retained }, transport };
 }
 
 function adaptersInWorker() {
