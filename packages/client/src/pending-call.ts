@@ -4,7 +4,7 @@
 import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeResult } from "@quorate/state";
-import { type CallRequest, errorOf, markRetry } from "@quorate/state/internal";
+import { type CallRequest, dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
 import type { ClientCalls, Endpoints } from "./calls.ts";
 import type { Receiver, Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
@@ -63,9 +63,6 @@ const overloaded = new Set([
   "QUORATE_STORAGE_FULL",
   "QUORATE_SESSION_WINDOW",
 ]);
-
-/** These refusals are recorded under the name of the call. A later leader may accept a new one. */
-const aboutRelease = new Set(["QUORATE_COMMAND_UNKNOWN", "QUORATE_RELEASE_OUTDATED"]);
 
 /** A call from its beginning to its end. */
 export class PendingCall {
@@ -226,7 +223,8 @@ export class PendingCall {
     if (rejection?.code === "QUORATE_SESSION_UNKNOWN") {
       return this.#onSessionEnded(attempt, rejection);
     }
-    if (rejection !== undefined && aboutRelease.has(rejection.code) && this.naming?.canRename) {
+    // The refusal is recorded under the name of the call. A later leader may accept a new one.
+    if (rejection !== undefined && dependsOnRelease(result) && this.naming?.canRename) {
       return this.#renameAfterPause(attempt, rejection);
     }
     this.#release();

@@ -18,7 +18,14 @@ export {
   type TableEngineOptions,
 } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
-export { type CallOutcome, decodeOutcome, encodeOutcome, errorOf, rejection } from "./outcome.ts";
+export {
+  type CallOutcome,
+  decodeOutcome,
+  dependsOnRelease,
+  encodeOutcome,
+  errorOf,
+  rejection,
+} from "./outcome.ts";
 export {
   type CallRequest,
   decodeRequest,

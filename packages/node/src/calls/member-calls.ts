@@ -6,6 +6,7 @@ import { answerOf, type CallResult } from "@quorate/state";
 import {
   CallerSession,
   decodeOutcome,
+  dependsOnRelease,
   errorOf,
   type Request,
   resultOf,
@@ -97,12 +98,12 @@ export class MemberCalls implements CallOwner {
     const result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
     this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.outcome.length;
     if (result.type === "answered" || result.message === undefined) return call.resolve(result);
+    // The refusal is recorded under this number. The next leader may have another release.
+    if (dependsOnRelease(result)) {
+      call.dropNumber();
+      return this.#pause(call, errorOf(result));
+    }
     switch (result.code) {
-      // The refusal is recorded under this number. The next leader may have another release.
-      case "QUORATE_COMMAND_UNKNOWN":
-      case "QUORATE_RELEASE_OUTDATED":
-        call.dropNumber();
-        return this.#pause(call, errorOf(result));
       case "QUORATE_SESSION_UNKNOWN":
         if ((call.session ?? this.#session) === this.#session) this.#session = undefined;
         // The answer to an earlier attempt has ended with the session.
