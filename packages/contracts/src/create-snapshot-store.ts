@@ -220,7 +220,8 @@ class Blocks {
     if (chunk.length === 0) return;
     this.checksum = checksumOf(chunk, this.checksum);
     this.sizeBytes += chunk.length;
-    if (blockBytes === undefined) return this.#draft.append(chunk, this.#count++);
+    const isWholeBlock = this.#filledBytes === 0 && chunk.length === blockBytes;
+    if (blockBytes === undefined || isWholeBlock) return this.#draft.append(chunk, this.#count++);
     for (let at = 0; at < chunk.length; ) {
       const taken = chunk.subarray(at, at + blockBytes - this.#filledBytes);
       this.#block ??= new Uint8Array(blockBytes);

@@ -8,12 +8,12 @@ import {
 } from "@quorate/contracts";
 import { messageOf, snapshotBytes, snapshotPieces } from "@quorate/contracts/adapter-kit";
 
-/** Bytes of the state that are produced in one turn of the event loop. The last piece may exceed this. */
+/** Bytes of the state that are produced in one turn of the event loop. */
 export const SLICE_BYTES: number = 64 * 1024;
 /** Bytes that are read from the store at once. */
 const READ_BYTES = 256 * 1024;
 
-/** The state of one moment in slices of at most `SLICE_BYTES`, which are made on demand. */
+/** The state of one moment in slices, which are made on demand. Only the last one is shorter. */
 export class SnapshotSlices {
   /** Undefined after the last piece. */
   #pieces: Iterator<Uint8Array> | undefined;
@@ -32,9 +32,7 @@ export class SnapshotSlices {
       const message = "a later snapshot has replaced the state while it was being written";
       throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
     }
-    if (this.#rest.byteLength === 0) this.#rest = inMachine(() => this.#joinPieces());
-    const slice = this.#rest.subarray(0, SLICE_BYTES);
-    this.#rest = this.#rest.subarray(SLICE_BYTES);
+    const slice = inMachine(() => this.#fillSlice());
     return slice.byteLength > 0 ? slice : undefined;
   }
 
@@ -47,20 +45,26 @@ export class SnapshotSlices {
     inMachine(() => pieces?.return?.());
   }
 
-  /** Joins the next pieces until they fill a slice. */
-  #joinPieces(): Uint8Array {
-    const pieces: Uint8Array[] = [];
-    let sizeBytes = 0;
-    while (this.#pieces !== undefined && sizeBytes < SLICE_BYTES) {
-      const step = this.#pieces.next();
-      if (step.done === true) {
-        this.#pieces = undefined;
-        break;
-      }
-      pieces.push(step.value);
-      sizeBytes += step.value.byteLength;
+  /** A store can take a full slice as one block, without a further copy. */
+  #fillSlice(): Uint8Array {
+    const parts: Uint8Array[] = [];
+    let missingBytes = SLICE_BYTES;
+    while (missingBytes > 0 && this.#hasMore()) {
+      const part = this.#rest.subarray(0, missingBytes);
+      this.#rest = this.#rest.subarray(part.byteLength);
+      parts.push(part);
+      missingBytes -= part.byteLength;
     }
-    return snapshotBytes(pieces);
+    return snapshotBytes(parts);
+  }
+
+  #hasMore(): boolean {
+    while (this.#rest.byteLength === 0 && this.#pieces !== undefined) {
+      const step = this.#pieces.next();
+      if (step.done === true) this.#pieces = undefined;
+      else this.#rest = step.value;
+    }
+    return this.#rest.byteLength > 0;
   }
 }
 

@@ -151,7 +151,7 @@ class SnapshottingMachine<Query, Answer, Result>
     try {
       for (let slice = slices.next(); slice !== undefined; slice = slices.next()) {
         await writer.write(slice);
-        // A shorter slice is the last one, or the rest of a large piece.
+        // A shorter slice is the last one.
         if (slice.byteLength === SLICE_BYTES) await this.#nextTurn();
       }
       return await writer.commit();

@@ -94,3 +94,18 @@ function applyTo(copy: Map<string, Data>, writes: readonly KeyChange[]): void {
     }
   }
 }
+
+test("a snapshot keeps its items while the feed drops them and reuses their memory", async () => {
+  const leader = new Member({ notes }, { limits: { feedBytes: 100_000 } });
+  const write = (letter: string) => {
+    for (let count = 0; count < 300; count += 1) {
+      leader.call("notes.edit", { set: ["a"], value: letter.repeat(1000) });
+    }
+  };
+  write("x");
+  const expected = after(leader, 250);
+  const pieces = leader.engine.snapshot();
+  write("y");
+  const member = await new Member({ notes }).restore(pieces);
+  expect(after(member, 250)).toEqual(expected);
+});

@@ -21,8 +21,8 @@ import {
 import { directoryOf } from "./options.ts";
 import {
   BLOCK_BYTES,
+  BlockEncoder,
   blockStart,
-  encodeBlock,
   encodeSnapshotHeader,
   headerBytesOf,
   openSnapshotFile,
@@ -89,10 +89,11 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
         throw creationFailed({ action: "write the snapshot", path, cause });
       };
       const file = await fileSystem.open(path, "create").catch(notWritten);
+      const encoder = new BlockEncoder(id);
       return {
         append: (block, number) =>
           file
-            .write(encodeBlock(id, number, block), blockStart(headerBytes, number))
+            .write(encoder.encode(number, block), blockStart(headerBytes, number))
             .catch(notWritten),
         async finish(stored) {
           await file.write(encodeSnapshotHeader(stored, id), 0).catch(notWritten);

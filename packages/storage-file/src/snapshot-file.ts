@@ -62,12 +62,24 @@ export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): nu
   return crc32(content, crc32(place, crc32(id)));
 }
 
-/** Returns the content of a block followed by its checksum. */
-export function encodeBlock(id: Uint8Array, block: number, content: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(content.length + CRC_BYTES);
-  bytes.set(content);
-  viewOf(bytes).setUint32(content.length, blockCrc(id, block, content), true);
-  return bytes;
+/**
+ * Encodes the blocks of one snapshot in one buffer. With a new buffer for each block, a snapshot
+ * would cause several full garbage collections.
+ */
+export class BlockEncoder {
+  readonly #id: Uint8Array;
+  readonly #bytes = new Uint8Array(BLOCK_BYTES + CRC_BYTES);
+
+  constructor(id: Uint8Array) {
+    this.#id = id;
+  }
+
+  /** Returns the content followed by its checksum. The bytes are valid until the next call. */
+  encode(block: number, content: Uint8Array): Uint8Array {
+    this.#bytes.set(content);
+    viewOf(this.#bytes).setUint32(content.length, blockCrc(this.#id, block, content), true);
+    return this.#bytes.subarray(0, content.length + CRC_BYTES);
+  }
 }
 
 export function encodeSnapshotHeader(stored: ChecksummedSnapshot, id: Uint8Array): Uint8Array {

@@ -27,10 +27,21 @@ export type ChangesPage = {
   readonly hasMore: boolean;
 };
 
-/** Holds whole items from `start` (inclusive) to `end` (exclusive). Written bytes never change. */
-export type Chunk = { bytes: Uint8Array; start: number; end: number; lastRevision: number };
+/** Holds whole items from `start` (inclusive) to `end` (exclusive). */
+export type Chunk = {
+  bytes: Uint8Array;
+  start: number;
+  end: number;
+  lastRevision: number;
+  /** True if a snapshot may still read the written bytes, so they must never change. */
+  isCaptured: boolean;
+};
+
+export type ChunkHeader = Pick<Chunk, "start" | "lastRevision">;
 
 const CHUNK_BYTES = 32 * 1024;
+/** Enough for a full batch. */
+const MAX_SPARE_BUFFERS = 8;
 /** Limits the time of a request that passes over the items of other tables. */
 const MAX_SCAN_BYTES = 512 * 1024;
 
@@ -39,6 +50,8 @@ export class ChangeFeed {
   lastRevision = 0;
   readonly #chunks: Chunk[] = [];
   #sizeBytes = 0;
+  /** Of dropped chunks. A steady flow of new buffers would cause full garbage collections. */
+  readonly #spareBuffers: Uint8Array[] = [];
   /** For each table, its latest revision that has left the feed. */
   readonly #dropped = new Map<string, number>();
 
@@ -67,6 +80,7 @@ export class ChangeFeed {
       this.#sizeBytes -= reader.offset;
       if (reader.isAtEnd) {
         this.#chunks.shift();
+        this.#recycle(chunk);
       }
     }
   }
@@ -128,14 +142,12 @@ export class ChangeFeed {
 
   /** Returns the chunks of this moment. Later items do not affect them. */
   captureChunks(): readonly Chunk[] {
+    for (const chunk of this.#chunks) chunk.isCaptured = true;
     return this.#chunks.map((chunk) => ({ ...chunk }));
   }
 
-  /** Loads what `writeChunk` wrote. The items keep their place, so later chunks are equal too. */
-  loadChunk(reader: DataReader): void {
-    const lastRevision = reader.wholeNumber(0);
-    const start = reader.wholeNumber(0);
-    const items = reader.rest();
+  /** Loads a captured chunk. The items keep their place, so later chunks are equal too. */
+  loadChunk({ start, lastRevision }: ChunkHeader, items: Uint8Array): void {
     const chunk = this.#addChunk(start + items.length);
     chunk.bytes.set(items, start);
     Object.assign(chunk, { start, end: start + items.length, lastRevision });
@@ -154,16 +166,17 @@ export class ChangeFeed {
     if (last !== undefined && last.end < 0.9 * CHUNK_BYTES) {
       last.bytes = last.bytes.slice(0, last.end);
     }
-    const bytes = new Uint8Array(Math.max(CHUNK_BYTES, minBytes));
-    const chunk = { bytes, start: 0, end: 0, lastRevision: 0 };
+    const spare = minBytes <= CHUNK_BYTES ? this.#spareBuffers.pop() : undefined;
+    const bytes = spare ?? new Uint8Array(Math.max(CHUNK_BYTES, minBytes));
+    const chunk = { bytes, start: 0, end: 0, lastRevision: 0, isCaptured: false };
     this.#chunks.push(chunk);
     return chunk;
   }
-}
 
-export function writeChunk(writer: DataWriter, { bytes, start, end, lastRevision }: Chunk): void {
-  writer.values(lastRevision, start);
-  writer.raw(bytes.subarray(start, end));
+  #recycle({ bytes, isCaptured }: Chunk): void {
+    if (isCaptured || bytes.length !== CHUNK_BYTES) return;
+    if (this.#spareBuffers.length < MAX_SPARE_BUFFERS) this.#spareBuffers.push(bytes);
+  }
 }
 
 /** Decodes a stored value, and returns it with the approximate memory of the result. */

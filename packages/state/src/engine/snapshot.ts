@@ -1,14 +1,14 @@
 // The pieces of a snapshot. The first byte of a piece is its kind.
 //
 //   records …   a piece of the record store
-//   feed …      a chunk of the change feed
+//   feed …      the header of a chunk of the change feed. The next piece is its items, uncopied.
 //   end         summary of the feed · checksum of all records
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { DataReader, DataWriter } from "../encoding.ts";
 import { isSameChecksum } from "../store/checksum.ts";
-import { type Chunk, writeChunk } from "./change-feed.ts";
+import type { Chunk, ChunkHeader } from "./change-feed.ts";
 import type { CommittedState } from "./committed-state.ts";
 import { describeChecksum, readChecksum, writeChecksum } from "./effects.ts";
 
@@ -39,23 +39,21 @@ export async function loadSnapshot(
   state: CommittedState,
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<void> {
-  let hasEnded = false;
+  const loader = new Loader(state);
   for await (const piece of pieces) {
-    if (hasEnded) throw corrupt("a piece follows the last one");
     try {
-      loadPiece(state, new DataReader(piece));
+      loader.load(piece);
     } catch (error) {
       throw codeOf(error) === "QUORATE_BYTES_MALFORMED" ? corrupt(messageOf(error)) : error;
     }
-    hasEnded = piece[0] === kinds.end;
   }
-  if (!hasEnded) throw corrupt("its last piece is missing");
+  if (!loader.hasEnded) throw corrupt("its last piece is missing");
 }
 
 function* piecesOf(
   records: Iterator<Uint8Array>,
   chunks: readonly Chunk[],
-  end: Uint8Array,
+  lastPiece: Uint8Array,
 ): Generator<Uint8Array, undefined> {
   const writer = new DataWriter();
   for (let next = records.next(); next.done !== true; next = records.next()) {
@@ -63,29 +61,62 @@ function* piecesOf(
     writer.raw(next.value);
     yield writer.take();
   }
-  for (const chunk of chunks) {
-    writer.byte(kinds.feed);
-    writeChunk(writer, chunk);
+  for (const { bytes, start, end, lastRevision } of chunks) {
+    writer.values(kinds.feed, lastRevision, start);
     yield writer.take();
+    yield bytes.subarray(start, end);
   }
-  yield end;
+  yield lastPiece;
 }
 
-function loadPiece({ store, feed }: CommittedState, reader: DataReader): void {
-  const kind = reader.byte();
-  if (kind === kinds.records) return store.load(reader.rest());
-  if (kind === kinds.feed) return feed.loadChunk(reader);
-  if (kind !== kinds.end) {
-    const message = `the snapshot of the tables has a piece of the unknown kind ${kind}`;
-    throw new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
+class Loader {
+  hasEnded = false;
+  readonly #state: CommittedState;
+  /** Present if the next piece has the items of this chunk. */
+  #header: ChunkHeader | undefined;
+
+  constructor(state: CommittedState) {
+    this.#state = state;
   }
-  feed.loadSummary(reader);
-  const expected = readChecksum(reader);
-  reader.end();
-  if (!isSameChecksum(store.checksum, expected)) {
-    const actual = describeChecksum(store.checksum);
-    throw corrupt(`its records have the checksum ${actual}, not ${describeChecksum(expected)}`);
+
+  load(piece: Uint8Array): void {
+    if (this.hasEnded) throw corrupt("a piece follows the last one");
+    if (this.#header !== undefined) {
+      this.#state.feed.loadChunk(this.#header, piece);
+      this.#header = undefined;
+      return;
+    }
+    const reader = new DataReader(piece);
+    const kind = reader.byte();
+    switch (kind) {
+      case kinds.records:
+        return this.#state.store.load(reader.rest());
+      case kinds.feed:
+        this.#header = { lastRevision: reader.wholeNumber(0), start: reader.wholeNumber(0) };
+        return reader.end();
+      case kinds.end:
+        return this.#loadEnd(reader);
+      default:
+        throw unknownKind(kind);
+    }
   }
+
+  #loadEnd(reader: DataReader): void {
+    const { store, feed } = this.#state;
+    feed.loadSummary(reader);
+    const expected = readChecksum(reader);
+    reader.end();
+    if (!isSameChecksum(store.checksum, expected)) {
+      const actual = describeChecksum(store.checksum);
+      throw corrupt(`its records have the checksum ${actual}, not ${describeChecksum(expected)}`);
+    }
+    this.hasEnded = true;
+  }
+}
+
+function unknownKind(kind: number): QuorateError {
+  const message = `the snapshot of the tables has a piece of the unknown kind ${kind}`;
+  return new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
 }
 
 function corrupt(problem: string): QuorateError {
