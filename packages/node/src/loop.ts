@@ -49,13 +49,15 @@ export type Loop = {
   readonly publish: (event: NodeEvent) => void;
 };
 
+type TurnWork = { readonly prepare: () => void; readonly turn: () => void };
+
 /** A timer that would fire earlier than this is moved, so that an idle process sleeps on. */
 const MAX_EARLY_MS = 150;
 
 /** Schedules turns: soon after an input, or at the next deadline. Uses one timer and one deferred call. */
 export class Turns {
   readonly #loop: Loop;
-  readonly #turn: () => void;
+  readonly #work: TurnWork;
   #isDeferred = false;
   #isStopped = false;
   #cancelTimer = (): void => {};
@@ -65,9 +67,9 @@ export class Turns {
   /** The sum of the pauses that have ended. */
   #pausedMs = 0;
 
-  constructor(loop: Loop, turn: () => void) {
+  constructor(loop: Loop, work: TurnWork) {
     this.#loop = loop;
-    this.#turn = turn;
+    this.#work = work;
   }
 
   /** A turn after the inputs that wait at this moment. */
@@ -75,8 +77,10 @@ export class Turns {
     if (this.#isDeferred || this.#isStopped) return;
     this.#isDeferred = true;
     this.#loop.clock.defer(() => {
+      // The turn covers the inputs of `prepare` too, so they schedule no further one.
+      if (!this.#isStopped) this.#work.prepare();
       this.#isDeferred = false;
-      if (!this.#isStopped) this.#turn();
+      if (!this.#isStopped) this.#work.turn();
     });
   }
 

@@ -125,7 +125,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#identity = identity;
     this.#raft = loop.raft;
     this.#loop = loop;
-    this.#turns = new Turns(loop, () => this.#run(() => this.#turn()));
+    this.#turns = new Turns(loop, {
+      prepare: () => this.#run(),
+      turn: () => this.#run(() => this.#turn()),
+    });
     this.#replica = replica;
     this.#calls = new PendingCalls(loop, replica);
     this.#members = new Members(loop, {

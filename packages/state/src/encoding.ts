@@ -103,6 +103,11 @@ export class DataWriter {
     this.#length = length;
   }
 
+  /** Returns what was written, without a copy. It is valid until the next change of this writer. */
+  view(): Uint8Array {
+    return new Uint8Array(this.#bytes.buffer, 0, this.#length);
+  }
+
   /** Returns a copy of what was written, and starts again. */
   take(): Uint8Array {
     const taken = this.#bytes.slice(0, this.#length);
@@ -113,9 +118,18 @@ export class DataWriter {
   /** Like `take`, for bytes that are discarded soon. They share a buffer with others: a new one costs more than encoding a call. */
   takePooled(): Uint8Array {
     // V8 keeps up to 64 bytes on its heap, without a buffer.
-    if (this.#length <= 64) return this.take();
+    if (this.#length <= 64) return this.#takeShort();
     const taken = pool.allocate(this.#length);
-    taken.set(new Uint8Array(this.#bytes.buffer, 0, this.#length));
+    taken.set(this.view());
+    this.clear();
+    return taken;
+  }
+
+  /** For a few bytes, this loop is several times as fast as `slice`. */
+  #takeShort(): Uint8Array {
+    const bytes = this.#bytes;
+    const taken = new Uint8Array(this.#length);
+    for (let at = 0; at < taken.length; at += 1) taken[at] = bytes[at] ?? 0;
     this.clear();
     return taken;
   }

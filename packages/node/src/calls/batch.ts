@@ -2,7 +2,8 @@
 
 import { DataReader, DataWriter } from "@quorate/state/internal";
 import { AnswerChanges } from "./answer-changes.ts";
-import { type BatchName, readName } from "./entries.ts";
+import { type BatchName, encodeEntry, readName } from "./entries.ts";
+import { split } from "./parts.ts";
 
 export type Batch = {
   readonly name: BatchName;
@@ -21,14 +22,16 @@ export type Batch = {
 
 const writer = new DataWriter();
 
-/** The bytes lack the name: each part has it. */
-export function encodeBatch(batch: Batch): Uint8Array {
+/** Returns the entries of a batch. Each has at most `partBytes` of the batch, and its name. */
+export function encodeBatch(batch: Batch, partBytes: number): Uint8Array[] {
   const { predecessor, elapsedMs, revision, endsRestore, answers, sections } = batch;
   writer.values(predecessor.term, predecessor.counter, elapsedMs, revision, endsRestore);
   answers.write(writer);
   writer.value(sections.length);
   for (const section of sections) writer.block(section);
-  return writer.take();
+  const entries = split(batch.name, writer.view(), partBytes).map(encodeEntry);
+  writer.clear();
+  return entries;
 }
 
 export function decodeBatch(name: BatchName, bytes: Uint8Array): Batch {

@@ -50,7 +50,7 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
     writer.values(entry.position, entry.isLast);
     writer.raw(entry.bytes);
   }
-  return writer.take();
+  return writer.takePooled();
 }
 
 /**

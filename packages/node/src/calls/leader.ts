@@ -138,10 +138,12 @@ export class Leader {
     if (phase.type === "refusing") this.#failWaiting(phase.error);
     if (phase.type !== "running") return this.#expectPause(false);
     const { pipeline } = phase;
-    if (pipeline.hasRoom) this.#runDue(pipeline);
-    if (!this.#runWaiting(pipeline)) return;
+    // All requests of this turn have arrived before, so none sees a time from before it was sent.
+    const elapsedMs = this.#now();
+    if (pipeline.hasRoom) this.#runDue(pipeline, elapsedMs);
+    if (!this.#runWaiting(pipeline, elapsedMs)) return;
     this.#retries.startNext(this.#counter, this.#parts.clock.now(), (submission) =>
-      pipeline.start(submission, this.#now()),
+      pipeline.start(submission, elapsedMs),
     );
     if (pipeline.canSeal) this.#seal(phase);
     // Otherwise the next turn follows when a batch is confirmed.
@@ -150,12 +152,12 @@ export class Leader {
   }
 
   /** Returns false if it has ended with an undo. */
-  #runWaiting(pipeline: Pipeline): boolean {
+  #runWaiting(pipeline: Pipeline, elapsedMs: number): boolean {
     const { clock } = this.#parts;
     const endMs = clock.now() + TURN_BUDGET_MS;
     while (pipeline.hasRoom && clock.now() < endMs) {
       if (pipeline.isInBundle) {
-        pipeline.continueBundle(this.#now());
+        pipeline.continueBundle(elapsedMs);
         continue;
       }
       const submission = this.#retries.takeStarted() ?? this.#queue.take();
@@ -163,7 +165,7 @@ export class Leader {
       // An unrecorded timeout would cost every repetition another second.
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isAbandoned && !hasTimedOut) continue;
-      const end = pipeline.run(submission, this.#now(), hasTimedOut);
+      const end = pipeline.run(submission, elapsedMs, hasTimedOut);
       if (end === "needsStart") this.#retries.add(submission, clock.now());
       if (end === "timedOut") {
         this.undo();
@@ -175,8 +177,7 @@ export class Leader {
     return true;
   }
 
-  #runDue(pipeline: Pipeline): void {
-    const elapsedMs = this.#now();
+  #runDue(pipeline: Pipeline, elapsedMs: number): void {
     pipeline.runDue(elapsedMs);
     if (elapsedMs >= pipeline.answers.nextExpiryMs && pipeline.answers.expireSessions(elapsedMs)) {
       pipeline.isNeeded = true;
@@ -193,7 +194,11 @@ export class Leader {
   }
 
   #nextDeadlineMs(): number {
-    return Math.min(...this.#parts.committed.engines.map(({ nextDueMs }) => nextDueMs));
+    let deadlineMs = Infinity;
+    for (const { nextDueMs } of this.#parts.committed.engines) {
+      deadlineMs = Math.min(deadlineMs, nextDueMs);
+    }
+    return deadlineMs;
   }
 
   /** A batch without calls logs the time, and so lets every member forget expired keys. */

@@ -4,20 +4,25 @@
 import { QuorateError } from "@quorate/contracts";
 import { failureOf } from "../errors.ts";
 import { type Batch, encodeBatch } from "./batch.ts";
-import { encodeEntry, type Part, PART_HEADER_BYTES } from "./entries.ts";
+import { type BatchName, PART_HEADER_BYTES } from "./entries.ts";
 import type { HeldAnswers } from "./held-answers.ts";
 import type { Log } from "./log.ts";
-import { split } from "./parts.ts";
 
 /** Small enough for the default limits of every transport, whichever member forwards the entry. */
 const MAX_PART_BYTES = 512 * 1024;
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
 
+type EncodedPart = {
+  readonly name: BatchName;
+  readonly entry: Uint8Array;
+  readonly isLast: boolean;
+};
+
 export class Outbox {
   readonly #log: Log;
   readonly #held: HeldAnswers;
   readonly #onFailure: () => void;
-  #waiting: Part[] = [];
+  readonly #waiting: EncodedPart[] = [];
   #inFlightBytes = 0;
   #isClosed = false;
 
@@ -32,7 +37,10 @@ export class Outbox {
     const { maxCommandBytes, maxUncommittedBytes } = this.#log;
     const roomBytes = Math.min(maxCommandBytes, maxUncommittedBytes) - PART_HEADER_BYTES;
     const partBytes = Math.max(1, Math.min(MAX_PART_BYTES, roomBytes));
-    this.#waiting = this.#waiting.concat(split(batch.name, encodeBatch(batch), partBytes));
+    const entries = encodeBatch(batch, partBytes);
+    for (const entry of entries) {
+      this.#waiting.push({ name: batch.name, entry, isLast: entry === entries.at(-1) });
+    }
     this.#proposeWaiting();
   }
 
@@ -48,16 +56,15 @@ export class Outbox {
     const windowBytes = Math.min(MAX_WINDOW_BYTES, this.#log.maxUncommittedBytes / 2);
     for (let part = this.#waiting[0]; part !== undefined; part = this.#waiting[0]) {
       const isFull =
-        this.#inFlightBytes > 0 && this.#inFlightBytes + part.bytes.length > windowBytes;
+        this.#inFlightBytes > 0 && this.#inFlightBytes + part.entry.length > windowBytes;
       if (isFull) return;
       this.#waiting.shift();
       this.#propose(part);
     }
   }
 
-  #propose(part: Part): void {
-    const { name, isLast } = part;
-    const sizeBytes = part.bytes.length;
+  #propose({ name, entry, isLast }: EncodedPart): void {
+    const sizeBytes = entry.length;
     this.#inFlightBytes += sizeBytes;
     const onApplied = (): void => {
       // Applying the batch has released its answers. If they are still held, it was skipped.
@@ -71,7 +78,7 @@ export class Outbox {
       if (isLast || failure.outcome === "none") this.#held.fail(name, () => failure);
       if (!this.#isClosed) this.#onFailure();
     };
-    this.#log.propose(encodeEntry(part)).then(onApplied, onFailed);
+    this.#log.propose(entry).then(onApplied, onFailed);
   }
 }
 

@@ -4,14 +4,19 @@ import { snapshotBytes } from "@quorate/contracts/adapter-kit";
 import { type BatchName, isSameName, type Part } from "./entries.ts";
 
 export function split(name: BatchName, bytes: Uint8Array, partBytes: number): Part[] {
-  const count = Math.ceil(bytes.length / partBytes);
-  return Array.from({ length: count }, (_, position) => ({
-    type: "part",
-    name,
-    position,
-    isLast: position === count - 1,
-    bytes: bytes.subarray(position * partBytes, (position + 1) * partBytes),
-  }));
+  const parts: Part[] = [];
+  for (let start = 0; start < bytes.length; start += partBytes) {
+    const end = start + partBytes;
+    const isLast = end >= bytes.length;
+    parts.push({
+      type: "part",
+      name,
+      position: parts.length,
+      isLast,
+      bytes: bytes.subarray(start, end),
+    });
+  }
+  return parts;
 }
 
 export function join(parts: readonly Part[]): Uint8Array {

@@ -136,8 +136,12 @@ export class PendingState {
   /** Forgets the oldest sealed batch. The caller must commit the returned effects at once. */
   releaseOldest(): Uint8Array | undefined {
     const batch = this.#sealed.shift();
-    for (const write of batch?.writes ?? []) {
-      write.table.release(write);
+    const isLast = this.#sealed.length === 0 && this.#unsealed.length === 0;
+    if (isLast) {
+      // Deleting the keys one by one would rebuild their map several times.
+      for (const table of this.#tables.values()) table.releaseAll();
+    } else {
+      for (const write of batch?.writes ?? []) write.table.release(write);
     }
     return batch?.effects;
   }

@@ -105,6 +105,17 @@ export class PendingTable implements TableView {
     if (this.#writes.get(write.key) === write) {
       this.#writes.delete(write.key);
     }
+    this.#forgetLookUps();
+  }
+
+  /** Forgets all writes: they were committed. */
+  releaseAll(): void {
+    if (this.#writes.size === 0) return;
+    this.#writes.clear();
+    this.#forgetLookUps();
+  }
+
+  #forgetLookUps(): void {
     this.#sortedKeys = undefined;
     this.#lastKey = undefined;
     this.#lastRecord = undefined;

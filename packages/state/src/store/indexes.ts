@@ -3,7 +3,8 @@
 
 import type { Checksum } from "./checksum.ts";
 import { field } from "./layout.ts";
-import { type Address, type BlockPool } from "./pages.ts";
+import { type Address, type BlockPool, NONE } from "./pages.ts";
+import { placeOf, RecentRecords } from "./recent-records.ts";
 import { type RecordContent, Records } from "./records.ts";
 import { type Order, Tree } from "./tree.ts";
 
@@ -27,6 +28,7 @@ export class IndexedRecords {
   sizeBytes = 0;
   #firstLane = 0;
   #secondLane = 0;
+  readonly #recent = new RecentRecords();
   readonly #tablesById: TableIndex[] = [];
   readonly #tablesByName = new Map<string, TableIndex>();
   #sortedTables: readonly TableIndex[] = [];
@@ -68,7 +70,14 @@ export class IndexedRecords {
   }
 
   find(table: TableIndex, key: string): Address {
-    return table.byKey.find(this.records.atKey(key));
+    const position = this.records.atKey(key);
+    const place = placeOf(table.id, key);
+    const recent = this.#recent.get(place);
+    const isOfTable = recent !== NONE && this.records.tableIdOf(recent) === table.id;
+    if (isOfTable && position(recent) === 0) return recent;
+    const record = table.byKey.find(position);
+    this.#recent.set(place, record);
+    return record;
   }
 
   /** Adds a record whose key is not in the table. */
@@ -94,7 +103,7 @@ export class IndexedRecords {
     const record = this.records.create(table.id, content);
     table.byKey.replace(record, this.records.atKey(content.key));
     this.#enter(record);
-    this.records.free(old);
+    this.#free(old);
   }
 
   remove(record: Address): void {
@@ -102,6 +111,11 @@ export class IndexedRecords {
     table.byKey.remove(this.records.atKeyOf(record));
     table.size -= 1;
     this.#withdraw(record);
+    this.#free(record);
+  }
+
+  #free(record: Address): void {
+    this.#recent.clear();
     this.records.free(record);
   }
 

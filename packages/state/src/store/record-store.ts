@@ -3,6 +3,7 @@
 //   pages.ts, slots.ts, chunks.ts   memory without fragmentation
 //   layout.ts, keys.ts, records.ts  the bytes of one record
 //   tree.ts, indexes.ts             records by key and by deadline
+//   recent-records.ts               a cache in front of the tree
 //   snapshot.ts, pieces.ts          the state of one moment, read while writes go on
 //
 // The pages in use exceed `sizeBytes` by at most one page for each size of slot, about 4 MiB.

@@ -1,0 +1,38 @@
+// The addresses of the records that were found lately. A write searches its key twice on the
+// leader, when the command runs and when it commits, and each search passes 10 to 25 records.
+
+import { type Address, NONE } from "./pages.ts";
+
+const PLACES = 4096;
+
+/** A direct-mapped cache. Keys share places, so the caller must compare the key of a result. */
+export class RecentRecords {
+  readonly #addresses = new Int32Array(PLACES);
+  /** The epoch in which each address was stored. Only those of the present epoch are valid. */
+  readonly #epochs = new Float64Array(PLACES);
+  #epoch = 1;
+
+  /** Returns the address of some record that exists, or `NONE`. */
+  get(place: number): Address {
+    return this.#epochs[place] === this.#epoch ? (this.#addresses[place] ?? NONE) : NONE;
+  }
+
+  set(place: number, record: Address): void {
+    this.#addresses[place] = record;
+    this.#epochs[place] = this.#epoch;
+  }
+
+  /** Call it when a record is freed, which may move any other record. */
+  clear(): void {
+    this.#epoch += 1;
+  }
+}
+
+/** Returns the place of a key in the cache. A collision only costs a search in the tree. */
+export function placeOf(tableId: number, key: string): number {
+  let hash = tableId;
+  for (let index = 0; index < key.length; index++) {
+    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
+  }
+  return (hash ^ (hash >>> 15)) & (PLACES - 1);
+}
