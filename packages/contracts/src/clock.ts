@@ -24,7 +24,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
  * Timers of this length get a spare millisecond. Without it, about every third timer fires early,
  * and wakes an idle process twice.
  */
-const LONG_DELAY_MS = 100;
+const LONG_DELAY_MS = 200;
 
 /** The clocks and timers of this process, in Node and in browsers. */
 export const systemClock: Clock = {

@@ -7,6 +7,7 @@ import { resolveLimits } from "@quorate/state/internal";
 import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
+import { warmUp } from "./calls/warm-up.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
@@ -122,7 +123,8 @@ export async function startNode<S extends State>(
     monitor.onEvent(warning);
     onEvent(warning);
   };
-  const machine = newMachine(options, onWarning);
+  const timeLimit = options.host?.timeLimit ?? vmTimeLimit();
+  const machine = newMachine(options, { timeLimit, onWarning });
   const listed = new Map(
     Object.entries(options.members).map(([member, address]) => [member, recordOf(address)]),
   );
@@ -168,12 +170,24 @@ export async function startNode<S extends State>(
     onWarning,
   });
   started.resolve(stateNode);
+  // In virtual time, compiling costs nothing.
+  if (clock === systemClock) warmUpWhenLeaderIsLost(stateNode, timeLimit);
   return stateNode;
+}
+
+function warmUpWhenLeaderIsLost<S extends State>(node: StateNode<S>, timeLimit: TimeLimit): void {
+  const unsubscribe = node.monitor.history.subscribe((event) => {
+    if (event.type !== "peerDisconnected") return;
+    if (event.peer !== node.raft.currentStatus().leaderId) return;
+    // Without it, the next leader is only slower.
+    warmUp(timeLimit).catch(() => {});
+  });
+  node.signal.addEventListener("abort", unsubscribe);
 }
 
 function newMachine<S extends State>(
   options: AnyOptions<S>,
-  onWarning: (warning: NodeWarning) => void,
+  { timeLimit, onWarning }: { timeLimit: TimeLimit; onWarning: (warning: NodeWarning) => void },
 ): ReplicatedState {
   const { clock = systemClock, wallClock = Date.now, random = secureRandom, host = {} } = options;
   return new ReplicatedState(options.state, {
@@ -181,7 +195,7 @@ function newMachine<S extends State>(
     clock,
     wallClock,
     random,
-    timeLimit: host.timeLimit ?? vmTimeLimit(),
+    timeLimit,
     around: host.around,
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
     onWarning: ({ code, message, hint }) =>

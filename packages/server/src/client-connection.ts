@@ -80,6 +80,7 @@ export class ClientConnection {
   #isReading = true;
   #isSliceScheduled = false;
   #isFlushScheduled = false;
+  #isBatchEnding = false;
 
   constructor(channel: ByteChannel, parts: ConnectionParts) {
     this.#channel = channel;
@@ -267,8 +268,7 @@ export class ClientConnection {
     this.#underWay -= 1;
     this.#send(id, answer);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
-    // No other answer can join this frame.
-    else if (this.#underWay === 0) this.#flush();
+    else this.#flushAfterBatch();
     if (this.#state === "ending") this.#endIfDone();
   }
 
@@ -320,6 +320,16 @@ export class ClientConnection {
     this.#isFlushScheduled = true;
     this.#parts.clock.defer(() => {
       this.#isFlushScheduled = false;
+      this.#flush();
+    });
+  }
+
+  /** The answers of one commit leave together, before the leader runs its next calls. */
+  #flushAfterBatch(): void {
+    if (this.#isBatchEnding) return;
+    this.#isBatchEnding = true;
+    queueMicrotask(() => {
+      this.#isBatchEnding = false;
       this.#flush();
     });
   }

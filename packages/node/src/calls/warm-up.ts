@@ -1,0 +1,90 @@
+// Prepares a follower to lead. It has never run a call, so the runtime would compile that code
+// during the first calls of its term, which delays them by 10 to 20 ms.
+//
+// A follower has nothing to do between the loss of its leader and the election. In that time it
+// runs a few calls on a state that is then discarded. No code of the user runs.
+
+import { QuorateError, systemClock } from "@quorate/contracts";
+import { answerOf, defineState, table } from "@quorate/state";
+import { CallerSession, encodeBody, resolveLimits, TABLES } from "@quorate/state/internal";
+import { Operation } from "../monitor/measurements.ts";
+import { ReplicatedState } from "../replicated-state.ts";
+import { DirectRequests } from "./direct-requests.ts";
+import type { Log } from "./log.ts";
+import type { TimeLimit } from "./time-limit.ts";
+
+const TERM = 1;
+/** V8 interprets a function slowly until it has run about ten times. */
+const CALLS = 32;
+const MAX_BYTES = 1024 * 1024;
+
+/** Resolves with the answer of the last call. Leaves no timer behind. */
+export async function warmUp(timeLimit: TimeLimit): Promise<unknown> {
+  const machine = scratchState(timeLimit);
+  const requests = new DirectRequests(machine.layer, systemClock, new Operation(systemClock));
+  machine.layer.connect(instantLog(machine));
+  machine.layer.setRole(TERM);
+  try {
+    const opened = await requests.submit({ type: "openSession" }, undefined);
+    const session = new CallerSession(answerOf(opened.result));
+    const body = encodeBody({ path: "scratch.count", input: { key: "key" } });
+    const call = { type: "call", engine: TABLES, body } as const;
+    let answer: unknown;
+    for (let count = 0; count < CALLS; count += 1) {
+      // The calls that the lost leader has not answered arrive as retries.
+      const request = { ...call, numbered: session.next(), isRetry: count % 2 === 1 };
+      answer = answerOf((await requests.submit(request, undefined)).result);
+    }
+    return answer;
+  } finally {
+    machine.layer.setRole(undefined);
+    requests.close(notLeading);
+    machine.close();
+  }
+}
+
+function scratchState(timeLimit: TimeLimit): ReplicatedState {
+  const scratch = defineState({
+    tables: { records: table<{ count: number }>("records") },
+    commands: {
+      count({ records }, { key }: { key: string }) {
+        const count = (records.get(key)?.count ?? 0) + 1;
+        records.set(key, { count });
+        return { count };
+      },
+    },
+    queries: {},
+  });
+  const parts = {
+    limits: resolveLimits(),
+    clock: systemClock,
+    wallClock: Date.now,
+    random: Math.random,
+    timeLimit,
+    onCommandFailed: ignore,
+    onWarning: ignore,
+  };
+  return new ReplicatedState({ scratch }, parts);
+}
+
+/** A log that commits each entry after the present turn of the leader. */
+function instantLog(machine: ReplicatedState): Log {
+  return {
+    async propose(data) {
+      await Promise.resolve();
+      await machine.apply([{ index: machine.layer.lastIndex + 1, term: TERM, data }]);
+    },
+    activeMs: () => systemClock.now(),
+    expectPause: ignore,
+    notLeading,
+    fail: ignore,
+    maxCommandBytes: MAX_BYTES,
+    maxUncommittedBytes: MAX_BYTES,
+  };
+}
+
+function notLeading(): QuorateError {
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message: "the warm-up has ended" });
+}
+
+function ignore(): void {}
