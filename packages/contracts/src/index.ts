@@ -37,7 +37,9 @@ export * from "./log-storage.ts";
 export type * from "./snapshot-store.ts";
 export type * from "./state-machine.ts";
 export type {
+  Discovery,
   DropReason,
+  FoundServer,
   Lane,
   PeerDirectory,
   PeerFailure,

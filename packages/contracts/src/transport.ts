@@ -141,6 +141,30 @@ export type TransportReceiver = {
  */
 export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 
+/** The server that has answered at an address. It may be the server that asked. */
+export type FoundServer = {
+  readonly nodeId: string;
+  /** Where the found server can reach the server that asked, as `host:port`. */
+  readonly ownAddress: string;
+};
+
+/**
+ * Finds servers whose node ids are not known in advance. Its methods work between `start` and
+ * `close` of the transport, settle within a few seconds, and reject with a `QuorateError`.
+ */
+export type Discovery = {
+  /**
+   * Returns the present addresses (`host:port`) of a name: `host:port`, or the name of an SRV
+   * record. A name that does not exist has none. Rejects if the lookup has failed, even in part.
+   */
+  resolve(name: string): Promise<readonly string[]>;
+  /**
+   * Asks who listens at an address. Rejects if no server of this cluster answers there; the code
+   * `QUORATE_PEER_UNREACHABLE` means that nothing has answered.
+   */
+  identify(address: string): Promise<FoundServer>;
+};
+
 /**
  * Carries messages between the servers of one cluster.
  *
@@ -155,6 +179,8 @@ export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 export type Transport = {
   /** The largest encoded message that `send` can carry. */
   readonly maxMessageBytes: number;
+  /** Absent if the transport has no addresses, or must know all node ids in advance. */
+  readonly discovery?: Discovery | undefined;
   /** Starts listening and delivering. Rejects if the address cannot be used (`QUORATE_ADDRESS_IN_USE` …). Called once. */
   start(receiver: TransportReceiver): Promise<void>;
   /**
