@@ -92,6 +92,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "A peer does not respond",
     "Check that it runs, and that its address is correct.",
   ),
+  QUORATE_LOOKUP_FAILED: retryable(
+    "A DNS lookup has failed",
+    "Check the name, and that the DNS servers of this machine respond.",
+  ),
   QUORATE_PEER_MISMATCH: permanent(
     "Another node uses the address of a peer",
     "Correct the addresses of the members.",

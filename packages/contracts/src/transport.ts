@@ -155,7 +155,8 @@ export type FoundServer = {
 export type Discovery = {
   /**
    * Returns the present addresses (`host:port`) of a name: `host:port`, or the name of an SRV
-   * record. A name that does not exist has none. Rejects if the lookup has failed, even in part.
+   * record. A name that does not exist has none. Rejects with `QUORATE_LOOKUP_FAILED` if the lookup
+   * has failed, even in part.
    */
   resolve(name: string): Promise<readonly string[]>;
   /**

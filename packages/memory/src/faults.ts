@@ -3,6 +3,7 @@
 
 import type {
   Clock,
+  Discovery,
   Message,
   PeerDirectory,
   Random,
@@ -10,6 +11,7 @@ import type {
   TransportReceiver,
 } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import { noAnswer } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 
 /** The faults of one direction; probabilities are 0 to 1. */
@@ -92,7 +94,7 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
 
   const faultsOf = (message: Message) =>
     rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
-  const isCut = (message: Message): boolean => {
+  const isCut = (message: Direction): boolean => {
     const groupOf = (server: string) => groups.find((group) => group.includes(server));
     const [sender, receiver] = [groupOf(message.from), groupOf(message.to)];
     const isApart = sender !== undefined && receiver !== undefined && sender !== receiver;
@@ -123,6 +125,8 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   };
 }
 
+type Direction = Required<FaultyLink>;
+
 /** The state that the transports of one faulty network share. */
 type Shared = Required<FaultyNetworkOptions> & {
   readonly counts: Record<keyof FaultCounts, number>;
@@ -130,10 +134,11 @@ type Shared = Required<FaultyNetworkOptions> & {
   waiting: number;
   readonly faultsOf: (message: Message) => LinkFaults;
   /** Whether a cut or a partition separates sender and receiver; counts the message if so. */
-  readonly isCut: (message: Message) => boolean;
+  readonly isCut: (message: Direction) => boolean;
 };
 
 class FaultyTransport implements Transport {
+  readonly discovery: Discovery | undefined;
   readonly #inner: Transport;
   readonly #network: Shared;
   #receiver: TransportReceiver | undefined;
@@ -146,6 +151,7 @@ class FaultyTransport implements Transport {
   constructor(inner: Transport, network: Shared) {
     this.#inner = inner;
     this.#network = network;
+    this.discovery = inner.discovery && this.#withCuts(inner.discovery);
   }
 
   get maxMessageBytes(): number {
@@ -195,6 +201,22 @@ class FaultyTransport implements Transport {
     return this.#inner.close();
   }
 
+  /** A server behind a cut or a partition does not answer. */
+  #withCuts(discovery: Discovery): Discovery {
+    const { isCut } = this.#network;
+    return {
+      resolve: (name) => discovery.resolve(name),
+      identify: async (address) => {
+        const found = await discovery.identify(address);
+        const from = this.#receiver?.identity.nodeId;
+        const to = found.nodeId;
+        if (from === undefined || from === to) return found;
+        if (isCut({ from, to }) || isCut({ from: to, to: from })) throw noAnswer(address);
+        return found;
+      },
+    };
+  }
+
   #delay(message: Message): void {
     const { counts, random, faultsOf } = this.#network;
     const [leastMs, mostMs] = faultsOf(message).delayMs ?? [0, 0];
@@ -237,7 +259,7 @@ class FaultyTransport implements Transport {
   }
 }
 
-function covers(link: FaultyLink, { from, to }: Message): boolean {
+function covers(link: FaultyLink, { from, to }: Direction): boolean {
   return (
     (link.from === undefined || link.from === from) && (link.to === undefined || link.to === to)
   );

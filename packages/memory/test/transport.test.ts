@@ -1,14 +1,40 @@
 // The transport in memory keeps the contract of all transports, and its links can be cut.
 
 import { transportConformance } from "@quorate/contracts/conformance";
+import { systemClock } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
-import { memoryNetwork } from "../src/index.ts";
+import { faultyNetwork, memoryNetwork } from "../src/index.ts";
 
 transportConformance(
   { describe, test },
   {
     name: "memory",
     newNetwork: () => memoryNetwork(),
+    largestDataBytes: 8 * 1024 * 1024,
+    hasNoSizeLimit: "messages pass by reference and have no encoded size",
+  },
+);
+
+const addresses = new WeakMap<Transport, string>();
+
+transportConformance(
+  { describe, test },
+  {
+    name: "memory with addresses",
+    newNetwork() {
+      const network = memoryNetwork();
+      let count = 0;
+      return {
+        transport() {
+          count += 1;
+          const address = `10.0.0.${count}:7100`;
+          const transport = network.listen(address);
+          addresses.set(transport, address);
+          return transport;
+        },
+      };
+    },
+    addressOf: ({ transport }) => addresses.get(transport) ?? "",
     largestDataBytes: 8 * 1024 * 1024,
     hasNoSizeLimit: "messages pass by reference and have no encoded size",
   },
@@ -133,5 +159,67 @@ describe("links in memory", () => {
     n1.send(message);
     await Promise.resolve();
     expect(received[0]).toBe(message);
+  });
+});
+
+describe("discovery in memory", () => {
+  async function started<Kind extends Transport>(nodeId: string, transport: Kind): Promise<Kind> {
+    const identity = { clusterName: "c", nodeId, incarnation: "i" };
+    await transport.start({ identity, onMessage: () => {}, onEvent: () => {} });
+    return transport;
+  }
+  const unreachable = { code: "QUORATE_PEER_UNREACHABLE" };
+
+  test("a name has the addresses that the table has at that moment", async () => {
+    const network = memoryNetwork();
+    const { discovery } = await started("n1", network.listen("a:1"));
+    expect(await discovery.resolve("app:1")).toEqual([]);
+    network.dns.set("app:1", ["a:1", "b:1"]);
+    expect(await discovery.resolve("app:1")).toEqual(["a:1", "b:1"]);
+    network.dns.set("app:1", (askedBy) => [askedBy]);
+    expect(await discovery.resolve("app:1")).toEqual(["a:1"]);
+    network.dns.set("app:1", () => expect.unreachable());
+    await expect(discovery.resolve("app:1")).rejects.toMatchObject({
+      code: "QUORATE_LOOKUP_FAILED",
+    });
+  });
+
+  test.each([
+    { from: "n1", to: "n2" },
+    { from: "b:1", to: "a:1" },
+  ])("a server does not answer while the link from $from to $to is cut", async (link) => {
+    const network = memoryNetwork();
+    const { discovery } = await started("n1", network.listen("a:1"));
+    await started("n2", network.listen("b:1"));
+    network.cut(link);
+    await expect(discovery.identify("b:1")).rejects.toMatchObject(unreachable);
+    network.heal();
+    expect(await discovery.identify("b:1")).toEqual({ nodeId: "n2", ownAddress: "a:1" });
+  });
+
+  test("a server behind the partition of a faulty network does not answer", async () => {
+    const network = memoryNetwork();
+    const faults = faultyNetwork({ clock: systemClock });
+    const { discovery } = await started("n1", faults.wrap(network.listen("a:1")));
+    await started("n2", network.listen("b:1"));
+    faults.partition(["n1"], ["n2"]);
+    await expect(discovery?.identify("b:1")).rejects.toMatchObject(unreachable);
+  });
+
+  test("a new server replaces the earlier one at its address", async () => {
+    const network = memoryNetwork();
+    const { discovery } = await started("n1", network.listen("a:1"));
+    await started("n2", network.listen("b:1"));
+    await started("n3", network.listen("b:1"));
+    expect(await discovery.identify("b:1")).toMatchObject({ nodeId: "n3" });
+  });
+
+  test("a message to an outdated address is lost", async () => {
+    const stage = new Stage();
+    const n1 = await stage.start("n1");
+    await started("n2", stage.network.listen("b:1"));
+    n1.setPeers(new Map([["n2", "old:1"]]));
+    n1.send(beat("n1", "n2"));
+    expect(stage.waiting).toEqual([]);
   });
 });

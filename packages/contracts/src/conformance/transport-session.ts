@@ -28,6 +28,8 @@ export type TransportConformance = {
   readonly hasNoPeerLinks?: string;
   /** Sends arbitrary bytes to the address at which a started server listens. */
   readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
+  /** Returns the address (`host:port`) of a started server. Required with `discovery`. */
+  readonly addressOf?: (server: TestServer) => string;
   /** Counts the open handles of transports, for example sockets. */
   readonly openHandles?: () => number;
 };

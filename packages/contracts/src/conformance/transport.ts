@@ -14,6 +14,7 @@ import {
 } from "./harness.ts";
 import type { Check, Suite, TestFramework } from "./harness.ts";
 import { declareAddressBook } from "./transport-address-book.ts";
+import { declareDiscovery } from "./transport-discovery.ts";
 import { assertOnlyMarkers, heartbeat, withNetwork } from "./transport-session.ts";
 import type { TestServer, TransportConformance, TransportSession } from "./transport-session.ts";
 
@@ -43,6 +44,7 @@ export function transportConformance(
     framework.describe("peers", () => declarePeers(suite));
     framework.describe("stress", () => declareStress(suite));
     framework.describe("address book", () => declareAddressBook(suite));
+    framework.describe("discovery", () => declareDiscovery(suite));
   });
 }
 
