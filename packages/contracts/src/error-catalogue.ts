@@ -122,11 +122,15 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
   ),
   QUORATE_TLS_REQUIRED: permanent(
     "The connection would not be encrypted",
-    "Configure certificates for all nodes.",
+    "Configure a secret or certificates for all nodes.",
   ),
   QUORATE_PLAIN_TEXT: permanent(
     "Connections are not encrypted",
     "Configure certificates, unless the network is trusted.",
+  ),
+  QUORATE_SECRET_MISMATCH: permanent(
+    "Two nodes have different secrets",
+    "Give all nodes the same secret. Rotate it in three deploys: [old, new], [new, old], [new].",
   ),
   QUORATE_CERTIFICATE_MISMATCH: permanent(
     "The certificate belongs to another node",

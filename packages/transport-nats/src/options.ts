@@ -119,6 +119,13 @@ const hint = "Correct this option of natsTransport; the other options were not l
 /** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
 export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
+  if ("secret" in options) {
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: "natsTransport has no option secret: members do not connect to each other.",
+      hint: "Use the accounts and the TLS of the broker, or tcp({ secret }).",
+    });
+  }
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
   return {
     reach:

@@ -73,8 +73,12 @@ export class AcceptedConnection {
   /** Sends the reason and closes the connection. The other side reports it and tries again. */
   #refuse(failure: Failure): void {
     const { clusterName, nodeId } = this.#context.identity;
+    this.#endWith(refusalFrame({ ...failure, clusterName, nodeId }));
+  }
+
+  #endWith(frame: Uint8Array): void {
     this.#stop();
-    this.#socket.write(refusalFrame({ ...failure, clusterName, nodeId }));
+    this.#socket.write(frame);
     this.#socket.destroySoon();
   }
 
@@ -100,13 +104,15 @@ export class AcceptedConnection {
     if (untrusted !== undefined) return onUntrusted(untrusted);
     const failure = this.#listener.admit(hello);
     if (failure !== undefined) return this.#refuseHello(hello, failure);
+    const welcome = handshakeFrame("welcome", { ...identity, version: protocolVersion });
+    if (hello.expects === undefined) return this.#endWith(welcome);
     this.#hello = hello;
     const { maxMessageBytes = settings.limits.maxMessageBytes } = hello;
     this.#reader.limits = { message: maxBytesOn(hello.lane, maxMessageBytes), ping: 0 };
     certificates?.watched.set(this.#socket, { nodeId, onUntrusted });
     this.#liveness.opened(hello.keepAliveMs);
     this.#answeredMs = settings.clock.now();
-    this.#socket.write(handshakeFrame("welcome", { ...identity, version: protocolVersion }));
+    this.#socket.write(welcome);
     links.get(nodeId)?.dial();
   }
 

@@ -12,7 +12,8 @@ import {
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure } from "./handshake.ts";
-import type { TcpAddress, TcpTls } from "./options.ts";
+import type { DialTarget } from "./names.ts";
+import type { TcpTls } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
 
 type Owner = Pick<Context, "identity" | "settings" | "emit">;
@@ -59,10 +60,9 @@ export class Certificates {
     return this.#server;
   }
 
-  dial({ host, port }: TcpAddress): Socket {
+  dial(target: DialTarget): Socket {
     return connect({
-      host,
-      port,
+      ...target,
       secureContext: this.#credentials?.context,
       minVersion: "TLSv1.3",
       // Checked by `refusalOf`, which returns the reason. Nothing is written before.

@@ -21,8 +21,16 @@ import type { Context } from "./tcp-transport.ts";
 
 export type Route = { readonly peer: string; readonly lane: Lane };
 
+/** Without `peer`, the connection accepts any server of the cluster, and carries no messages. */
+type Destination = {
+  readonly peer: string | undefined;
+  readonly lane: Lane;
+  readonly address: TcpAddress;
+};
+
 type DialEvents = {
-  onOpen(): void;
+  /** `localHost` is the IP address of this end of the connection. */
+  onOpen(nodeId: string, localHost: string | undefined): void;
   /** Called after `onOpen`, and whenever a full socket has drained. */
   onWritable(): void;
   /** Called exactly once, unless `close` is called first. */
@@ -43,7 +51,7 @@ const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_L
 /** A connection that this server opened: messages go out, signs of life come back. */
 export class DialledConnection {
   readonly #context: Context;
-  readonly #route: Route;
+  readonly #route: Destination;
   readonly #events: DialEvents;
   /** The two ways in which descriptions of failures begin. */
   readonly #name: string;
@@ -53,23 +61,22 @@ export class DialledConnection {
   readonly #liveness: Liveness;
   #state: "connecting" | "greeting" | "open" | "ended" = "connecting";
   #openedMs: number | undefined;
+  /** Set while the connection to a server with another secret ends. */
+  #untrusted: Failure | undefined;
   #hasWritten = false;
   #isFull = false;
 
   /** @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain text. */
-  constructor(
-    context: Context,
-    route: Route & { readonly address: TcpAddress },
-    events: DialEvents,
-  ) {
-    const { certificates, closings, settings } = context;
-    const { host, port } = route.address;
-    if (certificates === undefined) checkPlainText(route.address, settings.insecure);
+  constructor(context: Context, route: Destination, events: DialEvents) {
+    const { closings, names, settings } = context;
+    const encryption = context.certificates ?? settings.secret;
+    if (encryption === undefined) checkPlainText(route.address, settings.insecure);
     this.#context = context;
     this.#route = route;
     this.#events = events;
-    this.#name = `${route.peer} at ${describeAddress(route.address)}`;
-    this.#attempt = `dialled ${describeAddress(route.address)} expecting ${route.peer}`;
+    const address = describeAddress(route.address);
+    this.#name = `${route.peer ?? "the server"} at ${address}`;
+    this.#attempt = `dialled ${address} expecting ${route.peer ?? "a server"}`;
     this.#reader = new FrameReader(
       { welcome: maxHandshakeBytes, refusal: maxHandshakeBytes },
       (type, payload) => {
@@ -77,7 +84,8 @@ export class DialledConnection {
         if (type === "welcome") this.#onWelcome(readWelcome(payload));
       },
     );
-    const socket = certificates?.dial(route.address) ?? connect({ host, port, noDelay: true });
+    const target = names.target(route.address);
+    const socket = encryption?.dial(target) ?? connect({ ...target, noDelay: true });
     this.#socket = socket;
     const closing = new Promise<void>((resolve) => socket.once("close", () => resolve()));
     closings.add(closing);
@@ -90,7 +98,7 @@ export class DialledConnection {
       onCheck: () => this.#pingIfQuiet(),
       onOverdue: (what) => this.#onOverdue(what),
     });
-    socket.on(certificates === undefined ? "connect" : "secureConnect", () => this.#sendHello());
+    socket.on(encryption === undefined ? "connect" : "secureConnect", () => this.#sendHello());
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("drain", () => this.#onDrain());
     socket.on("error", (error) => this.#lose(describeSocketError(error)));
@@ -121,9 +129,11 @@ export class DialledConnection {
     if (this.#state !== "connecting") return;
     const { identity, settings, certificates } = this.#context;
     const { peer, lane } = this.#route;
-    const untrusted = certificates?.refusalOf(this.#socket, peer);
+    const untrusted = peer === undefined ? undefined : certificates?.refusalOf(this.#socket, peer);
     if (untrusted !== undefined) return this.#onUntrusted(untrusted);
     this.#state = "greeting";
+    const otherSecret = settings.secret?.refusalOf(this.#socket);
+    if (otherSecret !== undefined) return this.#leaveUntrusted(otherSecret);
     const codec = { name: settings.codec.name, version: settings.codec.version };
     const hello = {
       maxMessageBytes: settings.limits.maxMessageBytes,
@@ -141,7 +151,17 @@ export class DialledConnection {
     }
   }
 
+  /**
+   * Ends the connection, but only after the last part of the TLS handshake is sent. Without that
+   * part, the other side could not report that the secrets differ.
+   */
+  #leaveUntrusted(failure: Failure): void {
+    this.#untrusted = failure;
+    this.#socket.end(() => this.#onUntrusted(failure));
+  }
+
   #onData(chunk: Buffer): void {
+    if (this.#untrusted !== undefined) return;
     try {
       this.#reader.push(chunk);
       this.#liveness.heard();
@@ -158,11 +178,11 @@ export class DialledConnection {
     this.#state = "open";
     this.#openedMs = settings.clock.now();
     const onUntrusted = (untrusted: Failure): void => this.#onUntrusted(untrusted);
-    certificates?.watched.set(this.#socket, { nodeId: this.#route.peer, onUntrusted });
+    certificates?.watched.set(this.#socket, { nodeId: welcome.nodeId, onUntrusted });
     // A refusal may still come: a certificate can expire while its connection is open.
     this.#reader.limits = { alive: 0, refusal: maxHandshakeBytes };
     this.#liveness.opened();
-    this.#events.onOpen();
+    this.#events.onOpen(welcome.nodeId, this.#socket.localAddress);
     this.#events.onWritable();
   }
 
@@ -179,7 +199,8 @@ export class DialledConnection {
     }
     if (welcome.clusterName !== this.#context.identity.clusterName)
       return this.#otherCluster(welcome.clusterName);
-    if (welcome.nodeId !== this.#route.peer) return this.#otherNode(welcome.nodeId);
+    const { peer } = this.#route;
+    if (peer !== undefined && welcome.nodeId !== peer) return this.#otherNode(welcome.nodeId);
     return undefined;
   }
 
@@ -230,6 +251,7 @@ export class DialledConnection {
   }
 
   #lose(problem: string): void {
+    if (this.#untrusted !== undefined) return this.#onUntrusted(this.#untrusted);
     this.#end({ code: codes.unreachable, detail: `${this.#name}${problem}` });
   }
 
@@ -251,6 +273,7 @@ export class DialledConnection {
 
 function describeSocketError(error: Error): string {
   const code = codeOf(error) ?? "unknown error";
+  if (code === codes.lookupFailed) return `: the name was not found (${error.message})`;
   if (notTlsCodes.includes(code)) return ` does not support TLS 1.3 (${code})`;
   return socketProblems.find(([pattern]) => pattern.test(code))?.[1] ?? ` failed: ${code}`;
 }

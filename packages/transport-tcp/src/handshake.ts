@@ -9,8 +9,11 @@ export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
 
 /** The dialler's first frame. */
 export type Hello = TransportIdentity & {
-  /** The node id that the dialler's settings give for this address. */
-  readonly expects: string;
+  /**
+   * The node id that the dialler's settings give for this address. Without it, the dialler only
+   * asks who listens, and the connection ends after the welcome.
+   */
+  readonly expects?: string | undefined;
   readonly lane: Lane;
   /** The protocol versions that the dialler supports. */
   readonly versions: readonly number[];
@@ -37,6 +40,8 @@ export const codes = {
   tlsRequired: "QUORATE_TLS_REQUIRED",
   certificateMismatch: "QUORATE_CERTIFICATE_MISMATCH",
   certificateRefused: "QUORATE_CERTIFICATE_REFUSED",
+  secretMismatch: "QUORATE_SECRET_MISMATCH",
+  lookupFailed: "QUORATE_LOOKUP_FAILED",
 } as const;
 
 const { count, listOf, object, oneOf, optional, string, wholeNumber } = shape;
@@ -47,7 +52,7 @@ export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello>("hello", payload, {
     lane: oneOf(...lanes),
     ...identity,
-    expects: string,
+    expects: optional(string),
     versions: listOf(count),
     codec: object({ name: string, version: count }),
     maxMessageBytes: optional(wholeNumber({ from: 1, to: LARGEST_MESSAGE_BYTES })),

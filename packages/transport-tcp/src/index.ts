@@ -9,5 +9,6 @@ export type {
   TcpTls,
   TcpTransportOptions,
 } from "./options.ts";
+export type { TcpSecret } from "./secret.ts";
 export { tcp, tcpTransport } from "./tcp-transport.ts";
 export type { TcpOptions, TcpTransport } from "./tcp-transport.ts";

@@ -1,7 +1,7 @@
 // The listening port. Limits the number of accepted connections, decides which hellos are refused, and reports refusals.
 
 import { createServer, type Server, type Socket } from "node:net";
-import { chooseVersion, listenError } from "@quorate/connection";
+import { chooseVersion, listenError, refusalFrame } from "@quorate/connection";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
@@ -25,7 +25,11 @@ export class Listener {
 
   constructor(context: Context) {
     this.#context = context;
-    this.#server = context.certificates?.createServer() ?? createServer({ noDelay: true });
+    const { secret, timeouts } = context.settings;
+    this.#server =
+      context.certificates?.createServer() ??
+      secret?.createServer(timeouts.handshakeMs) ??
+      createServer({ noDelay: true });
     this.#server.on("connection", (socket) => this.#onConnection(socket));
     this.#server.on("secureConnection", (socket: Socket) => this.#onReadable(socket));
     this.#server.on("tlsClientError", (error: Error, socket: Socket) =>
@@ -33,17 +37,18 @@ export class Listener {
     );
   }
 
-  /** Resolves with the address in use; rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. */
+  /**
+   * Resolves with the IP address and the port in use. Rejects with `QUORATE_ADDRESS_IN_USE` or
+   * `QUORATE_ADDRESS_UNUSABLE`.
+   */
   listen(): Promise<TcpAddress> {
     const { host, port } = this.#context.settings.listen;
     return new Promise((resolve, reject) => {
       this.#server.on("error", (error) => reject(listenError(error, { host, port }, "listen")));
-      this.#server.listen({ host, port, exclusive: true }, () => {
-        const address = this.#server.address();
-        resolve({
-          host,
-          port: typeof address === "object" && address !== null ? address.port : port,
-        });
+      this.#server.listen({ host: hostToBind(host), port, exclusive: true }, () => {
+        const bound = this.#server.address();
+        const isBound = typeof bound === "object" && bound !== null;
+        resolve(isBound ? { host: bound.address, port: bound.port } : { host, port });
       });
     });
   }
@@ -90,14 +95,16 @@ export class Listener {
         detail: `${peer} is in cluster ${hello.clusterName}, not ${clusterName}`,
       };
     }
-    if (hello.expects !== nodeId) {
+    if (hello.expects !== undefined && hello.expects !== nodeId) {
       return {
         code: codes.peerMismatch,
         detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
       };
     }
-    if (peer === nodeId)
+    // A server that asks who listens at an address may reach itself.
+    if (hello.expects !== undefined && peer === nodeId) {
       return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
+    }
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
       const theirs = `${hello.codec.name} ${hello.codec.version}`;
@@ -116,14 +123,31 @@ export class Listener {
     socket.once("close", () => {
       if (this.#incoming.get(key)?.socket === socket) this.#incoming.delete(key);
     });
-    if (this.#context.certificates === undefined) this.#onReadable(socket);
+    const { tls, secret } = this.#context.settings;
+    if (tls === undefined && secret === undefined) this.#onReadable(socket);
   }
 
   /** `socket` is the accepted one, or the encrypted one on top of it. */
   #onReadable(socket: Socket): void {
     const incoming = this.#incoming.get(remoteOf(socket));
+    const otherSecret = this.#context.settings.secret?.refusalOf(socket);
     if (incoming === undefined) socket.destroy();
+    else if (otherSecret !== undefined) this.#refuseSecret(socket, otherSecret);
     else incoming.connection = new AcceptedConnection(this.#context, this, socket);
+  }
+
+  /** Sends the reason without any name, and parses nothing that the other side has sent. */
+  #refuseSecret(socket: Socket, failure: Failure): void {
+    const from = remoteOf(socket);
+    const host = socket.remoteAddress?.replace(/^::ffff:/, "") ?? from;
+    socket.on("error", () => {});
+    // Unread data would reset the connection, and the reset could overtake the refusal.
+    socket.resume();
+    socket.write(refusalFrame({ ...failure, clusterName: "", nodeId: "" }));
+    socket.destroySoon();
+    const peer = `a server at ${host}`;
+    if (!this.#refusals.isNew(peer, failure)) return;
+    this.#context.emit({ type: "peerRefused", peer, from, ...failure });
   }
 
   /** Reports a connection only if it has sent data. The others are probes. */
@@ -161,6 +185,13 @@ export class Listener {
     drop(evicted.incoming);
     return true;
   }
+}
+
+function hostToBind(host: string): string | undefined {
+  // Without a host, Node listens on both families, and on IPv4 alone if the machine lacks IPv6.
+  if (host === "::") return undefined;
+  // `Names` resolves it to this address, but the system may prefer ::1.
+  return host === "localhost" ? "127.0.0.1" : host;
 }
 
 function drop({ socket, connection }: Incoming): void {

@@ -1,5 +1,6 @@
 // The options, with units, defaults and bounds. They are checked before any socket is opened.
 
+import { Resolver } from "node:dns";
 import { isIP } from "node:net";
 import { type Address, describeAddress } from "@quorate/connection";
 import {
@@ -13,6 +14,7 @@ import {
 import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { codes, LARGEST_MESSAGE_BYTES } from "./handshake.ts";
+import { Secret, type TcpSecret } from "./secret.ts";
 
 /** Where a server listens or is dialled. Ports are 1 to 65535; 0 in `listen` lets the system choose, see `TcpTransport.address`. */
 export type TcpAddress = Address;
@@ -72,13 +74,22 @@ export type TcpTls = TlsFiles & {
 
 /** Options of `tcpTransport`. */
 export type TcpTransportOptions = {
+  /** The host `::` means all interfaces: IPv4, and IPv6 if the machine has it. */
   readonly listen: TcpAddress;
   readonly peers: TcpPeers;
   readonly codec: Codec;
-  /** Required as soon as an address is not of this machine alone, unless `insecure` is set. */
+  /**
+   * 32 random bytes as base64 or hex (`openssl rand -base64 32`), the same on all servers. They
+   * encrypt all connections, and every holder can become a member. Of a list, or of a string with
+   * commas, a server presents the first secret and accepts all. `undefined` is an error.
+   */
+  readonly secret?: TcpSecret;
+  /** A certificate for each server, instead of `secret`. The transport then has no `discovery`. */
   readonly tls?: TcpTls;
   /** Allows plain TCP in any network. Anyone in it can read and change the messages. Default false. */
   readonly insecure?: boolean;
+  /** IP addresses of DNS servers, with optional ports. Default: those of `dns.getServers()`. */
+  readonly dnsServers?: readonly string[] | undefined;
   readonly limits?: TcpLimits;
   readonly timeouts?: TcpTimeouts;
   readonly backoff?: TcpBackoff;
@@ -89,7 +100,8 @@ export type TcpTransportOptions = {
 };
 
 /** Options with every default filled in. */
-export type Settings = Required<Omit<TcpTransportOptions, "tls">> & {
+export type Settings = Required<Omit<TcpTransportOptions, "tls" | "secret">> & {
+  readonly secret: Secret | undefined;
   readonly tls: Required<TcpTls> | undefined;
   readonly limits: Required<TcpLimits>;
   readonly timeouts: Required<TcpTimeouts>;
@@ -112,7 +124,10 @@ const transportOptions = object<TcpTransportOptions>({
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
   codec: shape.port("a codec", "encode", "decode"),
+  // `Secret` checks it, because the error of a shape would contain the value.
+  secret: () => undefined,
   tls: optional(object({})),
+  dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),
   insecure: optional(flag),
   limits: optional(object({})),
   timeouts: optional(object({})),
@@ -128,6 +143,7 @@ export function readOptions(options: TcpTransportOptions): Settings {
     listen,
     peers,
     codec,
+    dnsServers,
     insecure = false,
     clock = systemClock,
     random = Math.random,
@@ -141,10 +157,25 @@ export function readOptions(options: TcpTransportOptions): Settings {
   if (options.tls !== undefined && insecure)
     throw invalid("insecure has no meaning together with tls.");
   const tls = options.tls && readTls(options.tls);
-  if (tls === undefined)
+  const secret = readSecret(options);
+  if (tls === undefined && secret === undefined) {
     for (const address of [listen, ...Object.values(fixedPeers)]) checkPlainText(address, insecure);
+  }
   const backoff = readBackoff(options.backoff);
-  return { listen, peers, codec, tls, insecure, limits, timeouts, backoff, clock, random };
+  return {
+    listen,
+    peers,
+    codec,
+    secret,
+    tls,
+    insecure,
+    dnsServers,
+    limits,
+    timeouts,
+    backoff,
+    clock,
+    random,
+  };
 }
 
 /** Returns the size of the largest message on a lane. */
@@ -171,8 +202,28 @@ export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean):
   throw new QuorateError({
     code: codes.tlsRequired,
     message: `plain TCP would send everything unprotected through ${describeAddress(address)}`,
-    hint: "Set `tls`, or `insecure: true` if any device in that network may read and change your data.",
+    hint:
+      "Set `secret` (openssl rand -base64 32) or `tls`. Set `insecure: true` only if any device " +
+      "in that network may read and change your data.",
   });
+}
+
+function readSecret(options: TcpTransportOptions): Secret | undefined {
+  // A variable that is missing in the environment must not turn the protection off.
+  if (!("secret" in options)) return undefined;
+  if (options.tls !== undefined) throw invalid("secret and tls exclude each other: remove one.");
+  if (options.insecure === true) throw invalid("insecure has no meaning together with secret.");
+  return new Secret(options.secret);
+}
+
+function areDnsServers(value: unknown): boolean {
+  if (!Array.isArray(value) || value.length === 0) return false;
+  try {
+    new Resolver().setServers(value);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function readTls({ ca, cert, key, ...given }: TcpTls): Required<TcpTls> {

@@ -2,6 +2,7 @@
 
 import { handshakeFrame } from "@quorate/connection";
 import {
+  type Discovery,
   type Envelope,
   type LoadedCertificate,
   type Message,
@@ -15,8 +16,10 @@ import {
 import { checkArgument, notStartable, printable, shape } from "@quorate/contracts/adapter-kit";
 import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
+import { TcpDiscovery } from "./discovery.ts";
 import { codes } from "./handshake.ts";
 import { Listener } from "./listener.ts";
+import { Names } from "./names.ts";
 import {
   parseAddress,
   readOptions,
@@ -38,8 +41,9 @@ export type TcpTransport = Transport & {
 };
 
 /**
- * Makes a transport that carries messages in frames over TCP: with `tls`, encrypted and from servers that have proved
- * their names; without it, in plain text, which is refused beyond loopback addresses unless `insecure` is set.
+ * Makes a transport that carries messages in frames over TCP. With `secret` or `tls`, connections
+ * are encrypted and both ends are authenticated. Without them, the transport accepts only loopback
+ * addresses, unless `insecure` is set.
  *
  * `start` rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE` if it cannot listen, with
  * `QUORATE_TLS_UNUSABLE` or `QUORATE_CERTIFICATE_MISMATCH` if this server cannot prove its name, and with
@@ -89,7 +93,8 @@ export type Context = {
   readonly identity: TransportIdentity;
   readonly settings: Settings;
   readonly directory: Directory;
-  /** Undefined with plain TCP. */
+  readonly names: Names;
+  /** Undefined without `tls`. */
   readonly certificates: Certificates | undefined;
   /** The outgoing links, by peer. */
   readonly links: Map<string, PeerLink>;
@@ -101,6 +106,8 @@ export type Context = {
 
 class RunningTransport implements TcpTransport {
   readonly maxMessageBytes: number;
+  readonly discovery: Discovery | undefined;
+  readonly #discovery = new TcpDiscovery();
   readonly #settings: Settings;
   readonly #directory: Directory;
   #address: TcpAddress | undefined;
@@ -114,6 +121,8 @@ class RunningTransport implements TcpTransport {
     this.#settings = settings;
     this.#directory = new Directory(settings.peers);
     this.maxMessageBytes = settings.limits.maxMessageBytes;
+    // A certificate names its node, so it cannot exist before a random node id is drawn.
+    this.discovery = settings.tls === undefined ? this.#discovery : undefined;
   }
 
   get address(): TcpAddress | undefined {
@@ -135,9 +144,10 @@ class RunningTransport implements TcpTransport {
     this.#context = context;
     this.#listener = new Listener(context);
     this.#listening = this.#listen(context, this.#listener);
-    const address = await this.#listening;
+    const bound = await this.#listening;
     if (this.#closing !== undefined) throw notStartable("tcpTransport");
-    this.#address = address;
+    this.#address = { host: this.#settings.listen.host, port: bound.port };
+    this.#discovery.start({ context, bound });
     this.#dialStanding();
   }
 
@@ -198,6 +208,7 @@ class RunningTransport implements TcpTransport {
       identity,
       settings,
       directory: this.#directory,
+      names: new Names(settings),
       certificates: settings.tls && new Certificates(settings.tls, { identity, settings, emit }),
       links: new Map(),
       closings: new Set(),
@@ -221,7 +232,9 @@ class RunningTransport implements TcpTransport {
 
   async #release(): Promise<void> {
     if (this.#context === undefined) return;
-    const { certificates, links, closings } = this.#context;
+    const { certificates, links, closings, names } = this.#context;
+    this.#discovery.close();
+    names.close();
     certificates?.files.close();
     await Promise.allSettled([this.#listening]);
     for (const link of links.values()) link.close();

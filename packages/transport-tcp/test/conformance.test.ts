@@ -1,5 +1,6 @@
 // The transport keeps the contract of all transports, in plain text and with certificates.
 
+import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
 import { plainCodec, type TestServer, transportConformance } from "@quorate/contracts/conformance";
 import { afterAll, describe, test } from "vitest";
@@ -35,6 +36,11 @@ function sendNoise(server: TestServer, bytes: Uint8Array): Promise<void> {
   });
 }
 
+function addressOf(server: TestServer): string {
+  // The suite was given transports of this kind.
+  return `127.0.0.1:${(server.transport as TcpTransport).address?.port}`;
+}
+
 /** Sockets and listening ports of this process. */
 function openHandles(): number {
   return process.getActiveResourcesInfo().filter((kind) => /^(TCP|TLS)/.test(kind)).length;
@@ -42,7 +48,26 @@ function openHandles(): number {
 
 transportConformance(
   { describe, test },
-  { name: "transport-tcp", newNetwork: () => networkOf(() => ({})), sendNoise, openHandles },
+  {
+    name: "transport-tcp",
+    newNetwork: () => networkOf(() => ({})),
+    sendNoise,
+    openHandles,
+    addressOf,
+  },
+);
+
+const secret = randomBytes(32).toString("base64");
+
+transportConformance(
+  { describe, test },
+  {
+    name: "transport-tcp with a secret",
+    newNetwork: () => networkOf(() => ({ secret })),
+    sendNoise,
+    openHandles,
+    addressOf,
+  },
 );
 
 const authority = new Authority();

@@ -1,0 +1,77 @@
+// Finds servers whose node ids are not known: resolves names, and asks who listens at an address.
+
+import { isIP } from "node:net";
+import { describeAddress } from "@quorate/connection";
+import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
+import { DialledConnection } from "./dial.ts";
+import { codes } from "./handshake.ts";
+import { parseAddress, type TcpAddress } from "./options.ts";
+import type { Context } from "./tcp-transport.ts";
+
+/** The context of a transport that listens, with the IP address and port that it has bound. */
+type Running = { readonly context: Context; readonly bound: TcpAddress };
+
+export class TcpDiscovery implements Discovery {
+  #running: Running | undefined;
+  /** Each function ends one `identify` in flight. */
+  readonly #aborts = new Set<() => void>();
+
+  start(running: Running): void {
+    this.#running = running;
+  }
+
+  close(): void {
+    this.#running = undefined;
+    for (const abort of this.#aborts) abort();
+  }
+
+  async resolve(name: string): Promise<readonly string[]> {
+    if (this.#running === undefined) throw notRunning();
+    return this.#running.context.names.resolve(name);
+  }
+
+  async identify(text: string): Promise<FoundServer> {
+    if (this.#running === undefined) throw notRunning();
+    const { context, bound } = this.#running;
+    const address = parseAddress(text);
+    if (address === undefined) {
+      const message = `"${printable(text)}" is not an address`;
+      throw new QuorateError({ code: codes.unreachable, message });
+    }
+    const { promise, resolve, reject } = Promise.withResolvers<FoundServer>();
+    const route = { peer: undefined, lane: "control", address } as const;
+    const connection = new DialledConnection(context, route, {
+      onOpen(nodeId, localHost) {
+        connection.close();
+        resolve({ nodeId, ownAddress: ownAddressOf(bound, localHost) });
+      },
+      onWritable() {},
+      onEnd: ({ code, detail }) => reject(new QuorateError({ code, message: detail })),
+    });
+    const abort = (): void => {
+      connection.close();
+      reject(notRunning());
+    };
+    this.#aborts.add(abort);
+    return promise.finally(() => this.#aborts.delete(abort));
+  }
+}
+
+/**
+ * A server on all interfaces is reached at the local address of its connection. A server on one
+ * interface is reached only there, even if its connections leave through another one.
+ */
+function ownAddressOf(bound: TcpAddress, localHost: string | undefined): string {
+  const isEverywhere = bound.host === "::" || bound.host === "0.0.0.0";
+  const host = isEverywhere && localHost !== undefined ? localHost : bound.host;
+  const unmapped = host.replace(/^::ffff:/i, "");
+  return describeAddress({ host: isIP(unmapped) === 4 ? unmapped : host, port: bound.port });
+}
+
+function notRunning(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_CLOSED",
+    message: "discovery works only between start and close of the transport",
+  });
+}

@@ -1,0 +1,186 @@
+// Resolves host names and SRV names without `dns.lookup`. That function occupies a thread of
+// libuv's pool until DNS responds, and the log needs the same pool for every fsync.
+
+import dns, { type LookupAddress } from "node:dns";
+import { isIP, type LookupFunction } from "node:net";
+import { callbackify } from "node:util";
+import { describeAddress } from "@quorate/connection";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
+import { codes } from "./handshake.ts";
+import { parseAddress, type Settings, type TcpAddress } from "./options.ts";
+import { addressesInHosts, candidatesOf, readSystemNames } from "./system-names.ts";
+import type { SystemNames } from "./system-names.ts";
+
+/** The options of `net.connect` that select the other end. */
+export type DialTarget = TcpAddress & { readonly lookup: LookupFunction };
+
+/** One lookup, which may need several queries. */
+type Lookup = {
+  readonly resolver: InstanceType<typeof dns.promises.Resolver>;
+  readonly system: SystemNames;
+  /** Set when the time is over or the transport closes: no further query may start. */
+  isCancelled: boolean;
+};
+
+/** The DNS server has responded that the name has no such records. */
+const absenceCodes: ReadonlySet<string | undefined> = new Set(["ENOTFOUND", "ENODATA"]);
+
+export class Names {
+  readonly #settings: Pick<Settings, "dnsServers" | "clock" | "timeouts">;
+  readonly #readSystem: () => Promise<SystemNames>;
+  readonly #lookups = new Set<Lookup>();
+  /** The lookups for connections, by host. All lanes to a peer share one. */
+  readonly #dialLookups = new Map<string, Promise<readonly LookupAddress[]>>();
+  #isClosed = false;
+
+  constructor(
+    settings: Pick<Settings, "dnsServers" | "clock" | "timeouts">,
+    readSystem: () => Promise<SystemNames> = readSystemNames,
+  ) {
+    this.#settings = settings;
+    this.#readSystem = readSystem;
+  }
+
+  /** Implements `Discovery.resolve`. The addresses are sorted, because DNS servers shuffle them. */
+  async resolve(name: string): Promise<readonly string[]> {
+    const address = parseAddress(name);
+    if (address === undefined && !/^_[^\s:]+$/.test(name)) throw notAName(name);
+    if (address !== undefined && isIP(address.host) !== 0) return [describeAddress(address)];
+    const found = await this.#run(name, (lookup) =>
+      address === undefined ? findService(name, lookup) : findHost(address, lookup),
+    );
+    return [...new Set(found.map(describeAddress))].toSorted();
+  }
+
+  /** Returns the options with which a socket connects to an address. */
+  target({ host, port }: TcpAddress): DialTarget {
+    const find = callbackify(() => this.#findForDial({ host, port }));
+    const lookup: LookupFunction = (_host, { all }, done) => {
+      find((error, found) => {
+        if (error !== null) done(error, []);
+        else if (all === true) done(null, [...found]);
+        else done(null, found[0]?.address ?? "", found[0]?.family);
+      });
+    };
+    return { host, port, lookup };
+  }
+
+  /** Ends the lookups in flight, which would keep the process alive. */
+  close(): void {
+    this.#isClosed = true;
+    for (const lookup of this.#lookups) cancel(lookup);
+  }
+
+  #findForDial(address: TcpAddress): Promise<readonly LookupAddress[]> {
+    const { host } = address;
+    const running = this.#dialLookups.get(host);
+    if (running !== undefined) return running;
+    const started = this.#findOrAskSystem(address).finally(() => this.#dialLookups.delete(host));
+    this.#dialLookups.set(host, started);
+    return started;
+  }
+
+  async #findOrAskSystem(address: TcpAddress): Promise<readonly LookupAddress[]> {
+    const found = await this.#run(address.host, (lookup) => findHost(address, lookup));
+    if (found.length > 0) return found.map(({ host }) => ({ address: host, family: isIP(host) }));
+    // DNS has just responded, so this call does not hang. It also finds the names of mDNS and VPNs.
+    if (this.#settings.dnsServers === undefined) {
+      return dns.promises.lookup(address.host, { all: true });
+    }
+    throw Object.assign(new Error(`${address.host} has no address`), { code: "ENOTFOUND" });
+  }
+
+  async #run<Found>(name: string, find: (lookup: Lookup) => Promise<Found>): Promise<Found> {
+    const { clock, timeouts, dnsServers = dns.promises.getServers() } = this.#settings;
+    const system = await this.#readSystem();
+    // A resolver for each lookup: it has no cached answers, and `cancel` ends only this lookup.
+    const resolver = new dns.promises.Resolver({ timeout: 1000, tries: 2 });
+    const lookup: Lookup = { resolver, system, isCancelled: this.#isClosed };
+    const cancelTimer = clock.schedule(clock.now() + timeouts.handshakeMs, () => cancel(lookup));
+    this.#lookups.add(lookup);
+    try {
+      if (String(resolver.getServers()) !== String(dnsServers)) resolver.setServers(dnsServers);
+      return await find(lookup);
+    } catch (cause) {
+      throw lookupFailed(name, cause);
+    } finally {
+      cancelTimer();
+      cancel(lookup);
+      this.#lookups.delete(lookup);
+    }
+  }
+}
+
+async function findHost({ host, port }: TcpAddress, lookup: Lookup): Promise<TcpAddress[]> {
+  const listed = host === "localhost" ? ["127.0.0.1"] : addressesInHosts(host, lookup.system);
+  const found = listed.length > 0 ? listed : await search(host, lookup, queryAddresses);
+  return found.map((address) => ({ host: address, port }));
+}
+
+async function findService(name: string, lookup: Lookup): Promise<TcpAddress[]> {
+  const records = await search(name, lookup, (candidate) =>
+    query(lookup, () => lookup.resolver.resolveSrv(candidate)),
+  );
+  // The target "." means that the service is not available (RFC 2782). Node returns it as "".
+  const targets = records.filter((record) => record.name !== "" && record.name !== ".");
+  const found = targets.map(async ({ name: target, port }) => {
+    const isListed = target === "localhost" || addressesInHosts(target, lookup.system).length > 0;
+    // A target is a full name, so search domains do not apply.
+    return findHost({ host: isListed ? target : `${target}.`, port }, lookup);
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** Returns the records of the first full name that has any. */
+async function search<Found>(
+  name: string,
+  lookup: Lookup,
+  ask: (candidate: string, lookup: Lookup) => Promise<readonly Found[]>,
+): Promise<readonly Found[]> {
+  for (const candidate of candidatesOf(name, lookup.system)) {
+    const records = await ask(candidate, lookup);
+    if (records.length > 0) return records;
+  }
+  return [];
+}
+
+async function queryAddresses(name: string, lookup: Lookup): Promise<readonly string[]> {
+  const families = await Promise.all([
+    query(lookup, () => lookup.resolver.resolve4(name)),
+    query(lookup, () => lookup.resolver.resolve6(name)),
+  ]);
+  return families.flat();
+}
+
+/** Rejects for every failure. A partial answer would hide servers from a cluster that forms. */
+async function query<Found>(lookup: Lookup, ask: () => Promise<Found[]>): Promise<Found[]> {
+  if (lookup.isCancelled) throw Object.assign(new Error("cancelled"), { code: "ECANCELLED" });
+  try {
+    return await ask();
+  } catch (error) {
+    if (absenceCodes.has(codeOf(error))) return [];
+    throw error;
+  }
+}
+
+function cancel(lookup: Lookup): void {
+  lookup.isCancelled = true;
+  lookup.resolver.cancel();
+}
+
+function lookupFailed(name: string, cause: unknown): QuorateError {
+  const code = codeOf(cause);
+  const isSilent = code === "ECANCELLED" || code === "ETIMEOUT";
+  const reason = isSilent ? "no DNS server has responded" : code;
+  const message = `the DNS lookup of ${printable(name)} has failed: ${reason}`;
+  return new QuorateError({ code: codes.lookupFailed, message, cause });
+}
+
+function notAName(name: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `"${printable(name)}" is neither host:port nor the name of an SRV record`,
+    hint: 'Write it like "app.internal:7100", "[fd00::1]:7100" or "_raft._tcp.app.internal".',
+  });
+}

@@ -1,0 +1,141 @@
+// TLS 1.3 from one shared secret. Every server derives the same self-signed certificate from the
+// secret, presents it, and accepts no other. The TLS handshake proves possession of its key.
+
+import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
+import type { Socket } from "node:net";
+import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
+import type { SecureContext, SecureContextOptions, Server } from "node:tls";
+import { QuorateError } from "@quorate/contracts";
+import { codes, type Failure } from "./handshake.ts";
+import type { DialTarget } from "./names.ts";
+
+/** The value of the option `secret`. `undefined` is in the type because `process.env` has it. */
+export type TcpSecret = string | undefined | readonly (string | undefined)[];
+
+/** Accepts the servers that have one of the secrets. Private fields keep the key out of logs. */
+export class Secret {
+  readonly #trusted: readonly Buffer[];
+  readonly #tlsOptions: SecureContextOptions;
+  readonly #context: SecureContext;
+
+  /** @throws QuorateError `QUORATE_OPTIONS_INVALID`, which never contains the value. */
+  constructor(option: TcpSecret) {
+    const derived = readSecrets(option).map(deriveCertificate);
+    const [own] = derived;
+    if (own === undefined) throw invalid("secret is an empty list.");
+    const cert = pemOf(own.certificate);
+    this.#trusted = derived.map(({ certificate }) => certificate);
+    this.#tlsOptions = { key: own.key, cert, ca: cert, minVersion: "TLSv1.3" };
+    this.#context = createSecureContext(this.#tlsOptions);
+  }
+
+  createServer(handshakeTimeout: number): Server {
+    // The listener calls `refusalOf` before it reads or writes anything.
+    const checks = { requestCert: true, rejectUnauthorized: false };
+    return createServer({ ...this.#tlsOptions, ...checks, handshakeTimeout, noDelay: true });
+  }
+
+  dial(target: DialTarget): Socket {
+    // The connection calls `refusalOf` before it writes anything.
+    const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
+    return connect({ ...target, ...checks, secureContext: this.#context }).setNoDelay(true);
+  }
+
+  /** Returns why the other end of a connection is not accepted; undefined if it is. */
+  refusalOf(socket: Socket): Failure | undefined {
+    const presented = socket instanceof TLSSocket ? socket.getPeerCertificate()?.raw : undefined;
+    const isTrusted = presented !== undefined && this.#trusted.some((own) => own.equals(presented));
+    return isTrusted ? undefined : secretMismatch;
+  }
+}
+
+/** The same words fit both ends of the connection. */
+const secretMismatch: Failure = {
+  code: codes.secretMismatch,
+  detail: "the secrets differ: the first secret of each server must be in the list of the other",
+};
+
+function readSecrets(option: unknown): readonly Buffer[] {
+  // An environment variable can hold only a string, so commas separate secrets too.
+  const values: unknown = typeof option === "string" ? option.split(",") : option;
+  if (!Array.isArray(values)) return [readSecret("secret", values)];
+  return values.map((value, position) =>
+    readSecret(values.length === 1 ? "secret" : `secret[${position}]`, value),
+  );
+}
+
+/** Rejects passwords: every client receives the certificate, and could test guesses offline. */
+function readSecret(name: string, value: unknown): Buffer {
+  const unset = "Is its environment variable set?";
+  if (value === undefined) throw invalid(`${name} is undefined. ${unset}`);
+  if (typeof value !== "string") throw invalid(`${name} must be a string.`);
+  const text = value.trim();
+  if (text === "") throw invalid(`${name} is empty. ${unset}`);
+  if (/^[\da-f]{64}$/i.test(text)) return Buffer.from(text, "hex");
+  if (/^[\w+/-]{43}=?$/.test(text)) return Buffer.from(text, "base64");
+  throw invalid(
+    `${name} must be 32 random bytes as base64 (44 characters) or hex (64 characters). ` +
+      `The value has ${text.length} characters and is neither.`,
+  );
+}
+
+function invalid(problem: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${problem} Create a secret with: openssl rand -base64 32`,
+    hint: "Give all instances the same secret. A password is not sufficient.",
+    details: { option: "secret" },
+  });
+}
+
+/** The tags of the ASN.1 values in a certificate. */
+const tags = {
+  integer: 0x02,
+  bitString: 0x03,
+  octetString: 0x04,
+  objectId: 0x06,
+  utf8String: 0x0c,
+  utcTime: 0x17,
+  generalizedTime: 0x18,
+  sequence: 0x30,
+  set: 0x31,
+} as const;
+
+/**
+ * Returns a key (PEM) and its certificate (DER): RFC 5280 and RFC 8410.
+ *
+ * Servers compare certificates byte by byte, so a change of this function locks out all servers
+ * of earlier releases. Ed25519 signatures contain no randomness.
+ */
+function deriveCertificate(secret: Buffer): { readonly key: string; readonly certificate: Buffer } {
+  const seed = Buffer.from(hkdfSync("sha256", secret, "", "quorate peer certificate 1", 32));
+  const ed25519 = der("sequence", der("objectId", Buffer.of(0x2b, 0x65, 0x70)));
+  const keyBytes = der("octetString", der("octetString", seed));
+  const pkcs8 = der("sequence", der("integer", Buffer.of(0)), ed25519, keyBytes);
+  const key = createPrivateKey({ key: pkcs8, format: "der", type: "pkcs8" });
+  const pem = key.export({ format: "pem", type: "pkcs8" });
+  const publicKey = createPublicKey(pem).export({ format: "der", type: "spki" });
+
+  const serialNumber = der("integer", Buffer.of(1));
+  const commonName = der("objectId", Buffer.of(0x55, 0x04, 0x03));
+  const attribute = der("sequence", commonName, der("utf8String", Buffer.from("quorate")));
+  const name = der("sequence", der("set", attribute));
+  const notBefore = der("utcTime", Buffer.from("700101000000Z"));
+  const never = der("generalizedTime", Buffer.from("99991231235959Z"));
+  const validity = der("sequence", notBefore, never);
+  const signed = der("sequence", serialNumber, ed25519, name, validity, name, publicKey);
+  const signature = der("bitString", Buffer.of(0), sign(undefined, signed, key));
+  return { key: pem, certificate: der("sequence", signed, ed25519, signature) };
+}
+
+/** Encodes one value of less than 256 bytes. */
+function der(tag: keyof typeof tags, ...parts: readonly Uint8Array[]): Buffer {
+  const content = Buffer.concat(parts);
+  const length = content.length < 0x80 ? [content.length] : [0x81, content.length];
+  return Buffer.concat([Buffer.of(tags[tag], ...length), content]);
+}
+
+function pemOf(certificate: Buffer): string {
+  const lines = certificate.toString("base64").match(/.{1,64}/g) ?? [];
+  return ["-----BEGIN CERTIFICATE-----", ...lines, "-----END CERTIFICATE-----", ""].join("\n");
+}
