@@ -39,6 +39,8 @@ export function declareSuite<Options extends { readonly name: string }, Session>
     port: string;
     options: Options;
     inSession(check: Check<Session>, title: string): unknown;
+    /** Called after a test, also a failed one, unless another test still runs. */
+    cleanUp?: () => Promise<void>;
   },
   declare: (suite: Suite<Options, Session>) => void,
 ): void {
@@ -47,7 +49,17 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   checkArgument(object({ name: text }), "options", options);
   const skip = (reason: string) => (title: string) =>
     framework.test.skip(`${title} (skipped: ${reason})`, () => {});
-  const test: Law<void> = (title, check) => framework.test(title, async () => void (await check()));
+  let running = 0;
+  const test: Law<void> = (title, check) =>
+    framework.test(title, async () => {
+      running += 1;
+      try {
+        await check();
+      } finally {
+        running -= 1;
+        if (running === 0) await contract.cleanUp?.();
+      }
+    });
   const law: Law<Session> = (title, check) => test(title, () => contract.inSession(check, title));
   const suite: Suite<Options, Session> = {
     options,

@@ -3,6 +3,7 @@
 import { crc32 } from "../crc32.ts";
 import type { SnapshotStore, SnapshotWriter } from "../snapshot-store.ts";
 import { assertEqual, assertRejects, declareSuite, inFlight, range } from "./harness.ts";
+import { trackStores } from "./open-stores.ts";
 import type { Check, TestFramework } from "./harness.ts";
 import {
   assertDescribes,
@@ -34,13 +35,14 @@ import { declareCloseLaws, inTime, withStore } from "./stores.ts";
  */
 export function snapshotStoreConformance<Location>(
   framework: TestFramework,
-  options: SnapshotStoreConformance<Location>,
+  setup: SnapshotStoreConformance<Location>,
 ): void {
+  const { options, cleanUp } = trackStores(setup);
   const inSession = async (check: Check<SnapshotSession>, title: string) =>
     withStore(options, await options.newLocation(), inTime(check, title));
   declareSuite(
     framework,
-    { port: "snapshot store", options, inSession },
+    { port: "snapshot store", options, inSession, cleanUp },
     (suite: SnapshotSuite) => {
       framework.describe("a snapshot", () => declareContentLaws(suite));
       framework.describe("commit", () => declareCommitLaws(suite));

@@ -10,6 +10,7 @@ import {
   range,
   type TestFramework,
 } from "./harness.ts";
+import { trackStores } from "./open-stores.ts";
 import { declareHazardLaws } from "./storage-hazards.ts";
 import { declareHistoryLaws } from "./storage-history.ts";
 import {
@@ -41,11 +42,13 @@ import { declareCloseLaws, inTime } from "./stores.ts";
  */
 export function storageConformance<Location>(
   framework: TestFramework,
-  options: StorageConformance<Location>,
+  setup: StorageConformance<Location>,
 ): void {
+  const { options, cleanUp } = trackStores(setup);
   const inSession = async (check: Check<LogSession>, title: string) =>
     withLog(options, await options.newLocation(), inTime(check, title));
-  declareSuite(framework, { port: "log storage", options, inSession }, (suite: LogSuite) => {
+  const contract = { port: "log storage", options, inSession, cleanUp };
+  declareSuite(framework, contract, (suite: LogSuite) => {
     framework.describe("identity and lifetime", () => declareLifetimeLaws(suite));
     framework.describe("writes", () => declareWriteLaws(suite));
     framework.describe("reads", () => declareReadLaws(suite));

@@ -3,6 +3,7 @@
 import type { Message } from "../message.ts";
 import type { Transport, TransportEvent, TransportIdentity } from "../transport.ts";
 import { assertThat, type Check, eventually } from "./harness.ts";
+import { closeAll } from "./open-stores.ts";
 
 /** A network in which transports find each other by node id. */
 export type TransportNetwork = {
@@ -135,7 +136,7 @@ export async function withNetwork(
   try {
     await check({ add, start, connect });
   } finally {
-    await Promise.all(servers.map((server) => server.transport.close()));
+    await closeAll(servers.map((server) => server.transport));
     await network.close?.();
   }
 }
