@@ -106,8 +106,20 @@ export function dataLocked(details: {
   readonly directory: string;
   readonly holder: string;
 }): QuorateError {
-  const message = `The directory ${details.directory} is in use by ${details.holder}.`;
-  return new QuorateError({ code: "QUORATE_DATA_LOCKED", message, details });
+  const code = "QUORATE_DATA_LOCKED";
+  const { directory, holder } = details;
+  // Browsers have no process.
+  const ownId = (globalThis as { readonly process?: { readonly pid: number } }).process?.pid;
+  if (holder !== `process ${ownId}`) {
+    const message = `The directory ${directory} is in use by ${holder}.`;
+    return new QuorateError({ code, message, details });
+  }
+  // The first process of each container has the same id, so this is likely but not certain.
+  const message = `The directory ${directory} is in use by ${holder}, the id of this process.`;
+  const hint =
+    "This process has probably started a node twice, as after a hot reload: close the first one, " +
+    "or keep it in globalThis and reuse it. In containers, give each one its own volume.";
+  return new QuorateError({ code, message, hint, details });
 }
 
 /** `initialise` was called on a store with this identity. */

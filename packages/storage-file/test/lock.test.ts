@@ -111,7 +111,11 @@ describe("the lock", () => {
     const directory = temporaryDirectory();
     const first = small(directory);
     await first.load();
-    expect(await codeOfRejection(small(directory).load())).toBe("QUORATE_DATA_LOCKED");
+    await expect(small(directory).load()).rejects.toMatchObject({
+      code: "QUORATE_DATA_LOCKED",
+      message: expect.stringContaining("the id of this process"),
+      hint: expect.stringContaining("hot reload"),
+    });
     await first.close();
     const second = small(directory);
     await second.load();

@@ -80,8 +80,7 @@ function describeHolder(file: string): string {
       .map((line) => line.trim().split(/\s+/))
       .find((fields) => fields[5]?.endsWith(`:${ino}`) === true);
     const processId = lock?.[4];
-    if (processId !== undefined)
-      return Number(processId) === process.pid ? "this process" : `process ${processId}`;
+    if (processId !== undefined) return `process ${processId}`;
   } catch {
     // Not Linux, or no permission.
   }
