@@ -2,7 +2,14 @@
 
 import { checkArgument } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
-import { Bundler, type Shipment, encodeBody, followChanges } from "@quorate/state/internal";
+import {
+  Bundler,
+  type Shipment,
+  encodeBody,
+  followChanges,
+  isReservedName,
+  withOptionalInput,
+} from "@quorate/state/internal";
 import type {
   Batch,
   Call,
@@ -113,14 +120,17 @@ export class StateClient<S> implements AsyncDisposable {
       input,
     })) as PlannedCalls<S>;
     this.batch = batchCaller(planned, (calls, given) => this.#submit(batching, calls, given));
-    this.read = namedFunctions((path) => this.#query(path)) as Reads<S, ClientReadOptions>;
+    this.read = namedFunctions((path) => withOptionalInput(this.#query(path))) as Reads<
+      S,
+      ClientReadOptions
+    >;
     const watch = (call: Call, given: WatchOptions = {}) => {
       checkArgument(argumentShapes.bounds, "options", given);
       const { signal, timeoutMs = settings.watchTimeoutMs } = given;
       return new QueryWatch(this.#calls, call, { timeoutMs, signal }).answers();
     };
-    this.watch = namedFunctions(
-      (path) => (input?: unknown, given?: WatchOptions) => watch({ path, input }, given),
+    this.watch = namedFunctions((path) =>
+      withOptionalInput((input, given?: WatchOptions) => watch({ path, input }, given)),
     ) as Watches<S>;
     this.changes = namedFunctions(
       (table) => (given?: ChangesOptions) => followChanges(watch, table, given),
@@ -130,6 +140,11 @@ export class StateClient<S> implements AsyncDisposable {
   /** Aborted when the client is closed, or with `QUORATE_CLUSTER_CHANGED` as its reason. */
   get signal(): AbortSignal {
     return this.#calls.signal;
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "StateClient";
   }
 
   /** The id of the cluster to which this client belongs; undefined until its first result. */
@@ -299,9 +314,8 @@ function namedFunctions(make: (path: string) => unknown): unknown {
 function members(make: (name: string) => unknown): object {
   const made = new Map<string, unknown>();
   return new Proxy(Object.freeze({}), {
-    get(_target, name) {
-      // An object with a member `then` would be taken for a promise.
-      if (typeof name !== "string" || name === "then") return undefined;
+    get(target, name) {
+      if (typeof name !== "string" || isReservedName(name)) return Reflect.get(target, name);
       return made.get(name) ?? made.set(name, make(name)).get(name);
     },
   });

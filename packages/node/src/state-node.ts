@@ -178,6 +178,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
     stepAsideIfOutdated(parts, this.#leaderChanges);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "StateNode";
+  }
+
   /** Aborted when the node is closed or, with the error as its reason, when it has failed. */
   get signal(): AbortSignal {
     return this.#parts.ending.signal;

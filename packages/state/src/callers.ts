@@ -5,6 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
 import { definitionShape } from "./definition.ts";
 import type { Call } from "./call.ts";
+import { withOptionalInput } from "./query-arguments.ts";
 
 /** Carries a call out. */
 export type Invoke<Options, Result = Promise<unknown>> = (
@@ -51,10 +52,8 @@ function callers<Options>(
   const definitions = Object.entries(state).map(([name, definition]) => {
     const functions = Object.keys(definition[kind]).map((each) => {
       const path = `${name}.${each}`;
-      return [
-        each,
-        (input?: unknown, options?: Options) => invoke({ path, input }, options),
-      ] as const;
+      const caller = (input?: unknown, options?: Options) => invoke({ path, input }, options);
+      return [each, kind === "queries" ? withOptionalInput(caller) : caller] as const;
     });
     return [name, Object.fromEntries(functions)] as const;
   });

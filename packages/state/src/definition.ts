@@ -4,6 +4,7 @@
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StandardSchema } from "./checked.ts";
 import type { Call } from "./call.ts";
+import type { QueryOptionName } from "./query-arguments.ts";
 import type { Refusal } from "./refusal.ts";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
@@ -206,6 +207,25 @@ type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
     ? (input?: InputOf<F>, options?: Options) => Result
     : (input: InputOf<F>, options?: Options) => Result;
 
+/**
+ * Like `Caller`, for a query. Without input, it takes its options first. So an input that could be
+ * mistaken for options needs the second argument, even if that is `{}`.
+ */
+type QueryCaller<F, Options, Result = Promise<AnswerOf<F>>> = [InputOf<F>] extends [void]
+  ? ((options?: Options) => Result) & ((input: undefined, options?: Options) => Result)
+  : true extends ResemblesOptions<InputOf<F>>
+    ? (input: InputOf<F>, options: Options) => Result
+    : Caller<F, Options, Result>;
+
+/** True if a value of this type can consist of nothing but the names of options. */
+type ResemblesOptions<Input> = Input extends object
+  ? [keyof Input & QueryOptionName] extends [never]
+    ? false
+    : Pick<Input, keyof Input & QueryOptionName> extends Input
+      ? true
+      : false
+  : false;
+
 /** Options of a watch. */
 export type WatchOptions = {
   /** Ends the watch. */
@@ -259,7 +279,7 @@ export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
 /** The queries of a state as functions for callers. */
 export type Reads<S, Options> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
-    ? { readonly [Query in keyof Q]: Caller<Q[Query], Options> }
+    ? { readonly [Query in keyof Q]: QueryCaller<Q[Query], Options> }
     : never;
 };
 
@@ -267,7 +287,7 @@ export type Reads<S, Options> = {
 export type Watches<S> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
     ? {
-        readonly [Query in keyof Q]: Caller<
+        readonly [Query in keyof Q]: QueryCaller<
           Q[Query],
           WatchOptions,
           AsyncIterableIterator<AnswerOf<Q[Query]>>

@@ -28,6 +28,7 @@ export { maxKeyLength, maxPageEntries, table } from "./table.ts";
 export type {
   Page,
   PageRequest,
+  PlainData,
   ReadableTable,
   ReadableTables,
   SetOptions,

@@ -45,3 +45,5 @@ export { Watches } from "./watches/watches.ts";
 export { bundleSize, decodeBundle } from "./bundle.ts";
 export { Bundler, type Shipment } from "./bundler.ts";
 export { recordChecksum } from "./store/checksum.ts";
+export { withOptionalInput } from "./query-arguments.ts";
+export { isReservedName } from "./reserved-names.ts";

@@ -1,11 +1,28 @@
 // Tables as a definition declares them and as its functions see them: by name, with the type of their values.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import type { Data } from "./data.ts";
 
 declare const valueType: unique symbol;
 
 /** Every value that a table can hold. Absence is expressed by deleting the key. */
 export type Storable = string | number | bigint | boolean | object | null;
+
+/**
+ * The constraint for the values of a table. `Data` alone would refuse interfaces. A date, a map, a
+ * set and any other object with methods fail here, and not at their first write.
+ */
+export type PlainData<Value> = Data | (Storable & NoFunction & PlainMembers<Value>);
+
+type NoFunction = { readonly [Symbol.hasInstance]?: never };
+type PlainMembers<Value> = { [Name in keyof Value]: PlainMember<Value[Name]> };
+type PlainMember<Member> = unknown extends Member
+  ? Member
+  : Member extends Data | undefined
+    ? Member
+    : Member extends symbol | ((...parameters: never) => unknown)
+      ? "tables hold only plain data: convert dates, maps, sets and classes"
+      : PlainMembers<Member>;
 
 /**
  * A table of a replicated state: a name, and the type of its values. The object is the table's identity: definitions that
@@ -108,7 +125,7 @@ export type ValueOf<T> = T extends Table<infer Value> ? Value : never;
  * @example
  * const stock = table<{ readonly count: number }>("stock");
  */
-export function table<Value extends Storable>(name: string): Table<Value> {
+export function table<Value extends PlainData<Value>>(name: string): Table<Value> {
   checkArgument(shape.string, "name", name);
   return Object.freeze({ name });
 }

@@ -306,3 +306,11 @@ function withTable(name: string) {
 function dropping(name: string) {
   return defineState({ tables: {}, migrations: { step: { drop: name } } });
 }
+
+test.for(["then", "toJSON", "toString", "onModuleInit"])(
+  "a command cannot be called %s",
+  (name) => {
+    const probed = defineState({ tables: {}, commands: { [name]: () => 1 } });
+    expect(() => new Member({ probed })).toThrow(`the name "${name}" in definition "probed"`);
+  },
+);

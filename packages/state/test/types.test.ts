@@ -7,6 +7,7 @@ import {
   type Changes,
   checked,
   defineState,
+  queryCallers,
   type Reads,
   refusal,
   refusalOf,
@@ -152,4 +153,54 @@ test("authors' mistakes are errors at their place", () => {
     }),
   ];
   expectTypeOf(mistakes).toBeFunction();
+});
+
+test("a table takes only plain data, also as an interface", () => {
+  interface Tree {
+    readonly name?: string;
+    readonly bytes: Uint8Array;
+    readonly children: readonly Tree[];
+    readonly labels: Record<string, unknown>;
+  }
+  expect(table<Tree | null>("trees").name).toBe("trees");
+  // @ts-expect-error a date is no plain data
+  table<Date>("dates");
+  // @ts-expect-error nor is a member that is a date
+  table<{ readonly orders: readonly { readonly at?: Date }[] }>("orders");
+  // @ts-expect-error nor is a map
+  table<Map<string, number>>("maps");
+  // @ts-expect-error nor is a set in a union
+  table<string | Set<string>>("sets");
+  // @ts-expect-error nor is a function
+  table<() => void>("functions");
+  // @ts-expect-error nor is an array of other numbers than bytes
+  table<{ readonly samples: Float32Array }>("samples");
+});
+
+test("a query without input takes its options first, and no input is mistaken for them", () => {
+  const settings = defineState({
+    tables: {},
+    queries: {
+      all: () => 1,
+      byName: (_tables, _input: { name: string; timeoutMs: number }) => 2,
+      byTimeout: (_tables, _input: { timeoutMs: number }) => 3,
+    },
+  });
+  const received: unknown[] = [];
+  const callers = queryCallers({ settings }, async ({ input }, options: Options | undefined) =>
+    received.push([input, options]),
+  );
+  const options = { timeoutMs: 5 };
+  void callers.settings.all(options);
+  void callers.settings.all(undefined, options);
+  void callers.settings.byName({ name: "a", timeoutMs: 5 });
+  void callers.settings.byTimeout(options, {});
+  expect(received).toEqual([
+    [options, options],
+    [undefined, options],
+    [{ name: "a", timeoutMs: 5 }, undefined],
+    [options, {}],
+  ]);
+  // @ts-expect-error alone, this input would be taken for options
+  void callers.settings.byTimeout(options);
 });

@@ -12,6 +12,7 @@ import {
 } from "../definition.ts";
 import { interned } from "../encoding.ts";
 import type { Tables, WritableTable } from "../table.ts";
+import { isReservedName } from "../reserved-names.ts";
 
 /** The tables of one run, by the names that the function uses. */
 export type OpenTables = Record<string, WritableTable<Data>>;
@@ -103,12 +104,17 @@ function stepsOf(definitionName: string, { tables, migrations }: Definition): St
   });
 }
 
-function checkNames(name: string, { commands, queries, migrations }: Definition): void {
+function checkNames(name: string, { tables, commands, queries, migrations }: Definition): void {
   if (name === RESERVED_NAME) throw invalid(`the name "${name}" of a definition is reserved`);
   for (const each of [name, ...[commands, queries, migrations].flatMap(Object.keys)]) {
     if (each === "" || each.includes(".") || !each.isWellFormed()) {
       throw invalid(`"${each}" in definition "${name}" is empty, malformed or has a dot`);
     }
+  }
+  const reserved = [name, ...[tables, commands, queries].flatMap(Object.keys)].find(isReservedName);
+  if (reserved !== undefined) {
+    const hint = "rename it: loggers, test runners or frameworks look for it on every object";
+    throw invalid(`the name "${reserved}" in definition "${name}" is reserved`, hint);
   }
 }
 
