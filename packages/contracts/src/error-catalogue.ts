@@ -326,6 +326,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "Restart that member with all members in its list, or with a formUntil that has passed.",
   ),
   QUORATE_NO_SNAPSHOTS: permanent("The log grows without limit", "Configure a snapshot store."),
+  QUORATE_CLOSE_HOOK_FAILED: permanent(
+    "A hook of beforeClose failed",
+    "Handle the error in the hook. The node closes anyway.",
+  ),
   QUORATE_APPLY_FAILED: permanent(
     "The state machine failed",
     "Every server stops at this command, also after a restart. Deploy a state machine to all servers that returns a result for it, for example an error value.",

@@ -57,6 +57,12 @@ export type RaftNodeOptions<Query, Answer, Result> = {
    * in the options for ever. Default: empty nodes may always form a cluster.
    */
   readonly formUntil?: string | undefined;
+  /**
+   * The number of voters, from 1 on. With it, the leader adds every node of this cluster as a
+   * learner, keeps this many voters, and replaces voters that leave or are silent. Default: the
+   * members change only through `changeMembership`.
+   */
+  readonly voters?: number | undefined;
   readonly storage: LogStorage;
   readonly transport: Transport;
   /** A machine that applies synchronously and restores from one array of bytes. */

@@ -3,6 +3,7 @@
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
 export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 export type * from "./api.ts";
+export type { CloseHook, CloseOptions } from "./closing.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
 export { clusterIdInNotes } from "./members/notes.ts";
 export {

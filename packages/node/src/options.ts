@@ -121,6 +121,7 @@ export const transportShape: shape.Shape = port(
 
 const commonOptions = {
   formUntil: optional(formUntilShape),
+  voters: count,
   wallClock: optional(callback),
   storage: storageShape,
   snapshots: optional(snapshots),
@@ -167,6 +168,7 @@ export const startFields: Readonly<
   transport: (value: unknown, path: string) =>
     typeof value === "function" ? undefined : transportShape(value, path),
   stateLimits: optional(object({})),
+  closeTimeoutMs: optional(duration),
   onCommandFailed: optional(callback),
   host: optional(object({ startRaft: optional(callback) })),
 };

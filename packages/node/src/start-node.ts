@@ -8,6 +8,7 @@ import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from ".
 import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
+import { DEFAULT_CLOSE_TIMEOUT_MS } from "./closing.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
@@ -29,6 +30,7 @@ import { startThread } from "./worker/thread.ts";
 
 type SharedOption =
   | "formUntil"
+  | "voters"
   | "storage"
   | "snapshots"
   | "limits"
@@ -71,6 +73,11 @@ export type StartNodeOptions<S extends State> = Pick<
    * `Date.now`.
    */
   readonly wallClock?: () => number;
+  /**
+   * The longest time for which `close()` waits for hooks and for the hand-over, in milliseconds.
+   * With 0, it stops at once. Default 10 000.
+   */
+  readonly closeTimeoutMs?: number | undefined;
   /** For Raft in a worker thread, see `WorkerNodeOptions`. */
   readonly worker?: false | undefined;
   /** Replaces parts of the environment, for simulators. */
@@ -167,6 +174,7 @@ export async function startNode<S extends State>(
     wallClock,
     ending,
     snapshots: store,
+    closeTimeoutMs: options.closeTimeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS,
     onWarning,
   });
   started.resolve(stateNode);
@@ -245,12 +253,13 @@ function raftOptionsOf<S extends State>(
   options: AnyOptions<S>,
   listed: ReadonlyMap<NodeId, MemberAddress>,
 ) {
-  const { id, formUntil, limits, raft, random } = options;
+  const { id, formUntil, voters, limits, raft, random } = options;
   return {
     clusterName: options.cluster,
     nodeId: id,
     configuration: configurationOf([...listed]),
     formUntil,
+    voters,
     peerAddress: (address: string) => decodeAddress(address)?.peer,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),

@@ -31,6 +31,7 @@ import {
 import type { AddressBook } from "./addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
+import { type CloseHook, type CloseOptions, Closing } from "./closing.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { migrate } from "./migrations/migrate.ts";
 import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
@@ -61,6 +62,7 @@ export type Member = Pick<
   /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
   readonly ending: AbortController;
   readonly onWarning: (warning: NodeWarning) => void;
+  readonly closeTimeoutMs: number;
 };
 
 /** Options of a call. */
@@ -79,6 +81,7 @@ const callOptions = shape.object({
   signal: shape.optional(shape.signal),
   idempotencyKey: shape.optional(keyShape),
 });
+const closeOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
 const watchOptions = shape.object({
   signal: shape.optional(shape.signal),
   timeoutMs: shape.optional(shape.duration),
@@ -128,9 +131,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #parts: Member;
   readonly #calls: NodeCalls;
   readonly #bundler: Bundler;
+  readonly #closing: Closing;
 
   constructor(state: S, parts: Member) {
     this.#parts = parts;
+    this.#closing = new Closing(parts);
     this.#reports = new LeaderReports(parts);
     this.#calls = new NodeCalls({
       ...parts,
@@ -282,10 +287,24 @@ export class StateNode<S extends State> implements AsyncDisposable {
     }
   }
 
-  /** Stops the node and settles every waiting call. Idempotent. */
-  close(): Promise<void> {
-    this.#parts.ending.abort();
-    return this.raft.close();
+  /**
+   * Adds work that `close()` awaits while calls still work, such as releasing a lock. All hooks run
+   * concurrently. Their signal aborts after nine tenths of the time limit, or if the node fails. An
+   * error of a hook becomes the warning `QUORATE_CLOSE_HOOK_FAILED`. Returns a function that
+   * removes the hook.
+   */
+  beforeClose(hook: CloseHook): () => void {
+    checkArgument(shape.callback, "hook", hook);
+    return this.#closing.addHook(hook);
+  }
+
+  /**
+   * Awaits the hooks of `beforeClose`. Then it stops the node and settles every waiting call.
+   * Idempotent. `close({ timeoutMs: 0 })` stops at once, even if an earlier call still waits.
+   */
+  async close(options: CloseOptions = {}): Promise<void> {
+    checkArgument(closeOptions, "options", options);
+    await this.#closing.close(options.timeoutMs ?? this.#parts.closeTimeoutMs);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -17,7 +17,7 @@ import type { EncodedError } from "./thrown.ts";
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<
   api.RaftNodeOptions<never, unknown, unknown>,
-  "clusterName" | "nodeId" | "configuration" | "formUntil" | "raft" | "limits"
+  "clusterName" | "nodeId" | "configuration" | "formUntil" | "voters" | "raft" | "limits"
 > & {
   readonly snapshots: api.SnapshotTuning;
   readonly hangMs: number;

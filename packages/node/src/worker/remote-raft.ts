@@ -199,10 +199,11 @@ export class RemoteRaft implements StateRaft {
   }
 
   async #start(): Promise<void> {
-    const { clusterName, nodeId, configuration, formUntil, snapshots, hangMs } = this.#setup;
+    const { clusterName, nodeId, configuration, formUntil, voters, snapshots, hangMs } =
+      this.#setup;
     const { raft = {}, limits = {}, monitor, clock, wallClock } = this.#setup;
     const wallClockAheadMs = wallClock() - clock.wallTime();
-    const identity = { clusterName, nodeId, configuration, formUntil };
+    const identity = { clusterName, nodeId, configuration, formUntil, voters };
     const settings = { ...identity, raft, limits, snapshots, hangMs, wallClockAheadMs };
     const started = await this.#channel.call("start", settings);
     this.#limits = started.limits;

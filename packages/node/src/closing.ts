@@ -1,0 +1,125 @@
+// The end of a member, in order: the hooks of the application run while calls still work, and then
+// the node stops. One time limit covers all steps, because a supervisor kills a slow process.
+
+import type { Clock } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
+import type { NodeWarning } from "./api.ts";
+import type { StateRaft } from "./state-raft.ts";
+
+/** Work that must end before the node stops. The signal aborts when the time is over. */
+export type CloseHook = (signal: AbortSignal) => Promise<void>;
+
+/** Options of `close`. */
+export type CloseOptions = {
+  /**
+   * The longest wait for hooks and for the hand-over, in milliseconds. With 0, the node stops at
+   * once and runs no hook. Default: the option `closeTimeoutMs` of `startNode`.
+   */
+  readonly timeoutMs?: number;
+};
+
+export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
+/** The hooks get this share of the time. A hook that hangs must not prevent the last step. */
+const SHARE_OF_HOOKS = 0.9;
+
+type Parts = {
+  readonly raft: Pick<StateRaft, "close">;
+  readonly clock: Clock;
+  /** Aborted when the node is closed or has failed. */
+  readonly ending: AbortController;
+  readonly onWarning: (warning: NodeWarning) => void;
+};
+
+/** Closes one member. */
+export class Closing {
+  readonly #parts: Parts;
+  readonly #hooks = new Set<{ readonly run: CloseHook }>();
+  readonly #hookTime = new AbortController();
+  readonly #cancelTimers: (() => void)[] = [];
+  readonly #closed = Promise.withResolvers<void>();
+  #hasBegun = false;
+  #hasStopped = false;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    parts.ending.signal.addEventListener("abort", () => this.#hookTime.abort());
+  }
+
+  addHook(run: CloseHook): () => void {
+    const hook = { run };
+    this.#hooks.add(hook);
+    return () => void this.#hooks.delete(hook);
+  }
+
+  /** A later call can shorten the time, but cannot extend it. */
+  close(timeoutMs: number): Promise<void> {
+    if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
+      this.#stop();
+      return this.#closed.promise;
+    }
+    this.#after(SHARE_OF_HOOKS * timeoutMs, () => this.#hookTime.abort());
+    this.#after(timeoutMs, () => this.#stop());
+    if (!this.#hasBegun) {
+      this.#hasBegun = true;
+      void this.#runSteps();
+    }
+    return this.#closed.promise;
+  }
+
+  async #runSteps(): Promise<void> {
+    if (this.#hooks.size > 0) {
+      await this.#runHooks();
+    }
+    this.#stop();
+  }
+
+  async #runHooks(): Promise<void> {
+    const { signal } = this.#hookTime;
+    const timeIsOver = new Promise((resolve) => signal.addEventListener("abort", resolve));
+    // A hook may start work that adds another hook.
+    while (this.#hooks.size > 0 && !signal.aborted) {
+      const hooks = [...this.#hooks];
+      this.#hooks.clear();
+      const running = hooks.map(({ run }) => this.#runHook(run));
+      await Promise.race([Promise.all(running), timeIsOver]);
+    }
+  }
+
+  async #runHook(run: CloseHook): Promise<void> {
+    try {
+      await run(this.#hookTime.signal);
+    } catch (error) {
+      if (!this.#hookTime.signal.aborted) {
+        this.#parts.onWarning(hookFailed(error));
+      }
+    }
+  }
+
+  #after(ms: number, callback: () => void): void {
+    const { clock } = this.#parts;
+    if (Number.isFinite(ms)) {
+      this.#cancelTimers.push(clock.schedule(clock.now() + ms, callback));
+    }
+  }
+
+  #stop(): void {
+    if (this.#hasStopped) {
+      return;
+    }
+    this.#hasStopped = true;
+    for (const cancel of this.#cancelTimers) {
+      cancel();
+    }
+    this.#parts.ending.abort();
+    this.#closed.resolve(this.#parts.raft.close());
+  }
+}
+
+function hookFailed(error: unknown): NodeWarning {
+  return {
+    type: "nodeWarning",
+    code: "QUORATE_CLOSE_HOOK_FAILED",
+    detail: `a hook of beforeClose has failed: ${messageOf(error)}`,
+    hint: "handle this error in the hook. The node closes anyway",
+  };
+}
