@@ -3,6 +3,10 @@
 
 import modules from "node:module";
 import { isAbsolute, join } from "node:path";
+import { inheritedDescriptors } from "./cli/lock/descriptors.ts";
+
+// Later, they would be mixed with the descriptors that this process opens.
+const descriptors = process.argv.includes("lock") ? inheritedDescriptors() : [];
 
 // Keeps the compiled code of the server for the next start. Not in Node's default folder, which all users of the machine share.
 const caches = process.env["XDG_CACHE_HOME"] ?? join(process.env["HOME"] ?? "", ".cache");
@@ -12,4 +16,4 @@ if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache
 
 // Static imports would be compiled before the cache is enabled.
 const { runProcess } = await import("./cli/process.ts");
-await runProcess((transport) => transport);
+await runProcess((transport) => transport, descriptors);

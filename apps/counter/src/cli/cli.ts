@@ -5,6 +5,7 @@ import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/prot
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { Command } from "commander";
 import { exitCodes } from "../errors/catalogue.ts";
+import type { OwnProcess } from "./lock/own-process.ts";
 import { escapeControls } from "./terminal.ts";
 
 /** The parts of the process that the command line uses, so that tests can replace them. */
@@ -18,6 +19,8 @@ export type CliIo = {
   readonly isTerminal: boolean;
   /** Aborted when stdout has lost its reader. Commands that print without end stop then. */
   readonly readerLeft?: AbortSignal;
+  /** For `quorate lock`. Default: no terminal, and only the standard streams. */
+  readonly process?: OwnProcess | undefined;
   /** Default: the global `fetch`. */
   readonly fetch?: FetchFunction;
   /** Runs a node until a signal stops it. Resolves with the exit code. */

@@ -2,7 +2,7 @@
 
 import type { IncompleteRun, Locks } from "@quorate/locks";
 import type { Cli } from "./cli.ts";
-import { openLocks } from "./lock-commands.ts";
+import { openLocks } from "./lock/session.ts";
 import { addClusterOptions } from "./options.ts";
 import { nameText } from "./terminal.ts";
 

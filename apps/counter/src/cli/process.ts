@@ -5,12 +5,22 @@ import { codeOf, type Transport } from "@quorate/contracts";
 import { loadConfig } from "../config/load.ts";
 import { manifest, nodeVersionProblem } from "../manifest.ts";
 import { type CliIo, UsageError } from "./cli.ts";
+import { isLockCommand } from "./lock/flags.ts";
+import { ownProcess } from "./lock/own-process.ts";
 import { runCli } from "./program.ts";
 
 const flushNodeWithinMs = 1000;
 
-/** Runs the command of this process, then ends the process. A node that it starts gets its transport through `wrap`. */
-export async function runProcess(wrap: (transport: Transport) => Transport): Promise<never> {
+/**
+ * Runs the command of this process, then ends the process. A node that it starts gets its transport
+ * through `wrap`. The program of `quorate lock` inherits the `descriptors`.
+ */
+export async function runProcess(
+  wrap: (transport: Transport) => Transport,
+  descriptors: readonly number[] = [],
+): Promise<never> {
+  const argv = process.argv.slice(2);
+  const own = isLockCommand(argv) ? ownProcess(descriptors) : undefined;
   let isNode = false;
   const reading = new AbortController();
   process.stdout.on("error", (error) => {
@@ -24,6 +34,7 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
     stderr: (text) => process.stderr.write(text),
     env: process.env,
     isTerminal: process.stdout.isTTY,
+    process: own,
     readerLeft: reading.signal,
     startNode: async (file, flags) => {
       isNode = true;
@@ -36,9 +47,10 @@ export async function runProcess(wrap: (transport: Transport) => Transport): Pro
       return startNode(loadConfig(file, flags), wrap);
     },
   };
-  const exitCode = await runCli(process.argv.slice(2), io, manifest().version);
+  const exitCode = await runCli(argv, io, manifest().version);
   // A command waits until its output is read. A node that has ended must not: its log may have no reader.
   await Promise.race([flushed(), ...(isNode ? [delay(flushNodeWithinMs)] : [])]);
+  own?.beforeExit();
   // Not left to Node: the channel to a process manager, or a socket that did not close, would keep the process alive.
   process.exit(exitCode);
 }

@@ -10,6 +10,8 @@ import { addDiskCommands } from "./disk-commands.ts";
 import { addDoctorCommand } from "./doctor-command.ts";
 import { addJobCommands } from "./job-commands.ts";
 import { addLeaderCommands } from "./leader-commands.ts";
+import { separateProgram } from "./lock/flags.ts";
+import { addLockCommand } from "./lock/lock-command.ts";
 import { addLockCommands } from "./lock-commands.ts";
 import { addMemberCommands } from "./member-commands.ts";
 import { addOfflineCommands } from "./offline-commands.ts";
@@ -41,6 +43,7 @@ export async function runCli(argv: readonly string[], io: CliIo, version: string
   addMemberCommands(cli);
   addCounterCommands(cli);
   addRegisterCommands(cli);
+  addLockCommand(cli);
   addLockCommands(cli);
   addJobCommands(cli);
   const snapshot = cli.program
@@ -54,7 +57,7 @@ export async function runCli(argv: readonly string[], io: CliIo, version: string
   addConfigCommands(cli);
   addCompletion(cli);
   try {
-    await cli.program.parseAsync([...argv], { from: "user" });
+    await cli.program.parseAsync(separateProgram(argv), { from: "user" });
     return cli.exitCode;
   } catch (error) {
     return reportFailure(cli, error);

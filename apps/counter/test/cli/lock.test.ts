@@ -68,6 +68,42 @@ test("a forced release stops the program and its children, and then the waiting 
   expect(await waiting).toMatchObject({ exitCode: 0 });
 });
 
+test("the options of flock limit the waiting, and choose the exit code", async () => {
+  const holding = quorate("lock held --ttl-ms 60000 -c", "echo yes > $DIR/holds; sleep 200");
+  await written("holds");
+  expect(await quorate("lock -n held true")).toMatchObject({ exitCode: 5 });
+  expect(await quorate("lock -xnE 0 held false")).toMatchObject({ exitCode: 0, stderr: "" });
+  expect(await quorate("lock --nonblock -E 9 held true")).toMatchObject({ exitCode: 9 });
+  expect(await quorate("lock --timeout 0 held true")).toMatchObject({ exitCode: 5 });
+  expect(await quorate("lock -w 0.3 --ttl-ms 600000 held true")).toMatchObject({
+    exitCode: 5,
+    stderr: expect.stringContaining("still held after 300 ms"),
+  });
+  expect((await quorate("locks show held")).stdout).toMatch(/waiting +-\n$/);
+  await quorate("locks release held");
+  await holding;
+  expect(await quorate("lock -w 0 held true")).toMatchObject({ exitCode: 0 });
+});
+
+test("options end at the first word of the program", async () => {
+  expect(await quorate("lock words sh -c", "exit $#", "-", "-n", "-o", "-V")).toMatchObject({
+    exitCode: 3,
+  });
+});
+
+test.each([
+  ["lock -s x true", "--shared of flock is not supported"],
+  ["lock -u x true", "--unlock of flock is not supported"],
+  ["lock -F x true", "--no-fork of flock is not supported"],
+  ["lock 9", "A descriptor cannot be locked"],
+  ["lock x -c echo word", "-c takes exactly one argument"],
+  ["lock -w soon x true", "It must be seconds"],
+  ["lock -E 256 x true", "an exit code from 0 to 255"],
+])("quorate %s is refused", async (line, message) => {
+  const stderr = expect.stringContaining(message);
+  expect(await quorate(line)).toMatchObject({ exitCode: 2, stderr });
+});
+
 test("the name of an owner cannot forge lines", async () => {
   const holding = quorate(
     "lock v --owner",
